@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "kubelet-sim/requests/terminal.hpp"
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/api/quantity.hpp"
 
 namespace kubeloop::kubelet_sim {

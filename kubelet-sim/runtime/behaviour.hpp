@@ -1,6 +1,6 @@
 // How a container behaves, as data: the duration or error of its image pull, how long it runs and its exit code, its
 // reaction to SIGTERM, and the results of its probes. Sources in increasing priority: the known images (kubelet-sim/
-// images/) and what the container's command does (kubelet-sim/script/), the rules for images (image.hpp), and the pod's
+// images/) and what the container's command does (kubelet-sim/shell/), the rules for images (image.hpp), and the pod's
 // annotations. Pure functions.
 #pragma once
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 

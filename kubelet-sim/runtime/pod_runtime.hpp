@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
 

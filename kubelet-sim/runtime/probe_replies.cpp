@@ -7,7 +7,7 @@
 #include <charconv>
 #include <set>
 
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/base/rng.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/http/message.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -37,6 +37,7 @@ std::string render_head(const Request& request, std::string_view host) {
   std::string head;
   append_request_head(head, request, host);
   if (has_body(request)) append_field(head, "Content-Length", std::to_string(request.body.size()));
+  if (request.headers.has("Upgrade")) append_field(head, "Connection", "Upgrade");
   return head + "\r\n";
 }
 

@@ -7,7 +7,7 @@
 
 #include "kubelet-sim/images/catalogue.hpp"
 #include "kubelet-sim/runtime/behaviour.hpp"
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/codec/yaml.hpp"
 

@@ -6,7 +6,7 @@
 #include <chrono>
 #include <fstream>
 
-#include "kubelet-sim/script/timeline.hpp"
+#include "kubelet-sim/shell/timeline.hpp"
 #include "libs/base/text.hpp"
 #include "tests/support/command.hpp"
 
