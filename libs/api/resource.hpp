@@ -37,6 +37,8 @@ inline constexpr Resource kPersistentVolumeClaims{"", "v1", "persistentvolumecla
 inline constexpr Resource kServices{"", "v1", "services", "Service", true};
 inline constexpr Resource kEndpoints{"", "v1", "endpoints", "Endpoints", true};
 inline constexpr Resource kEndpointSlices{"discovery.k8s.io", "v1", "endpointslices", "EndpointSlice", true};
+inline constexpr Resource kNetworkPolicies{"networking.k8s.io", "v1", "networkpolicies", "NetworkPolicy", true};
+inline constexpr Resource kIngresses{"networking.k8s.io", "v1", "ingresses", "Ingress", true};
 inline constexpr Resource kReplicaSets{"apps", "v1", "replicasets", "ReplicaSet", true};
 inline constexpr Resource kDeployments{"apps", "v1", "deployments", "Deployment", true};
 inline constexpr Resource kJobs{"batch", "v1", "jobs", "Job", true};

@@ -6,6 +6,8 @@
 #include <array>
 #include <stdexcept>
 
+#include "libs/base/text.hpp"
+
 namespace kubeloop::http {
 namespace {
 
@@ -36,73 +38,16 @@ void append_control(std::string& out, Type type, std::string_view payload) {
 // Both sides begin with this text as what was compressed before: words with their lengths, and then a list.
 const std::string& dictionary() {
   static const std::string kDictionary = [] {
-    constexpr std::array kWords = {"options",
-                                   "head",
-                                   "post",
-                                   "put",
-                                   "delete",
-                                   "trace",
-                                   "accept",
-                                   "accept-charset",
-                                   "accept-encoding",
-                                   "accept-language",
-                                   "accept-ranges",
-                                   "age",
-                                   "allow",
-                                   "authorization",
-                                   "cache-control",
-                                   "connection",
-                                   "content-base",
-                                   "content-encoding",
-                                   "content-language",
-                                   "content-length",
-                                   "content-location",
-                                   "content-md5",
-                                   "content-range",
-                                   "content-type",
-                                   "date",
-                                   "etag",
-                                   "expect",
-                                   "expires",
-                                   "from",
-                                   "host",
-                                   "if-match",
-                                   "if-modified-since",
-                                   "if-none-match",
-                                   "if-range",
-                                   "if-unmodified-since",
-                                   "last-modified",
-                                   "location",
-                                   "max-forwards",
-                                   "pragma",
-                                   "proxy-authenticate",
-                                   "proxy-authorization",
-                                   "range",
-                                   "referer",
-                                   "retry-after",
-                                   "server",
-                                   "te",
-                                   "trailer",
-                                   "transfer-encoding",
-                                   "upgrade",
-                                   "user-agent",
-                                   "vary",
-                                   "via",
-                                   "warning",
-                                   "www-authenticate",
-                                   "method",
-                                   "get",
-                                   "status",
-                                   "200 OK",
-                                   "version",
-                                   "HTTP/1.1",
-                                   "url",
-                                   "public",
-                                   "set-cookie",
-                                   "keep-alive",
-                                   "origin"};
+    constexpr std::string_view kWords =
+        "options,head,post,put,delete,trace,accept,accept-charset,accept-encoding,accept-language,accept-ranges,"
+        "age,allow,authorization,cache-control,connection,content-base,content-encoding,content-language,"
+        "content-length,content-location,content-md5,content-range,content-type,date,etag,expect,expires,from,host,"
+        "if-match,if-modified-since,if-none-match,if-range,if-unmodified-since,last-modified,location,max-forwards,"
+        "pragma,proxy-authenticate,proxy-authorization,range,referer,retry-after,server,te,trailer,"
+        "transfer-encoding,upgrade,user-agent,vary,via,warning,www-authenticate,method,get,status,200 OK,version,"
+        "HTTP/1.1,url,public,set-cookie,keep-alive,origin";
     std::string text;
-    for (std::string_view word : kWords) {
+    for (std::string_view word : split(kWords, ',')) {
       append_number(text, static_cast<std::uint32_t>(word.size()));
       text += word;
     }

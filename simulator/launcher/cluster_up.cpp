@@ -338,7 +338,8 @@ class ClusterStarter {
       if (obstacle.empty()) co_return Result<void>();
       if (env_.clock.now() >= deadline) {
         std::string logs = log_hint({std::begin(kDaemons), std::end(kDaemons)});
-        co_return failure(504, "Timeout", "the cluster is not ready, and nothing has changed for 60 s: " + obstacle + logs);
+        co_return failure(504, "Timeout",
+                          "the cluster is not ready, and nothing has changed for 60 s: " + obstacle + logs);
       }
       // With thousands of nodes each question costs much, so leave most of the time to the cluster.
       co_await sleep_for(env_, std::max(kStartPoll * 4, took * 4));

@@ -17,10 +17,15 @@ struct ResourceRequirements {
 BOOST_DESCRIBE_STRUCT(ResourceRequirements, (), (requests, limits))
 
 // What a probe or a hook does. Ports are numbers or names.
+struct HttpHeader {
+  std::string name, value;
+};
+BOOST_DESCRIBE_STRUCT(HttpHeader, (), (name, value))
 struct HttpGetAction {
   std::string path, scheme, host, port;
+  std::vector<HttpHeader> httpHeaders;
 };
-BOOST_DESCRIBE_STRUCT(HttpGetAction, (), (path, scheme, host, port))
+BOOST_DESCRIBE_STRUCT(HttpGetAction, (), (path, scheme, host, port, httpHeaders))
 struct TcpSocketAction {
   std::string host, port;
 };
@@ -95,11 +100,11 @@ struct EnvFromSource {
 BOOST_DESCRIBE_STRUCT(EnvFromSource, (), (prefix, configMapRef, secretRef))
 
 struct VolumeMount {
-  std::string name, mountPath, subPath, recursiveReadOnly;
+  std::string name, mountPath, subPath, subPathExpr, recursiveReadOnly;
   bool readOnly = false;
   bool operator==(const VolumeMount&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(VolumeMount, (), (name, mountPath, subPath, recursiveReadOnly, readOnly))
+BOOST_DESCRIBE_STRUCT(VolumeMount, (), (name, mountPath, subPath, subPathExpr, recursiveReadOnly, readOnly))
 
 struct Sysctl {
   std::string name, value;
@@ -132,7 +137,8 @@ struct ContainerResizePolicy {
 BOOST_DESCRIBE_STRUCT(ContainerResizePolicy, (), (resourceName, restartPolicy))
 
 struct Container {
-  std::string name, image, imagePullPolicy, restartPolicy, terminationMessagePolicy;
+  std::string name, image, imagePullPolicy, restartPolicy, terminationMessagePolicy, terminationMessagePath, workingDir;
+  std::string targetContainerName;  // of an ephemeral container: it sees the processes of that one
   std::vector<std::string> command, args;
   std::vector<ContainerPort> ports;
   std::vector<EnvVar> env;
@@ -144,11 +150,12 @@ struct Container {
   std::optional<Probe> livenessProbe, readinessProbe, startupProbe;
   std::optional<Lifecycle> lifecycle;
   std::optional<SecurityContext> securityContext;
-  bool stdin_ = false, tty = false;  // with either of them, a shell waits for its user
+  bool stdin_ = false, stdinOnce = false, tty = false;
 };
 BOOST_DESCRIBE_STRUCT(Container, (),
                       (name, image, imagePullPolicy, restartPolicy, terminationMessagePolicy, command, args, ports, env,
                        envFrom, volumeMounts, restartPolicyRules, resizePolicy, resources, livenessProbe,
-                       readinessProbe, startupProbe, lifecycle, securityContext, stdin_, tty))
+                       readinessProbe, startupProbe, lifecycle, securityContext, stdin_, stdinOnce, tty,
+                       terminationMessagePath, workingDir, targetContainerName))
 
 }  // namespace kubeloop::api

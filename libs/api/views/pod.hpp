@@ -58,24 +58,32 @@ BOOST_DESCRIBE_STRUCT(PodReadinessGate, (), (conditionType))
 // A volume, as far as it needs other objects.
 struct KeyToPath {
   std::string key, path;
+  std::optional<std::int64_t> mode;
 };
-BOOST_DESCRIBE_STRUCT(KeyToPath, (), (key, path))
+BOOST_DESCRIBE_STRUCT(KeyToPath, (), (key, path, mode))
 struct ConfigMapVolume {  // also a source of a projected volume, there with `name` for a Secret too
   std::string name;
   bool optional = false;
   std::vector<KeyToPath> items;
+  std::optional<std::int64_t> defaultMode;
 };
-BOOST_DESCRIBE_STRUCT(ConfigMapVolume, (), (name, optional, items))
+BOOST_DESCRIBE_STRUCT(ConfigMapVolume, (), (name, optional, items, defaultMode))
 struct SecretVolume {
   std::string secretName;
   bool optional = false;
   std::vector<KeyToPath> items;
+  std::optional<std::int64_t> defaultMode;
 };
-BOOST_DESCRIBE_STRUCT(SecretVolume, (), (secretName, optional, items))
+BOOST_DESCRIBE_STRUCT(SecretVolume, (), (secretName, optional, items, defaultMode))
 struct ClaimVolume {
   std::string claimName;
+  bool readOnly = false;
 };
-BOOST_DESCRIBE_STRUCT(ClaimVolume, (), (claimName))
+BOOST_DESCRIBE_STRUCT(ClaimVolume, (), (claimName, readOnly))
+struct HostPathVolume {
+  std::string path, type;
+};
+BOOST_DESCRIBE_STRUCT(HostPathVolume, (), (path, type))
 struct DownwardApiFile {
   std::string path;
   std::optional<ObjectFieldSelector> fieldRef;
@@ -86,34 +94,60 @@ struct DownwardApiVolume {
   std::vector<DownwardApiFile> items;
 };
 BOOST_DESCRIBE_STRUCT(DownwardApiVolume, (), (items))
+struct TokenProjection {
+  std::string path, audience;
+  std::int64_t expirationSeconds = 3600;
+};
+BOOST_DESCRIBE_STRUCT(TokenProjection, (), (path, audience, expirationSeconds))
 struct VolumeProjection {
+  std::optional<TokenProjection> serviceAccountToken;
   std::optional<ConfigMapVolume> configMap, secret;
   std::optional<DownwardApiVolume> downwardAPI;
 };
-BOOST_DESCRIBE_STRUCT(VolumeProjection, (), (configMap, secret, downwardAPI))
+BOOST_DESCRIBE_STRUCT(VolumeProjection, (), (serviceAccountToken, configMap, secret, downwardAPI))
 struct ProjectedVolume {
   std::vector<VolumeProjection> sources;
+  std::optional<std::int64_t> defaultMode;
 };
-BOOST_DESCRIBE_STRUCT(ProjectedVolume, (), (sources))
+BOOST_DESCRIBE_STRUCT(ProjectedVolume, (), (sources, defaultMode))
 struct Volume {
   std::string name;
   std::optional<ConfigMapVolume> configMap;
   std::optional<SecretVolume> secret;
   std::optional<ClaimVolume> persistentVolumeClaim;
   std::optional<ProjectedVolume> projected;
+  std::optional<HostPathVolume> hostPath;
   std::optional<DownwardApiVolume> downwardAPI;
 };
-BOOST_DESCRIBE_STRUCT(Volume, (), (name, configMap, secret, persistentVolumeClaim, projected, downwardAPI))
+BOOST_DESCRIBE_STRUCT(Volume, (), (name, configMap, secret, persistentVolumeClaim, projected, hostPath, downwardAPI))
 
 struct PodOS {
   std::string name;
 };
 BOOST_DESCRIBE_STRUCT(PodOS, (), (name))
 
+struct HostAlias {
+  std::string ip;
+  std::vector<std::string> hostnames;
+};
+BOOST_DESCRIBE_STRUCT(HostAlias, (), (ip, hostnames))
+
+struct PodDnsOption {
+  std::string name, value;
+};
+BOOST_DESCRIBE_STRUCT(PodDnsOption, (), (name, value))
+struct PodDnsConfig {
+  std::vector<std::string> nameservers, searches;
+  std::vector<PodDnsOption> options;
+};
+BOOST_DESCRIBE_STRUCT(PodDnsConfig, (), (nameservers, searches, options))
+
 struct PodSpec {
   std::string nodeName, schedulerName, serviceAccountName, restartPolicy, priorityClassName, preemptionPolicy;
-  std::string hostname, subdomain;
-  bool hostNetwork = false;
+  std::string hostname, subdomain, dnsPolicy;
+  std::optional<PodDnsConfig> dnsConfig;
+  std::vector<HostAlias> hostAliases;
+  bool hostNetwork = false, shareProcessNamespace = false, enableServiceLinks = true;
   std::optional<std::int64_t> priority, terminationGracePeriodSeconds, activeDeadlineSeconds;
   std::vector<Container> containers, initContainers, ephemeralContainers;
   std::vector<Volume> volumes;
@@ -128,9 +162,10 @@ struct PodSpec {
 };
 BOOST_DESCRIBE_STRUCT(PodSpec, (),
                       (nodeName, schedulerName, serviceAccountName, restartPolicy, priorityClassName, preemptionPolicy,
-                       hostname, subdomain, hostNetwork, priority, terminationGracePeriodSeconds, activeDeadlineSeconds,
-                       containers, initContainers, ephemeralContainers, volumes, tolerations, nodeSelector, overhead,
-                       resources, affinity, securityContext, os, schedulingGates, readinessGates))
+                       hostname, subdomain, dnsPolicy, dnsConfig, hostAliases, hostNetwork, shareProcessNamespace,
+                       enableServiceLinks, priority, terminationGracePeriodSeconds, activeDeadlineSeconds, containers,
+                       initContainers, ephemeralContainers, volumes, tolerations, nodeSelector, overhead, resources,
+                       affinity, securityContext, os, schedulingGates, readinessGates))
 
 struct ContainerStateRunning {
   std::string startedAt;

@@ -14,7 +14,8 @@ struct ServicePort {
 BOOST_DESCRIBE_STRUCT(ServicePort, (), (name, protocol, appProtocol, port, nodePort, targetPort))
 struct ServiceSpec {
   std::string type, clusterIP, externalName, trafficDistribution;
-  std::vector<std::string> clusterIPs, ipFamilies;
+  std::string sessionAffinity, internalTrafficPolicy, externalTrafficPolicy;
+  std::vector<std::string> clusterIPs, ipFamilies, externalIPs;
   StringMap selector;
   std::vector<ServicePort> ports;
   std::int64_t healthCheckNodePort = 0;
@@ -22,7 +23,8 @@ struct ServiceSpec {
 };
 BOOST_DESCRIBE_STRUCT(ServiceSpec, (),
                       (type, clusterIP, externalName, trafficDistribution, clusterIPs, ipFamilies, selector, ports,
-                       healthCheckNodePort, publishNotReadyAddresses))
+                       healthCheckNodePort, publishNotReadyAddresses, sessionAffinity, internalTrafficPolicy,
+                       externalTrafficPolicy, externalIPs))
 struct Service {
   ObjectMeta metadata;
   ServiceSpec spec;
