@@ -9,6 +9,7 @@
 
 #include "kubelet-sim/node/node_agent.hpp"
 #include "kubelet-sim/object_watch.hpp"
+#include "kubelet-sim/traffic/cluster_watch.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/informer.hpp"
@@ -71,6 +72,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         pods(env, client, api::kPods, bound_pods()),
         nodes(env, client, api::kNodes, client::ListOptions()),
         objects(env, client),
+        traffic(env, client, pods, nodes),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
     for (auto& profile : o.nodes) add_profile(std::move(profile));
@@ -152,12 +154,14 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     tasks.spawn("nodes", nodes.run());
     tasks.spawn("pods", pods.run());
     objects.start(tasks);
+    traffic.start(tasks);
     tasks.spawn("first pods", start_pods_when_synced(shared_from_this()));
   }
   static awaitable<void> start_pods_when_synced(std::shared_ptr<State> state) {
     co_await state->nodes.wait_until_synced();
     co_await state->pods.wait_until_synced();
     co_await state->objects.wait_until_synced();
+    co_await state->traffic.wait_until_synced();
     state->is_synced = true;
     for (auto& [name, node] : state->all_nodes) {
       if (node->agent) state->start_pods(*node);
@@ -172,6 +176,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   client::Informer<api::Pod> pods;
   client::Informer<api::Node> nodes;
   ObjectWatch objects;
+  traffic::ClusterWatch traffic;
   std::map<std::string, std::unique_ptr<Node>> all_nodes;
   std::list<std::shared_ptr<NodeAgent>> stopping;  // stopped, but their coroutines have not ended yet
   std::set<std::string> silent;
@@ -241,6 +246,10 @@ std::vector<std::string> KubeletSim::node_names() const {
 
 std::shared_ptr<const api::Pod> KubeletSim::find_pod(const std::string& key) const {
   return state_->pods.find(key);
+}
+
+const traffic::Cluster& KubeletSim::cluster() const {
+  return state_->traffic.cluster();
 }
 
 const Env& KubeletSim::env() const {

@@ -18,6 +18,10 @@
 
 namespace kubeloop::kubelet_sim {
 
+namespace traffic {
+struct Cluster;
+}
+
 struct Options {
   std::vector<NodeProfile> nodes;
   std::string served_at;         // where the API server reaches this process: "127.0.0.1:PORT"; "" = nowhere
@@ -57,6 +61,7 @@ class KubeletSim {
 
   // The pod NAMESPACE/NAME if it is bound to a node; null otherwise.
   std::shared_ptr<const api::Pod> find_pod(const std::string& key) const;
+  const traffic::Cluster& cluster() const;
   const Env& env() const;
 
   // Which containers run where, and every container start so far. For the simulator's checkers.

@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/traffic/reach.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -36,6 +37,7 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
     return serve_command(sim, request);
   }
   if (request.target.starts_with("/portForward/")) return serve_port_forward(sim, request);
+  if (request.target.starts_with("/reach/")) return traffic::serve_reach(sim.cluster(), request);
   auto url = http::parse_url(request.target);
   const auto& parts = url.segments;
   bool is_ours = parts.size() >= 3 && parts[0] == "kubeloop" && parts[1] == "v1" && parts[2] == "nodes";

@@ -93,6 +93,15 @@ struct FlowCommand {
 };
 int run_flow(const FlowCommand& command);
 
+struct ReachCommand {
+  std::string name = "kubeloop";
+  std::string namespace_ = "default";
+  std::string pod, target;
+  std::string output = "text";
+};
+// Returns 4 when the pod does not reach the target.
+int run_reach(const ReachCommand& command);
+
 struct LogsCommand {
   std::string name = "kubeloop";
   std::string component;

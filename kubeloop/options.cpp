@@ -139,6 +139,15 @@ void define_flow(CommandLine& line, FlowCommand& flow) {
   command.add("-o,--output", flow.output, "text or json").one_of({"text", "json"}).shows_default();
 }
 
+void define_reach(CommandLine& line, ReachCommand& reach) {
+  auto command = line.add_command("reach", "say whether a pod can reach a Service, and why (exit code 4 if not)");
+  command.add("POD", reach.pod, "where the connection starts; - is a pod without labels").required();
+  command.add("TARGET", reach.target, "SERVICE:PORT, another name or address with :PORT[/UDP], or a URL").required();
+  command.add("-n,--namespace", reach.namespace_, "namespace of the pod").shows_default();
+  command.add("--name", reach.name, "name of the cluster").shows_default();
+  command.add("-o,--output", reach.output, "text or json").one_of({"text", "json"}).shows_default();
+}
+
 void define_logs(CommandLine& line, LogsCommand& logs) {
   auto command = line.add_command("logs", "show the log of one of a cluster's daemons");
   command.add("COMPONENT", logs.component, "apiserver, scheduler, controller-manager or kubelet-sim")
@@ -172,6 +181,7 @@ void define_commands(CommandLine& line, Commands& commands) {
   define_lint(line, commands.lint);
   define_check(line, commands.check);
   define_flow(line, commands.flow);
+  define_reach(line, commands.reach);
   define_logs(line, commands.logs);
   define_completion(line, commands.completion);
 }

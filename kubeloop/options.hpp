@@ -19,6 +19,7 @@ struct Commands {
   LintCommand lint;
   CheckCommand check;
   FlowCommand flow;
+  ReachCommand reach;
   LogsCommand logs;
   CompletionCommand completion;
 };

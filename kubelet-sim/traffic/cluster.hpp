@@ -1,0 +1,130 @@
+// What the model of the network knows: the objects that direct traffic, found by name or by address. The other files of
+// this folder decide from it where a name and a connection lead, and say why. No packet exists (docs/traffic.md).
+#pragma once
+#include <functional>
+#include <memory>
+#include <set>
+
+#include "libs/api/views/network.hpp"
+#include "libs/api/views/node.hpp"
+#include "libs/api/views/pod.hpp"
+
+namespace kubeloop::kubelet_sim::traffic {
+
+using Service = api::ProxiedService;
+
+// What a real cluster runs as add-ons is built in here, at these addresses.
+inline constexpr const char* kDnsAddress = "10.96.0.10";
+inline constexpr const char* kNodeDnsAddress = "172.18.255.253";  // knows only public names
+inline constexpr const char* kIngressAddress = "172.18.255.200";
+
+// The words by which a Table finds an object: its addresses (":30080" for a node port), or the key of a slice's
+// Service.
+std::vector<std::string> index_words(const api::Pod& pod);
+std::vector<std::string> index_words(const api::Node& node);
+std::vector<std::string> index_words(const Service& service);
+std::vector<std::string> index_words(const api::EndpointSlice& slice);
+
+// "namespace/name", or "name".
+std::string full_name(const api::ObjectMeta& metadata);
+
+// The objects of one kind. It copies none: `objects` (those of an informer) must outlive it, and a pointer that it
+// returns is valid until they change.
+template <class T>
+class Table {
+ public:
+  using Objects = std::map<std::string, std::shared_ptr<const T>>;
+
+  Table(const Objects& objects) : objects_(objects) {}
+
+  const Objects& all() const { return objects_; }
+  const T* find(const std::string& key) const {
+    auto it = objects_.find(key);
+    return it == objects_.end() ? nullptr : it->second.get();
+  }
+  std::vector<const T*> in(const std::string& namespace_) const {
+    std::vector<const T*> found;
+    auto it = objects_.lower_bound(namespace_ + "/");
+    for (; it != objects_.end() && it->second->metadata.namespace_ == namespace_; ++it) found.push_back(&*it->second);
+    return found;
+  }
+  // The first call builds the index, so a cluster without traffic never pays for one.
+  std::vector<const T*> with(const std::string& word) const {
+    if (!index_) {
+      index_.emplace();
+      for (const auto& [key, object] : objects_) note_change(nullptr, object.get());
+    }
+    std::vector<const T*> found;
+    for (auto it = index_->lower_bound({word, ""}); it != index_->end() && it->first == word; ++it) {
+      if (const T* object = find(it->second)) found.push_back(object);
+    }
+    return found;
+  }
+  // with() needs this call after every change of the objects.
+  void note_change(const T* before, const T* after) const {
+    if (!index_) return;
+    if (before) {
+      for (auto& word : index_words(*before)) index_->erase({std::move(word), full_name(before->metadata)});
+    }
+    if (after) {
+      for (auto& word : index_words(*after)) index_->emplace(std::move(word), full_name(after->metadata));
+    }
+  }
+
+ private:
+  const Objects& objects_;
+  mutable std::optional<std::set<std::pair<std::string, std::string>>> index_;  // word and key
+};
+
+struct Port {
+  int number = 0;
+  std::string protocol = "TCP";  // "ICMP" with number 0 is a ping
+
+  bool operator==(const Port&) const = default;
+  std::string text() const;  // "80", "53/UDP"
+};
+// Nothing unless `text` is a number from 1 to 65535.
+std::optional<int> parse_port_number(std::string_view text);
+// The ports that the containers and sidecars of a pod declare.
+std::vector<const api::ContainerPort*> declared_ports(const api::Pod& pod);
+
+struct OpenPort {
+  Port port;
+  bool is_loopback_only = false;
+};
+
+struct Cluster {
+  Table<api::Pod> pods;  // only those that have a node
+  Table<api::Node> nodes;
+  Table<api::Namespace> namespaces;
+  Table<Service> services;
+  Table<api::EndpointSlice> slices;
+  Table<api::NetworkPolicy> policies;
+  Table<api::Ingress> ingresses;
+  // Where the processes of a pod listen now. Without this function, they listen everywhere.
+  std::function<std::vector<OpenPort>(const api::Pod&)> open_ports;
+};
+
+// One end of a connection.
+struct Party {
+  const api::Pod* pod = nullptr;  // null for a node, and outside the cluster
+  std::string ip;
+  std::string node;  // "" outside the cluster
+
+  static Party of(const api::Pod& pod) { return {&pod, pod.status.podIP, pod.spec.nodeName}; }
+  std::string text() const;  // "pod default/web", "node node-1" or the address
+};
+
+// A pod that exists in no API and on no node, but that NetworkPolicies can select.
+api::Pod imaginary_pod(std::string namespace_, std::string name, api::StringMap labels, std::string ip);
+// The built-in add-ons, with the namespaces and labels of CoreDNS and ingress-nginx.
+const api::Pod& dns_pod();
+const api::Pod& ingress_pod();
+
+bool is_in_network(std::string_view ip, std::string_view cidr);
+
+// The variables that tell a pod's containers about Services: WEB_SERVICE_HOST, WEB_PORT_80_TCP and so on.
+// Source: pkg/kubelet/envvars.
+api::StringMap service_variables(const Cluster& cluster, const api::Pod& pod);
+
+}  // namespace kubeloop::kubelet_sim::traffic

@@ -1,0 +1,126 @@
+// Reads a target, resolves its name, and follows the way to each of its endpoints.
+#include "kubelet-sim/traffic/reach.hpp"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/traffic/dns.hpp"
+#include "kubelet-sim/traffic/routing.hpp"
+#include "libs/base/text.hpp"
+#include "libs/http/url.hpp"
+
+namespace kubeloop::kubelet_sim::traffic {
+namespace {
+
+std::string protocol_of_target(const WebAddress& address) {
+  const auto word = address.scheme.empty() ? to_lower(address.target.substr(1)) : address.scheme;
+  return word == "udp" ? "UDP" : word == "sctp" ? "SCTP" : "TCP";
+}
+
+std::expected<Port, std::string> port_of_target(const WebAddress& address, const Service* service) {
+  const auto protocol = protocol_of_target(address);
+  if (auto number = address.port_or_default()) return Port{*number, protocol};
+  if (!service) return std::unexpected(address.host + " is not a Service, so its port must be a number");
+  auto port = find_service_port(*service, address.port, protocol);
+  if (!port) return std::unexpected(port.error());
+  return Port{static_cast<int>((*port)->port), protocol};
+}
+
+Route route_through_ingress(const Cluster& cluster, Route first, const WebAddress& address, const Chooser& choose) {
+  if (!first.is_reached() || first.receiver != Receiver::kIngress) return first;
+  auto onward = route_request(cluster, address.host, address.target, choose).route;
+  first.steps.push_back(first.reason);
+  onward.steps.insert(onward.steps.begin(), first.steps.begin(), first.steps.end());
+  return onward;
+}
+
+std::vector<Route> all_routes(const Cluster& cluster, const Party& client, const std::vector<std::string>& ips,
+                              const Port& port, const WebAddress& address) {
+  std::vector<Route> routes;
+  for (const auto& ip : ips) {
+    for (std::size_t index = 0, count = 1; index < count && routes.size() < kMaxTriedEndpoints; ++index) {
+      const Chooser choose = [&](const Service&, const std::vector<Backend>& backends) {
+        count = std::max(count, backends.size());
+        return index % backends.size();
+      };
+      routes.push_back(route_through_ingress(cluster, find_route(cluster, client, ip, port, choose), address, choose));
+    }
+  }
+  return routes;
+}
+
+}  // namespace
+
+WebAddress WebAddress::parse(std::string_view text) {
+  WebAddress address;
+  text = text.substr(0, text.find('#'));
+  if (auto end = text.find("://"); end < text.find_first_of("/?")) {
+    address.scheme = to_lower(text.substr(0, end));
+    text.remove_prefix(end + 3);
+  }
+  auto host = text.substr(0, text.find_first_of("/?"));
+  address.target = text.substr(host.size());
+  if (!address.target.starts_with('/')) address.target.insert(0, "/");
+  if (auto at = host.rfind('@'); at != host.npos) {
+    address.user = host.substr(0, at);
+    host.remove_prefix(at + 1);
+  }
+  if (auto colon = host.rfind(':'); colon != host.npos && !host.ends_with(']')) {
+    address.port = host.substr(colon + 1);
+    host = host.substr(0, colon);
+  }
+  address.host = host.starts_with('[') && host.ends_with(']') ? host.substr(1, host.size() - 2) : host;
+  return address;
+}
+
+std::optional<int> WebAddress::port_or_default() const {
+  return port.empty() ? std::optional(scheme == "https" ? 443 : 80) : parse_port_number(port);
+}
+
+std::string WebAddress::authority() const {
+  return (host.contains(':') ? "[" + host + "]" : host) + (port.empty() ? "" : ":" + port);
+}
+
+Result<Reach> reach(const Cluster& cluster, const api::Pod& from, std::string_view target) {
+  const auto address = WebAddress::parse(target);
+  if (address.host.empty() || (!address.port_or_default() && std::ranges::all_of(address.port, is_digit))) {
+    return failure(400, "BadRequest",
+                   fmt::format("\"{}\" is not a target such as web:80, dns:53/UDP or http://web/path", target));
+  }
+  const auto client = Party::of(from);
+  if (from.is_terminal()) return Reach{false, "refused: " + client.text() + " has ended"};
+  if (client.ip.empty()) return Reach{false, "refused: " + client.text() + " has no address yet"};
+  const auto resolver = Resolver::parse(resolv_conf_text(from), hosts_text(from, client.ip));
+  const auto name = resolve(cluster, client, resolver, address.host);
+  if (name.status != DnsStatus::kFound) return Reach{false, "refused: " + name.reason};
+  const auto port = port_of_target(address, name.service);
+  if (!port) return Reach{false, "refused: " + port.error()};
+
+  auto routes = all_routes(cluster, client, name.addresses(), *port, address);
+  const auto reached = std::ranges::stable_partition(routes, std::not_fn(&Route::is_reached)).size();
+  const auto& shown = routes.front();
+  Reach result{shown.is_reached(), (shown.is_reached() ? "reached: " : "refused: ") + shown.reason, shown.steps};
+  if (!name.reason.empty()) result.steps.insert(result.steps.begin(), name.reason);
+  if (!result.is_reached && reached > 0)
+    result.reason += fmt::format(" (it works with {} of {} endpoints)", reached, routes.size());
+  return result;
+}
+
+http::Response serve_reach(const Cluster& cluster, const http::Request& request) {
+  const auto url = http::parse_url(request.target);
+  if (request.method != "GET" || url.segments.size() != 3) {
+    return http::status_response(400, "BadRequest", "expected GET /reach/NAMESPACE/POD?to=TARGET");
+  }
+  const auto &space = url.segments[1], &name = url.segments[2];
+  const auto anybody = imaginary_pod(space, name, {}, "10.255.255.4");
+  const auto* from = name == "-" ? &anybody : cluster.pods.find(space + "/" + name);
+  if (!from) return http::status_response(404, "NotFound", fmt::format("no node has a pod {}/{}", space, name));
+  const auto answer = reach(cluster, *from, url.get("to"));
+  if (!answer) return http::status_response(answer.error().code, answer.error().reason, answer.error().message);
+  const nlohmann::json body{{"reached", answer->is_reached}, {"reason", answer->reason}, {"steps", answer->steps}};
+  return http::Response(200, "application/json",
+                        body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+}
+
+}  // namespace kubeloop::kubelet_sim::traffic

@@ -1,0 +1,162 @@
+// The resolver of a pod: its two files, the search list, and the way to a name server, which a NetworkPolicy can block.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/traffic/dns.hpp"
+#include "kubelet-sim/traffic/routing.hpp"
+#include "libs/api/ip_address.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim::traffic {
+namespace {
+
+constexpr std::size_t kMaxNameservers = 3, kMaxSearchDomains = 32, kMaxDnsNameBytes = 254;
+
+bool uses_cluster_dns(const api::PodSpec& spec) {
+  return spec.dnsPolicy == "ClusterFirstWithHostNet" ||
+         (spec.dnsPolicy != "None" && spec.dnsPolicy != "Default" && !spec.hostNetwork);
+}
+
+void append_missing(std::vector<std::string>& list, const std::vector<std::string>& more, std::size_t limit) {
+  for (const auto& one : more) {
+    if (list.size() < limit && std::ranges::count(list, one) == 0) list.push_back(one);
+  }
+}
+
+// Each line that has at least two words, as its first word and the others.
+std::vector<std::pair<std::string, std::vector<std::string>>> resolver_lines(std::string_view text) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> lines;
+  for (auto line : split(text, '\n')) {
+    auto plain = to_lower(line.substr(0, line.find('#')));
+    std::ranges::replace_if(plain, is_space, ' ');
+    auto words = split(plain, ' ');
+    std::erase(words, "");
+    if (words.size() >= 2) lines.emplace_back(words[0], std::vector<std::string>(words.begin() + 1, words.end()));
+  }
+  return lines;
+}
+
+// Of several failures, returns the one that is nearest to what the client must have meant.
+DnsAnswer try_candidates(const Cluster& cluster, const Resolver& resolver, const std::string& name,
+                         std::string_view type, bool is_cluster_dns) {
+  DnsAnswer best;
+  int best_rank = -1;
+  for (const auto& candidate : resolver.candidates(name)) {
+    auto answer = (is_cluster_dns ? query_cluster_dns : query_public_dns)(cluster, candidate, type);
+    const bool exists = answer.status == DnsStatus::kFound;
+    if (exists && !answer.records.empty()) return answer;
+    if (exists) answer.reason = fmt::format("{} has no record of type {}", candidate, type);
+    const int rank = exists ? 4 : answer.service ? 3 : answer.is_about_cluster ? 2 : candidate == name ? 1 : 0;
+    if (rank > best_rank) best = std::move(answer);
+    best_rank = std::max(best_rank, rank);
+  }
+  return best;
+}
+
+std::string why_not_cluster_dns(const Party& client, const std::string& server) {
+  const auto text = fmt::format("the name server {} knows only public names", server);
+  if (!client.pod || uses_cluster_dns(client.pod->spec)) return text;
+  const auto& policy = client.pod->spec.dnsPolicy;
+  return policy == "ClusterFirst" ? text + "; a pod with hostNetwork needs dnsPolicy ClusterFirstWithHostNet"
+                                  : text + "; the pod has dnsPolicy " + policy;
+}
+
+}  // namespace
+
+std::string resolv_conf_text(const api::Pod& pod) {
+  api::PodDnsConfig config;
+  if (uses_cluster_dns(pod.spec)) {
+    config.nameservers = {kDnsAddress};
+    config.searches = {pod.metadata.namespace_ + ".svc.cluster.local", "svc.cluster.local", "cluster.local"};
+    config.options = {{"ndots", "5"}};
+  } else if (pod.spec.dnsPolicy != "None") {
+    config.nameservers = {kNodeDnsAddress};
+  }
+  if (const auto& own = pod.spec.dnsConfig) {
+    append_missing(config.nameservers, own->nameservers, kMaxNameservers);
+    append_missing(config.searches, own->searches, kMaxSearchDomains);
+    for (const auto& option : own->options) {
+      std::erase_if(config.options, [&](const auto& one) { return one.name == option.name; });
+      config.options.push_back(option);
+    }
+  }
+  auto text = config.searches.empty() ? "" : fmt::format("search {}\n", fmt::join(config.searches, " "));
+  for (const auto& server : config.nameservers) text += "nameserver " + server + "\n";
+  std::string options;
+  for (const auto& one : config.options) options += " " + one.name + (one.value.empty() ? "" : ":" + one.value);
+  return options.empty() ? text : text + "options" + options + "\n";
+}
+
+std::string hosts_text(const api::Pod& pod, const std::string& ip) {
+  const auto& spec = pod.spec;
+  const auto& host = spec.hostNetwork ? spec.nodeName : spec.hostname.empty() ? pod.metadata.name : spec.hostname;
+  auto text = fmt::format(
+      "# Kubernetes-managed hosts file{}.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
+      "fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n{}\t",
+      spec.hostNetwork ? " (host network)" : "", ip);
+  if (!spec.subdomain.empty() && !spec.hostNetwork) {
+    text += fmt::format("{}.{}.{}.svc.cluster.local\t", host, spec.subdomain, pod.metadata.namespace_);
+  }
+  text += host + (spec.hostAliases.empty() ? "\n" : "\n\n# Entries added by HostAliases.\n");
+  for (const auto& alias : spec.hostAliases)
+    text += fmt::format("{}\t{}\n", alias.ip, fmt::join(alias.hostnames, "\t"));
+  return text;
+}
+
+Resolver Resolver::parse(std::string_view resolv_conf, std::string_view hosts) {
+  Resolver resolver;
+  for (const auto& [key, words] : resolver_lines(resolv_conf)) {
+    if (key == "nameserver" && api::parse_ip(words[0]))
+      append_missing(resolver.nameservers, {words[0]}, kMaxNameservers);
+    if (key == "search") append_missing(resolver.searches = {}, words, kMaxSearchDomains);
+    for (const auto& word : words) {
+      if (key == "options" && word.starts_with("ndots:"))
+        resolver.ndots = parse_port_number(word.substr(6)).value_or(0);
+    }
+  }
+  if (resolver.nameservers.empty()) resolver.nameservers = {"127.0.0.1"};
+  for (auto& [ip, names] : resolver_lines(hosts)) {
+    if (api::parse_ip(ip)) resolver.hosts.push_back({ip, std::move(names)});
+  }
+  return resolver;
+}
+
+std::vector<std::string> Resolver::candidates(const std::string& name) const {
+  if (name.ends_with('.')) return {name.substr(0, name.size() - 1)};
+  std::vector<std::string> names;
+  for (const auto& domain : searches) names.push_back(name + "." + domain);
+  names.insert(std::ranges::count(name, '.') >= ndots ? names.begin() : names.end(), name);
+  return names;
+}
+
+DnsAnswer search_dns(const Cluster& cluster, const Party& client, const Resolver& resolver, const std::string& name,
+                     std::string_view type) {
+  if (name.empty() || name.size() > kMaxDnsNameBytes) return {DnsStatus::kNoSuchName, "a name has 1 to 253 characters"};
+  std::string obstacle;
+  for (const auto& server : resolver.nameservers) {
+    const auto way = find_route(cluster, client, server, {53, "UDP"}, [](const auto&, const auto&) { return 0; });
+    if (way.is_reached()) {
+      const bool is_cluster_dns = way.receiver != Receiver::kInternet;
+      auto answer = try_candidates(cluster, resolver, name, type, is_cluster_dns);
+      if (!is_cluster_dns && answer.status != DnsStatus::kFound) answer.reason = why_not_cluster_dns(client, server);
+      return answer;
+    }
+    if (obstacle.empty()) obstacle = fmt::format("DNS ({}, port 53/UDP) is out of reach: {}", server, way.reason);
+  }
+  return {DnsStatus::kTimedOut, obstacle};
+}
+
+DnsAnswer resolve(const Cluster& cluster, const Party& client, const Resolver& resolver, const std::string& name) {
+  if (api::parse_ip(name)) return {DnsStatus::kFound, "", {{name, "A", name}}};
+  for (const auto& [ip, names] : resolver.hosts) {
+    if (std::ranges::count(names, to_lower(name)) == 0) continue;
+    return {DnsStatus::kFound, fmt::format("/etc/hosts says that {} is {}", name, ip), {{names[0], "A", ip}}};
+  }
+  auto answer = search_dns(cluster, client, resolver, name, "A");
+  if (answer.status == DnsStatus::kFound && answer.addresses().empty()) answer.status = DnsStatus::kNoSuchName;
+  return answer;
+}
+
+}  // namespace kubeloop::kubelet_sim::traffic

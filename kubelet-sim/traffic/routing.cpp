@@ -1,0 +1,186 @@
+// Follows a connection: first a Service or a port of a node translates its address, then the NetworkPolicies of both
+// ends judge it, and at last somebody must listen. Source: kube-proxy in iptables mode.
+#include "kubelet-sim/traffic/routing.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+
+namespace kubeloop::kubelet_sim::traffic {
+namespace {
+
+// All other IPv4 addresses belong to the simulated internet.
+constexpr std::array kPrivateNetworks{"0.0.0.0/8",     "10.0.0.0/8",   "100.64.0.0/10",  "169.254.0.0/16",
+                                      "172.16.0.0/12", "192.0.2.0/24", "192.168.0.0/16", "224.0.0.0/3"};
+
+class RouteFinder {
+ public:
+  RouteFinder(const Cluster& cluster, const Party& client, const Port& port, const Chooser& choose)
+      : cluster_(cluster), client_(client), choose_(choose) {
+    route_.port = port;
+    route_.client_ip = client.ip;
+  }
+
+  Route to(const std::string& ip) {
+    const bool is_loopback = ip.starts_with("127.") || ip == "::1" || ip == "0.0.0.0";
+    const bool is_on_node = !client_.pod || client_.pod->spec.hostNetwork;
+    if (is_loopback && !is_on_node) return to_itself();
+    if (ip == kDnsAddress && port().number == 53) return arrive(Receiver::kDns, Party::of(dns_pod()));
+    const auto& address = is_loopback ? client_.ip : ip;
+    is_loopback_ = is_loopback;
+    const auto services = cluster_.services.with(address);
+    const auto nodes = cluster_.nodes.with(address);
+    std::string mismatch;
+    for (const auto* service : services) {
+      auto found = find_service_port(*service, std::to_string(port().number), port().protocol);
+      if (found) return to_service(*service, **found, ip == service->spec.clusterIP, client_.node);
+      mismatch = found.error();
+    }
+    if (!nodes.empty()) return to_node_port(*nodes[0], address);
+    if (services.empty()) return to_host(address);
+    return end(Outcome::kDropped,
+               is_ping() ? "the address of a Service answers only on its ports, not to a ping" : mismatch);
+  }
+
+ private:
+  const Port& port() const { return route_.port; }
+  bool is_ping() const { return port().protocol == "ICMP"; }
+  bool is_web_port() const { return port() == Port{80} || port() == Port{443}; }
+
+  Route end(Outcome outcome, std::string reason) {
+    route_.outcome = outcome;
+    route_.reason = std::move(reason);
+    return std::move(route_);
+  }
+
+  Route to_itself() {
+    is_loopback_ = true;
+    route_.client_ip = "127.0.0.1";
+    return arrive(Receiver::kPod, client_);
+  }
+
+  Route to_node_port(const api::Node& node, const std::string& ip) {
+    for (const auto* service : cluster_.services.with(fmt::format(":{}", port().number))) {
+      for (const auto& one : service->spec.ports) {
+        if (one.nodePort != port().number || one.protocol != port().protocol) continue;
+        route_.steps.push_back(
+            fmt::format("{} is a node port of Service {}", port().text(), full_name(service->metadata)));
+        if (service->spec.externalTrafficPolicy != "Local") route_.client_ip = ip;
+        return to_service(*service, one, false, node.metadata.name);
+      }
+    }
+    return to_host(ip);
+  }
+
+  // `node` is the one whose kube-proxy chooses the endpoint; "" = any.
+  Route to_service(const Service& service, const api::ServicePort& port, bool is_cluster_ip, const std::string& node) {
+    const auto name = full_name(service.metadata);
+    // A client on that node itself is not external, whichever address it uses.
+    const bool is_local =
+        !node.empty() && (is_cluster_ip ? service.spec.internalTrafficPolicy == "Local"
+                                        : service.spec.externalTrafficPolicy == "Local" && client_.node != node);
+    const auto backends = backends_of(cluster_, service, port, node, is_local);
+    if (backends.empty() && backends_of(cluster_, service, port, node, false).empty()) {
+      return end(Outcome::kRejected, why_no_endpoints(cluster_, service, &port));
+    }
+    if (backends.empty()) {
+      return end(Outcome::kDropped, fmt::format("Service {} has {}TrafficPolicy Local, and no ready endpoint on {}",
+                                                name, is_cluster_ip ? "internal" : "external", node));
+    }
+    const auto& chosen = backends[choose_(service, backends)];
+    route_.steps.push_back(fmt::format(
+        "Service {} sends port {} to {}:{}, {}", name, port.port, chosen.ip, chosen.port,
+        backends.size() == 1 ? "its only usable endpoint" : fmt::format("one of {} endpoints", backends.size())));
+    route_.port.number = chosen.port;
+    is_loopback_ = false;
+    if (name == "default/kubernetes") return arrive(Receiver::kApiServer, {nullptr, chosen.ip});
+    return to_host(chosen.ip);
+  }
+
+  // To an address that no Service translates.
+  Route to_host(const std::string& ip) {
+    if (auto nodes = cluster_.nodes.with(ip); !nodes.empty()) return to_node({nullptr, ip, nodes[0]->metadata.name});
+    if (client_.pod && ip == client_.ip) return arrive(Receiver::kPod, client_);
+    if (auto pods = cluster_.pods.with(ip); !pods.empty()) return arrive(Receiver::kPod, Party::of(*pods[0]));
+    if (ip == kIngressAddress && (is_web_port() || is_ping()))
+      return arrive(Receiver::kIngress, Party::of(ingress_pod()));
+    if (ip == kIngressAddress) return end(Outcome::kRejected, "the Ingress controller listens only on 80 and 443");
+    const bool is_private =
+        ip.contains(':') || std::ranges::any_of(kPrivateNetworks, [&](auto cidr) { return is_in_network(ip, cidr); });
+    if (!is_private || ip == kNodeDnsAddress) return arrive(Receiver::kInternet, {nullptr, ip});
+    return end(Outcome::kDropped, "no pod, Service or node has the address " + ip);
+  }
+
+  Route to_node(const Party& node) {
+    for (const auto* pod : cluster_.pods.with(node.ip)) {
+      if (pod->spec.hostNetwork && !is_ping() && why_closed(*pod).empty())
+        return arrive(Receiver::kPod, Party::of(*pod));
+      for (const auto* one : declared_ports(*pod)) {
+        if (one->hostPort != port().number || one->protocol != port().protocol) continue;
+        if (!one->hostIP.empty() && one->hostIP != "0.0.0.0" && one->hostIP != (is_loopback_ ? "127.0.0.1" : node.ip))
+          continue;
+        route_.steps.push_back(fmt::format("{} is a host port of pod {}", port().text(), full_name(pod->metadata)));
+        route_.port.number = static_cast<int>(one->containerPort);
+        return arrive(Receiver::kPod, Party::of(*pod));
+      }
+    }
+    if (is_web_port() && !cluster_.ingresses.all().empty()) return arrive(Receiver::kIngress, Party::of(ingress_pod()));
+    return arrive(Receiver::kNode, node);
+  }
+
+  // "" if a process of the pod takes the connection.
+  std::string why_closed(const api::Pod& pod) const {
+    if (is_ping() || !cluster_.open_ports) return "";
+    const auto name = full_name(pod.metadata);
+    std::vector<std::string> others;
+    for (const auto& open : cluster_.open_ports(pod)) {
+      if (open.port == port() && (is_loopback_ || !open.is_loopback_only)) return "";
+      if (open.port == port()) return fmt::format("pod {} listens on port {} only at 127.0.0.1", name, port().text());
+      others.push_back(open.port.text());
+    }
+    return fmt::format("nobody listens on port {} in pod {}{}{}", port().text(), name,
+                       others.empty() ? "" : ", only on ", fmt::join(others, ", "));
+  }
+
+  std::string receiver_words() const {
+    if (route_.receiver == Receiver::kApiServer) return "the API server";
+    if (route_.receiver == Receiver::kInternet) return route_.server.ip + " in the simulated internet";
+    return route_.receiver == Receiver::kIngress ? "the Ingress controller" : route_.server.text();
+  }
+
+  Route arrive(Receiver receiver, const Party& server) {
+    route_.receiver = receiver;
+    route_.server = server;
+    std::string permissions;
+    for (auto direction : {Direction::kEgress, Direction::kIngress}) {
+      const auto permission = check_policies(cluster_, direction, client_, server, port());
+      if (!permission.is_allowed) return end(Outcome::kDropped, permission.reason);
+      if (!permission.reason.empty()) permissions += "; " + permission.reason;
+    }
+    if (receiver == Receiver::kNode && !is_ping()) {
+      return end(Outcome::kRejected, fmt::format("{} has no node port or host port {}", server.text(), port().text()));
+    }
+    if (receiver == Receiver::kPod) {
+      if (auto why = why_closed(*server.pod); !why.empty()) return end(Outcome::kRejected, why);
+    }
+    return end(Outcome::kReached,
+               receiver_words() + " answers" + (is_ping() ? "" : " on port " + port().text()) + permissions);
+  }
+
+  const Cluster& cluster_;
+  const Party& client_;
+  const Chooser& choose_;
+  Route route_;
+  bool is_loopback_ = false;
+};
+
+}  // namespace
+
+Route find_route(const Cluster& cluster, const Party& client, const std::string& ip, const Port& port,
+                 const Chooser& choose) {
+  return RouteFinder(cluster, client, port, choose).to(ip);
+}
+
+}  // namespace kubeloop::kubelet_sim::traffic
