@@ -21,6 +21,27 @@ std::uint64_t big_endian(std::string_view bytes) {
   return value;
 }
 
+std::optional<Frame> read_websocket_frame(std::string_view bytes, bool is_masked) {
+  constexpr std::uint64_t kLargest = 32 << 20;
+  if (bytes.size() < 2) return std::nullopt;
+  Frame frame;
+  frame.size = bytes.size();
+  const auto code = static_cast<unsigned char>(bytes[1]);
+  if ((code >= 0x80) != is_masked) return frame;
+  const std::size_t length_bytes = (code & 0x7f) == 126 ? 2 : (code & 0x7f) == 127 ? 8 : 0;
+  const std::size_t head = 2 + length_bytes + (is_masked ? 4 : 0);
+  if (bytes.size() < head) return std::nullopt;
+  const std::uint64_t length = length_bytes == 0 ? code & 0x7fu : big_endian(bytes.substr(2, length_bytes));
+  if (length > kLargest) return frame;
+  if (length > bytes.size() - head) return std::nullopt;
+  frame.kind = static_cast<FrameKind>(bytes[0] & 15);
+  frame.is_last = (bytes[0] & 0x80) != 0;
+  const auto payload = bytes.substr(head, length);
+  frame.payload = is_masked ? unmasked(bytes.substr(head - 4, 4), payload) : std::string(payload);
+  frame.size = head + length;
+  return frame;
+}
+
 }  // namespace
 
 bool wants_websocket(const Headers& headers) {
@@ -62,24 +83,19 @@ void append_frame(std::string& out, FrameKind kind, std::string_view payload) {
   out += payload;
 }
 
-std::optional<ClientFrame> read_client_frame(std::string_view bytes) {
-  constexpr std::uint64_t kLargest = 32 << 20;
-  if (bytes.size() < 2) return std::nullopt;
-  ClientFrame frame;
-  frame.size = bytes.size();
-  const auto code = static_cast<unsigned char>(bytes[1]);
-  if (code < 0x80) return frame;  // without a mask
-  const std::size_t length_bytes = code == 0xfe ? 2 : code == 0xff ? 8 : 0;
-  const std::size_t head = 2 + length_bytes + 4;
-  if (bytes.size() < head) return std::nullopt;
-  const std::uint64_t length = length_bytes == 0 ? code & 0x7fu : big_endian(bytes.substr(2, length_bytes));
-  if (length > kLargest) return frame;
-  if (length > bytes.size() - head) return std::nullopt;
-  frame.kind = static_cast<FrameKind>(bytes[0] & 15);
-  frame.is_last = (bytes[0] & 0x80) != 0;
-  frame.payload = unmasked(bytes.substr(head - 4, 4), bytes.substr(head, length));
-  frame.size = head + length;
-  return frame;
+void append_client_frame(std::string& out, FrameKind kind, std::string_view payload) {
+  const std::size_t length_at = out.size() + 1;
+  append_frame(out, kind, payload);
+  out[length_at] |= '\x80';
+  out.insert(out.size() - payload.size(), 4, '\0');
+}
+
+std::optional<Frame> read_client_frame(std::string_view bytes) {
+  return read_websocket_frame(bytes, true);
+}
+
+std::optional<Frame> read_server_frame(std::string_view bytes) {
+  return read_websocket_frame(bytes, false);
 }
 
 ClientFrames take_client_frames(std::string_view bytes, std::string& replies) {

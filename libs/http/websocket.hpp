@@ -1,4 +1,4 @@
-// The server's side of a WebSocket (RFC 6455): the handshake, and frames as bytes. Pure. For a stream of messages to
+// A WebSocket (RFC 6455): the handshake, and frames as bytes. Pure. For a stream of messages to
 // the client (a watch), the session sends the body of the response as it is, answers the client's frames, and ends the
 // connection after it.
 #pragma once
@@ -26,15 +26,19 @@ enum class FrameKind : std::uint8_t { kMore = 0, kText = 1, kBinary = 2, kClose 
 // Appends a message as one frame, as servers send them: without a mask.
 void append_frame(std::string& out, FrameKind kind, std::string_view payload);
 
-// A frame from a client. A message may come in several: all but the first have the kind kMore.
-struct ClientFrame {
+// A message may come in several frames: all but the first have the kind kMore.
+struct Frame {
   FrameKind kind = FrameKind::kClose;  // also for bytes that are no frame
   bool is_last = true;                 // of its message
   std::string payload;
   std::size_t size = 0;  // of the frame
 };
 // Reads the frame at the beginning of `bytes`; nothing: it is not complete.
-std::optional<ClientFrame> read_client_frame(std::string_view bytes);
+std::optional<Frame> read_client_frame(std::string_view bytes);
+
+// The client's side. Its mask is zero: masks protect proxies from the scripts of web pages, and we run none.
+void append_client_frame(std::string& out, FrameKind kind, std::string_view payload);
+std::optional<Frame> read_server_frame(std::string_view bytes);
 
 // Takes the whole frames from the beginning of `bytes` and appends what must be answered to `replies`: pings with
 // pongs, a close with a close.

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "simulator/checks/ask_containers.hpp"
 #include "simulator/checks/match.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -28,6 +29,7 @@ std::string pods_with(const std::string& namespace_, const std::string& selector
 
 struct DescribeCheck {
   std::string operator()(const Expectation& expected) const { return describe(expected); }
+  std::string operator()(const ContainerCheck& check) const { return describe(check); }
 
   std::string operator()(const PlacementCheck& check) const {
     std::string what;

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "libs/base/time.hpp"
+#include "simulator/checks/text_check.hpp"
 #include "simulator/scenario/object_reference.hpp"
 
 namespace kubeloop::simulator {
@@ -98,12 +99,36 @@ struct LatencyCheck {
   std::vector<Limit> limits;
 };
 
+struct LogsCheck {
+  bool is_previous = false;          // of the container before the last restart
+  std::optional<std::int64_t> tail;  // only the last lines of each pod
+  TextCheck text;
+};
+
+// Whether a connection would succeed.
+struct ReachesCheck {
+  std::string to;           // HOST:PORT or a URL
+  bool is_blocked = false;  // it must fail
+  std::string reason;       // a part of the sentence that says which rule decides
+};
+
+// A question that only a kubelet can answer: see ask_containers.hpp.
+struct ContainerCheck {
+  std::string namespace_;
+  std::string pod, selector;  // at most one; ReachesCheck needs none, and then asks for an imaginary pod
+  std::string container;      // "" = the one that kubectl would choose
+  std::variant<ReachesCheck, LogsCheck, CommandCheck> asks;
+};
+
 struct Check {
   std::string say;   // the author's own failure message; may be empty
   std::string text;  // generated description: "pod/default/web is Ready"
   std::variant<Expectation, PlacementCheck, EventsCheck, OrderCheck, NoDowntimeCheck, ReachableCheck, WritesCheck,
-               LatencyCheck>
+               LatencyCheck, ContainerCheck>
       what;
+
+  // Whether the answer can change while no object does, so that the check must be repeated from time to time.
+  bool is_sampled() const { return std::holds_alternative<ContainerCheck>(what); }
 
   // Whether injected faults can make the check fail although the cluster behaves correctly: it measures quality
   // (latency, number of writes, downtime), or it needs events, which Kubernetes records on a best-effort basis only.

@@ -1,7 +1,8 @@
 // Runs checks against a live cluster. To wait for a check it polls the hub; checks over a span of time and checks about
-// the past use watches instead.
+// the past use watches instead. What no watch shows, such as a log, is sampled.
 #include "simulator/checks/check_runner.hpp"
 
+#include "simulator/checks/ask_containers.hpp"
 #include "simulator/scenario/object_reference.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -13,6 +14,7 @@ namespace {
 constexpr Duration kPollInterval = std::chrono::seconds(5);
 constexpr Duration kMinInterval = std::chrono::milliseconds(20);
 constexpr Duration kIntervalPerObject = std::chrono::milliseconds(1);
+constexpr Duration kSampleInterval = std::chrono::seconds(1);
 
 }  // namespace
 
@@ -30,6 +32,31 @@ ClusterWatch& CheckRunner::watch() {
 
 awaitable<void> CheckRunner::catch_up() {
   if (watch_) co_await watch_->catch_up();
+  std::vector<std::weak_ptr<SpanCheck>> sampled;
+  for (const auto& span : spans_) {
+    if (span->check().is_sampled()) sampled.push_back(span);
+  }
+  for (const auto& span : sampled) co_await sample(span);
+}
+
+awaitable<Result<std::string>> CheckRunner::ask(const Check& check) {
+  HubAccess hub{env_, hub_, client_};
+  co_return co_await ask_containers(hub, std::get<ContainerCheck>(check.what));
+}
+
+awaitable<bool> CheckRunner::sample(std::weak_ptr<SpanCheck> span) {
+  if (span.expired() || span.lock()->has_ended()) co_return false;
+  const Check& check = span.lock()->check();
+  auto answer = co_await ask(check);
+  if (auto running = span.lock()) running->add_sample(answer);
+  co_return true;
+}
+
+awaitable<void> CheckRunner::keep_sampling(std::weak_ptr<SpanCheck> span) {
+  for (bool is_running = true; is_running;) {
+    co_await sleep_for(env_, kSampleInterval);
+    is_running = co_await sample(span);
+  }
 }
 
 awaitable<Result<void>> CheckRunner::follow_history(std::vector<const Check*> checks) {
@@ -54,6 +81,11 @@ awaitable<Result<CheckResult>> CheckRunner::check_now(const Check& check) {
 }
 
 awaitable<Result<CheckResult>> CheckRunner::check_with(ReadView& read, const Check& check) {
+  if (check.is_sampled()) {
+    auto problem = co_await ask(check);
+    if (!problem) co_return failure(problem.error());
+    co_return CheckResult(with_say(check, *problem));
+  }
   auto past = history_.find(&check);
   if (past != history_.end()) {
     co_await watch_->catch_up();
@@ -77,25 +109,37 @@ awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duratio
     }
     Duration pause = kMinInterval;
     if (found) pause = std::max(pause, kIntervalPerObject * static_cast<std::int64_t>(found->objects_read));
-    co_await flow_.changed().wait_until(env_, std::min(deadline, now + kPollInterval));
+    if (check.is_sampled()) {
+      pause = kSampleInterval;
+    } else {
+      co_await flow_.changed().wait_until(env_, std::min(deadline, now + kPollInterval));
+    }
     co_await sleep_until(env_, std::min(deadline, now + pause));
   }
 }
 
 awaitable<Result<SpanCheck*>> CheckRunner::start_span(const Check& check, SpanCheck::Mode mode,
                                                       std::function<void()> on_update) {
-  auto followed = co_await watch().follow(kinds_of(check));
-  if (!followed) co_return std::unexpected(followed.error());
-  co_await watch_->catch_up();
-  auto& span = spans_.emplace_back(std::make_unique<SpanCheck>(check, mode, env_.clock));
-  span->begin(watch_->view());
+  auto span = std::make_shared<SpanCheck>(check, mode, env_.clock);
+  if (check.is_sampled()) {
+    auto first = co_await ask(check);
+    if (!first && mode != SpanCheck::Mode::kFollow) co_return failure(first.error());
+    span->add_sample(first);
+    tasks_.spawn("sample a check", keep_sampling(span));
+  } else {
+    auto followed = co_await watch().follow(kinds_of(check));
+    if (!followed) co_return std::unexpected(followed.error());
+    co_await watch_->catch_up();
+    span->begin(watch_->view());
+    watch_->add(*span);
+  }
   span->on_update(std::move(on_update));
-  watch_->add(*span);
+  spans_.push_back(span);
   co_return span.get();
 }
 
 void CheckRunner::stop_span(SpanCheck* span) {
-  watch_->remove(*span);
+  if (watch_) watch_->remove(*span);
   spans_.remove_if([span](const auto& held) { return held.get() == span; });
 }
 
@@ -116,7 +160,7 @@ awaitable<Result<void>> CheckRunner::wait_until_sustained(const Check& check, Du
     auto since = followed->holds_since();
     if (since && now >= *since + span) {
       // Changes written in the meantime may not have arrived yet.
-      co_await watch_->catch_up();
+      co_await catch_up();
       if (followed->holds_since() == since) co_return Result<void>();
       continue;
     }

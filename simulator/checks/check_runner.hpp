@@ -46,7 +46,7 @@ class CheckRunner {
   awaitable<Result<void>> wait_until_sustained(const Check& check, Duration span, Duration within, Instant deadline);
 
   // Follows the check until stop_span(); `on_update` (may be null) is called after every evaluation. 504 when the hub
-  // does not deliver the objects.
+  // does not deliver the objects, 503 when always or never get no first sample.
   awaitable<Result<SpanCheck*>> start_span(const Check& check, SpanCheck::Mode mode, std::function<void()> on_update);
   void stop_span(SpanCheck* span);
   // Waits until all running checks have seen everything that has been written by now.
@@ -61,6 +61,10 @@ class CheckRunner {
  private:
   // Like check_now; callers that poll keep `read`, which saves parsing unchanged objects.
   awaitable<Result<CheckResult>> check_with(ReadView& read, const Check& check);
+  // These are for sampled checks. `span` may be stopped while they wait.
+  awaitable<Result<std::string>> ask(const Check& check);
+  awaitable<bool> sample(std::weak_ptr<SpanCheck> span);  // false: the span is over
+  awaitable<void> keep_sampling(std::weak_ptr<SpanCheck> span);
   // Created on first use, so that a run that follows nothing is not affected by watches.
   ClusterWatch& watch();
   awaitable<Result<void>> judge_in_time(const NamedCheck& named, Duration at_least);
@@ -73,7 +77,7 @@ class CheckRunner {
   bool replays_history_;
   std::unique_ptr<ClusterWatch> watch_;
   std::map<const Check*, std::unique_ptr<SpanCheck>> history_;
-  std::list<std::unique_ptr<SpanCheck>> spans_;
+  std::list<std::shared_ptr<SpanCheck>> spans_;  // sampling tasks have weak pointers
 };
 
 }  // namespace kubeloop::simulator

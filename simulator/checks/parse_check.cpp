@@ -78,8 +78,9 @@ Expectation parse_expectation(Source& source, Fields& fields, const std::string&
 }
 
 const std::vector<std::string>& check_keys() {
-  static const std::vector<std::string> kCheckKeys = {"object",     "objects",   "placement", "events", "order",
-                                                      "noDowntime", "reachable", "writes",    "latency"};
+  static const std::vector<std::string> kCheckKeys = {"object",  "objects",    "placement", "events",
+                                                      "order",   "noDowntime", "reachable", "writes",
+                                                      "latency", "logs",       "exec-in",   "reaches"};
   return kCheckKeys;
 }
 
@@ -173,6 +174,12 @@ Check parse_check(Source& source, Fields& fields, const std::string& pointer, Ch
     check.what = parse_no_downtime(source, *fields.get(key), at);
   } else if (key == "reachable") {
     check.what = parse_reachable(source, *fields.get(key), at);
+  } else if (key == "logs") {
+    check.what = parse_logs(source, *fields.get(key), at);
+  } else if (key == "exec-in") {
+    check.what = parse_exec_in(source, *fields.get(key), at);
+  } else if (key == "reaches") {
+    check.what = parse_reaches(source, *fields.get(key), at);
   } else if (key == "writes") {
     check.what = parse_writes(source, *fields.get(key), at);
   } else {

@@ -43,6 +43,12 @@ NoDowntimeCheck parse_no_downtime(Source& source, const nlohmann::json& value, c
 ReachableCheck parse_reachable(Source& source, const nlohmann::json& value, const std::string& pointer);
 WritesCheck parse_writes(Source& source, const nlohmann::json& value, const std::string& pointer);
 LatencyCheck parse_latency(Source& source, const nlohmann::json& value, const std::string& pointer);
+// These are in parse_container_checks.cpp.
+ContainerCheck parse_logs(Source& source, const nlohmann::json& value, const std::string& pointer);
+ContainerCheck parse_exec_in(Source& source, const nlohmann::json& value, const std::string& pointer);
+ContainerCheck parse_reaches(Source& source, const nlohmann::json& value, const std::string& pointer);
+// The keys command, stdin, within, exitCode, stdout and stderr.
+CommandCheck parse_command_check(Source& source, Fields& fields);
 
 // The keys condition, matches, shows, absent and event of an object.
 void parse_object_state(Source& source, Fields& fields, const std::string& pointer, Expectation& expected);

@@ -78,6 +78,8 @@ struct PlanReads {
   Result<Reads> operator()(const OrderCheck&) const { return Reads(); }
   Result<Reads> operator()(const WritesCheck&) const { return Reads(); }
   Result<Reads> operator()(const LatencyCheck&) const { return Reads(); }
+  // This one reads for itself: see ask_containers().
+  Result<Reads> operator()(const ContainerCheck&) const { return Reads(); }
 };
 
 Status unreadable_answer() {

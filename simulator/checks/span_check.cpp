@@ -18,7 +18,7 @@ void SpanCheck::begin(const ClusterView& view) {
 }
 
 void SpanCheck::on_change(const ClusterView& view, const ViewChange& change) {
-  if (!kinds_.contains(change.plural) || (end_ && clock_.now() >= *end_)) return;
+  if (!kinds_.contains(change.plural) || has_ended()) return;
   tracker_->apply(view, change);
   has_changed_ = true;
 }
@@ -29,14 +29,23 @@ void SpanCheck::on_settled(const ClusterView& view) {
 }
 
 void SpanCheck::on_commit(const FlowEvent& event) {
-  if (!std::holds_alternative<WritesCheck>(check_.what) || (end_ && clock_.now() >= *end_)) return;
+  if (!std::holds_alternative<WritesCheck>(check_.what) || has_ended()) return;
   tracker_->on_commit(event);
   evaluate_now(ClusterView(), fmt::format("at revision {} ({})", event.revision, api::format_micro_time(event.time)));
 }
 
 void SpanCheck::evaluate_now(const ClusterView& view, const std::string& when) {
   has_changed_ = false;
-  problem_ = tracker_->problem(view);
+  record(tracker_->problem(view), when);
+}
+
+void SpanCheck::add_sample(const Result<std::string>& answer) {
+  if (has_ended() || (!answer && mode_ != Mode::kFollow)) return;
+  record(answer ? *answer : answer.error().message, "at " + api::format_micro_time(clock_.wall()));
+}
+
+void SpanCheck::record(std::string problem, const std::string& when) {
+  problem_ = std::move(problem);
   bool holds = problem_.empty();
   if (holds) {
     has_held_ = true;

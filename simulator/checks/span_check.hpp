@@ -30,6 +30,12 @@ class SpanCheck final : public ViewListener {
   // Ends the span: changes from `end` on are ignored.
   void ignore_changes_from(Instant end) { end_ = end; }
 
+  // For a sampled check, instead of begin() and the changes: `answer` is its problem now. An error says nothing about
+  // the check: it violates neither always nor never, but interrupts the time for which the check has held.
+  void add_sample(const Result<std::string>& answer);
+  const Check& check() const { return check_; }
+  bool has_ended() const { return end_ && clock_.now() >= *end_; }
+
   void on_change(const ClusterView& view, const ViewChange& change) override;
   void on_settled(const ClusterView& view) override;
   void on_commit(const FlowEvent& event) override;
@@ -48,6 +54,7 @@ class SpanCheck final : public ViewListener {
 
  private:
   void evaluate_now(const ClusterView& view, const std::string& when);
+  void record(std::string problem, const std::string& when);
 
   const Check& check_;
   Mode mode_;

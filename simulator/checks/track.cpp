@@ -17,6 +17,7 @@ struct MakeTracker {
   std::unique_ptr<CheckTracker> operator()(const ReachableCheck& check) const { return track_reachable(check); }
   std::unique_ptr<CheckTracker> operator()(const WritesCheck& check) const { return track_writes(check); }
   std::unique_ptr<CheckTracker> operator()(const LatencyCheck& check) const { return track_latency(check); }
+  std::unique_ptr<CheckTracker> operator()(const ContainerCheck&) const { return nullptr; }
 };
 
 using Resources = std::vector<api::Resource>;
@@ -49,6 +50,7 @@ struct FindKinds {
   Resources operator()(const ReachableCheck&) const { return {api::kServices, api::kPods, api::kEndpointSlices}; }
   Resources operator()(const WritesCheck&) const { return {}; }
   Resources operator()(const LatencyCheck&) const { return {api::kPods, api::kEvents}; }
+  Resources operator()(const ContainerCheck&) const { return {}; }
 };
 
 }  // namespace

@@ -27,11 +27,11 @@ class CheckTracker {
   virtual std::string problem(const ClusterView& view) const = 0;
 };
 
-// `check` must outlive the tracker.
+// `check` must outlive the tracker. Null for a sampled check, which objects do not answer.
 std::unique_ptr<CheckTracker> track(const Check& check);
 
 // Evaluates the check for the objects as they are, without history. Returns "" or the problem. Checks that need history
-// (order, writes, latency) see only what the objects themselves show.
+// (order, writes, latency) see only what the objects themselves show. Not for sampled checks.
 std::string evaluate(const ClusterView& view, const Check& check);
 
 // The resources that the check looks at, without unknown kinds.

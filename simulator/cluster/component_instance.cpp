@@ -50,6 +50,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
 awaitable<void> ComponentInstance::end() {
   if (scheduler) co_await scheduler->stop();
   if (controller_manager) co_await controller_manager->stop();
+  if (kubelet_port) co_await kubelet_port->stop();
   if (kubelet_sim) co_await kubelet_sim->stop();
   tasks.stop();
   co_await tasks.join();

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "libs/base/task_group.hpp"
-#include "libs/http/transport.hpp"
+#include "libs/http/wire_transport.hpp"
 #include "simulator/cluster/component_gate.hpp"
 #include "simulator/faults/faulty_transport.hpp"
 
@@ -49,6 +49,8 @@ struct ComponentInstance {
   std::unique_ptr<scheduler::Scheduler> scheduler;
   std::unique_ptr<controller_manager::ControllerManager> controller_manager;
   std::unique_ptr<kubelet_sim::KubeletSim> kubelet_sim;
+  // Where kubelet-sim answers the hub. Only bytes pass, so no stream of a client points into an instance that has died.
+  std::unique_ptr<http::WireTransport> kubelet_port;
 };
 
 }  // namespace kubeloop::simulator

@@ -76,14 +76,15 @@ std::unique_ptr<http::CuttableTransport> VirtualCluster::State::connect(const st
   return std::make_unique<ObservedLink>(std::move(transport), *options.observer, env.clock, last_stream);
 }
 
-// Returns what is there now, also to those who want to follow.
 awaitable<Result<http::Response>> KubeletLink::send(http::Request request) {
   auto* kubelets = find_();
   auto path = request.target.find('/', std::string_view("https://").size());
-  if (!kubelets || path == std::string::npos) co_return failure(503, "ServiceUnavailable", "");
+  bool is_for_kubelet = path != std::string::npos && request.target.substr(0, path).ends_with(":10250");
+  if (!kubelets || !is_for_kubelet) co_return failure(503, "ServiceUnavailable", "");
   request.target.erase(0, path);
-  if (!request.target.starts_with("/containerLogs/")) co_return failure(503, "ServiceUnavailable", "");
-  co_return kubelet_sim::serve_log(*kubelets, request, false);
+  auto response = co_await kubelets->send(std::move(request));
+  if (!response) response.error().message.clear();  // the hub says it better: it knows the address
+  co_return response;
 }
 
 awaitable<Result<void>> VirtualCluster::State::start_hub() {
@@ -219,6 +220,12 @@ void VirtualCluster::State::start_instance(const std::string& name) {
     instance->faults.arm_exception(options.throws_at.substr(name.size() + 1));
   }
   auto running = instance->create(name, base, options, added_nodes, stopped_by_scenario);
+  if (instance->kubelet_sim) {
+    // The sessions freeze with the component. Their timers do not: the hub's side of a connection uses them too.
+    Env port(base.executor, network.clock, network.rng, network.log, network.faults);
+    auto serve = kubelet_sim::node_control_handler(*instance->kubelet_sim);
+    instance->kubelet_port = std::make_unique<http::WireTransport>(std::move(port), std::move(serve), http::Peer());
+  }
   instance->tasks.spawn(name, run_instance(name, std::move(running)));
   instances[name] = std::move(instance);
   exit_reasons.erase(name);

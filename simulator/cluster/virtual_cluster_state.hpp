@@ -14,14 +14,14 @@
 
 namespace kubeloop::simulator {
 
-// Carries the hub's requests for logs to kubelet-sim, whatever the address of the node is.
+// Carries the hub's requests for kubelets to kubelet-sim, whatever the address of the node is.
 class KubeletLink final : public http::Transport {
  public:
-  explicit KubeletLink(std::function<kubelet_sim::KubeletSim*()> find) : find_(std::move(find)) {}
+  explicit KubeletLink(std::function<http::Transport*()> find) : find_(std::move(find)) {}
   awaitable<Result<http::Response>> send(http::Request request) override;
 
  private:
-  std::function<kubelet_sim::KubeletSim*()> find_;  // null while it is dead
+  std::function<http::Transport*()> find_;  // null while it is dead
 };
 
 struct VirtualCluster::State {
@@ -84,7 +84,7 @@ struct VirtualCluster::State {
   std::unique_ptr<apiserver::LogStore> store;  // of the current hub
   KubeletLink kubelet_link{[this] {
     auto it = instances.find("kubelet-sim");
-    return it == instances.end() ? nullptr : it->second->kubelet_sim.get();
+    return it == instances.end() ? nullptr : it->second->kubelet_port.get();
   }};
   std::unique_ptr<apiserver::Hub> hub;
   bool is_hub_dying = false;  // the next hub starts only after this one has been destroyed

@@ -44,6 +44,8 @@ Step parse_assert(Source& source, const nlohmann::json& value, const std::string
 Step parse_always(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_never(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_eventually(Source& source, const nlohmann::json& value, const std::string& pointer);
+Step parse_exec(Source& source, const nlohmann::json& value, const std::string& pointer);
+Step parse_exec_in_step(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_sustained(Source& source, const nlohmann::json& value, const std::string& pointer);
 
 // parse_bulk_steps.cpp: steps that create many objects, and the templates for them.
@@ -55,14 +57,6 @@ inline constexpr std::int64_t kMaxArrivalsPerSecond = 10'000;
 void parse_templates(Source& source, Fields& spec);
 Step parse_create(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_load(Source& source, const nlohmann::json& value, const std::string& pointer);
-
-// parse_exec_step.cpp
-inline constexpr std::size_t kMaxCommandWords = 1000;
-inline constexpr std::size_t kMaxStdinBytes = 1u << 20;
-inline constexpr std::size_t kMaxTextChecks = 100;
-inline constexpr std::size_t kMaxPatternBytes = 1000;  // of a regular expression
-
-Step parse_exec(Source& source, const nlohmann::json& value, const std::string& pointer);
 
 // parse_faults.cpp: faults, such as {node: node-2, kind: stop, for: 30s}.
 // Reads the keys of one fault; the caller may read keys of its own and then calls finish().

@@ -1,4 +1,4 @@
-// Parses the steps that check the cluster: wait, assert, always, never, eventually, sustained.
+// Parses the steps that check the cluster: wait, assert, always, never, eventually, sustained, exec, exec-in.
 #include "simulator/scenario/parse.hpp"
 
 #include "simulator/checks/parse_check.hpp"
@@ -85,6 +85,29 @@ Step parse_sustained(Source& source, const json& value, const std::string& point
   step.text = "wait until " + sustained.check.text + " for " + format_duration(sustained.span) +
               " without interruption, within " + format_duration(sustained.within);
   step.action = std::move(sustained);
+  return step;
+}
+
+Step parse_exec(Source& source, const json& value, const std::string& pointer) {
+  Fields fields(source, value, pointer, "an exec step");
+  ExecStep exec{parse_command_check(source, fields)};
+  fields.require("within");
+  fields.finish();
+  Step step;
+  step.text = "run " + describe(exec) + ", within " + format_duration(exec.within);
+  step.time = StepTime::kReal;
+  step.action = std::move(exec);
+  return step;
+}
+
+// Short for assert: {exec-in: ...}.
+Step parse_exec_in_step(Source& source, const json& value, const std::string& pointer) {
+  Check check;
+  check.what = parse_exec_in(source, value, pointer);
+  check.text = describe(check);
+  Step step;
+  step.text = check.text;
+  step.action = AssertStep{std::move(check)};
   return step;
 }
 

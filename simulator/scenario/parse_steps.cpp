@@ -1,5 +1,5 @@
 // Parses spec.steps: the options that all steps share, and every step that has no parser in parse_check_steps.cpp,
-// parse_bulk_steps.cpp, parse_exec_step.cpp or parse_faults.cpp.
+// parse_bulk_steps.cpp or parse_faults.cpp.
 #include "simulator/scenario/parse.hpp"
 
 #include <fmt/format.h>
@@ -341,7 +341,8 @@ const std::map<std::string, StepParser>& step_parsers() {
       {"scale", parse_scale},         {"undo", parse_undo},           {"drain", parse_drain},
       {"create", parse_create},       {"load", parse_load},           {"exec", parse_exec},
       {"always", parse_always},       {"never", parse_never},         {"eventually", parse_eventually},
-      {"sustained", parse_sustained}, {"fault", parse_fault_step},    {"heal", parse_heal_step}};
+      {"sustained", parse_sustained}, {"fault", parse_fault_step},    {"heal", parse_heal_step},
+      {"exec-in", parse_exec_in_step}};
   return kParsers;
 }
 

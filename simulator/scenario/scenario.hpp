@@ -111,20 +111,8 @@ struct LoadStep {
   Duration lifetime_spread{};        // the lifetime varies by up to this much in both directions
   bool is_in_background = false;
 };
-// Conditions on the output of a program; unset ones are not checked.
-struct TextCheck {
-  std::vector<std::string> contains;
-  std::optional<std::string> matches;  // ECMAScript regular expression, searched anywhere
-  std::optional<std::string> equals;   // newlines at both ends are ignored
-};
 // Runs a program outside the cluster. Real time only.
-struct ExecStep {
-  std::vector<std::string> command;
-  std::string stdin_text;
-  Duration within{};
-  int exit_code = 0;
-  TextCheck out, err;
-};
+struct ExecStep : CommandCheck {};
 // Injects a fault.
 struct FaultStep {
   Fault fault;

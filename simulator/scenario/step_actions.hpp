@@ -24,9 +24,6 @@ std::string eviction_of(const std::string& namespace_, const std::string& name);
 // paused. Source: kubectl's DeploymentRollbacker.
 awaitable<Result<void>> undo_rollout(client::ApiClient& client, const UndoStep& step);
 
-// Returns "" when `text` meets the check, else the difference. `name` is what messages call the text, such as "stdout".
-std::string check_text(const TextCheck& check, const std::string& text, const std::string& name);
-
 // Runs the programs of exec steps, with their own kubeconfig for the cluster and in a temporary folder. The steps of a
 // run share the folder, which is deleted with this object. Works in real time only.
 class ProgramRunner {

@@ -40,7 +40,7 @@ class ExistenceLint {
     if (may_exist(inventory_, *kind, namespace_, path->name, index)) return;
     bool is_absent = is_true(*step.value, "absent");
     if (is_absent && step.name == "assert") return;  // the assertion may be there to show this
-    if (step.value->contains("event")) return;  // a check for events does not need the object itself
+    if (step.value->contains("event")) return;       // a check for events does not need the object itself
     std::string at = step.pointer + "/object";
     if (is_absent) {
       source_.warn("KL311", at, step.text("object") + " is never created, so it is absent from the beginning",
@@ -54,6 +54,15 @@ class ExistenceLint {
     } else {
       source_.warn("KL304", at, "nothing creates " + step.text("object"), nearest(*kind, *path, namespace_));
     }
+  }
+
+  // `check` is the value of logs, exec-in or reaches.
+  void check_asked_pod(const ListedStep& check, std::size_t index) {
+    const auto& kind = *find_served_kind("pod");
+    ObjectPath path{"pod", check.text("namespace").empty() ? "default" : check.text("namespace"), check.text("pod")};
+    if (path.name.empty() || may_exist(inventory_, kind, path.namespace_, path.name, index)) return;
+    source_.warn("KL304", check.pointer + "/pod", "no earlier step creates " + path.text(),
+                 nearest(kind, path, path.namespace_));
   }
 
   void check_duplicates() {
@@ -124,7 +133,13 @@ class ExistenceLint {
 void check_existence(Source& source, const Inventory& inventory) {
   ExistenceLint checker(source, inventory);
   for (std::size_t i = 0; i < inventory.steps.size(); ++i) {
-    if (names_an_object(inventory.steps[i])) checker.check_named(i);
+    const auto& step = inventory.steps[i];
+    if (step.name == "exec-in") checker.check_asked_pod(step, i);
+    if (!names_an_object(step)) continue;
+    checker.check_named(i);
+    for (const char* key : {"logs", "exec-in", "reaches"}) {
+      if (step.value->contains(key)) checker.check_asked_pod({key, step.pointer + "/" + key, &step.value->at(key)}, i);
+    }
   }
   checker.check_duplicates();
   checker.check_namespaces();

@@ -94,6 +94,10 @@ spec:
   - eventually: {object: deployment/default/web}
   - sustained: {object: deployment/default/web, condition: Available, for: 5s, within: 1m}
   - sustained: {reachable: {service: web}, for: 5s, within: 1m}
+  - exec-in: {pod: small-1, namespace: default, container: main, command: [cat], stdin: a, within: 5s, exitCode: 0, stdout: {equals: a}, stderr: {lacks: b}}
+  - wait: {exec-in: {selector: app=web, command: ["true"]}, within: 1m}
+  - wait: {logs: {selector: app=web, container: main, previous: false, tail: 5, contains: a, lacks: [b], equals: a, matches: a}, within: 1m}
+  - always: {reaches: {pod: small-1, to: "web:80", blocked: true, reason: NetworkPolicy}}
   - assert: {writes: {by: scheduler, verb: create, resource: pods, count: {$lt: 1000}}}
   - assert: {latency: {from: created, to: ready, of: {selector: app=web, namespace: default}, p50: 20s, p90: "<30s", p99: 1m, max: 2m}}
   - wait: {object: deployment/default/web, shows: {READY: 2/2, UP-TO-DATE: {$gte: 1}}, notBefore: 1s, within: 60s}
