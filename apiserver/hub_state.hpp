@@ -1,6 +1,7 @@
 // The parts of one hub. The registry and the background tasks work with all of them; everything else takes only the
 // part that it needs. Owned by the Hub, and by its requests and background tasks while they run. Single-threaded.
 #pragma once
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -25,6 +26,9 @@ struct QuotaLocks {
   Signal released;               // notified when one is unlocked
 };
 
+// What kubelets have reported about CPU and memory, by node (registry/resource_metrics.cpp).
+using UsageSamples = std::map<std::string, std::shared_ptr<const nlohmann::json>>;
+
 struct HubState {
   HubState(Env e, Store& s, HubOptions o);
 
@@ -46,6 +50,7 @@ struct HubState {
   Signal conditions_due;  // an object has changed on which the conditions depend that the hub maintains
 
   QuotaLocks quota_locks;
+  UsageSamples samples;  // of the last second
   // Separate random streams, so that an additional draw from one does not change the others.
   Rng uids, names, timeouts;
   TaskGroup tasks;

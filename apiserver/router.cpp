@@ -53,6 +53,7 @@ awaitable<http::Response> route_verb(HubPtr hub, RequestPtr ctx, Endpoint endpoi
   if (auto refusal = media_type_error(ctx->request, is_read_of_collection)) co_return status_response(*ctx, *refusal);
   if (is_review(*endpoint.kind)) co_return co_await review(hub, ctx, endpoint);
   if (endpoint.kind->kind == "ComponentStatus") co_return co_await component_status(hub, ctx, endpoint);
+  if (endpoint.kind->group == "metrics.k8s.io") co_return co_await resource_metrics(hub, ctx, endpoint);
   if (verb == "get") co_return co_await get(hub, ctx, endpoint);
   if (verb == "list") co_return co_await list(hub, ctx, endpoint);
   if (verb == "watch") co_return co_await watch(hub, ctx, endpoint);

@@ -85,7 +85,7 @@ struct GroupPriority {
   std::string_view group;
   int group_priority, version_priority;
 };
-constexpr std::array<GroupPriority, 19> kGroupPriorities{{
+constexpr std::array<GroupPriority, 20> kGroupPriorities{{
     {"", 18000, 1},
     {"apps", 17800, 15},
     {"events.k8s.io", 17750, 15},
@@ -105,6 +105,7 @@ constexpr std::array<GroupPriority, 19> kGroupPriorities{{
     {"discovery.k8s.io", 16200, 15},
     {"resource.k8s.io", 16200, 21},
     {"flowcontrol.apiserver.k8s.io", 16100, 21},
+    {"metrics.k8s.io", 100, 100},
 }};
 
 struct NewObject {

@@ -238,6 +238,11 @@ bool KubeletSim::is_node_running(std::string_view name) const {
   return node && node->agent;
 }
 
+const NodeProfile* KubeletSim::find_node(std::string_view name) const {
+  auto* node = state_->find(name);
+  return node ? &node->profile : nullptr;
+}
+
 std::vector<std::string> KubeletSim::node_names() const {
   std::vector<std::string> names;
   for (const auto& [name, node] : state_->all_nodes) names.push_back(name);

@@ -57,6 +57,7 @@ class KubeletSim {
   // Adds and starts a node with the default capacity. Returns 409 when the name is taken.
   Result<void> add_node(std::string name);
   bool is_node_running(std::string_view name) const;
+  const NodeProfile* find_node(std::string_view name) const;  // null when it is not simulated here
   std::vector<std::string> node_names() const;
 
   // The pod NAMESPACE/NAME if it is bound to a node; null otherwise.

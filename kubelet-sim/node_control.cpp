@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/metrics/usage.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/http/url.hpp"
 
@@ -39,6 +40,7 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
   if (request.target.starts_with("/portForward/")) return serve_port_forward(sim, request);
   if (request.target.starts_with("/reach/")) return traffic::serve_reach(sim.cluster(), request);
   auto url = http::parse_url(request.target);
+  if (url.path == "/kubeloop/v1/usage") return serve_usage(sim, request);
   const auto& parts = url.segments;
   bool is_ours = parts.size() >= 3 && parts[0] == "kubeloop" && parts[1] == "v1" && parts[2] == "nodes";
   if (!is_ours || (parts.size() != 3 && parts.size() != 5)) return answer(404, "no such path: " + url.path);

@@ -64,6 +64,8 @@ constexpr Entry kEntries[] = {
     {"podtemplates", &kPodTemplatePrinter},
     {"replicationcontrollers", &kReplicaSetPrinter},
     {"statefulsets.apps", &kStatefulSetPrinter},
+    {"nodes.metrics.k8s.io", &kUsagePrinter},
+    {"pods.metrics.k8s.io", &kUsagePrinter},
     {"scales.autoscaling", &kScalePrinter},
     {"networkpolicies.networking.k8s.io", &kNetworkPolicyPrinter},
     {"ingresses.networking.k8s.io", &kIngressPrinter},

@@ -110,6 +110,7 @@ extern const TablePrinter kServicePrinter;
 extern const TablePrinter kStorageClassPrinter;
 extern const TablePrinter kVolumeAttachmentPrinter;
 extern const TablePrinter kStatefulSetPrinter;
+extern const TablePrinter kUsagePrinter;
 extern const TablePrinter kWebhookConfigurationPrinter;
 
 }  // namespace kubeloop::apiserver

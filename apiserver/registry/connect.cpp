@@ -75,7 +75,10 @@ class Locator {
   Result<Location> kubelet(const std::string& node) const {
     auto object = find("nodes", node);
     if (!object) return std::unexpected(object.error());
-    const Json& status = member((*object)->object->document(), "status");
+    return kubelet_of((*object)->object->document());
+  }
+  static Result<Location> kubelet_of(const Json& node) {
+    const Json& status = member(node, "status");
     const Json& addresses = member(status, "addresses");
     Location out;
     out.scheme = "https";
@@ -87,7 +90,7 @@ class Locator {
     if (out.host.empty()) return failure(api::plain_error("no preferred addresses found; known addresses: []"));
     const auto port = number_at(member(member(status, "daemonEndpoints"), "kubeletEndpoint"), "Port");
     out.port = std::to_string(port > 0 ? port : 10250);
-    const Json& annotations = member(member((*object)->object->document(), "metadata"), "annotations");
+    const Json& annotations = member(member(node, "metadata"), "annotations");
     out.served_at = text_at(annotations, "kubeloop.dev/served-at");
     return out;
   }
@@ -263,6 +266,12 @@ Status unreachable(const RequestContext& ctx, const Location& location, const st
 }
 
 }  // namespace
+
+Result<std::string> kubelet_url(const Json& node) {
+  const auto location = Locator::kubelet_of(node);
+  if (!location) return std::unexpected(location.error());
+  return location->real_url();
+}
 
 awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint) {
   const bool is_proxy = ctx->info.subresource == "proxy", is_log = ctx->info.subresource == "log";

@@ -169,7 +169,7 @@ class ListWriter {
     std::string metadata;
     if (!page.continue_token.empty()) metadata += R"("continue":")" + page.continue_token + R"(",)";
     if (page.remaining) metadata += fmt::format(R"("remainingItemCount":{},)", *page.remaining);
-    metadata += fmt::format(R"("resourceVersion":"{}")", page.revision);
+    if (page.revision != 0) metadata += fmt::format(R"("resourceVersion":"{}")", page.revision);
     auto meta_version = "meta.k8s.io/" + output_.format.transform_version;
     auto begin = [&](std::string_view kind, std::string_view version) {
       out_ += fmt::format(R"({{"kind":"{}","apiVersion":"{}","metadata":{{{}}},)", kind, version, metadata);

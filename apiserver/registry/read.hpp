@@ -28,7 +28,7 @@ awaitable<Result<Snapshot>> take_snapshot(HubPtr hub, Endpoint endpoint, std::st
 // The objects of a snapshot that match the selectors, up to its limit, with their content.
 struct Page {
   std::vector<StoredObjectPtr> objects;
-  Revision revision = 0;
+  Revision revision = 0;                  // 0: the objects are computed, not stored
   std::string continue_token;             // "" on the last page
   std::optional<std::int64_t> remaining;  // objects after this page; only known without selectors
 

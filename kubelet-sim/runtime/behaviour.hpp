@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "kubelet-sim/metrics/usage_curve.hpp"
 #include "kubelet-sim/runtime/image.hpp"
 #include "kubelet-sim/runtime/pod_runtime.hpp"
 #include "libs/api/views/pod.hpp"
@@ -78,6 +79,7 @@ struct Behaviour {
   std::vector<std::string> create_errors;  // "": the container can be created
   std::vector<std::string> start_errors;   // "": its process can be started
   StopBehaviour stop;
+  UsageBehaviour usage;
   ProbeScript startup, liveness, readiness;
   HookBehaviour post_start, pre_stop;
   std::string message;             // what it writes to its termination log
@@ -108,6 +110,8 @@ T entry_for(const std::vector<T>& list, int attempt) {
 //                             "2s" | "2s exit 1" | "forever"
 //   kubeloop.dev/createError, kubeloop.dev/startError
 //                             the runtime's message, or a list; "ok": no error
+//   kubeloop.dev/cpu, kubeloop.dev/memory
+//                             "250m" | "ramp 10Mi to 500Mi in 5m" | "wave 100m to 900m every 10m"
 //   kubeloop.dev/message      what the container writes to its termination log
 //   kubeloop.dev/log          the last lines that it prints
 // Invalid annotations are ignored. If several rules match an image, later ones take precedence.

@@ -182,9 +182,9 @@ bool apply_pulls(Behaviour& behaviour, std::string_view text) {
 }  // namespace
 
 const std::vector<std::string>& behaviour_names() {
-  static const std::vector<std::string> kNames = {"createError", "liveness",   "log",     "message",
-                                                  "postStart",   "preStop",    "pull",    "readiness",
-                                                  "run",         "startError", "startup", "stop"};
+  static const std::vector<std::string> kNames = {"cpu",     "createError", "liveness", "log",  "memory",
+                                                  "message", "postStart",   "preStop",  "pull", "readiness",
+                                                  "run",     "startError",  "startup",  "stop"};
   return kNames;
 }
 
@@ -195,6 +195,7 @@ std::vector<std::string> sandbox_errors(const api::Pod& pod) {
 }
 
 bool apply_behaviour(Behaviour& behaviour, std::string_view name, std::string_view text) {
+  if (name == "cpu" || name == "memory") return behaviour.usage.set(name, text);
   if (name == "pull") return apply_pulls(behaviour, text);
   if (name == "run") return assign_if_read(behaviour.runs, parse_attempts<RunBehaviour>(text, parse_run));
   if (name == "stop") return assign_if_read(behaviour.stop, parse_stop(text));

@@ -112,10 +112,12 @@ void parse_behaviour(Source& source, const json& value, const std::string& point
       rule.texts[name] = text;
     } else if (!text.empty()) {
       source.fail(fields.pointer(name), "\"" + text + "\" is not a behaviour for \"" + name + "\", like " +
-                                            (name == "pull"   ? "3s, not-found, denied or timeout"
-                                             : name == "run"  ? "forever, 90s, \"5s exit 1 x3, forever\" or 2m oom"
-                                             : name == "stop" ? "ignore, 2s or \"2s exit 3\""
-                                                              : "ok, fail or \"fail 60s-90s, 120s-\""));
+                                            (name == "pull"     ? "3s, not-found, denied or timeout"
+                                             : name == "run"    ? "forever, 90s, \"5s exit 1 x3, forever\" or 2m oom"
+                                             : name == "cpu"    ? "250m or \"wave 100m to 900m every 10m\""
+                                             : name == "memory" ? "64Mi or \"ramp 10Mi to 500Mi in 5m\""
+                                             : name == "stop"   ? "ignore, 2s or \"2s exit 3\""
+                                                                : "ok, fail or \"fail 60s-90s, 120s-\""));
     }
   }
   fields.finish();

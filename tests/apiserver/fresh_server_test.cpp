@@ -24,7 +24,7 @@ TEST_CASE("the objects of a fresh server are valid, and a restart changes none o
   std::vector<std::pair<std::string, std::size_t>> kinds{{kFlowControl + "flowschemas", 11},
                                                          {kFlowControl + "prioritylevelconfigurations", 8},
                                                          {"/apis/networking.k8s.io/v1/servicecidrs", 1},
-                                                         {kApiServices, 20}};
+                                                         {kApiServices, 21}};
   settle(hub);
   for (const auto& [path, count] : kinds) {
     CAPTURE(path);

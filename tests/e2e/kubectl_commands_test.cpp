@@ -180,7 +180,11 @@ const std::vector<Row> kRows = {
      "kubectl run copied --image=nginx && kubectl debug copied --copy-to=copy --image=busybox && "
      "kubectl debug node/node-1 --image=busybox && kubectl get pods -o name",
      "pod/copy\n[^]*pod/node-debugger-node-1-"},
-    {"top", "kubectl top nodes && kubectl top pods -A", "CPU\\(cores\\)", 0, "metrics"},
+    {"top",
+     "kubectl run busy --image=nginx --annotations=kubeloop.dev/cpu=250m --annotations=kubeloop.dev/memory=64Mi && "
+     "kubectl wait --for=condition=Ready pod/busy --timeout=60s && kubectl top nodes && "
+     "kubectl top pods -A --sort-by=cpu && kubectl top pods -l run=busy --containers",
+     "node-1 +\\d+m +\\d+% +\\d+Mi[^]*\\(bytes\\) *\n\\S+ +busy +250m[^]*\nbusy +busy +250m +64Mi"},
     {"auth can-i, --list", "kubectl auth can-i create pods && kubectl auth can-i --list", "^yes\n[^]*Verbs"},
     {"auth whoami", "kubectl auth whoami", "Username", 28},
     {"auth reconcile", "kubectl get clusterrole r -o yaml | kubectl auth reconcile -f -", "reconciled"},

@@ -52,11 +52,28 @@ class RecordingTransport final : public http::Transport {
   Clock& clock_;
 };
 
+// Carries the requests of the API server to the kubelets, whatever their address.
+struct ToKubelets final : http::Transport {
+  awaitable<Result<http::Response>> send(http::Request request) override {
+    ++requests;
+    if (!handler) co_return failure(503, "ServiceUnavailable", "");
+    request.target.erase(0, request.target.find('/', std::string_view("https://").size()));
+    co_return co_await handler(std::move(request));
+  }
+  apiserver::HubOptions hub_options() {
+    auto options = apiserver::HubFixture::default_options();
+    options.nodes = this;
+    return options;
+  }
+  http::Handler handler;
+  int requests = 0;
+};
+
 class KubeletWorld {
  public:
   explicit KubeletWorld(int nodes = 1, std::uint64_t seed = 1, std::optional<std::uint64_t> shuffle = std::nullopt,
                         bool has_jitter = false)
-      : hub(seed, apiserver::HubFixture::default_options(), shuffle),
+      : hub(seed, to_kubelets.hub_options(), shuffle),
         options(Options::with_nodes(nodes)),
         direct_(
             hub.env.child("kubelets"), [this](http::Request request) { return handle(&hub, std::move(request)); },
@@ -75,6 +92,7 @@ class KubeletWorld {
   void start_sim() {
     tasks_ = std::make_unique<TaskGroup>(hub.env);
     sim = std::make_unique<KubeletSim>(hub.env.child(fmt::format("kubelet-sim{}", ++lives_)), transport, options);
+    to_kubelets.handler = node_control_handler(*sim);
     tasks_->spawn("kubelet-sim", sim->run());
   }
   void stop_sim() {
@@ -86,6 +104,7 @@ class KubeletWorld {
     hub.loop.run_ready();
     CHECK(tasks_->live() == 0);
     CHECK(tasks_->failures() == 0);
+    to_kubelets.handler = nullptr;
     sim.reset();
     tasks_.reset();
   }
@@ -153,6 +172,7 @@ class KubeletWorld {
     }));
   }
 
+  ToKubelets to_kubelets;
   apiserver::HubFixture hub;
   Options options;
 
