@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <list>
+#include <nlohmann/json.hpp>
 
 #include "kubelet-sim/node/node_agent.hpp"
 #include "kubelet-sim/object_watch.hpp"
@@ -41,6 +42,22 @@ NodeProfile make_profile(std::string name, std::size_t number) {
   return profile;
 }
 
+// Asks for a token of the pod's service account that is bound to the pod.
+awaitable<void> request_token(client::ApiClient client, api::Pod pod, api::TokenProjection token,
+                              std::function<void(std::string)> done) {
+  nlohmann::json request = {{"apiVersion", "authentication.k8s.io/v1"}, {"kind", "TokenRequest"}};
+  auto& spec = request["spec"];
+  spec["expirationSeconds"] = token.expirationSeconds;
+  spec["boundObjectRef"] = {
+      {"apiVersion", "v1"}, {"kind", "Pod"}, {"name", pod.metadata.name}, {"uid", pod.metadata.uid}};
+  if (!token.audience.empty()) spec["audiences"].push_back(token.audience);
+  const auto path = fmt::format("/api/v1/namespaces/{}/serviceaccounts/{}/token", pod.metadata.namespace_,
+                                pod.spec.serviceAccountName);
+  const auto answer = co_await client.raw("POST", path, "application/json", request.dump(), client::Cause());
+  const auto issued = nlohmann::json::parse(answer.value_or("{}"), nullptr, false);
+  done(issued.is_object() ? issued.value(nlohmann::json::json_pointer("/status/token"), "") : "");
+}
+
 }  // namespace
 
 Options Options::with_nodes(int count) {
@@ -67,11 +84,11 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       : env(std::move(e)),
         timings(o.timings),
         client(transport, process_identity()),
-        runtime(env.rng.fork("runtime"), timings, std::move(o.image_rules)),
+        objects(env, client),
+        runtime(env.clock, env.rng.fork("runtime"), timings, std::move(o.image_rules), runtime_links()),
         tasks(env, TaskGroup::OnException::kEnd),
         pods(env, client, api::kPods, bound_pods()),
         nodes(env, client, api::kNodes, client::ListOptions()),
-        objects(env, client),
         traffic(env, client, pods, nodes),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
@@ -126,13 +143,22 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     co_await agent->join();
     state->stopping.remove(agent);
   }
-  void look_again(const api::Pod& pod) const {
-    auto* node = find(pod.spec.nodeName);
-    if (node && node->agent) node->agent->pods().look_again(identity_of(pod));
+  RuntimeLinks runtime_links() {
+    RuntimeLinks links;
+    links.objects = &objects.objects();
+    links.find_pod = [this](const std::string& key) { return pods.find(key); };
+    links.request_token = [this](const api::Pod& pod, const api::TokenProjection& token, auto done) {
+      tasks.spawn("token", request_token(client.as(node_identity(pod.spec.nodeName)), pod, token, std::move(done)));
+    };
+    links.on_change = [this](const PodRuntime& pod) {
+      if (auto* node = find(pod.node); node && node->agent) node->agent->pods().look_again(pod.uid);
+    };
+    return links;
   }
   void stop_all() {
     is_running = false;
     for (auto& [name, node] : all_nodes) stop(*node);
+    runtime.kill_all();
     tasks.stop();
   }
 
@@ -171,11 +197,11 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   Env env;
   Timings timings;
   client::ApiClient client;
+  ObjectWatch objects;
   Runtime runtime;
   TaskGroup tasks;
   client::Informer<api::Pod> pods;
   client::Informer<api::Node> nodes;
-  ObjectWatch objects;
   traffic::ClusterWatch traffic;
   std::map<std::string, std::unique_ptr<Node>> all_nodes;
   std::list<std::shared_ptr<NodeAgent>> stopping;  // stopped, but their coroutines have not ended yet
@@ -263,20 +289,6 @@ const Env& KubeletSim::env() const {
 
 const Runtime& KubeletSim::runtime() const {
   return state_->runtime;
-}
-
-void KubeletSim::change_file(const api::Pod& pod, const std::string& container, FileChange change) {
-  state_->runtime.change_file(pod.spec.nodeName, identity_of(pod), container, std::move(change));
-  state_->look_again(pod);
-}
-
-void KubeletSim::end_container(const api::Pod& pod, const std::string& container, int exit_code) {
-  state_->runtime.end_container(pod.spec.nodeName, identity_of(pod), container, exit_code, state_->env.clock.now());
-  state_->look_again(pod);
-}
-
-void KubeletSim::add_log(const api::Pod& pod, const std::string& container, std::string text) {
-  state_->runtime.add_log(pod.spec.nodeName, identity_of(pod), container, std::move(text), state_->env.clock.now());
 }
 
 bool KubeletSim::is_synced() const {

@@ -67,11 +67,6 @@ class KubeletSim {
 
   // Which containers run where, and every container start so far. For the simulator's checkers.
   const Runtime& runtime() const;
-  // A command in the running container changes a file there, or ends the container.
-  void change_file(const api::Pod& pod, const std::string& container, FileChange change);
-  void end_container(const api::Pod& pod, const std::string& container, int exit_code);
-  // The container prints this now, beside what follows from its command.
-  void add_log(const api::Pod& pod, const std::string& container, std::string text);
 
   // Whether the watches for pods and nodes have delivered their first lists.
   bool is_synced() const;

@@ -1,7 +1,7 @@
-// Watches the ConfigMaps, Secrets, claims and Services that pods may refer to, for all nodes of the process.
+// Watches the ConfigMaps, Secrets and claims that pods may refer to, for all nodes of the process.
 #pragma once
-#include "kubelet-sim/lifecycle/references.hpp"
 #include "kubelet-sim/node/static_pods.hpp"
+#include "kubelet-sim/runtime/references.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/informer.hpp"
@@ -13,12 +13,10 @@ class ObjectWatch {
   ObjectWatch(const Env& env, const client::ApiClient& client)
       : maps_(env, client, api::kConfigMaps, client::ListOptions()),
         secrets_(env, client, api::kSecrets, client::ListOptions()),
-        claims_(env, client, api::kPersistentVolumeClaims, client::ListOptions()),
-        services_(env, client, api::kServices, client::ListOptions()) {
+        claims_(env, client, api::kPersistentVolumeClaims, client::ListOptions()) {
     follow(maps_, ReferencedKind::kConfigMap);
     follow(secrets_, ReferencedKind::kSecret);
     follow(claims_, ReferencedKind::kClaim);
-    follow(services_, ReferencedKind::kService);
   }
   ObjectWatch(const ObjectWatch&) = delete;
 
@@ -26,13 +24,11 @@ class ObjectWatch {
     tasks.spawn("configmaps", maps_.run());
     tasks.spawn("secrets", secrets_.run());
     tasks.spawn("claims", claims_.run());
-    tasks.spawn("services", services_.run());
   }
   awaitable<void> wait_until_synced() {
     co_await maps_.wait_until_synced();
     co_await secrets_.wait_until_synced();
     co_await claims_.wait_until_synced();
-    co_await services_.wait_until_synced();
   }
   const ReferencedObjects& objects() const { return objects_; }
 
@@ -66,7 +62,7 @@ class ObjectWatch {
   ReferencedObjects objects_;
   std::map<std::string, api::StringMap> manifests_;
   std::function<void(const std::string& node)> manifests_changed_;
-  Data maps_, secrets_, claims_, services_;
+  Data maps_, secrets_, claims_;
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -12,7 +12,7 @@ api::ContainerStateTerminated terminated(const ContainerRecord& record) {
   api::ContainerStateTerminated state;
   state.exitCode = record.exit_code;
   state.reason = record.reason;
-  state.message = record.message.empty() && record.exit_code != 0 ? record.log_message : record.message;
+  state.message = record.termination_message();
   // A process that could not be started has no time for it.
   state.startedAt = record.reason == "StartError" ? "1970-01-01T00:00:00Z" : api::format_time(record.started_wall);
   state.finishedAt = api::format_time(record.finished_wall());
@@ -42,22 +42,10 @@ std::vector<api::VolumeMount> mounts_of(const api::Container& container) {
   return mounts;
 }
 
-// Who the process runs as: the container's settings come before the pod's, and these before the image's.
 api::ContainerUser user_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user) {
-  static const api::SecurityContext kNone;
-  const auto& of_pod = pod.spec.securityContext ? *pod.spec.securityContext : kNone;
-  const auto& own = container.securityContext ? *container.securityContext : kNone;
-  api::LinuxUser user;
-  user.uid = own.runAsUser.value_or(of_pod.runAsUser.value_or(image_user));
-  user.gid = own.runAsGroup.value_or(of_pod.runAsGroup.value_or(0));
-  user.supplementalGroups.push_back(user.gid);
-  if (of_pod.fsGroup) user.supplementalGroups.push_back(*of_pod.fsGroup);
-  for (auto group : of_pod.supplementalGroups) user.supplementalGroups.push_back(group);
-  std::ranges::sort(user.supplementalGroups);
-  auto repeated = std::ranges::unique(user.supplementalGroups);
-  user.supplementalGroups.erase(repeated.begin(), repeated.end());
+  Credentials own = credentials_of(pod, container, image_user);
   api::ContainerUser result;
-  result.linux_ = std::move(user);
+  result.linux_ = api::LinuxUser{own.user, own.group, std::move(own.other_groups)};
   return result;
 }
 

@@ -32,23 +32,19 @@ std::string http_error(const api::HttpGetAction& get, const api::Container& cont
 
 }  // namespace
 
-std::optional<Duration> hook_length(const api::LifecycleHandler& hook, const HookBehaviour& behaviour) {
-  return hook.sleep ? std::optional<Duration>(std::chrono::seconds(hook.sleep->seconds)) : behaviour.takes;
-}
-
-std::string post_start_error(const api::Pod& pod, const api::Container& container) {
+std::string post_start_error(const api::Pod& pod, const api::Container& container, const std::string& ip,
+                             const ProbeReply& reply) {
   const auto& hook = *container.lifecycle->postStart;
   std::string where = fmt::format("for Container \"{}\" in Pod \"{}_{}({})\" failed", container.name, pod.metadata.name,
                                   pod.metadata.namespace_, pod.metadata.uid);
   if (hook.httpGet) {
-    return fmt::format("HTTP lifecycle hook ({}) {} - error: HTTP probe failed with statuscode: 503, message: \"\"",
-                       hook.httpGet->path, where);
+    return fmt::format("HTTP lifecycle hook ({}) {} - error: {}, message: \"\"", hook.httpGet->path, where,
+                       http_error(*hook.httpGet, container, ip, reply));
   }
   std::vector<std::string> command;
   if (hook.exec) command = hook.exec->command;
-  return fmt::format(
-      "Exec lifecycle hook ([{}]) {} - error: command '{}' exited with 1: not healthy\n, message: \"not healthy\\n\"",
-      fmt::join(command, " "), where, fmt::join(command, " "));
+  return fmt::format("Exec lifecycle hook ([{}]) {} - error: command '{}' exited with {}: {}, message: {:?}",
+                     fmt::join(command, " "), where, fmt::join(command, " "), reply.code, reply.output, reply.output);
 }
 
 std::string probe_error(const api::Probe& probe, const api::Container& container, const std::string& ip,

@@ -1,4 +1,4 @@
-// What probes and hooks do: how long a hook takes, and what the kubelet says when one of them fails. Pure functions.
+// What the kubelet says when a probe or a hook fails. Pure functions.
 // Follows the kubelet's prober, its probe packages and lifecycle/handlers.go (v1.35).
 #pragma once
 #include <optional>
@@ -9,11 +9,9 @@
 
 namespace kubeloop::kubelet_sim {
 
-// Nothing: it never ends.
-std::optional<Duration> hook_length(const api::LifecycleHandler& hook, const HookBehaviour& behaviour);
-
 // The message of a container whose postStart hook failed.
-std::string post_start_error(const api::Pod& pod, const api::Container& container);
+std::string post_start_error(const api::Pod& pod, const api::Container& container, const std::string& ip,
+                             const ProbeReply& reply);
 
 // The message of a failed probe, without "Readiness probe failed: ". `ip` is the pod's address.
 std::string probe_error(const api::Probe& probe, const api::Container& container, const std::string& ip,

@@ -34,7 +34,6 @@ Turn Stepper::run() {
   if (is_retry) state_.status_retry_at = std::nullopt;
   if (admit()) {
     mount_volumes();
-    answer_hosts();
     work();
     probe_all();
   }

@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "kubelet-sim/lifecycle/backoff.hpp"
-#include "kubelet-sim/lifecycle/references.hpp"
 #include "kubelet-sim/runtime/behaviour.hpp"
+#include "kubelet-sim/runtime/references.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/timings.hpp"
 #include "libs/api/views/pod.hpp"
@@ -107,11 +107,11 @@ struct ProbeState {
   std::string container_id;  // the container instance that the counts belong to
   Instant ticks_from{};      // it runs once per period from here on
   Instant next_at{};
-  std::optional<Instant> answer_at;  // it runs, and its time is up then
+  std::optional<Instant> answer_at;  // its behaviour says that it hangs, and its time is up then
+  bool is_running = false;           // in the container
   bool is_triggered = false;         // it runs at once, and its ticks start anew
   int in_row = 0;                    // consecutive equal results
   bool was_success = false;
-  Duration seen_change{};  // the last one of `kubectl exec` that it knows
   ProbeResult result = ProbeResult::kUnknown;
   bool is_on_hold = false;  // it has requested a restart: no more probes until the container is replaced
 };
@@ -131,8 +131,7 @@ enum class Activity { kNone, kVolumes, kSandbox, kPull, kStart, kPostStart, kSto
 // One container that is being stopped: first its preStop hook runs, then it gets SIGTERM, and at the deadline SIGKILL.
 struct Stop {
   Instant deadline{};
-  std::optional<Instant> hook_until;  // the preStop hook runs until then
-  bool does_hook_fail = false;
+  enum class Hook { kNone, kDue, kRunning } hook = Hook::kNone;
   bool is_told = false;  // SIGTERM was sent
 };
 
@@ -176,6 +175,7 @@ struct PodState {
   bool is_working = false;
   Instant began_at{};  // the work in progress
   std::optional<Instant> worked_until, taken_until;
+  int taken_exits = 0;                    // of PodRuntime::exits
   std::optional<Instant> due_at;          // it is due, and waits for the relist
   std::optional<Instant> next_sync;       // when it tries again after an error
   std::optional<Duration> requeue_after;  // set by an error of the work in progress
@@ -187,7 +187,6 @@ struct PodState {
 
   Activity activity = Activity::kNone;
   std::deque<Work> queue;
-  std::optional<Instant> post_start_until;
   std::map<std::string, Stop> stops;
 
   std::optional<Instant> mount_at;  // the next try to mount what is missing

@@ -95,17 +95,23 @@ void Stepper::probe(const api::Container& container, ProbeKind kind, const api::
     // The first run announces the initial result, which makes the worker look again.
     if (kind != ProbeKind::kLiveness) state_.is_sync_requested = true;
   }
-  const Duration last_change = record.changes.empty() ? Duration(0) : record.changes.back().at;
-  if (std::exchange(memory.seen_change, last_change) != last_change && memory.next_at == Instant::max()) {
-    memory.next_at = next_tick(memory, probe, observed_.now);
-  }
   if (memory.is_on_hold || (kind == ProbeKind::kStartup && memory.result == ProbeResult::kSuccess)) return;
   if (memory.answer_at) {
     if (*memory.answer_at > observed_.now) {
       wake_at(*memory.answer_at);
       return;
     }
-    take_reply(container, kind, probe, record, memory);
+    memory.answer_at = std::nullopt;
+    take_reply(container, kind, probe, ProbeReply{ProbeReply::Kind::kHangs}, memory);
+  }
+  if (memory.is_running) {
+    const ProbeReply* reply = record.reply(kind);
+    if (!reply || has_report_) return;
+    memory.is_running = false;
+    take_reply(container, kind, probe, *reply, memory);
+    // A program that is not simulated always answers in the same way.
+    const bool is_steady = !probe.exec && record.inside->runs_unknown_program && reply->kind == ProbeReply::Kind::kOk;
+    if (is_steady && memory.result == ProbeResult::kSuccess) memory.next_at = Instant::max();
   }
   if (memory.is_triggered) {
     memory.is_triggered = false;
@@ -115,26 +121,32 @@ void Stepper::probe(const api::Container& container, ProbeKind kind, const api::
   if (memory.next_at <= observed_.now && !memory.is_on_hold) {
     memory.next_at = next_tick(memory, probe, observed_.now + Duration(1));
     bool is_too_early = observed_.now - record.started_at < std::chrono::seconds(probe.initialDelaySeconds);
-    if (!is_too_early) {
-      const auto script = observed_.runtime->behaviour(pod_, container).probe(kind);
-      if (script.reply_at(observed_.now - record.started_at).kind == ProbeReply::Kind::kHangs) {
-        memory.answer_at = observed_.now + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
-        wake_at(*memory.answer_at);
-        return;
-      }
-      take_reply(container, kind, probe, record, memory);
-      // Probes that will always succeed would change nothing.
-      if (memory.result == ProbeResult::kSuccess && script.always_succeeds()) memory.next_at = Instant::max();
-    }
+    if (!is_too_early) begin_probe(container, kind, probe, record, memory);
   }
   if (!memory.is_on_hold && memory.next_at != Instant::max()) wake_at(memory.next_at);
 }
 
+void Stepper::begin_probe(const api::Container& container, ProbeKind kind, const api::Probe& probe,
+                          const ContainerRecord& record, ProbeState& memory) {
+  const Behaviour behaviour = observed_.runtime->behaviour(pod_, container);
+  if (!behaviour.probe(kind) && (probe.exec || behaviour.runs.empty())) {
+    emit_op(RunHandler{container.name, kind});
+    memory.is_running = true;
+    return;
+  }
+  const ProbeScript script = behaviour.probe(kind).value_or(ProbeScript());
+  const ProbeReply reply = script.reply_at(observed_.now - record.started_at);
+  if (reply.kind == ProbeReply::Kind::kHangs) {
+    memory.answer_at = observed_.now + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
+    return wake_at(*memory.answer_at);
+  }
+  take_reply(container, kind, probe, reply, memory);
+  // Probes that will always succeed would change nothing.
+  if (memory.result == ProbeResult::kSuccess && script.always_succeeds()) memory.next_at = Instant::max();
+}
+
 void Stepper::take_reply(const api::Container& container, ProbeKind kind, const api::Probe& probe,
-                         const ContainerRecord& record, ProbeState& memory) {
-  ProbeReply reply =
-      observed_.runtime->behaviour(pod_, container).probe(kind).reply_at(observed_.now - record.started_at);
-  if (std::exchange(memory.answer_at, std::nullopt)) reply.kind = ProbeReply::Kind::kHangs;
+                         const ProbeReply& reply, ProbeState& memory) {
   if (reply.kind == ProbeReply::Kind::kErrors) {
     // It could not be tried, which says nothing about the container.
     event("Warning", "Unhealthy",

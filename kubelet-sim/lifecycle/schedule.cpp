@@ -12,6 +12,7 @@ bool Stepper::is_due() {
   if (!state_.due_at) {
     if (!has_reason_to_work()) return false;
     state_.taken_until = observed_.now;
+    state_.taken_exits = observed_.pod_runtime->exits;
     state_.due_at = state_.worked_until ? next_relist(*state_.worked_until + Duration(1)) : observed_.now;
   }
   if (*state_.due_at > observed_.now) {
@@ -73,6 +74,10 @@ std::optional<Instant> Stepper::next_change() const {
     if (records.empty()) continue;
     look(records.back().started_at);
     look(records.back().exits_at);
+  }
+  // A process may end at the very instant at which the worker has looked.
+  if (observed_.pod_runtime->exits != state_.taken_exits) {
+    look(std::max(observed_.pod_runtime->last_exit_at, *state_.taken_until + Duration(1)));
   }
   return first;
 }

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "kubelet-sim/lifecycle/handlers.hpp"
-#include "kubelet-sim/lifecycle/inputs.hpp"
 #include "kubelet-sim/lifecycle/pod_status.hpp"
 #include "kubelet-sim/lifecycle/stepper.hpp"
 #include "kubelet-sim/runtime/image.hpp"
@@ -141,10 +140,6 @@ void Stepper::create(const api::Container& container) {
   op.attempt = record ? record->attempt + 1 : 0;
   auto granted = state_.granted.find(container.name);
   op.resources = granted == state_.granted.end() ? container.resources : granted->second;
-  if (observed_.objects) {
-    const auto& sandbox = observed_.pod_runtime->sandbox;
-    op.inputs = inputs_of(pod_, container, *observed_.objects, sandbox ? sandbox->ip : "", observed_.host_ip);
-  }
   emit_op(op);
   state_.activity = Activity::kStart;
 }
@@ -166,25 +161,26 @@ void Stepper::finish_start(const api::Container& container) {
   event("Normal", "Started", "Container started", container.name);
   note(fmt::format("container {} is created and started", container.name));
   state_.reasons.erase(container.name);
-  if (!container.lifecycle || !container.lifecycle->postStart) {
+  if (!record || !container.lifecycle || !container.lifecycle->postStart) {
     finish_piece();
     return;
   }
-  auto takes = hook_length(*container.lifecycle->postStart, observed_.runtime->behaviour(pod_, container).post_start);
-  state_.post_start_until = takes ? observed_.now + *takes : Instant::max();
+  emit_op(RunHandler{container.name, HookKind::kPostStart});
   state_.activity = Activity::kPostStart;
 }
 
 // A container whose postStart hook fails is stopped.
 void Stepper::finish_post_start(const api::Container& container) {
   if (must_terminate()) return state_.queue.clear();
-  if (observed_.runtime->behaviour(pod_, container).post_start.exit_code == 0) {
+  const auto& runtime = *observed_.pod_runtime;
+  const ProbeReply& reply = *runtime.latest(container.name)->reply(HookKind::kPostStart);
+  if (reply.kind == ProbeReply::Kind::kOk) {
     note(fmt::format("the postStart hook of {} has run", container.name));
     finish_piece();
     return;
   }
   event("Warning", "FailedPostStartHook", "PostStartHook failed", container.name);
-  std::string error = post_start_error(pod_, container);
+  std::string error = post_start_error(pod_, container, runtime.network->address, reply);
   fail_start(container, "PostStartHookError", error);
   Work stop;
   stop.kind = Work::Kind::kStop;

@@ -51,7 +51,6 @@ class Stepper {
   void begin_sync();
   void continue_sync();
   void mount_volumes();
-  void answer_hosts();
   void begin_mounting();
   void finish_sandbox();
   void plan_containers();
@@ -87,8 +86,10 @@ class Stepper {
   // probing.cpp
   void probe_all();
   void probe(const api::Container& container, ProbeKind kind, const api::Probe& probe, const ContainerRecord& record);
-  void take_reply(const api::Container& container, ProbeKind kind, const api::Probe& probe,
-                  const ContainerRecord& record, ProbeState& memory);
+  void take_reply(const api::Container& container, ProbeKind kind, const api::Probe& probe, const ProbeReply& reply,
+                  ProbeState& memory);
+  void begin_probe(const api::Container& container, ProbeKind kind, const api::Probe& probe,
+                   const ContainerRecord& record, ProbeState& memory);
   void trigger_readiness_probes();
   void refresh_status();
 

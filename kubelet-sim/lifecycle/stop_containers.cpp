@@ -33,13 +33,7 @@ void Stepper::begin_stop(const api::Container& container, const std::string& mes
   event("Normal", "Killing", message, container.name);
   Stop stop;
   stop.deadline = observed_.now + grace;
-  if (container.lifecycle && container.lifecycle->preStop && grace > Duration(0)) {
-    auto behaviour = observed_.runtime->behaviour(pod_, container).pre_stop;
-    auto takes = hook_length(*container.lifecycle->preStop, behaviour);
-    bool is_too_long = !takes || *takes > grace;
-    stop.hook_until = observed_.now + (is_too_long ? grace : *takes);
-    stop.does_hook_fail = is_too_long || behaviour.exit_code != 0;
-  }
+  if (container.lifecycle && container.lifecycle->preStop && grace > Duration(0)) stop.hook = Stop::Hook::kDue;
   state_.stops[container.name] = stop;
 }
 
@@ -53,14 +47,22 @@ bool Stepper::continue_stop(const api::Container& container, bool is_its_turn) {
     return true;
   }
   auto& stop = it->second;
-  if (stop.hook_until) {
-    if (*stop.hook_until > observed_.now) {
-      wake_at(*stop.hook_until);
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  if (stop.hook == Stop::Hook::kDue) {
+    emit_op(RunHandler{container.name, HookKind::kPreStop});
+    stop.hook = Stop::Hook::kRunning;
+    return false;
+  }
+  if (stop.hook == Stop::Hook::kRunning) {
+    const ProbeReply* reply = record->reply(HookKind::kPreStop);
+    if (!reply && stop.deadline > observed_.now) {
+      wake_at(stop.deadline);
       return false;
     }
-    stop.hook_until = std::nullopt;
-    note(fmt::format("the preStop hook of {} {}", container.name, stop.does_hook_fail ? "has failed" : "has run"));
-    if (stop.does_hook_fail) event("Warning", "FailedPreStopHook", "PreStopHook failed", container.name);
+    stop.hook = Stop::Hook::kNone;
+    const bool has_failed = !reply || reply->kind != ProbeReply::Kind::kOk;
+    note(fmt::format("the preStop hook of {} {}", container.name, has_failed ? "has failed" : "has run"));
+    if (has_failed) event("Warning", "FailedPreStopHook", "PreStopHook failed", container.name);
   }
   if (!stop.is_told && is_its_turn) {
     StopContainer op;
@@ -71,7 +73,6 @@ bool Stepper::continue_stop(const api::Container& container, bool is_its_turn) {
     note(fmt::format("container {} gets SIGTERM, and SIGKILL after {}", container.name, format_go_duration(op.grace)));
     return false;
   }
-  const auto* record = observed_.pod_runtime->latest(container.name);
   if (record->exits_at != Instant::max()) wake_at(record->exits_at);
   return false;
 }

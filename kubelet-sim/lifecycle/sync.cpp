@@ -71,20 +71,6 @@ void Stepper::mount_volumes() {
   wake_at(*state_.mount_at);
 }
 
-// A container whose script waits for a host goes on when its Service exists. Such scripts try about once a second.
-void Stepper::answer_hosts() {
-  for (const auto& [name, records] : observed_.pod_runtime->containers) {
-    if (records.empty() || records.back().waits_for.empty() || !records.back().is_running(observed_.now)) continue;
-    if (observed_.objects && !is_known_host(pod_, records.back().waits_for, *observed_.objects)) {
-      wake_at(next_relist(observed_.now + Duration(1)));
-      continue;
-    }
-    AnswerHost op;
-    op.container = name;
-    emit_op(std::move(op));
-  }
-}
-
 // A claim that does not exist is an error at once; anything else is waited for.
 void Stepper::begin_mounting() {
   std::vector<std::string> names, errors;

@@ -101,9 +101,7 @@ bool Stepper::is_activity_done() {
       if (const auto* record = runtime.latest(piece.container)) done_at = record->started_at;
       break;
     case Activity::kPostStart:
-      if (must_terminate()) return true;
-      done_at = *state_.post_start_until;
-      break;
+      return must_terminate() || runtime.latest(piece.container)->reply(HookKind::kPostStart);
     case Activity::kStop:
       if (piece.kind == Work::Kind::kStopPod) return continue_stopping_pod();
       return !container || continue_stop(*container, true);

@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "kubelet-sim/lifecycle/references.hpp"
 #include "kubelet-sim/node/node_status.hpp"
+#include "kubelet-sim/runtime/references.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/timings.hpp"
 #include "libs/base/env.hpp"

@@ -19,6 +19,7 @@ namespace {
 class WebSocketChannels final : public Channels {
  public:
   std::vector<ChannelInput> read(std::string_view bytes, std::string& replies) override {
+    constexpr std::size_t kMaxMessageBytes = 32 << 20;
     constexpr char kEnd = '\xff';
     bytes_ += bytes;
     std::size_t at = 0;
@@ -31,6 +32,7 @@ class WebSocketChannels final : public Channels {
       is_closed_ = frame->kind == http::FrameKind::kClose;
       if (frame->kind > http::FrameKind::kBinary) continue;
       message_ += frame->payload;
+      is_closed_ = message_.size() > kMaxMessageBytes;
       if (!frame->is_last) continue;
       ChannelInput input;
       if (!message_.empty()) {
@@ -49,6 +51,8 @@ class WebSocketChannels final : public Channels {
   void write(Channel channel, std::string_view bytes, std::string& out) override {
     append_frame(out, http::FrameKind::kBinary, static_cast<char>(channel) + std::string(bytes));
   }
+  // A pong, since the client cannot answer a ping while it waits to write.
+  void ping(std::string& out) override { append_frame(out, http::FrameKind::kPong, ""); }
   void finish(std::string_view status, std::string& out) override {
     constexpr std::string_view kNormal = "\x03\xe8";  // 1000
     write(Channel::kStatus, status, out);
@@ -92,6 +96,7 @@ class SpdyChannels final : public Channels {
       http::append_spdy_data(out, stream->second, bytes, false);
     }
   }
+  void ping(std::string& out) override { write(Channel::kStatus, "", out); }
   void finish(std::string_view status, std::string& out) override {
     write(Channel::kStatus, status, out);
     for (const auto& [channel, stream] : streams_) http::append_spdy_data(out, stream, "", true);

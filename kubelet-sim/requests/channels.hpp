@@ -30,6 +30,7 @@ class Channels {
   // The client has closed the connection, or broken the protocol.
   virtual bool is_closed() const = 0;
   virtual void write(Channel channel, std::string_view bytes, std::string& out) = 0;
+  virtual void ping(std::string& out) = 0;
   // Writes the final status, a Status as JSON, and ends all streams.
   virtual void finish(std::string_view status, std::string& out) = 0;
 };

@@ -3,9 +3,8 @@
 // kubelet's server (v1.35).
 #include <fmt/format.h>
 
-#include "kubelet-sim/requests/attached_output.hpp"
-#include "kubelet-sim/requests/container_player.hpp"
-#include "kubelet-sim/requests/exec_stream.hpp"
+#include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/requests/session.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -42,26 +41,17 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
   }
   const bool is_attach = url.segments[0] == "attach";
   const auto wanted = channels_in(url);
-  ExecOptions options;
-  options.has_input = wanted.has_input;
-  options.has_terminal = wanted.has_terminal;
-  if (is_attach) options.command = command_of(*container, find_known_image(container->image)).line;
+  Words command;
   for (const auto& [parameter, value] : url.query) {
-    if (!is_attach && parameter == "command") options.command.push_back(value);
+    if (parameter == "command") command.push_back(value);
   }
-  if (options.command.empty()) return refusal(400, "you must specify at least 1 command");
+  if (!is_attach && command.empty()) return refusal(400, "you must specify at least 1 command");
   http::Response response;
   auto channels = open_channels(request.headers, wanted, response);
   if (!channels) return response;
-  std::unique_ptr<Session> session;
-  auto player = std::make_shared<ContainerPlayer>(sim, key, name, record->id, is_attach);
-  if (is_attach && !ExecSession::is_shell(options)) {
-    session = std::make_unique<AttachedOutput>(sim, key, name, record->id, wanted.has_terminal);
-  } else {
-    session = std::make_unique<ExecSession>(std::move(options), player, sim.env().clock.now());
-  }
-  auto is_alive = [player, is_attach] { return is_attach || player->is_running(); };
-  response.body = std::make_unique<ExecStream>(sim.env(), std::move(channels), std::move(session), is_alive);
+  auto session = is_attach ? UserSession::attach(record->inside, wanted, container->stdinOnce)
+                           : UserSession::exec(record->inside, command, wanted);
+  response.body = exec_stream(sim.env(), std::move(channels), std::move(session));
   return response;
 }
 

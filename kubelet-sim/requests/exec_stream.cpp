@@ -1,61 +1,76 @@
-// Waits for whatever comes first: input, the next line that the session prints, or its end.
-#include "kubelet-sim/requests/exec_stream.hpp"
-
-#include <algorithm>
+// The connection of `kubectl exec` or `kubectl attach`: passes what the client types to a session, and what that prints
+// to the client. Whoever is faster has to wait, so that a session of any length takes little memory.
+#include "kubelet-sim/requests/session.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr Duration kCheck = 1s;                  // how often to see whether the container still runs
-constexpr std::size_t kMostUnsent = 256 * 1024;  // then the client has to wait
-constexpr int kKilled = 137;
+// While the client has to wait, nobody reads its connection. Only a write shows then that it has vanished.
+constexpr Duration kProbeInterval = 2s;
+
+class ExecStream final : public http::Duplex {
+ public:
+  ExecStream(Env env, std::unique_ptr<Channels> channels, std::unique_ptr<UserSession> session)
+      : env_(std::move(env)), channels_(std::move(channels)), session_(std::move(session)) {}
+
+  awaitable<Result<std::string>> read() override {
+    while (session_) {
+      collect();
+      if (!out_.empty() || !session_) break;
+      session_->watch(reader_);
+      const bool is_woken = co_await reader_->signal.wait_until(env_, env_.clock.now() + kProbeInterval);
+      if (!is_woken && session_ && session_->is_full()) channels_->ping(out_);
+    }
+    writer_->wake();
+    co_return std::exchange(out_, {});
+  }
+
+  awaitable<Result<void>> write(std::string bytes) override {
+    if (!session_) co_return Result<void>();
+    for (const auto& input : channels_->read(bytes, out_)) {
+      if (input.channel != Channel::kInput) continue;
+      session_->receive(input.bytes);
+      if (input.is_end) session_->end_input();
+    }
+    if (channels_->is_closed()) close();
+    reader_->wake();
+    while (session_ && (session_->is_full() || out_.size() > kPipeBytes)) {
+      session_->watch(writer_);
+      co_await writer_->signal.wait();
+    }
+    co_return Result<void>();
+  }
+
+  void close() override {
+    session_ = nullptr;
+    reader_->wake();
+    writer_->wake();
+  }
+
+ private:
+  void collect() {
+    if (!channels_->is_open()) return;
+    const auto output = session_->take_output();
+    if (!output.printed.empty()) channels_->write(Channel::kOutput, output.printed, out_);
+    if (!output.errors.empty()) channels_->write(Channel::kErrors, output.errors, out_);
+    if (const auto status = session_->final_status(); status && output.empty()) {
+      channels_->finish(*status, out_);
+      close();
+    }
+  }
+
+  Env env_;
+  std::unique_ptr<Channels> channels_;
+  std::unique_ptr<UserSession> session_;  // null: all is over
+  std::string out_;
+  std::shared_ptr<SignalWaiter> reader_ = std::make_shared<SignalWaiter>(), writer_ = std::make_shared<SignalWaiter>();
+};
 
 }  // namespace
 
-void ExecStream::collect() {
-  if (is_finished_ || !channels_->is_open()) return;
-  auto output = session_->take_output(env_.clock.now());
-  if (!output.printed.empty()) channels_->write(Channel::kOutput, output.printed, out_);
-  if (!output.errors.empty()) channels_->write(Channel::kErrors, output.errors, out_);
-  auto status = session_->final_status();
-  if (!status && !is_alive_()) status = status_of_exit(kKilled);
-  if (!status) return;
-  channels_->finish(*status, out_);
-  is_finished_ = true;
-}
-
-awaitable<Result<std::string>> ExecStream::read() {
-  while (!is_closed_) {
-    collect();
-    if (!out_.empty()) {
-      drained_.notify();
-      co_return std::exchange(out_, {});
-    }
-    if (is_finished_) break;
-    const Instant now = env_.clock.now();
-    co_await changed_.wait_until(env_, std::min(session_->wakes_at(), now + kCheck));
-  }
-  co_return std::string();
-}
-
-awaitable<Result<void>> ExecStream::write(std::string bytes) {
-  const Instant now = env_.clock.now();
-  for (const auto& input : channels_->read(bytes, out_)) {
-    if (input.channel != Channel::kInput) continue;
-    if (!input.bytes.empty()) session_->receive(input.bytes, now);
-    if (input.is_end) session_->end_input(now);
-  }
-  if (channels_->is_closed()) close();
-  collect();
-  changed_.notify();
-  while (out_.size() > kMostUnsent && !is_closed_) co_await drained_.wait();
-  co_return Result<void>();
-}
-
-void ExecStream::close() {
-  is_closed_ = true;
-  changed_.notify();
-  drained_.notify();
+std::unique_ptr<http::Duplex> exec_stream(const Env& env, std::unique_ptr<Channels> channels,
+                                          std::unique_ptr<UserSession> session) {
+  return std::make_unique<ExecStream>(env.child("exec"), std::move(channels), std::move(session));
 }
 
 }  // namespace kubeloop::kubelet_sim

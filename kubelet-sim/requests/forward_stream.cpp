@@ -1,5 +1,7 @@
-// Pairs the streams by their request id, and passes data to the conversation with the port.
+// Pairs the streams of `kubectl port-forward` by their request id, and joins each pair with a connection to the pod.
 #include "kubelet-sim/requests/forward_stream.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>
@@ -61,46 +63,72 @@ void ForwardStream::take(http::SpdyFrame frame) {
     talks_.erase(talk);
     return;
   }
-  if (!talk->second.conversation) {
-    std::string error;
-    talk->second.conversation = open_(talk->second.port, error);
-    if (!talk->second.conversation) {
-      http::append_spdy_data(spdy_, talk->second.errors, error, false);
-      return finish(talk);
-    }
+  auto& connection = talk->second.connection;
+  if (!connection) connection = open_(talk->second.port);
+  if (!connection) {
+    const auto error = fmt::format(
+        "failed to execute portforward in network namespace: failed to connect to localhost:{0} inside namespace: dial "
+        "tcp4 127.0.0.1:{0}: connect: connection refused",
+        talk->second.port);
+    http::append_spdy_data(spdy_, talk->second.errors, error, false);
+    return finish(talk);
   }
-  if (frame.stream != talk->second.data) return;
-  bool is_over = false;
-  std::string answer = frame.data.empty() ? "" : talk->second.conversation->receive(frame.data, is_over);
-  if (!answer.empty()) http::append_spdy_data(spdy_, talk->second.data, answer, false);
-  if (is_over || frame.is_last) finish(talk);
+  if (frame.stream != talk->second.data || !connection->out) return;
+  if (!frame.data.empty()) connection->out->put(frame.data, WallTime());
+  if (frame.is_last) connection->out = nullptr;
 }
 
-awaitable<Result<void>> ForwardStream::write(std::string bytes) {
-  reader_.feed(unwrapped(std::move(bytes)));
-  while (auto frame = reader_.next()) take(std::move(*frame));
-  if (reader_.is_broken()) is_closed_ = true;
+// Takes a piece of what each server has sent.
+void ForwardStream::collect() {
+  for (auto next = talks_.begin(); next != talks_.end();) {
+    const auto talk = next++;
+    if (!talk->second.connection) continue;
+    Stream& in = *talk->second.connection->in;
+    if (const auto piece = in.take(); !piece) {
+      in.watch(reader_waiter_);
+    } else if (piece->empty()) {
+      finish(talk);
+    } else {
+      http::append_spdy_data(spdy_, talk->second.data, *piece, false);
+    }
+  }
   if (!is_websocket_) {
     out_ += spdy_;
   } else if (!spdy_.empty()) {
     append_frame(out_, http::FrameKind::kBinary, spdy_);
   }
   spdy_.clear();
-  changed_.notify();
-  while (out_.size() > kMostUnsentForwarded && !is_closed_) co_await drained_.wait();
+}
+
+bool ForwardStream::must_client_wait() {
+  for (const auto& [id, talk] : talks_) {
+    if (!talk.connection || !talk.connection->out || !talk.connection->out->is_full()) continue;
+    talk.connection->out->watch(writer_waiter_);
+    return true;
+  }
+  return out_.size() + spdy_.size() > kMostUnsentForwarded;
+}
+
+awaitable<Result<void>> ForwardStream::write(std::string bytes) {
+  reader_.feed(unwrapped(std::move(bytes)));
+  while (auto frame = reader_.next()) take(std::move(*frame));
+  if (reader_.is_broken()) is_closed_ = true;
+  reader_waiter_->wake();
+  while (!is_closed_ && must_client_wait()) co_await writer_waiter_->signal.wait();
   co_return Result<void>();
 }
 
 awaitable<Result<std::string>> ForwardStream::read() {
-  while (out_.empty() && !is_closed_) co_await changed_.wait();
-  drained_.notify();
+  for (collect(); out_.empty() && !is_closed_; collect()) co_await reader_waiter_->signal.wait();
+  writer_waiter_->wake();
   co_return std::exchange(out_, "");
 }
 
 void ForwardStream::close() {
   is_closed_ = true;
-  changed_.notify();
-  drained_.notify();
+  talks_.clear();
+  reader_waiter_->wake();
+  writer_waiter_->wake();
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -6,21 +6,14 @@
 #include <memory>
 #include <string>
 
-#include "libs/base/signal.hpp"
+#include "kubelet-sim/kernel/sockets.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/spdy.hpp"
 
 namespace kubeloop::kubelet_sim {
 
-// One conversation with a port.
-class PortConversation {
- public:
-  virtual ~PortConversation() = default;
-  // Takes bytes from the client and returns the answer. Sets `is_over` when the server closes the connection.
-  virtual std::string receive(std::string_view bytes, bool& is_over) = 0;
-};
-// Opens a conversation. Null: nobody listens there, and `error` says so.
-using PortOpener = std::function<std::unique_ptr<PortConversation>(int port, std::string& error)>;
+// Connects to a port. Nothing: nobody listens there.
+using PortOpener = std::function<std::optional<Connection>(int port)>;
 
 class ForwardStream final : public http::Duplex {
  public:
@@ -34,13 +27,15 @@ class ForwardStream final : public http::Duplex {
   struct Talk {
     int port = 0;
     std::uint32_t errors = 0, data = 0;  // the streams; 0: not opened yet
-    std::unique_ptr<PortConversation> conversation;
+    std::optional<Connection> connection;
   };
   // The bytes of SPDY in what the client has sent.
   std::string unwrapped(std::string bytes);
   void take(http::SpdyFrame frame);
   void open_stream(const http::SpdyFrame& frame);
   void finish(std::map<std::string, Talk>::iterator talk);
+  void collect();
+  bool must_client_wait();
 
   PortOpener open_;
   bool is_websocket_;
@@ -50,7 +45,8 @@ class ForwardStream final : public http::Duplex {
   std::map<std::string, Talk> talks_;  // by the client's request id
   std::string spdy_, out_;             // what to send: as SPDY, and as it travels
   bool is_closed_ = false;
-  Signal changed_, drained_;
+  std::shared_ptr<SignalWaiter> reader_waiter_ = std::make_shared<SignalWaiter>();
+  std::shared_ptr<SignalWaiter> writer_waiter_ = std::make_shared<SignalWaiter>();
 };
 
 }  // namespace kubeloop::kubelet_sim

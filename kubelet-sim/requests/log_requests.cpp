@@ -7,14 +7,11 @@
 
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/lifecycle/container_status.hpp"
-#include "kubelet-sim/requests/log_glance.hpp"
 #include "libs/api/time.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-constexpr Duration kLook = 1s;  // how often a follower looks for new lines: each look plays the whole command
 
 http::Response plain(int code, std::string text) {
   return http::Response(code, "text/plain", std::move(text));
@@ -27,17 +24,13 @@ std::optional<std::size_t> number_at(const http::Url& url, const char* name) {
   return text.empty() || error != std::errc() ? std::nullopt : std::optional(value);
 }
 
-LogOptions options_of(const http::Url& url, WallTime now) {
-  LogOptions options;
-  options.tail_lines = number_at(url, "tailLines");
-  options.limit_bytes = number_at(url, "limitBytes");
-  options.has_timestamps = url.get("timestamps") == "true";
+// Where the part of the log begins that the client asks for.
+std::size_t first_position(const ContainerLog& log, const http::Url& url, WallTime now) {
   constexpr std::size_t kLongest = 1'000'000'000;  // s
-  if (auto seconds = number_at(url, "sinceSeconds")) {
-    options.since = now - std::chrono::seconds(std::min(*seconds, kLongest));
-  }
-  if (auto since = url.get("sinceTime"); !since.empty()) options.since = api::parse_time(since);
-  return options;
+  std::optional<WallTime> since = api::parse_time(url.get("sinceTime"));
+  if (auto seconds = number_at(url, "sinceSeconds")) since = now - std::chrono::seconds(std::min(*seconds, kLongest));
+  const auto lines = number_at(url, "tailLines");
+  return std::max(since ? log.position_at(*since) : 0, lines ? log.position_of_last(*lines) : 0);
 }
 
 const api::ContainerStatus* status_of(const api::Pod& pod, const std::string& container) {
@@ -54,37 +47,51 @@ std::string waiting_text(const api::Pod& pod, const std::string& container) {
   return fmt::format("container \"{}\" in pod \"{}\" is waiting to start: {}", container, pod.metadata.name, reason);
 }
 
-// Sends what is there, and then each new line until the container ends.
-class Follower final : public http::BodyReader {
+// Reads a log from a position on. As the body of a response, it follows the log until the container ends.
+class LogReader final : public http::BodyReader {
  public:
-  Follower(const KubeletSim& sim, std::string key, std::string container, std::string id, LogOptions options)
-      : sim_(sim), key_(std::move(key)), container_(std::move(container)), id_(std::move(id)), options_(options) {}
+  LogReader(std::shared_ptr<Container> container, const http::Url& url, WallTime now)
+      : container_(std::move(container)),
+        position_(first_position(container_->log, url, now)),
+        left_(number_at(url, "limitBytes").value_or(SIZE_MAX)),
+        has_timestamps_(url.get("timestamps") == "true") {}
+
+  // What is there now; it stops after about `enough` bytes.
+  std::string take(std::size_t enough) {
+    std::string text;
+    while (text.size() < std::min(enough, left_)) {
+      const auto piece = container_->log.next(position_);
+      if (!piece) break;
+      has_timestamps_ ? add_with_timestamps(*piece, text) : void(text += piece->text);
+    }
+    text.resize(std::min(text.size(), left_));
+    left_ -= text.size();
+    return text;
+  }
 
   awaitable<Result<http::Body>> next() override {
-    while (!is_over_) {
-      auto pod = sim_.find_pod(key_);
-      std::optional<LogGlance> glance;
-      if (pod) glance = look_at_log(sim_, *pod, container_, id_);
-      if (!glance) break;
-      is_over_ = !glance->is_running;
-      auto& lines = glance->lines;
-      keep_new_lines(lines, sent_);
-      std::string text = log_text(lines, options_);
-      if (options_.limit_bytes) *options_.limit_bytes -= text.size();
-      is_over_ |= options_.limit_bytes == 0;
-      options_.tail_lines = std::nullopt;  // only of what was there at first
-      if (!text.empty()) co_return http::Body(std::move(text));
-      if (!is_over_) co_await sleep_for(sim_.env(), kLook);
+    for (;;) {
+      std::string text = take(kPipeBytes);
+      if (!text.empty() || left_ == 0 || container_->has_ended()) co_return http::Body(std::move(text));
+      container_->log.changed.add(waiter_);
+      co_await waiter_->signal.wait();
     }
-    co_return http::Body();
   }
 
  private:
-  const KubeletSim& sim_;
-  std::string key_, container_, id_;
-  LogOptions options_;
-  std::size_t sent_ = 0;  // the number of the last line that was sent
-  bool is_over_ = false;
+  void add_with_timestamps(const ContainerLog::Piece& piece, std::string& text) {
+    std::string time = api::format_time(piece.at) + " ";
+    time.insert(time.size() - 2, fmt::format(".{:09}", (piece.at.time_since_epoch() % 1s).count()));
+    for (char c : piece.text) {
+      if (std::exchange(is_at_line_start_, c == '\n')) text += time;
+      text += c;
+    }
+  }
+
+  std::shared_ptr<Container> container_;
+  std::size_t position_, left_;
+  bool has_timestamps_, is_at_line_start_ = true;
+  std::shared_ptr<SignalWaiter> waiter_ = std::make_shared<SignalWaiter>();
 };
 
 }  // namespace
@@ -101,18 +108,18 @@ http::Response serve_log(const KubeletSim& sim, const http::Request& request, bo
   // While a container waits for its restart, the previous instance is also the latest one.
   const auto* status = status_of(*pod, name);
   std::string previous = status && status->lastState.terminated ? status->lastState.terminated->containerID : "";
-  std::optional<LogGlance> glance;
-  if (!is_previous || !previous.empty()) glance = look_at_log(sim, *pod, name, is_previous ? previous : "");
-  if (!glance && is_previous) {
+  const auto* runtime = sim.runtime().find(pod->spec.nodeName, identity_of(*pod));
+  const ContainerRecord* record = runtime ? runtime->latest(name) : nullptr;
+  if (record && is_previous && record->id != previous) record = runtime->previous(name);
+  if (!record && is_previous) {
     return plain(400,
                  fmt::format("previous terminated container \"{}\" in pod \"{}\" not found", name, pod->metadata.name));
   }
-  if (!glance) return plain(400, waiting_text(*pod, name));
-  auto options = options_of(url, sim.env().clock.wall());
-  bool is_followed = may_follow && url.get("follow") == "true" && glance->is_running;
-  if (!is_followed) return plain(200, log_text(glance->lines, options));
+  if (!record) return plain(400, waiting_text(*pod, name));
+  auto reader = std::make_unique<LogReader>(record->inside, url, sim.env().clock.wall());
+  if (!may_follow || url.get("follow") != "true") return plain(200, reader->take(4 * kMaxLogBytes));
   http::Response response = plain(200, "");
-  response.body = std::make_unique<Follower>(sim, std::move(key), name, std::move(glance->id), options);
+  response.body = std::move(reader);
   return response;
 }
 

@@ -1,115 +1,60 @@
-// What somebody sees who runs a command in a container: kubectl exec. Takes what they type, and says what the command
-// prints and when it ends. Knows no connection and no clock: each call says what time it is.
+// What somebody sees who runs a command in a container (kubectl exec), or attaches to the one that runs there. Takes
+// what they type, and gives what the process prints. Knows no connection, and never waits.
 #pragma once
-#include <deque>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
+#include "kubelet-sim/kernel/container.hpp"
+#include "kubelet-sim/requests/channels.hpp"
 #include "kubelet-sim/requests/terminal.hpp"
-#include "kubelet-sim/shell/timeline.hpp"
-#include "libs/base/time.hpp"
 
 namespace kubeloop::kubelet_sim {
 
-// Plays commands in the container.
-class CommandPlayer {
+class UserSession {
  public:
-  virtual ~CommandPlayer() = default;
-  // `until`: how long an endless loop is played.
-  virtual Timeline run(const std::vector<std::string>& line, const std::string& input, Duration until) = 0;
-  virtual Timeline type(std::string_view line, const std::string& shell, ShellState& state, Duration until) = 0;
-  // A file has changed now, and stays so in the container.
-  virtual void keep(const FileChange& change) = 0;
-  // The command has ended. That of a container takes the container with it.
-  virtual void end(int code) = 0;
-  // What a shell shows when it waits for a line.
-  virtual std::string prompt(const std::string& shell, const ShellState& state) const = 0;
-};
-
-// What runs at the other end of `kubectl exec` or `kubectl attach`.
-class Session {
- public:
-  virtual ~Session() = default;
-  virtual void receive(std::string_view input, Instant now) = 0;
-  virtual void end_input(Instant now) = 0;
-
   struct Output {
     std::string printed, errors;
     bool empty() const { return printed.empty() && errors.empty(); }
   };
-  // What came since the last call.
-  virtual Output take_output(Instant now) = 0;
-  // When the next output is due, without further input.
-  virtual Instant wakes_at() const = 0;
-  // At the end, after which nothing is printed: the Status for the client, as JSON.
-  virtual std::optional<std::string> final_status() const = 0;
-};
 
-// The Status of a command that has ended.
-std::string status_of_exit(int code);
+  // Starts the command. If the session is destroyed while that runs, it is killed with all that it has started.
+  static std::unique_ptr<UserSession> exec(std::shared_ptr<Container> container, const Words& line,
+                                           const ChannelRequest& wanted);
+  // `closes_input`: the container's input ends with this session (stdinOnce).
+  static std::unique_ptr<UserSession> attach(std::shared_ptr<Container> container, const ChannelRequest& wanted,
+                                             bool closes_input);
+  ~UserSession();
 
-// A command that is being played.
-struct RunningCommand {
-  std::function<Timeline(Duration until)> play;
-  Timeline timeline;
-  Instant began{};
-  Duration played{};                  // how far an endless loop is known
-  std::size_t printed = 0, kept = 0;  // of the timeline's lines and file changes
-};
-
-struct ExecOptions {
-  std::vector<std::string> command;
-  bool has_input = false;
-  bool has_terminal = false;
-};
-
-class ExecSession final : public Session {
- public:
-  ExecSession(ExecOptions options, std::shared_ptr<CommandPlayer> player, Instant now);
-  // Whether the command is a shell into which somebody can type.
-  static bool is_shell(const ExecOptions& options) { return kind_of(options) == Kind::kShell; }
-
-  void receive(std::string_view input, Instant now) override;
-  void end_input(Instant now) override;
-  Output take_output(Instant now) override;
-  Instant wakes_at() const override;
-  std::optional<std::string> final_status() const override;
+  void receive(std::string_view input);
+  void end_input();
+  // The process has not read what it got: the client must wait.
+  bool is_full() const { return (input_ && input_->is_full()) || echo_.size() > kPipeBytes; }
+  // The next piece, of bounded size; empty if there is none now.
+  Output take_output();
+  // Once the process has ended: the Status for the client, as JSON. Output may be left.
+  std::optional<std::string> final_status() const;
+  // Wakes `waiter` when one of the three may have another result.
+  void watch(const std::shared_ptr<Waiter>& waiter);
 
  private:
-  // How the command uses its input.
-  enum class Kind {
-    kShell,   // each line is a command
-    kCopy,    // `cat`: it prints it
-    kAtEnd,   // it needs all of it first
-    kWithout  // it does not read it
-  };
+  UserSession(std::shared_ptr<Container> container, bool has_terminal)
+      : container_(std::move(container)), has_terminal_(has_terminal) {}
 
-  static Kind kind_of(const ExecOptions& options);
-  void start(std::function<Timeline(Duration until)> play, Instant now);
-  void start_command(Instant now);
-  void advance(Instant now);
-  bool advance_running(Instant now);
-  void start_next_line(Instant now);
-  void interrupt();
-  void end(int code);
-  void print(std::string_view text, bool is_error);
-
-  ExecOptions options_;
-  std::shared_ptr<CommandPlayer> player_;
-  Kind kind_;
-  Terminal terminal_;
-  ShellState shell_;
-  std::string input_;              // that nobody has used yet
-  std::deque<std::string> lines_;  // that were typed while a command ran
-  bool is_input_over_ = false;
-  std::optional<RunningCommand> running_;
-  Output output_;
-  std::optional<int> exit_code_;
+  std::shared_ptr<Container> container_;
+  bool has_terminal_;
+  bool is_attached_ = false, closes_input_ = false;
+  ProcessPointer process_;  // null: it could not be started
   std::string start_error_;
+  StreamPointer input_, output_, errors_;
+  std::size_t log_position_ = 0;  // of an attached session, which reads the container's log
+  Terminal terminal_;
+  std::string echo_;
 };
+
+// The upgraded connection that carries a session (exec_stream.cpp).
+std::unique_ptr<http::Duplex> exec_stream(const Env& env, std::unique_ptr<Channels> channels,
+                                          std::unique_ptr<UserSession> session);
 
 }  // namespace kubeloop::kubelet_sim

@@ -1,7 +1,6 @@
 // How a container behaves, as data: the duration or error of its image pull, how long it runs and its exit code, its
-// reaction to SIGTERM, and the results of its probes. Sources in increasing priority: the known images (kubelet-sim/
-// images/) and what the container's command does (kubelet-sim/shell/), the rules for images (image.hpp), and the pod's
-// annotations. Pure functions.
+// reaction to SIGTERM, and the results of its probes. Sources in increasing priority: the known images, the rules for
+// images (image.hpp), and the pod's annotations. What none of them says follows from what the container's processes do.
 #pragma once
 #include <algorithm>
 #include <optional>
@@ -12,7 +11,6 @@
 
 #include "kubelet-sim/metrics/usage_curve.hpp"
 #include "kubelet-sim/runtime/image.hpp"
-#include "kubelet-sim/runtime/pod_runtime.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
 
@@ -37,8 +35,10 @@ struct StopBehaviour {
 };
 
 enum class ProbeKind { kStartup, kLiveness, kReadiness };
+enum class HookKind { kPostStart, kPreStop };
+const std::optional<api::Probe>& probe_of(const api::Container& container, ProbeKind kind);
 
-// What a probe gets from the container.
+// What a probe or a hook gets from the container.
 struct ProbeReply {
   enum class Kind {
     kOk,
@@ -48,7 +48,7 @@ struct ProbeReply {
     kErrors    // it cannot be tried: "probe errored and resulted in unknown state: OUTPUT"; this is no failure
   };
   Kind kind = Kind::kOk;
-  int code = 503;                        // when it fails: the HTTP status
+  int code = 503;                        // when it fails: the HTTP status, or the exit code
   std::string output = "not healthy\n";  // when it fails: what the probe's command prints; kErrors: the runtime's error
   std::string http_error;                // when it fails: why the answer is no HTTP ("EOF"); then there is no status
   bool operator==(const ProbeReply&) const = default;
@@ -61,7 +61,6 @@ struct ProbeScript {
     ProbeReply reply;
   };
   std::vector<Span> spans;
-  Duration cycle_from{}, cycle{};  // what happened since `cycle_from` comes again each `cycle`; 0: it does not
 
   ProbeReply reply_at(Duration since_start) const;
   bool always_succeeds() const { return spans.empty(); }
@@ -75,20 +74,19 @@ struct HookBehaviour {
 // How one container behaves. Lists have one entry for each attempt, and the last one repeats.
 struct Behaviour {
   std::vector<PullBehaviour> pulls;        // at least one
-  std::vector<RunBehaviour> runs;          // at least one
+  std::vector<RunBehaviour> runs;          // none: its command runs
   std::vector<std::string> create_errors;  // "": the container can be created
   std::vector<std::string> start_errors;   // "": its process can be started
-  StopBehaviour stop;
   UsageBehaviour usage;
-  ProbeScript startup, liveness, readiness;
-  HookBehaviour post_start, pre_stop;
+  std::optional<StopBehaviour> stop;
+  std::optional<ProbeScript> startup, liveness, readiness;
+  std::optional<HookBehaviour> post_start, pre_stop;
   std::string message;             // what it writes to its termination log
   std::string log;                 // the last lines that it prints
   std::int64_t user = 0;           // the user id that the image sets; 0: root
   std::int64_t memory = 20 << 20;  // what it uses, in bytes
-  std::string waits_for;           // it runs until this host answers: "until nslookup db; do sleep 1; done"
 
-  const ProbeScript& probe(ProbeKind kind) const;
+  const std::optional<ProbeScript>& probe(ProbeKind kind) const;
 };
 
 // The entry for `attempt` (0 for the first), or the last one. A default value when the list is empty.
@@ -116,10 +114,8 @@ T entry_for(const std::vector<T>& list, int attempt) {
 //   kubeloop.dev/log          the last lines that it prints
 // Invalid annotations are ignored. If several rules match an image, later ones take precedence.
 // Whoever says how a container runs replaces its program: then nothing is concluded from its image and command, and its
-// probes succeed unless something else is said.
-// `record`: the instance of the container, with what it got from outside. Null: one that has not started.
-Behaviour behaviour_of(const api::Pod& pod, const api::Container& container, const ImageRules& rules = {},
-                       const ContainerRecord* record = nullptr);
+// probes over the network succeed unless something else is said.
+Behaviour behaviour_of(const api::Pod& pod, const api::Container& container, const ImageRules& rules = {});
 
 // The errors of the pod's sandbox, one for each try: the annotation kubeloop.dev/sandboxError.
 std::vector<std::string> sandbox_errors(const api::Pod& pod);
@@ -127,10 +123,5 @@ std::vector<std::string> sandbox_errors(const api::Pod& pod);
 // Applies one setting: `name` is one of behaviour_names(), `text` uses the notation above. Returns false when it is
 // invalid.
 bool apply_behaviour(Behaviour& behaviour, std::string_view name, std::string_view text);
-
-struct Surroundings;
-struct Timeline;
-// What a probe gets over time from a container whose own command does `main` (probe_replies.cpp).
-ProbeScript replies_to(const api::Probe& probe, const Surroundings& around, const Timeline& main);
 
 }  // namespace kubeloop::kubelet_sim

@@ -160,8 +160,8 @@ std::optional<ProbeScript> parse_probe(std::string_view text) {
 }
 
 // Assigns the parsed value if there is one; returns whether there is.
-template <class T>
-bool assign_if_read(T& target, std::optional<T> read) {
+template <class Target, class T>
+bool assign_if_read(Target& target, std::optional<T> read) {
   if (read) target = std::move(*read);
   return read.has_value();
 }

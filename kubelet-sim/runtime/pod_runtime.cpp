@@ -1,4 +1,4 @@
-// Finds containers by name, and says where their commands run.
+// Finds the containers of a pod by name, in its spec and in the records of the simulated runtime.
 #include "kubelet-sim/runtime/pod_runtime.hpp"
 
 #include <algorithm>
@@ -20,15 +20,28 @@ bool PodRuntime::has_running(Instant now) const {
       containers, [&](const auto& entry) { return !entry.second.empty() && !entry.second.back().has_exited(now); });
 }
 
-Surroundings surroundings_of(const api::Pod& pod, const api::Container& container, const ContainerRecord& record) {
-  Surroundings around;
-  around.image = find_known_image(container.image);
-  around.pod = &pod;
-  around.container = record.inputs ? &record.inputs->container : &container;
-  around.mounted = record.inputs ? &record.inputs->files : nullptr;
-  around.started = record.started_wall;
-  around.hosts_answer_from = record.hosts_answer_from;
-  return around;
+const api::Container* find_container(const api::Pod& pod, std::string_view name) {
+  for (const auto* list : {&pod.spec.containers, &pod.spec.initContainers, &pod.spec.ephemeralContainers}) {
+    auto it = std::ranges::find(*list, name, &api::Container::name);
+    if (it != list->end()) return &*it;
+  }
+  return nullptr;
+}
+
+std::string termination_path(const api::Container& container) {
+  return container.terminationMessagePath.empty() ? "/dev/termination-log"
+                                                  : absolute_path("/", container.terminationMessagePath);
+}
+
+const ProbeReply* ContainerRecord::reply(HandlerKind kind) const {
+  const auto found = replies.find(kind);
+  return found != replies.end() && *found->second ? &**found->second : nullptr;
+}
+
+void ContainerRecord::set_exit(Instant at, int code, bool is_oom) {
+  exits_at = at;
+  exit_code = code;
+  reason = is_oom ? "OOMKilled" : code == 0 ? "Completed" : "Error";
 }
 
 }  // namespace kubeloop::kubelet_sim

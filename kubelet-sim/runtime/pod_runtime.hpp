@@ -1,5 +1,5 @@
-// What the simulated container runtime knows about one pod: its sandbox, its containers and the last image pull. Plain
-// data. Anything that takes time stores the instant at which it is done, and readers compare it with the current time.
+// What the simulated container runtime knows about one pod: its sandbox, its containers and the last image pull.
+// Anything that takes time stores the instant at which it is done, and readers compare it with the current time.
 #pragma once
 #include <deque>
 #include <map>
@@ -10,7 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "kubelet-sim/shell/timeline.hpp"
+#include "kubelet-sim/kernel/container.hpp"
+#include "kubelet-sim/runtime/behaviour.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
 
@@ -26,11 +27,11 @@ inline bool is_mirror(const api::Pod& pod) {
   return pod.metadata.annotations.contains("kubernetes.io/config.mirror");
 }
 
-// What a container got from other objects when it started (lifecycle/inputs.hpp).
-struct ContainerInputs {
-  api::Container container;                  // its spec, in which all variables have their values
-  std::map<std::string, std::string> files;  // of volumes, by path
-};
+// Finds a container in the spec, including init containers. Returns null when there is none.
+const api::Container* find_container(const api::Pod& pod, std::string_view name);
+std::string termination_path(const api::Container& container);
+
+using HandlerKind = std::variant<ProbeKind, HookKind>;
 
 struct ContainerRecord {
   std::string id;          // "containerd://<64 hex>"
@@ -40,27 +41,25 @@ struct ContainerRecord {
   int attempt = 0;         // 0 for the first start; equals restartCount
   Instant started_at{};
   WallTime started_wall{};
-  Instant exits_at = Instant::max();  // known in advance; max: runs until stopped
+  Instant exits_at = Instant::max();  // at the latest; its process may end earlier
   int exit_code = 0;
   std::string reason;                   // why it ended: Completed, Error, OOMKilled, StartError
   std::string message;                  // what it wrote to its termination log, or why it could not be started
-  std::string log_message;              // used instead when it fails: the end of its log, if the container wants that
+  bool falls_back_to_log = false;       // without a message, the end of its log says why it has failed
   api::ResourceRequirements resources;  // what it runs with
-  std::string waits_for;                // its script waits until this host answers; "" = for none
-  std::optional<Duration> hosts_answer_from;      // when it did, since the container started
-  std::shared_ptr<const ContainerInputs> inputs;  // may be null
-  std::vector<FileChange> changes;                // of its files by `kubectl exec`, since it started
-  std::deque<PrintedLines> log;                   // what it has printed about requests
+  std::shared_ptr<Container> inside;    // never null
+  std::map<HandlerKind, std::shared_ptr<std::optional<ProbeReply>>> replies;
   bool is_stopping = false;
 
   bool has_started(Instant now) const { return started_at <= now; }
   bool has_exited(Instant now) const { return exits_at <= now; }
   bool is_running(Instant now) const { return has_started(now) && !has_exited(now); }
   WallTime finished_wall() const { return started_wall + (exits_at - started_at); }
+  std::string termination_message() const;
+  // Of the last run of that probe or hook; null while it runs.
+  const ProbeReply* reply(HandlerKind kind) const;
+  void set_exit(Instant at, int code, bool is_oom = false);
 };
-
-// Where the container's command runs: with what it got when it started. All arguments must outlive the result.
-Surroundings surroundings_of(const api::Pod& pod, const api::Container& container, const ContainerRecord& record);
 
 struct Sandbox {
   std::string id;
@@ -92,6 +91,14 @@ struct PodRuntime {
   std::map<std::string, int> creations;
   std::map<std::string, std::string> create_errors;
   std::map<std::string, std::vector<ContainerRecord>> containers;  // by name; at most two each, the latest last
+  int exits = 0;  // how many containers have ended before their `exits_at`, and when the last one did
+  Instant last_exit_at{};
+
+  // What its containers share; null before the first one starts.
+  std::shared_ptr<const api::Pod> spec;
+  std::shared_ptr<NetworkNamespace> network;
+  std::shared_ptr<ProcessNamespace> processes;  // only with shareProcessNamespace
+  std::map<std::string, FilePointer> volumes;
 
   // The latest container of that name, or null.
   const ContainerRecord* latest(const std::string& container) const;
@@ -110,12 +117,12 @@ struct PullImage {
 struct StartContainer {
   std::string container;
   int attempt = 0;
-  std::shared_ptr<const ContainerInputs> inputs;
   api::ResourceRequirements resources;
 };
-// The host that the container waits for answers from now on.
-struct AnswerHost {
+// Begins a probe or a hook, which the container must have.
+struct RunHandler {
   std::string container;
+  HandlerKind kind;
 };
 struct ResizeContainer {
   std::string container;
@@ -127,6 +134,6 @@ struct StopContainer {
 };
 struct RemoveSandbox {};
 using RuntimeOp =
-    std::variant<CreateSandbox, PullImage, StartContainer, AnswerHost, ResizeContainer, StopContainer, RemoveSandbox>;
+    std::variant<CreateSandbox, PullImage, StartContainer, RunHandler, ResizeContainer, StopContainer, RemoveSandbox>;
 
 }  // namespace kubeloop::kubelet_sim

@@ -16,30 +16,48 @@ constexpr std::string_view kHex = "0123456789abcdef";
 constexpr int kLastHost = 254;
 constexpr std::size_t kMaxStarts = 100'000;
 
-// Sets when and how the container ends if nobody stops it.
-void plan_end(ContainerRecord& record, const RunBehaviour& run) {
-  if (!run.exit_after) return;
-  record.exits_at = record.started_at + *run.exit_after;
-  record.exit_code = run.exit_code;
-  record.reason = run.is_oom ? "OOMKilled" : run.exit_code == 0 ? "Completed" : "Error";
+// Lets the container end at that time, unless it ends earlier.
+void plan_exit(ContainerRecord& record, Instant at, Instant now, int code, bool is_oom = false) {
+  if (at >= record.exits_at) return;
+  record.set_exit(at, code, is_oom);
+  if (const auto& first = record.inside->main()) first->exit_after(at - now, code);
+}
+
+void plan_end(ContainerRecord& record, const Behaviour& behaviour, Instant now) {
+  const RunBehaviour run = entry_for(behaviour.runs, record.attempt);
+  if (run.exit_after)
+    plan_exit(record, std::max(record.started_at + *run.exit_after, now), now, run.exit_code, run.is_oom);
+}
+
+void kill_containers(PodRuntime& pod) {
+  for (auto& [name, records] : pod.containers) {
+    for (auto& record : records) record.inside->kill();
+  }
 }
 
 }  // namespace
 
-const api::Container* find_container(const api::Pod& pod, std::string_view name) {
-  for (const auto* list : {&pod.spec.containers, &pod.spec.initContainers, &pod.spec.ephemeralContainers}) {
-    auto it = std::ranges::find(*list, name, &api::Container::name);
-    if (it != list->end()) return &*it;
-  }
-  return nullptr;
+Runtime::Runtime(Clock& clock, Rng rng, Timings timings, ImageRules rules, RuntimeLinks links)
+    : rng_(rng),
+      timings_(timings),
+      rules_(std::move(rules)),
+      links_(std::move(links)),
+      kernel_(clock),
+      volumes_(kernel_, links_) {}
+
+Runtime::~Runtime() {
+  kill_all();
 }
 
-Runtime::Runtime(Rng rng, Timings timings, ImageRules rules) : rng_(rng), timings_(timings), rules_(std::move(rules)) {}
+void Runtime::kill_all() {
+  links_.on_change = nullptr;
+  for (auto& [name, entry] : nodes_) {
+    for (auto& [uid, one] : entry.pods) kill_containers(one);
+  }
+}
 
 Behaviour Runtime::behaviour(const api::Pod& pod, const api::Container& container) const {
-  const auto* on_node = find(pod.spec.nodeName, identity_of(pod));
-  const auto* record = on_node ? on_node->latest(container.name) : nullptr;
-  return behaviour_of(pod, container, rules_, record);
+  return behaviour_of(pod, container, rules_);
 }
 
 Runtime::Node& Runtime::node(const std::string& name) {
@@ -86,43 +104,12 @@ const PodRuntime* Runtime::find(const std::string& name, const std::string& uid)
   return pod == it->second.pods.end() ? nullptr : &pod->second;
 }
 
-ContainerRecord* Runtime::find_latest(const std::string& name, const std::string& uid, const std::string& container) {
-  auto& pods = node(name).pods;
-  auto pod = pods.find(uid);
-  return pod != pods.end() && pod->second.latest(container) ? &pod->second.containers[container].back() : nullptr;
-}
-
-void Runtime::add_log(const std::string& name, const std::string& uid, const std::string& container, std::string text,
-                      Instant now) {
-  constexpr std::size_t kMostLines = 2000;
-  auto* record = find_latest(name, uid, container);
-  if (!record) return;
-  record->log.push_back(PrintedLines{now - record->started_at, std::move(text)});
-  if (record->log.size() > kMostLines) record->log.pop_front();
-}
-
-void Runtime::end_container(const std::string& name, const std::string& uid, const std::string& container,
-                            int exit_code, Instant now) {
-  auto* record = find_latest(name, uid, container);
-  if (!record || !record->is_running(now)) return;
-  RunBehaviour run;
-  run.exit_after = now - record->started_at;
-  run.exit_code = exit_code;
-  plan_end(*record, run);
-}
-
-void Runtime::change_file(const std::string& name, const std::string& uid, const std::string& container,
-                          FileChange change) {
-  constexpr std::size_t kMostChanges = 1000;
-  auto* record = find_latest(name, uid, container);
-  if (!record) return;
-  auto& changes = record->changes;
-  std::erase_if(changes, [&](const FileChange& old) { return old.path == change.path && old.at < change.at - 1min; });
-  if (changes.size() < kMostChanges) changes.push_back(std::move(change));
-}
-
 void Runtime::forget(const std::string& name, const std::string& uid) {
-  node(name).pods.erase(uid);
+  auto& pods = node(name).pods;
+  const auto found = pods.find(uid);
+  if (found == pods.end()) return;
+  kill_containers(found->second);
+  pods.erase(found);
 }
 
 Duration Runtime::jittered(Duration cost, const std::string& uid, std::string_view what) const {
@@ -188,8 +175,7 @@ void Runtime::start_container(PodRuntime& pod, const api::Pod& spec, const Start
   const api::Container* container = find_container(spec, op.container);
   if (!container) return;
   ContainerRecord record;
-  record.inputs = op.inputs;
-  Behaviour container_behaviour = behaviour_of(spec, *container, rules_, &record);
+  Behaviour container_behaviour = behaviour_of(spec, *container, rules_);
   std::string& create_error = pod.create_errors[op.container];
   create_error = entry_for(container_behaviour.create_errors, pod.creations[op.container]++);
   if (!create_error.empty()) return;
@@ -204,20 +190,18 @@ void Runtime::start_container(PodRuntime& pod, const api::Pod& spec, const Start
   record.started_at = now + cost;
   record.started_wall = wall + cost;
   record.message = container_behaviour.message;
-  record.waits_for = container_behaviour.waits_for;
-  if (container->terminationMessagePolicy == "FallbackToLogsOnError" && !container_behaviour.log.empty()) {
-    record.log_message = container_behaviour.log + "\n";
-  }
-  std::string start_error = entry_for(container_behaviour.start_errors, op.attempt);
+  const std::string start_error = launch(pod, spec, *container, record, container_behaviour);
   if (start_error.empty()) {
-    plan_end(record, entry_for(container_behaviour.runs, op.attempt));
+    plan_end(record, container_behaviour, now);
   } else {
+    record.inside->kill();
     record.exits_at = record.started_at;
     record.exit_code = 128;
     record.reason = "StartError";
     record.message = start_error;
   }
   auto& records = pod.containers[op.container];
+  for (auto& earlier : records) earlier.inside->kill();
   records.push_back(std::move(record));
   if (records.size() > 2) records.erase(records.begin());
   StartEntry entry;
@@ -233,16 +217,6 @@ void Runtime::start_container(PodRuntime& pod, const api::Pod& spec, const Start
   if (starts_.size() > kMaxStarts) starts_.pop_front();
 }
 
-void Runtime::answer_host(PodRuntime& pod, const api::Pod& spec, const std::string& name, Instant now) {
-  const api::Container* container = find_container(spec, name);
-  auto it = pod.containers.find(name);
-  if (!container || it == pod.containers.end()) return;
-  auto& record = it->second.back();
-  record.waits_for.clear();
-  record.hosts_answer_from = now - record.started_at;
-  plan_end(record, entry_for(behaviour_of(spec, *container, rules_, &record).runs, record.attempt));
-}
-
 void Runtime::stop_container(PodRuntime& pod, const api::Pod& spec, const StopContainer& op, Instant now) {
   auto it = pod.containers.find(op.container);
   const api::Container* container = find_container(spec, op.container);
@@ -254,23 +228,17 @@ void Runtime::stop_container(PodRuntime& pod, const api::Pod& spec, const StopCo
     std::erase_if(starts_, [&](const StartEntry& start) {
       return start.uid == pod.uid && start.node == pod.node && start.container == op.container && start.at > now;
     });
+    record.inside->kill();
     it->second.pop_back();
     return;
   }
-  StopBehaviour stop = behaviour(spec, *container).stop;
-  Instant killed_at = now + op.grace;
-  if (record.exits_at > killed_at) {
-    record.exits_at = killed_at;
-    record.exit_code = 137;
-    record.reason = "Error";
+  plan_exit(record, now + op.grace, now, 128 + SIGKILL);
+  if (std::exchange(record.is_stopping, true)) return;
+  if (const auto stop = behaviour(spec, *container).stop; !stop) {
+    record.inside->main()->signal(SIGTERM);
+  } else if (!stop->ignores_sigterm) {
+    plan_exit(record, now + stop->exit_after, now, stop->exit_code);
   }
-  Instant leaves_at = now + stop.exit_after;
-  if (!stop.ignores_sigterm && !record.is_stopping && leaves_at < record.exits_at) {
-    record.exits_at = leaves_at;
-    record.exit_code = stop.exit_code;
-    record.reason = stop.exit_code == 0 ? "Completed" : "Error";
-  }
-  record.is_stopping = true;
 }
 
 void Runtime::apply(const std::string& name, const api::Pod& spec, const RuntimeOp& op, Instant now, WallTime wall) {
@@ -279,10 +247,12 @@ void Runtime::apply(const std::string& name, const api::Pod& spec, const Runtime
   if (auto* create = std::get_if<CreateSandbox>(&op)) create_sandbox(entry, pod_runtime, spec, *create, now);
   if (auto* pull = std::get_if<PullImage>(&op)) pull_image(entry, pod_runtime, spec, *pull, now);
   if (auto* start = std::get_if<StartContainer>(&op)) start_container(pod_runtime, spec, *start, now, wall);
-  if (auto* host = std::get_if<AnswerHost>(&op)) answer_host(pod_runtime, spec, host->container, now);
+  if (auto* handler = std::get_if<RunHandler>(&op)) run_handler(pod_runtime, spec, *handler);
   if (auto* resize = std::get_if<ResizeContainer>(&op)) {
     auto records = pod_runtime.containers.find(resize->container);
-    if (records != pod_runtime.containers.end()) records->second.back().resources = resize->resources;
+    if (records == pod_runtime.containers.end()) return;
+    records->second.back().resources = resize->resources;
+    records->second.back().inside->memory_limit = memory_limit_of(spec, resize->resources);
   }
   if (auto* stop = std::get_if<StopContainer>(&op)) stop_container(pod_runtime, spec, *stop, now);
   if (std::holds_alternative<RemoveSandbox>(op) && pod_runtime.sandbox) {
@@ -290,6 +260,7 @@ void Runtime::apply(const std::string& name, const api::Pod& spec, const Runtime
   }
 }
 
+// The commands run again, those of ended containers too, which brings their logs and files back.
 void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, const api::Container& container,
                               const api::ContainerStatus& status, Instant now, WallTime wall) {
   auto record_of = [&](const std::string& id, int attempt) {
@@ -308,6 +279,7 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
   };
   auto& records = pod_runtime.containers[container.name];
   int attempt = static_cast<int>(status.restartCount);
+  const Behaviour described = behaviour(spec, container);
   auto add_ended = [&](const api::ContainerStateTerminated& ended, int of) {
     auto record = record_of(ended.containerID, of);
     set_start(record, ended.startedAt);
@@ -316,6 +288,14 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
     record.exit_code = static_cast<int>(ended.exitCode);
     record.reason = ended.reason;
     record.message = ended.message;
+    if (launch(pod_runtime, spec, container, record, described).empty()) {
+      Process& first = *record.inside->main();
+      const Duration lived = record.exits_at - record.started_at + 1s;  // a status has only whole seconds
+      first.session->ends_ago = std::max(first.lag - lived, Duration(0));
+      first.lag = lived;
+      first.run_now();
+    }
+    record.inside->kill();
     records.push_back(std::move(record));
   };
   bool is_waiting = !status.state.running && !status.state.terminated;
@@ -324,9 +304,8 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
   if (status.state.running) {
     auto record = record_of(status.containerID, attempt);
     set_start(record, status.state.running->startedAt);
-    plan_end(record, entry_for(behaviour(spec, container).runs, attempt));
-    // It was running when the process died. If it should have ended since then, it ends now.
-    if (record.exits_at < now) record.exits_at = now;
+    if (!launch(pod_runtime, spec, container, record, described).empty()) record.set_exit(now, 128);
+    plan_end(record, described, now);
     records.push_back(std::move(record));
   }
 }
@@ -334,13 +313,12 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
 void Runtime::adopt(const std::string& name, const api::Pod& spec, Instant now, WallTime wall) {
   auto& pod_runtime = pod(name, spec);
   auto& entry = node(name);
-  for (const auto& status : spec.status.initContainerStatuses) {
-    if (auto* container = find_container(spec, status.name))
-      adopt_container(pod_runtime, spec, *container, status, now, wall);
-  }
-  for (const auto& status : spec.status.containerStatuses) {
-    if (auto* container = find_container(spec, status.name))
-      adopt_container(pod_runtime, spec, *container, status, now, wall);
+  const auto& all = spec.status;
+  for (const auto* statuses : {&all.initContainerStatuses, &all.containerStatuses, &all.ephemeralContainerStatuses}) {
+    for (const auto& status : *statuses) {
+      if (auto* container = find_container(spec, status.name))
+        adopt_container(pod_runtime, spec, *container, status, now, wall);
+    }
   }
   for (const auto& [container, records] : pod_runtime.containers) {
     if (records.empty()) continue;

@@ -1,5 +1,5 @@
-// The simulated container runtime of all nodes: sandboxes with addresses, image caches and containers. Passive and
-// synchronous: every operation takes effect at once, and its result contains the instant at which it is done. Durations
+// The simulated container runtime of all nodes: sandboxes with addresses, image caches and containers.
+// Every operation takes effect at once, and its result contains the instant at which it is done. Durations
 // come from the containers' behaviour, with random jitter per pod. It outlives the kubelets, as real containers do.
 #pragma once
 #include <deque>
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "kubelet-sim/runtime/behaviour.hpp"
-#include "kubelet-sim/runtime/pod_runtime.hpp"
+#include "kubelet-sim/runtime/volumes.hpp"
 #include "kubelet-sim/timings.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/rng.hpp"
@@ -33,7 +33,9 @@ struct CachedImage {
 
 class Runtime {
  public:
-  Runtime(Rng rng, Timings timings, ImageRules rules = {});
+  // `clock` runs the processes of the containers.
+  Runtime(Clock& clock, Rng rng, Timings timings, ImageRules rules = {}, RuntimeLinks links = {});
+  ~Runtime();
 
   // How the container behaves, from all sources (behaviour.hpp).
   Behaviour behaviour(const api::Pod& pod, const api::Container& container) const;
@@ -54,13 +56,12 @@ class Runtime {
   // Applies `op` to the pod on that node. Does nothing if it is no longer possible (no such container).
   void apply(const std::string& node, const api::Pod& pod, const RuntimeOp& op, Instant now, WallTime wall);
   void forget(const std::string& node, const std::string& uid);
-  // Somebody has changed a file of a running container. `change.at` counts since the container started.
-  void change_file(const std::string& node, const std::string& uid, const std::string& container, FileChange change);
-  void add_log(const std::string& node, const std::string& uid, const std::string& container, std::string text,
-               Instant now);
-  // The process of a running container ends now.
-  void end_container(const std::string& node, const std::string& uid, const std::string& container, int exit_code,
-                     Instant now);
+  // Ends all processes without a report, as when kubelet-sim is killed.
+  void kill_all();
+
+  Kernel& kernel() { return kernel_; }
+  // The root folder of a node.
+  FilePointer machine(const std::string& node) { return volumes_.machine(node); }
 
   // By normalized name, including images that are still being pulled.
   const std::map<std::string, CachedImage>& images(const std::string& node) const;
@@ -76,8 +77,6 @@ class Runtime {
   std::uint64_t started_total() const { return started_total_; }
 
  private:
-  ContainerRecord* find_latest(const std::string& node, const std::string& uid, const std::string& container);
-
   struct Node {
     std::string address;
     std::string cidr_prefix;  // "10.128.1."
@@ -94,20 +93,36 @@ class Runtime {
   void create_sandbox(Node& node, PodRuntime& pod, const api::Pod& spec, const CreateSandbox& op, Instant now);
   void pull_image(Node& node, PodRuntime& pod, const api::Pod& spec, const PullImage& op, Instant now);
   void start_container(PodRuntime& pod, const api::Pod& spec, const StartContainer& op, Instant now, WallTime wall);
-  void answer_host(PodRuntime& pod, const api::Pod& spec, const std::string& container, Instant now);
   void stop_container(PodRuntime& pod, const api::Pod& spec, const StopContainer& op, Instant now);
   void adopt_container(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
                        const api::ContainerStatus& status, Instant now, WallTime wall);
+  // launch.cpp
+  std::shared_ptr<Container> make_inside(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
+                                         const ContainerRecord& record);
+  std::string launch(PodRuntime& pod, const api::Pod& spec, const api::Container& container, ContainerRecord& record,
+                     const Behaviour& behaviour);
+  void record_exit(PodRuntime& pod, ContainerRecord& record, int code, const std::string& message_path);
+  // handler_runs.cpp
+  void run_handler(PodRuntime& pod, const api::Pod& spec, const RunHandler& op);
 
   Rng rng_;
   Timings timings_;
   ImageRules rules_;
+  RuntimeLinks links_;
+  Kernel kernel_;
+  Volumes volumes_;
   std::map<std::string, Node> nodes_;
   std::deque<StartEntry> starts_;
   std::uint64_t started_total_ = 0;
 };
 
-// Finds a container in the spec, including init containers. Returns null when there is none.
-const api::Container* find_container(const api::Pod& pod, std::string_view name);
+// In bytes: that of the container, else that of its pod; 0: none.
+std::int64_t memory_limit_of(const api::Pod& pod, const api::ResourceRequirements& own);
+
+// What the runtime says when it cannot start a command in a running container; `error` comes from exec_error().
+std::string exec_failure(const std::string& error);
+
+// What a process has written, fit for a status or an event: other bytes become U+FFFD.
+std::string valid_utf8(const std::string& bytes);
 
 }  // namespace kubeloop::kubelet_sim

@@ -6,33 +6,11 @@
 #include <charconv>
 #include <unordered_map>
 
-#include "kubelet-sim/shell/commands.hpp"
+#include "kubelet-sim/shell/commands/commands.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// "SIGTERM", "15" and "TERM" -> "TERM".
-std::string signal_name(std::string_view text) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kNumbers = {{{"0", "EXIT"},
-                                                                                             {"1", "HUP"},
-                                                                                             {"2", "INT"},
-                                                                                             {"3", "QUIT"},
-                                                                                             {"9", "KILL"},
-                                                                                             {"10", "USR1"},
-                                                                                             {"12", "USR2"},
-                                                                                             {"15", "TERM"}}};
-  if (text.starts_with("SIG")) text.remove_prefix(3);
-  const auto* known = std::ranges::find(kNumbers, text, &std::pair<std::string_view, std::string_view>::first);
-  return std::string(known == kNumbers.end() ? text : known->second);
-}
-
-int signal_number(std::string_view name) {
-  for (auto number : {"1", "2", "3", "9", "10", "12", "0"}) {
-    if (signal_name(number) == name || name == number) return static_cast<int>(whole_number(number));
-  }
-  return 15;
-}
 
 // Splits a line for `read`: the last variable gets all that is left.
 Words fields_of_line(const std::string& text, const std::vector<bool>& is_escaped, const std::string& separators,
@@ -123,14 +101,8 @@ struct Builtins {
       shell.abort(fmt::format("exec: {}: not found", command[0]), 127);
       return 127;
     }
-    shell.scope_.traps.clear();
-    shell.scope_.functions.clear();
-    int status = shell.run(command);
-    if (shell.is_live()) {
-      shell.status_ = status;
-      shell.jump_ = Shell::Jump::kExit;
-    }
-    return status;
+    shell.is_program_ = true;  // so that no function or builtin has that name
+    return shell.run(command, true);
   }
 
   static int set(Shell& shell, const Words& line) {
@@ -145,6 +117,7 @@ struct Builtins {
         Words parameters(line.begin() + static_cast<std::ptrdiff_t>(i + (word == "--" ? 1 : 0)), line.end());
         parameters.insert(parameters.begin(), scope.parameters.empty() ? shell.name_ : scope.parameters[0]);
         scope.parameters = std::move(parameters);
+        shell.count_scope_bytes();
         break;
       }
       for (char letter : word.substr(1)) {
@@ -224,10 +197,15 @@ struct Builtins {
     std::string text;
     std::vector<bool> is_escaped;
     bool has_end = false;
+    Process& process = shell.process();
+    const auto timeout = sleep_length(options.value('t'));
+    const Instant deadline = timeout ? process.now() + *timeout : Instant::max();
     while (!has_end) {
-      auto row = shell.read_line();
-      if (!shell.is_live()) return 1;
-      if (!row) break;
+      process.is_interruptible = true;
+      auto row = process.read_line(*shell.input(), deadline);
+      process.is_interruptible = false;
+      if (!row || row->empty()) break;
+      shell.use_memory(row->size());
       has_end = row->ends_with('\n');
       if (has_end) row->pop_back();
       for (std::size_t i = 0; i < row->size(); ++i) {
@@ -249,62 +227,47 @@ struct Builtins {
   static int trap(Shell& shell, const Words& line) {
     auto& traps = shell.scope_.traps;
     if (line.size() == 1) {
-      for (const auto& [name, action] : traps) shell.print(fmt::format("trap -- '{}' {}\n", action, name));
+      for (const auto& [number, action] : traps)
+        shell.print(fmt::format("trap -- '{}' {}\n", action, signal_name(number)));
       return 0;
     }
     std::size_t first = line[1] == "--" ? 2 : 1;
+    if (first == line.size()) return 0;
     bool is_reset = line.size() == first + 1 || line[first] == "-";
     for (std::size_t i = first + (line.size() == first + 1 ? 0 : 1); i < line.size(); ++i) {
-      std::string name = signal_name(line[i]);
-      if (is_reset) {
-        traps.erase(name);
-      } else {
-        traps[name] = line[first];
-      }
-      if (name == "TERM" && shell.job_ == 0) shell.traps_sigterm_ = !is_reset;
+      const auto number = signal_number(line[i]);
+      if (!number && line[i] == "ERR" && shell.kind_ != ShellKind::kDash) continue;
+      if (!number) return shell.fail(fmt::format("trap: {}: bad trap", line[i]));
+      traps.erase(*number);
+      if (!is_reset) traps[*number] = line[first];
+      shell.process().handled[static_cast<std::size_t>(*number)] = !is_reset && !line[first].empty();
+      shell.process().ignored[static_cast<std::size_t>(*number)] = !is_reset && line[first].empty();
     }
     return 0;
   }
 
   static int wait(Shell& shell, const Words& line) {
-    Words ids;
-    std::copy_if(line.begin() + 1, line.end(), std::back_inserter(ids), [](const auto& id) { return id[0] != '-'; });
-    return shell.wait_for(ids);
+    const CommandLine options(line, "");
+    return shell.wait_for(options.operands, options.has('n'));
   }
 
-  static int kill(Shell& shell, const Words& line) {
-    std::string signal = "TERM";
-    std::size_t i = 1;
-    if (i < line.size() && line[i].starts_with('-')) {
-      signal =
-          signal_name(line[i] == "-s" || line[i] == "-n" ? (++i < line.size() ? line[i] : "TERM") : line[i].substr(1));
-      ++i;
+  static int kill(Shell& shell, const Words& given) {
+    Words line = given;
+    for (auto& word : line) {
+      if (auto job = shell.find_job(word)) word = std::to_string(job->id());
     }
-    if (signal == "l") return shell.print("HUP INT QUIT KILL USR1 USR2 TERM\n"), 0;
-    int status = 0;
-    for (; i < line.size(); ++i) {
-      if (line[i] == shell.variable("$")) {
-        shell.take_signal(signal, signal_number(signal));
-      } else if (!shell.kill_job(line[i], signal_number(signal)) && !shell.around_.main && line[i] != "1") {
-        status = shell.fail(shell.error_prefix() + "kill: No such process");
-      }
-    }
-    return status;
+    return play_kill(shell, line);
   }
 
   static int change_folder(Shell& shell, const Words& line) {
     std::string target = line.size() > 1 ? line[1] : shell.variable("HOME");
     if (target == "-") target = shell.variable("OLDPWD");
-    if (!shell.has_folder(target)) {
-      // Folders of the image are not all known.
-      bool is_unknown = shell.has_file(target) && shell.text_of_file(target).empty() && target != "-" &&
-                        shell.files_.state(shell.absolute(target), shell.now_) == VirtualFiles::State::kUntouched;
-      if (!is_unknown) {
-        return shell.fail(shell.kind_ == ShellKind::kDash
-                              ? fmt::format("{}cd: can't cd to {}", shell.error_prefix(), target)
-                              : fmt::format("{}cd: {}: No such file or directory", shell.error_prefix(), target),
-                          shell.kind_ == ShellKind::kDash ? 2 : 1);
-      }
+    if (!shell.has_folder(target) && !shell.is_assumed(target)) {
+      if (shell.kind_ == ShellKind::kBash)
+        return shell.fail(fmt::format("{}cd: {}: {}", shell.error_prefix(), target, kNoSuchFile));
+      return shell.fail(fmt::format("{}cd: can't cd to {}{}", shell.error_prefix(), target,
+                                    shell.has_busybox() ? ": No such file or directory" : ""),
+                        2);
     }
     shell.assign("OLDPWD", shell.scope_.folder);
     shell.scope_.folder = shell.absolute(target);
@@ -332,7 +295,7 @@ struct Builtins {
                                                                   "while", "do",   "done", "case", "esac"};
       bool is_word = std::ranges::find(kWords, name) != kWords.end();
       bool is_own = is_word || find_special_builtin(name, shell.kind_) || find_builtin(name, shell.kind_);
-      std::string path = name.contains('/') ? name : (shell.has_busybox() ? "/bin/" : "/usr/bin/") + name;
+      std::string path = shell.program_path(name);
       if (is_function || is_own) {
         shell.print(!is_long ? name + "\n"
                              : name + (is_word       ? " is a shell keyword\n"

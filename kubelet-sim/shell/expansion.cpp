@@ -85,8 +85,6 @@ Words Expander::fields(const std::vector<ShellWord>& words) {
     add(word, false);
     if (has_current_ || !is_splitting_) end_field();
   }
-  constexpr std::size_t kUsual = 100;
-  if (done_.size() > kUsual) shell_.use_memory(done_.size() * sizeof(std::string));
   return std::move(done_);
 }
 
@@ -111,6 +109,7 @@ void Expander::end_field() {
     all.push_back(std::move(pattern));
   }
   for (const auto& one : all) {
+    shell_.use_memory(sizeof(std::string) + one.size());
     if (is_splitting_ && !shell_.scope().has_no_globs && has_wildcards(one)) {
       add_files(one);
     } else {
@@ -126,8 +125,7 @@ void Expander::add(const ShellWord& word, bool is_argument) {
     if (part.kind == WordPart::Kind::kVariable) {
       add_variable(part);
     } else if (part.kind == WordPart::Kind::kCommand) {
-      std::string output = part.command ? shell_.output_of(*part.command) : "";
-      shell_.use_memory(output.size());
+      std::string output = part.command ? shell_.output_of(part.command) : "";
       add_value(output, part.is_quoted);
     } else if (part.kind == WordPart::Kind::kArithmetic) {
       std::int64_t number = number_of(Expander(shell_).text(part.argument));
@@ -174,6 +172,7 @@ void Expander::add_parameters(const WordPart& part) {
   for (std::size_t i = 1; i < parameters.size(); ++i) {
     if (i > 1 && is_joined) add_value(part.text == "*" ? separators.substr(0, 1) : " ", true);
     if (i > 1 && !is_joined && has_current_) end_field();
+    shell_.use_memory(parameters[i].size());
     add_value(parameters[i], part.is_quoted || is_joined);
   }
 }
@@ -213,7 +212,7 @@ std::string Expander::changed(const WordPart& part, const std::string& value) {
   // A pattern is tried at each position, which takes long in long texts.
   constexpr std::size_t kMostTried = 10'000, kTriesPerStep = 2000;
   if (value.size() > kMostTried) return value;
-  shell_.steps_ += static_cast<std::int64_t>(value.size() * value.size() / kTriesPerStep);
+  shell_.process().work(kCommandCost * static_cast<std::int64_t>(value.size() * value.size() / kTriesPerStep));
   if (change[0] == '#' || change[0] == '%') return without_part(value, pattern, change[0] == '%', change.size() == 2);
   if (change[0] == '/') return replaced(value, pattern, change.size() == 2);
   if (change == ":") return substring(value, without_escapes(pattern));

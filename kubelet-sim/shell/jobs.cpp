@@ -1,187 +1,160 @@
-// Plays what a shell runs beside itself: pipes, subshells, substitutions and commands in the background. They are
-// played one after the other, each from the time at which it begins.
+// What a shell runs in other processes (pipes, subshells, substitutions, commands in the background), and its traps.
 #include <algorithm>
 
-#include "kubelet-sim/shell/shell.hpp"
+#include "kubelet-sim/shell/commands/commands.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr int kRoundsForReader = 2000;  // of an endless loop before a pipe
-constexpr int kRoundsForKill = 300;     // of one in the background, which `kill` may end
-constexpr Duration kStart = 1us;        // a command in the background begins a little later
-
-StreamPointer make_buffer() {
-  auto stream = std::make_shared<Stream>();
-  stream->kind = Stream::Kind::kBuffer;
-  return stream;
-}
+const std::vector<std::string_view> kSignalNames = split(
+    "EXIT HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU "
+    "URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS",
+    ' ');
 
 }  // namespace
 
-// Whatever the action does to variables, folder and streams is gone afterwards. `exit` ends only the subshell.
-void Shell::in_subshell(const std::function<void()>& action) {
-  ShellScope saved = scope_;
-  Locals locals;
-  auto* outer_locals = std::exchange(locals_, locals_ ? &locals : nullptr);
-  scope_.traps.clear();
-  action();
-  if (jump_ != Jump::kForever) run_trap("EXIT");
-  if (jump_ != Jump::kForever) jump_ = Jump::kNone;
-  locals_ = outer_locals;
-  scope_ = std::move(saved);
+std::optional<int> signal_number(std::string_view text) {
+  std::string name = to_lower(text);
+  if (name.starts_with("sig")) name.erase(0, 3);
+  for (int number = 0; number < std::ssize(kSignalNames); ++number) {
+    if (name == to_lower(signal_name(number)) || name == std::to_string(number)) return number;
+  }
+  return std::nullopt;
 }
 
-std::string Shell::output_of(const ShellNode& command) {
-  StreamPointer buffer = make_buffer();
-  int tested = std::exchange(tested_, 0);
-  in_subshell([&] {
-    scope_.streams[1] = buffer;
-    play(command);
+std::string_view signal_name(int number) {
+  return kSignalNames.at(static_cast<std::size_t>(number));
+}
+
+ProcessPointer Shell::fork(std::function<int(Shell&)> body) {
+  use_memory(0);
+  process_->work(kScanCost * static_cast<std::int64_t>(scope_bytes_));
+  Shell copy = *this;
+  copy.locals_ = nullptr;
+  copy.last_ = nullptr;
+  copy.scope_.traps.clear();
+  copy.jobs_.clear();
+  copy.is_interactive_ = false;
+  copy.command_bytes_ = 0;
+  auto child = process_->fork([shell = std::move(copy), body = std::move(body)](Process& self) mutable {
+    shell.process_ = &self;
+    shell.use_memory(0);
+    return body(shell);
   });
+  if (!child) process_->exit(fail(error_prefix() + "can't fork: Resource temporarily unavailable", 2));
+  return child;
+}
+
+ProcessPointer Shell::fork_subshell(ShellTree command) {
+  return fork([command = std::move(command)](Shell& shell) {
+    shell.play_last(*command);
+    return shell.finish();
+  });
+}
+
+int Shell::run_child(const ProcessPointer& child) {
+  child->run_now();
+  return process_->join(*child).value_or(0);
+}
+
+std::string Shell::output_of(ShellTree command) {
+  const int tested = std::exchange(tested_, 0);
+  auto child = fork_subshell(std::move(command));
   tested_ = tested;
-  substituted_status_ = status_;
-  std::string output;
-  for (const auto& piece : buffer->pieces) output += piece.text;
+  Pipe pipe;
+  child->streams[1] = std::move(pipe.writer);
+  child->run_now();
+  std::string output = read_all(*pipe.reader);
+  substituted_status_ = process_->join(*child).value_or(0);
+  std::erase(output, '\0');
   while (output.ends_with('\n')) output.pop_back();
   return output;
 }
 
 void Shell::play_pipe(const ShellNode& node) {
-  Duration began = now_, cycle_from = out_.cycle_from, cycle = out_.cycle;
-  StreamPointer input = scope_.streams[0];
-  std::vector<std::optional<Duration>> ends;
-  std::vector<StreamPointer> buffers;
-  int failure = 0;
+  std::vector<ProcessPointer> children;
+  StreamPointer input = process_->streams[0];
   for (const auto& part : node.parts) {
-    bool is_last = part == node.parts.back();
-    StreamPointer output = is_last ? scope_.streams[1] : make_buffer();
-    int rounds = std::exchange(least_rounds_, is_last ? least_rounds_ : kRoundsForReader);
-    now_ = began;
-    in_subshell([&] {
-      scope_.streams[0] = input;
-      scope_.streams[1] = output;
-      play(*part);
-    });
-    least_rounds_ = rounds;
-    if (is_out_of_budget_) return;
-    bool is_endless = jump_ == Jump::kForever;
-    if (is_endless) jump_ = Jump::kNone;
-    ends.push_back(is_endless ? std::nullopt : std::optional(now_));
-    if (status_ != 0) failure = status_;
-    if (is_last) break;
-    output->ends_at = now_;
-    output->is_endless = is_endless;
-    output->is_writing_on = is_endless && is_writing_on_;
-    buffers.push_back(output);
-    input = std::move(output);
-  }
-  // A command that would print forever dies as soon as nobody reads that any more.
-  std::optional<Duration> end = ends.back();
-  for (std::size_t i = buffers.size(); i-- > 0 && end;) {
-    if (ends[i]) {
-      end = std::max(*end, *ends[i]);
-    } else if (!buffers[i]->is_writing_on) {
-      end = std::nullopt;
+    auto child = fork_subshell(part);
+    child->streams[0] = std::move(input);
+    if (part != node.parts.back()) {
+      Pipe pipe;
+      child->streams[1] = std::move(pipe.writer);
+      input = std::move(pipe.reader);
     }
+    child->run_now();
+    children.push_back(std::move(child));
   }
-  if (!end) {
-    out_.handles_sigterm = false;
-    return wait_forever();
-  }
-  now_ = *end;
-  out_.cycle_from = cycle_from;
-  out_.cycle = cycle;
-  if (scope_.fails_with_any) status_ = failure;
-}
-
-void Shell::play_background(const ShellNode& node) {
-  Duration began = now_;
-  Job job;
-  job.id = ++last_job_ + 6;
-  job.from = complete_ = out_.printed.size();
-  job.first_listener = out_.listeners.size();
-  int outer = std::exchange(job_, job.id), rounds = std::exchange(least_rounds_, may_kill_ ? kRoundsForKill : 0);
-  now_ += kStart;
-  in_subshell([&] {
-    scope_.streams[0] = make_buffer();
-    play(node);
-  });
-  if (is_out_of_budget_) return;
-  if (jump_ != Jump::kForever) job.ends_at = now_;
-  job.status = status_;
-  job.to = complete_ = out_.printed.size();
-  job.last_listener = out_.listeners.size();
-  jobs_.push_back(job);
-  job_ = outer;
-  least_rounds_ = rounds;
-  now_ = began;
   status_ = 0;
-  jump_ = Jump::kNone;
-  out_.handles_sigterm = false;
+  for (const auto& child : children) {
+    const int code = process_->join(*child).value_or(0);
+    if (code != 0 || !scope_.fails_with_any) status_ = code;
+  }
 }
 
-// No ids: all. Returns the status of the last.
-int Shell::wait_for(const Words& ids) {
-  bool is_endless = false;
-  int status = 0;
-  auto wait = [&](const Job& job) {
-    job.ends_at ? now_ = std::max(now_, *job.ends_at) : now_;
-    is_endless |= !job.ends_at;
-    status = job.status;
-  };
-  if (ids.empty()) {
-    for (const auto& job : jobs_) wait(job);
-    status = 0;
+void Shell::play_background(ShellTree command) {
+  auto child = fork_subshell(std::move(command));
+  child->streams[0] = std::make_shared<Stream>();
+  child->ignored.set(SIGINT);
+  if (jobs_.size() >= kMaxProcesses) std::erase_if(jobs_, [](const auto& job) { return job->exit_code().has_value(); });
+  last_job_ = child->id();
+  jobs_.push_back(std::move(child));
+  status_ = 0;
+}
+
+// `id` is that of a process, or "%1" for the first job.
+ProcessPointer Shell::find_job(std::string_view id) const {
+  for (std::size_t i = 0; i < jobs_.size(); ++i) {
+    if (id == std::to_string(jobs_[i]->id()) || id == "%" + std::to_string(i + 1)) return jobs_[i];
   }
-  for (const auto& id : ids) {
-    status = 127;
-    for (const auto& job : jobs_) {
-      if (std::to_string(job.id) == id) wait(job);
+  return nullptr;
+}
+
+// No ids: all jobs. A signal with a trap ends the wait.
+int Shell::wait_for(const Words& ids, bool is_any_enough) {
+  std::vector<ProcessPointer> awaited = ids.empty() ? jobs_ : std::vector<ProcessPointer>();
+  for (const auto& id : ids) awaited.push_back(find_job(id));
+  auto has_ended = [](const ProcessPointer& job) { return !job || job->exit_code(); };
+  while (!std::ranges::all_of(awaited, has_ended) && !(is_any_enough && std::ranges::any_of(awaited, has_ended))) {
+    if (process_->pending.any()) return 128 + std::countr_zero(process_->pending.to_ulong());
+    for (const auto& job : awaited) {
+      if (job) job->ended.add(process_->shared_from_this());
+    }
+    process_->wait();
+  }
+  int status = 0;
+  for (const auto& job : awaited) {
+    if (!has_ended(job)) continue;
+    status = job ? *process_->join(*job) : 127;
+    if (ids.empty()) std::erase(jobs_, job);
+    if (is_any_enough) return status;
+  }
+  return ids.empty() ? 0 : status;
+}
+
+// A shell handles signals between two commands.
+void Shell::run_traps() {
+  while (process_->pending.any() && is_live()) {
+    const int number = std::countr_zero(process_->pending.to_ulong()), status = status_;
+    process_->pending.reset(static_cast<std::size_t>(number));
+    if (auto trap = scope_.traps.find(number); trap != scope_.traps.end()) {
+      play_text(std::string(trap->second));
+      if (is_live()) status_ = status;
+    } else if (is_interactive_) {
+      status_ = 128 + number;
+      jump_ = Jump::kToPrompt;
     }
   }
-  if (is_endless) wait_forever(scope_.traps.contains("TERM"));
-  return status;
 }
 
-// Ends a command in the background: what it would have done later does not happen. Returns false if there is none.
-bool Shell::kill_job(std::string_view id, int signal) {
-  auto job = std::ranges::find_if(jobs_, [&](const Job& one) { return std::to_string(one.id) == id; });
-  if (job == jobs_.end() || (job->ends_at && *job->ends_at <= now_)) return false;
-  if (signal == 0) return true;
-  for (std::size_t i = job->from; i < job->to; ++i) {
-    if (out_.printed[i].at > now_) out_.printed[i].text.clear();
-  }
-  files_.forget_after(now_, job->id);
-  for (std::size_t i = job->first_listener; i < job->last_listener; ++i) out_.listeners[i].from = kLongestRun;
-  if (!job->ends_at) out_.cycle = Duration(0);
-  job->ends_at = now_;
-  job->status = 128 + signal;
-  return true;
-}
-
-// What `kill` does with the shell itself. As the first process, it ignores signals that it does not trap.
-void Shell::take_signal(const std::string& signal, int number) {
-  auto trap = scope_.traps.find(signal);
-  if (trap != scope_.traps.end()) {
-    int status = status_;
-    play_text(std::string(trap->second));
-    if (is_live()) status_ = status;
-  } else if (process_ != 1 && signal != "EXIT") {
-    status_ = 128 + number;
-    jump_ = Jump::kExit;
-  }
-}
-
-void Shell::run_trap(const std::string& signal) {
-  auto trap = scope_.traps.extract(signal);
-  if (trap.empty() || trap.mapped().empty()) return;
-  Jump jump = std::exchange(jump_, Jump::kNone);
-  int status = status_;
-  play_text(trap.mapped());
-  if (jump_ != Jump::kNone) return;
-  jump_ = jump;
-  status_ = status;
+// Runs the trap for EXIT, and returns the exit code of the shell.
+int Shell::finish() {
+  const int status = status_;
+  auto trap = scope_.traps.extract(0);
+  jump_ = Jump::kNone;
+  if (!trap.empty()) play_text(trap.mapped());
+  return std::exchange(jump_, Jump::kExit) == Jump::kExit ? status_ : status;
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -11,10 +11,6 @@ namespace {
 
 constexpr std::string_view kWordEnds = " \t\r\n;|&()<>";
 
-// After these, a loop may not go on, or differently.
-constexpr std::array<std::string_view, 9> kLeavingWords = {"exit", "break", "return", "kill",  "exec",
-                                                           "eval", "set",   ".",      "source"};
-
 std::string literal_text(const ShellWord& word) {
   bool is_literal = word.size() == 1 && word[0].kind == WordPart::Kind::kText && !word[0].is_quoted;
   return is_literal ? word[0].text : "";
@@ -172,14 +168,12 @@ ScriptParser::Node ScriptParser::conditions() {
 }
 
 ScriptParser::Node ScriptParser::loop(bool is_until) {
-  int leaving = leaving_;
   Node node = make(ShellNode::Kind::kLoop);
   node->is_until = is_until;
   node->parts.push_back(body());
   expect_reserved("do");
   node->parts.push_back(body());
   expect_reserved("done");
-  node->may_leave = leaving_ > leaving || leaving_functions_ > 0;
   return node;
 }
 
@@ -280,10 +274,8 @@ ScriptParser::Node ScriptParser::test() {
 ScriptParser::Node ScriptParser::function(const std::string& name) {
   Node node = make(ShellNode::Kind::kFunction);
   node->name = name;
-  int leaving = leaving_;
   skip_lines();
   node->parts.push_back(command());
-  leaving_functions_ += leaving_ - leaving;
   return node;
 }
 
@@ -306,8 +298,6 @@ ScriptParser::Node ScriptParser::simple() {
     if (node->words.empty() && take_assignment(*node)) continue;
     node->words.push_back(word(kWordEnds));
   }
-  if (!node->words.empty() && std::ranges::find(kLeavingWords, literal_text(node->words[0])) != kLeavingWords.end())
-    ++leaving_;
   bool is_empty = node->words.empty() && node->assignments.empty() && node->redirects.empty();
   if (is_empty) fail(token_name());
   return node;

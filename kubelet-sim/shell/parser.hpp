@@ -77,9 +77,7 @@ class ScriptParser {
   std::size_t at_ = 0;
   int depth_ = 0;
   int line_;
-  std::size_t counted_ = 0;    // until there, line_ is right
-  int leaving_ = 0;            // the commands so far that may end a loop
-  int leaving_functions_ = 0;  // those of them that functions contain
+  std::size_t counted_ = 0;  // until there, line_ is right
   std::vector<PendingText> pending_;
   ParsedScript result_;
 };

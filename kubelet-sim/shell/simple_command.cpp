@@ -6,9 +6,9 @@
 #include <array>
 
 #include "kubelet-sim/shell/arithmetic.hpp"
-#include "kubelet-sim/shell/commands.hpp"
+#include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/expansion.hpp"
-#include "kubelet-sim/shell/shell.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -23,24 +23,63 @@ std::string quoted_word(const std::string& word) {
   return is_plain ? word : "'" + word + "'";
 }
 
+// Where a program is: one of the image, or a file. `search` is $PATH. Empty if there is none.
+std::string locate_program(const Container& container, FileSystem& files, std::string_view name,
+                           std::string_view folder, std::string_view search) {
+  const KnownImage* image = container.image;
+  const bool is_listed = image && !image->has_every_program && image->has_program(name);
+  if (name.contains('/')) {
+    const std::string path = absolute_path(folder, name);
+    return is_listed || (container.has_every_program && !files.is_in_volume(path)) || files.find(path) ? path : "";
+  }
+  const std::string usual = (image && image->programs.contains("busybox") ? "/bin/" : "/usr/bin/") + std::string(name);
+  if (is_listed) return usual;
+  for (auto one : split(search.substr(0, kMaxPathBytes), ':')) {
+    const std::string path = absolute_path(absolute_path(folder, one), name);
+    if (const auto file = files.find(path); file && !file->is_folder()) return path;
+  }
+  return container.has_every_program && !name.empty() ? usual : "";
+}
+
+// The file, unless it is a binary of the image. Most containers never need their files, so it does not look at them if
+// it knows the answer.
+FilePointer find_script(FileSystem& files, const std::string& path) {
+  const auto file = files.is_used() || files.is_in_volume(path) ? files.find(path) : nullptr;
+  return file && file->kind != File::Kind::kProgram ? file : nullptr;
+}
+
 }  // namespace
 
+Process::Body command_body(Words line) {
+  return [line = std::move(line)](Process& self) { return line.empty() ? 0 : Shell(self, "sh").exec(line); };
+}
+
+std::string exec_error(Container& container, const std::string& program) {
+  const auto path = locate_program(container, *container.files, program, container.folder, container.variables["PATH"]);
+  if (path.empty() && !program.contains('/'))
+    return fmt::format("exec: \"{}\": executable file not found in $PATH", program);
+  if (path.empty()) return fmt::format("exec: \"{0}\": stat {0}: no such file or directory", program);
+  const auto script = find_script(*container.files, path);
+  const bool is_denied = script && (script->is_folder() || !script->allows(container.credentials, File::kExecute));
+  return is_denied ? fmt::format("exec: \"{}\": permission denied", program) : "";
+}
+
 void Shell::play_simple(const ShellNode& node) {
-  if (!has_budget()) return;
+  if (!take_step()) return;
   line_ = node.line;
   substituted_status_ = 0;
   Words line = Expander(*this).fields(node.words);
   if (!is_live()) return;
-  std::optional<decltype(scope_.streams)> streams;
-  if (!node.redirects.empty()) streams = scope_.streams;
+  std::optional<Streams> streams;
+  if (!node.redirects.empty()) streams = process_->streams;
   if (streams && !redirect(node.redirects)) {
-    scope_.streams = std::move(*streams);
+    process_->streams = std::move(*streams);
     bool is_own = !line.empty() && std::ranges::find(kKeepAssignments, line[0]) != kKeepAssignments.end();
-    if (is_own && kind_ == ShellKind::kDash) jump_ = Jump::kExit;
+    if (is_own && kind_ == ShellKind::kDash && !is_interactive_) jump_ = Jump::kExit;
     return check_status();
   }
   std::string shown;
-  std::vector<std::pair<std::string, std::optional<ShellVariable>>> changed;
+  Locals changed;
   for (const auto& [name, word] : node.assignments) {
     std::string value = Expander(*this).text(word);
     if (!is_live()) return;
@@ -59,30 +98,18 @@ void Shell::play_simple(const ShellNode& node) {
   }
   if (line.empty()) {
     if (is_live()) status_ = substituted_status_;
-    if (streams) scope_.streams = std::move(*streams);
+    if (streams) process_->streams = std::move(*streams);
     return check_status();
   }
-  int status = run(line);
-  if (jump_ == Jump::kNone) status_ = status;
-  if (std::ranges::find(kKeepAssignments, line[0]) == kKeepAssignments.end()) {
-    for (auto& [name, old] : changed) {
-      if (old) {
-        scope_.variables[name] = std::move(*old);
-      } else {
-        scope_.variables.erase(name);
-      }
-    }
-  }
-  if (streams && line[0] != "exec") scope_.streams = std::move(*streams);
+  has_write_error_ = false;
+  const bool is_last = &node == last_ && scope_.traps.empty();
+  if (is_last || line[0] == "exec") streams.reset();  // so that a pipe that nobody writes any more is closed
+  const int status = run(line, is_last);
+  if (is_program_) return;
+  if (is_live()) status_ = std::exchange(has_write_error_, false) ? 1 : status;
+  if (std::ranges::find(kKeepAssignments, line[0]) == kKeepAssignments.end()) restore(changed);
+  if (streams) process_->streams = std::move(*streams);
   check_status();
-}
-
-void Shell::assign(const std::string& name, std::string value) {
-  auto& variable = scope_.variables[name];
-  if (variable.is_fixed) return abort(name + ": is read only");
-  use_memory(value.size());
-  variable.value = std::move(value);
-  variable.is_exported |= scope_.exports_all;
 }
 
 int Shell::call_function(ShellTree function, const Words& line) {
@@ -97,98 +124,76 @@ int Shell::call_function(ShellTree function, const Words& line) {
   if (jump_ == Jump::kReturn) jump_ = Jump::kNone;
   loops_ = loops;
   locals_ = outer;
-  for (auto local = locals.rbegin(); local != locals.rend(); ++local) {
-    if (local->second) {
-      scope_.variables[local->first] = std::move(*local->second);
-    } else {
-      scope_.variables.erase(local->first);
-    }
-  }
+  restore(locals);
   scope_.parameters = std::move(parameters);
   return status_;
 }
 
-bool Shell::has_program(std::string_view name) const {
-  const auto* image = around_.image;
-  if (name.contains('/') && (files_.state(absolute(name), now_) == VirtualFiles::State::kFile || has_added_file(name)))
-    return true;
-  if (has_installed()) return true;
-  if (image) return image->has_program(name);
-  // Only of an image with a name can one think that it contains every program.
-  return !around_.container->image.empty() || find_command(name) || (is_usual_program(name) && name != "[[");
+std::string Shell::program_path(std::string_view name) const {
+  return locate_program(container(), *process_->files, name, scope_.folder, variable("PATH"));
 }
 
 int Shell::run(const Words& line) {
-  struct Level {
-    int& depth;
-    ~Level() { --depth; }
-  } level{++depth_};
-  constexpr int kMostCalls = 500;
+  descend();
+  const int status = run(line, false);
+  --depth_;
+  return status;
+}
+
+int Shell::run(const Words& line, bool is_last) {
   if (line.empty() || !is_live()) return status_;
-  if (depth_ > kMostCalls) {
-    is_out_of_budget_ = true;
-    wait_forever();
-    return 0;
+  if (!is_program_) {
+    if (auto builtin = find_special_builtin(line[0], kind_)) return builtin(*this, line);
+    if (auto it = scope_.functions.find(line[0]); it != scope_.functions.end()) return call_function(it->second, line);
+    if (auto builtin = find_builtin(line[0], kind_)) return builtin(*this, line);
   }
-  const std::string& name = line[0];
-  if (auto builtin = find_special_builtin(name, kind_)) return builtin(*this, line);
-  if (auto it = scope_.functions.find(name); it != scope_.functions.end()) return call_function(it->second, line);
-  if (auto builtin = find_builtin(name, kind_)) return builtin(*this, line);
-  if (name.empty() || (name.contains('/') && has_folder(name))) {
-    return fail(error_prefix() + name + ": Permission denied", name.empty() ? 127 : 126);
-  }
-  if (!has_program(name)) {
-    write(2, kind_ == ShellKind::kBash ? fmt::format("{}{}: command not found\n", error_prefix(), name)
-                                       : fmt::format("{}{}: not found\n", error_prefix(), name));
-    return 127;
-  }
-  const auto* image = around_.image;
-  bool is_server = image && (image->servers.contains(name) || image->servers.contains(base_name(name)));
-  if (auto command = is_server ? nullptr : find_command(base_name(name))) return command(*this, line);
-  std::string path = absolute(name);
-  if (name.contains('/') && files_.state(path, now_) == VirtualFiles::State::kFile) {
-    if (!executables_.contains(path)) return write(2, error_prefix() + name + ": Permission denied\n"), 126;
-    return run_shell(name_, text_of_file(path), line);
-  }
-  return apply(run_program(*this, line));
+  if (!is_last) return run_child(fork([line](Shell& child) { return child.exec(line); }));
+  status_ = exec(line);
+  jump_ = Jump::kExit;
+  is_program_ = true;
+  return status_;
 }
 
-int Shell::run_shell(const std::string& name, std::string_view text, Words parameters, std::string_view options) {
-  int status = 0, tested = std::exchange(tested_, 0);
-  std::string outer_name = std::exchange(name_, parameters[0]);
-  ShellKind kind = std::exchange(kind_, kind_of(name));
-  int process = std::exchange(process_, process_ == 0 ? (around_.main ? 20 : 1) : process_ + 30);
-  in_subshell([&] {
-    std::erase_if(scope_.variables, [](const auto& one) { return !one.second.is_exported; });
-    for (auto& [_, variable] : scope_.variables) variable.is_fixed = false;
-    scope_.functions.clear();
-    for (std::string_view option : {"e", "u", "x", "f", "a", "pipefail"}) set_option(option, false);
-    for (char letter : options) set_option(letter == 'P' ? "pipefail" : std::string(1, letter), true);
-    scope_.parameters = std::move(parameters);
-    int loops = std::exchange(loops_, 0);
-    status_ = 0;
-    play_text(text);
-    loops_ = loops;
-    if (jump_ != Jump::kForever) run_trap("EXIT");
-    status = status_;
-  });
-  tested_ = tested;
-  name_ = std::move(outer_name);
-  kind_ = kind;
-  process_ = process;
-  return status & 0xff;
+int Shell::exec(const Words& line) {
+  descend();
+  const std::string& name = line.at(0);
+  const std::string path = program_path(name);
+  if (path.empty()) {
+    const char* problem = kind_ != ShellKind::kBash ? "not found"
+                          : name.contains('/')      ? kNoSuchFile.data()
+                                                    : "command not found";
+    return fail(fmt::format("{}{}: {}", error_prefix(), name, problem), 127);
+  }
+  const auto script = find_script(*process_->files, path);
+  if (script && (script->is_folder() || !is_executable(path))) {
+    return fail(fmt::format("{}{}: {}", error_prefix(), name, kDenied), 126);
+  }
+  process_->line = line;
+  process_->handled.reset();
+  process_->pending.reset();
+  scope_.traps.clear();
+  is_program_ = true;
+  is_interactive_ = false;
+  if (script) return exec_script(path, line);
+  name_ = base_name(name);
+  const auto* image = container().image;
+  const bool is_server = image && (image->servers.contains(name) || image->servers.contains(name_));
+  const auto command = is_server ? nullptr : find_command(name_);
+  return command ? command(*this, line) : play_program(*this, line);
 }
 
-// Returns false if the shell does not know it.
-bool Shell::set_option(std::string_view name, bool is_on) {
-  if (name == "pipefail" && kind_ == ShellKind::kDash) return false;
-  if (name == "e" || name == "errexit") scope_.stops_at_errors = is_on;
-  if (name == "u" || name == "nounset") scope_.stops_at_unset = is_on;
-  if (name == "x" || name == "xtrace") scope_.shows_commands = is_on;
-  if (name == "f" || name == "noglob") scope_.has_no_globs = is_on;
-  if (name == "a" || name == "allexport") scope_.exports_all = is_on;
-  if (name == "pipefail") scope_.fails_with_any = is_on;
-  return true;
+// Runs a file with the program that its first line names, or else with a shell.
+int Shell::exec_script(const std::string& path, Words line) {
+  std::string text = text_of_file(path);
+  if (!text.starts_with("#!")) return exec_shell("sh", std::move(text), std::move(line));
+  Words interpreter = split_command(text.substr(2, std::min(text.find('\n') - 2, kMaxPathBytes)));
+  if (interpreter.empty() || !has_program(interpreter[0])) {
+    if (shell_id_ == 0) return fail(fmt::format("exec {}: no such file or directory", line[0]), 255);
+    return fail(fmt::format("{}{}: not found", error_prefix(), line[0]), 127);
+  }
+  if (!line[0].contains('/')) line[0] = path;
+  interpreter.insert(interpreter.end(), line.begin(), line.end());
+  return exec(interpreter);
 }
 
 int Shell::run_without_functions(const Words& line) {
@@ -196,22 +201,6 @@ int Shell::run_without_functions(const Words& line) {
   int status = run(line);
   if (!function.empty()) scope_.functions.insert(std::move(function));
   return status;
-}
-
-int Shell::run_limited(const Words& line, Duration limit) {
-  Duration began = now_;
-  std::size_t printed = out_.printed.size();
-  int status = run(line);
-  bool is_late = jump_ == Jump::kForever || now_ - began > limit;
-  if (!is_late || is_out_of_budget_) return status;
-  jump_ = Jump::kNone;
-  now_ = began + limit;
-  for (std::size_t i = printed; i < out_.printed.size(); ++i) {
-    if (out_.printed[i].at > now_) out_.printed[i].text.clear();
-  }
-  complete_ = out_.printed.size();
-  out_.cycle = Duration(0);
-  return 124;
 }
 
 std::int64_t Shell::calculated(std::string_view expression) {

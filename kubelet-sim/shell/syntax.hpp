@@ -54,7 +54,6 @@ struct ShellNode {
   std::string name;
   bool is_until = false;       // a loop that runs until its condition holds
   bool is_over_words = false;  // `for` has an `in`; else it takes the parameters
-  bool may_leave = true;       // a loop that a command within it may end: exit, break, return, ...
   std::vector<ShellWord> words;
   std::vector<std::pair<std::string, ShellWord>> assignments;
   std::vector<Redirect> redirects;

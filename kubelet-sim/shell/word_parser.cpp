@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <array>
 
+#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "kubelet-sim/shell/parser.hpp"
-#include "kubelet-sim/shell/text_format.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -320,7 +320,6 @@ std::string ScriptParser::token_name() const {
 }
 
 void ScriptParser::take_errors(const ScriptParser& inner) {
-  leaving_ += inner.leaving_;
   if (has_failed() || !inner.has_failed()) return;
   result_.unexpected = inner.result_.unexpected;
   result_.expected = inner.result_.expected;

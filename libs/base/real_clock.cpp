@@ -41,7 +41,8 @@ struct RealClock::State : std::enable_shared_from_this<State> {
   }
 
   void run_due() {
-    while (!timers.empty() && timers.begin()->first.first <= now()) {
+    const Instant began = now();  // timers that arm each other must not keep the sockets waiting
+    while (!timers.empty() && timers.begin()->first.first <= began) {
       auto node = timers.extract(timers.begin());
       due.erase(node.key().second);
       node.mapped()();

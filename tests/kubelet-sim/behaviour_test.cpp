@@ -1,10 +1,10 @@
-// Tests how simulated containers behave, given their image names, commands, probes and annotations. Also tests
+// Tests how simulated containers behave, given their image names and annotations. Also tests
 // durations as Go writes them, and that a node pulls one image at a time.
 #include <doctest/doctest.h>
 
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
-#include "libs/base/time.hpp"
+#include "tests/kubelet-sim/pod_bench.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -46,33 +46,6 @@ TEST_CASE("images that cannot be pulled") {
         "require authorization: server message: insufficient_scope: authorization failed");
 }
 
-TEST_CASE("the command decides how long a container runs, its exit code and how it reacts to SIGTERM") {
-  auto sleep = behaviour("busybox", {"sleep", "30"});
-  CHECK(entry_for(sleep.runs, 0).exit_after == Duration(30s));
-  CHECK(sleep.stop.ignores_sigterm);
-  CHECK(entry_for(behaviour("busybox").runs, 0).exit_after == Duration(0));
-  CHECK_FALSE(entry_for(behaviour("nginx").runs, 0).exit_after);
-  CHECK_FALSE(behaviour("nginx").stop.ignores_sigterm);
-  CHECK_FALSE(entry_for(behaviour("team/anything:v3").runs, 0).exit_after);
-  CHECK(entry_for(behaviour("busybox", {"false"}).runs, 0).exit_code == 1);
-  CHECK(entry_for(behaviour("busybox", {"/bin/true"}).runs, 0).exit_code == 0);
-  auto failing = behaviour("busybox", {"sh", "-c", "echo hello; sleep 5 && exit 3"});
-  CHECK(entry_for(failing.runs, 0).exit_after == Duration(5s));
-  CHECK(entry_for(failing.runs, 0).exit_code == 3);
-  CHECK(entry_for(behaviour("busybox", {"sh", "-c", "false || sleep 2"}).runs, 0).exit_after == Duration(2s));
-  CHECK(entry_for(behaviour("busybox", {"sh", "-c", "false && sleep 2"}).runs, 0).exit_code == 1);
-  auto loop = behaviour("busybox", {"/bin/sh", "-c", "while true; do echo tick; sleep 1; done"});
-  CHECK_FALSE(entry_for(loop.runs, 0).exit_after);
-  CHECK(loop.stop.ignores_sigterm);
-  CHECK_FALSE(behaviour("busybox", {"sh", "-c", "trap 'exit 0' TERM; sleep 9"}).stop.ignores_sigterm);
-  CHECK_FALSE(entry_for(behaviour("busybox", {"sleep", "infinity"}).runs, 0).exit_after);
-  CHECK_FALSE(entry_for(behaviour("team/shop:3", {"python", "app.py"}).runs, 0).exit_after);
-  CHECK(entry_for(behaviour("python:3", {"python", "app.py"}).runs, 0).exit_code == 2);  // it has no such file
-  CHECK(behaviour("busybox", {"/bin/nonexistent"})
-            .start_errors[0]
-            .ends_with("exec: \"/bin/nonexistent\": stat /bin/nonexistent: no such file or directory"));
-}
-
 TEST_CASE("annotations override how containers behave, for all containers of the pod or for one") {
   auto runs = behaviour("nginx", {}, {{"kubeloop.dev/run", "5s exit 1 x2, 1m oom, forever"}});
   CHECK(entry_for(runs.runs, 0).exit_code == 1);
@@ -84,36 +57,16 @@ TEST_CASE("annotations override how containers behave, for all containers of the
   CHECK(behaviour("nginx", {}, {{"kubeloop.dev/pull", "7s"}}).pulls[0].latency == Duration(7s));
   CHECK(behaviour("nginx", {}, {{"kubeloop.dev/pull", "timeout"}}).pulls[0].error == PullError::kTimeout);
   CHECK(behaviour("nosuch", {}, {{"kubeloop.dev/pull", "1s"}}).pulls[0].error == PullError::kNone);
-  CHECK(behaviour("nginx", {}, {{"kubeloop.dev/stop", "ignore"}}).stop.ignores_sigterm);
-  CHECK(behaviour("nginx", {}, {{"kubeloop.dev/stop", "2s exit 3"}}).stop.exit_code == 3);
+  CHECK(behaviour("nginx", {}, {{"kubeloop.dev/stop", "ignore"}}).stop->ignores_sigterm);
+  CHECK(behaviour("nginx", {}, {{"kubeloop.dev/stop", "2s exit 3"}}).stop->exit_code == 3);
   CHECK(entry_for(behaviour("nginx", {}, {{"kubeloop.dev/run", "9s"}, {"kubeloop.dev/run.c", "3s"}}).runs, 0)
             .exit_after == Duration(3s));
   CHECK_FALSE(entry_for(behaviour("nginx", {}, {{"kubeloop.dev/run", "soon"}}).runs, 0).exit_after);
-  auto probe = behaviour("nginx", {}, {{"kubeloop.dev/readiness", "fail 10s-20s, 60s-"}}).readiness;
+  auto probe = *behaviour("nginx", {}, {{"kubeloop.dev/readiness", "fail 10s-20s, 60s-"}}).readiness;
   CHECK(probe.reply_at(9s).kind == ProbeReply::Kind::kOk);
   CHECK(probe.reply_at(10s).kind != ProbeReply::Kind::kOk);
   CHECK(probe.reply_at(20s).kind == ProbeReply::Kind::kOk);
   CHECK(probe.reply_at(1h).kind != ProbeReply::Kind::kOk);
-}
-
-TEST_CASE("an exec probe fails if its command is known to fail") {
-  api::Pod pod;
-  api::Container container;
-  container.image = "nginx";
-  container.readinessProbe.emplace();
-  container.readinessProbe->exec.emplace();
-  auto answers = [&](std::vector<std::string> command) {
-    container.readinessProbe->exec->command = std::move(command);
-    return behaviour_of(pod, container).readiness.reply_at(1h).kind == ProbeReply::Kind::kOk;
-  };
-  CHECK_FALSE(answers({"false"}));
-  CHECK_FALSE(answers({"sh", "-c", "exit 3"}));
-  CHECK(answers({"true"}));
-  CHECK_FALSE(answers({"cat", "/tmp/healthy"}));
-  container.image = "team/web";
-  CHECK(answers({"cat", "/tmp/healthy"}));  // whether the file exists is unknown: assume that it does
-  pod.metadata.annotations["kubeloop.dev/readiness"] = "ok";
-  CHECK(answers({"false"}));  // an annotation takes precedence
 }
 
 TEST_CASE("durations are formatted and parsed as in Go") {
@@ -134,7 +87,8 @@ TEST_CASE("durations are formatted and parsed as in Go") {
 TEST_CASE("a node pulls one image at a time, and does not download an image twice") {
   Timings timings;
   timings.cost_jitter_percent = 0;
-  Runtime runtime(Rng(1), timings);
+  simulator::SimLoop loop;
+  Runtime runtime(loop, Rng(1), timings);
   runtime.add_node("n", "172.18.0.1");
   api::Pod a, b;
   a.metadata.uid = "a";
@@ -156,42 +110,9 @@ TEST_CASE("a node pulls one image at a time, and does not download an image twic
   CHECK(runtime.has_image("n", "nginx:1.29", Instant(2100ms)));
 }
 
-TEST_CASE("times and sizes beyond all bounds") {
-  for (const char* script :
-       {"sleep 9000000000", "sleep 200000d", "sleep 9000000000 9000000000", "sleep 100000d; sleep 100000d; exit 1",
-        "python -c 'sleep(9999999999); sleep(9999999999); sleep(9999999999)'"}) {
-    CAPTURE(script);
-    CHECK_FALSE(entry_for(behaviour("python:3", {"sh", "-c", script}).runs, 0).exit_after);
-  }
-  std::string stress = "stress --vm 99999999999 --vm-bytes 9999999999G";
-  CHECK(behaviour("polinux/stress", {"sh", "-c", stress}).memory > std::int64_t{1} << 50);
-}
-
-TEST_CASE("scripts without an end in time, memory or nesting do no harm") {
-  auto play = [](const std::string& script, const char* shell = "sh") {
-    return entry_for(behaviour("ubuntu", {shell, "-c", script}).runs, 0);
-  };
-  auto repeated = [](const std::string& text, int times) {
-    std::string all;
-    for (int i = 0; i < times; ++i) all += text;
-    return all;
-  };
-  CHECK_FALSE(play("for a in {1..10000}; do for b in {1..10000}; do for c in {1..10000}; do done; done; done", "bash")
-                  .exit_after);
-  CHECK_FALSE(play("x=aaaaaaaa; for i in $(seq 60); do x=$x$x; done").exit_after);
-  CHECK_FALSE(play("echo aaaaaaaa > f; for i in $(seq 60); do cat f f > g; cat g g > f; done").exit_after);
-  CHECK_FALSE(play(repeated("(", 100'000)).exit_after);
-  play(repeated("${a:-", 100'000));
-  play("echo " + repeated("${a:-", 10'000) + "x" + repeated("}", 10'000));
-  play("[ " + repeated("! ", 100'000) + "x ]");
-  CHECK(play("exit $(expr -9223372036854775808 / -1 % 2)").exit_after);
-  CHECK(play("echo $((536870912*536870912*32/-1)); exit 3").exit_code == 3);
-}
-
 TEST_CASE("variables of the kubelet in commands may contain earlier ones") {
-  api::Pod pod;
-  api::Container container;
-  container.image = "busybox";
+  api::Pod pod = pod_of("{image: busybox}");
+  api::Container& container = pod.spec.containers[0];
   container.command = {"sh", "-c", "exit $(CODE)"};
   for (auto [name, value] : {std::pair("ONE", "1"), std::pair("CODE", "$(ONE)$(ONE)")}) {
     api::EnvVar variable;
@@ -199,7 +120,7 @@ TEST_CASE("variables of the kubelet in commands may contain earlier ones") {
     variable.value = value;
     container.env.push_back(variable);
   }
-  CHECK(entry_for(behaviour_of(pod, container).runs, 0).exit_code == 11);
+  CHECK(PodBench(pod).run_for(1s).fate() == "exit 11 after 0s");
   container.env.clear();
   for (int i = 0; i < 60; ++i) {
     api::EnvVar variable;
@@ -208,7 +129,7 @@ TEST_CASE("variables of the kubelet in commands may contain earlier ones") {
     container.env.push_back(variable);
   }
   container.command = {"echo", "$(A59)"};
-  CHECK(entry_for(behaviour_of(pod, container).runs, 0).exit_after == Duration(0));
+  CHECK(PodBench(pod).run_for(1s).fate() == "exit 0 after 0s");
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -1,10 +1,10 @@
 // Tests commands in running containers: what `kubectl exec`, `attach` and `port-forward` show, and what they change.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/requests/container_player.hpp"
 #include "kubelet-sim/requests/session.hpp"
 #include "kubelet-sim/requests/terminal.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
+#include "tests/kubelet-sim/pod_bench.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -23,17 +23,8 @@ struct Inside {
     world.give_network();
     start_pod(world, "box", std::move(container));
   }
-  Instant now() const { return world.hub.env.clock.now(); }
-  std::unique_ptr<ExecSession> run(std::vector<std::string> command, bool has_input = false, bool has_terminal = false,
-                                   bool is_main = false) {
-    auto pod = world.sim->find_pod("default/box");
-    const auto* runtime = world.sim->runtime().find("node-1", identity_of(*pod));
-    auto player = std::make_shared<ContainerPlayer>(*world.sim, "default/box", "c", runtime->latest("c")->id, is_main);
-    ExecOptions options;
-    options.command = std::move(command);
-    options.has_input = has_input;
-    options.has_terminal = has_terminal;
-    return std::make_unique<ExecSession>(std::move(options), player, now());
+  std::shared_ptr<Container> container() const {
+    return world.sim->runtime().find("node-1", identity_of(*world.sim->find_pod("default/box")))->latest("c")->inside;
   }
   KubeletWorld world;
 };
@@ -41,70 +32,65 @@ struct Inside {
 }  // namespace
 
 TEST_CASE("exec: a command prints as time passes, and ends with its exit code") {
-  Inside inside;
-  auto session = inside.run({"sh", "-c", "echo one; sleep 5; echo two >&2; exit 3"});
-  auto first = session->take_output(inside.now());
-  CHECK(first.printed == "one\n");
+  PodBench bench(pod_with_script("sleep 1000"));
+  auto session = bench.session({"sh", "-c", "echo one; sleep 5; echo two >&2; exit 3"});
+  CHECK(bench.output_of(*session, 4s) == "one\n");
   CHECK_FALSE(session->final_status());
-  CHECK(session->wakes_at() == inside.now() + 5s);
-  inside.world.run_for(5s);
-  auto second = session->take_output(inside.now());
-  CHECK(second.printed.empty());
-  CHECK(second.errors == "two\n");
+  bench.run_for(2s);
+  CHECK(session->take_output().errors == "two\n");
   REQUIRE(session->final_status());
   CHECK(Json::parse(*session->final_status())["details"]["causes"][0]["message"] == "3");
+  CHECK(bench.session({"nosuch"})
+            ->final_status()
+            .value()
+            .contains("exec: \\\"nosuch\\\": executable file not found in $PATH"));
 }
 
-TEST_CASE("exec: what cannot be started says so in the runtime's words") {
-  Inside inside;
-  auto session = inside.run({"nosuch"});
-  REQUIRE(session->final_status());
-  CHECK(session->final_status()->contains("exec: \\\"nosuch\\\": executable file not found in $PATH"));
+TEST_CASE("exec: a command ends with its container, and with a client that vanishes") {
+  PodBench bench(pod_with_script("sleep 10"));
+  auto lasting = bench.session({"sleep", "99"}), vanishing = bench.session({"sh", "-c", "sleep 99 & yes"});
+  CHECK(bench.run_for(1s).record().inside->processes->by_id.size() == 4);
+  vanishing = nullptr;
+  CHECK(bench.run_for(1s).record().inside->processes->by_id.size() == 2);
+  bench.run_for(10s);
+  CHECK(lasting->final_status().value().contains("exit status 137"));
 }
 
-TEST_CASE("exec: an endless loop goes on printing") {
-  Inside inside;
-  auto session = inside.run({"sh", "-c", "while true; do echo x; sleep 1; done"});
-  std::string all;
-  for (int i = 0; i < 600; ++i) {
-    all += session->take_output(inside.now()).printed;
-    inside.world.run_for(1s);
-  }
-  CHECK(all.size() == 2 * 600);
+TEST_CASE("exec: a shell at a terminal remembers what somebody has typed, and survives errors and Ctrl-C") {
+  PodBench bench(pod_with_script("sleep 1000"));
+  auto session = bench.session({"sh"}, true, true);
+  auto type = [&](std::string_view keys) { return session->receive(keys), bench.output_of(*session); };
+  CHECK(type("") == "/work # ");
+  CHECK(type("X=5; cd /\r") == "X=5; cd /\r\n/ # ");
+  CHECK(type("for i in $X; do\r") == "for i in $X; do\r\n> ");
+  CHECK(type("echo $i; done\r") == "echo $i; done\r\n5\r\n/ # ");
+  CHECK(type("echo ${no:?is missing}\r").ends_with("sh: no: is missing\r\n/ # "));
+  type("while true; do sleep 100; done\r");
+  CHECK(type("\x03") == "^C\r\n/ # ");
+  CHECK(type("half\x03") == "half^C\r\n/ # ");
+  type("cat > f\rtext\r\x04");
+  CHECK(type("cat f\r") == "cat f\r\ntext\r\n/ # ");
+  type("exit 4\r");
+  CHECK(session->final_status().value().contains("exit status 4"));
 }
 
-TEST_CASE("exec: a shell keeps its variables between the lines that somebody types") {
-  Inside inside;
-  auto session = inside.run({"sh"}, true, true);
-  CHECK(session->take_output(inside.now()).printed == "/ # ");
-  session->receive("X=5\r", inside.now());
-  session->receive("echo $X\r", inside.now());
-  CHECK(session->take_output(inside.now()).printed == "X=5\r\n/ # echo $X\r\n5\r\n/ # ");
-  session->receive("sleep 100\r", inside.now());
-  session->take_output(inside.now());
-  session->receive("\x03", inside.now());  // Ctrl-C
-  CHECK(session->take_output(inside.now()).printed == "^C\r\n/ # ");
-  session->receive("exit 4\r", inside.now());
-  session->take_output(inside.now());
-  REQUIRE(session->final_status());
-  CHECK(session->final_status()->contains("exit status 4"));
-}
-
-TEST_CASE("exec: cat copies its input, and a script comes from the input") {
-  Inside inside;
-  auto copy = inside.run({"cat"}, true);
-  copy->receive("any", inside.now());
-  copy->receive("thing", inside.now());
-  CHECK(copy->take_output(inside.now()).printed == "anything");
-  CHECK_FALSE(copy->final_status());
-  copy->end_input(inside.now());
+TEST_CASE("exec: cat copies its input only as fast as the client reads, and a script may come from the input") {
+  PodBench bench(pod_with_script("sleep 1000"));
+  auto copy = bench.session({"cat"}, true);
+  std::size_t sent = 0, received = 0;
+  for (; !copy->is_full() && sent < 100 * kPipeBytes; sent += 1000, bench.run_for(10ms))
+    copy->receive(std::string(1000, 'x'));
+  CHECK(sent < 4 * kPipeBytes);
+  copy->end_input();
+  while (const auto size = bench.output_of(*copy).size()) received += size;
+  CHECK(received == sent);
   CHECK(copy->final_status());
-  auto script = inside.run({"sh"}, true);
-  script->receive("echo a\necho", inside.now());
-  CHECK(script->take_output(inside.now()).printed == "a\n");
-  script->receive(" b", inside.now());
-  script->end_input(inside.now());
-  CHECK(script->take_output(inside.now()).printed == "b\n");
+  auto script = bench.session({"sh"}, true);
+  script->receive("echo a\necho");
+  CHECK(bench.output_of(*script) == "a\n");
+  script->receive(" b");
+  script->end_input();
+  CHECK(bench.output_of(*script) == "b\n");
   CHECK(script->final_status());
 }
 
@@ -116,17 +102,17 @@ TEST_CASE("exec: a file that a command removes makes the liveness probe fail") {
   };
   inside.world.run_for(60s);
   CHECK(restarts() == 0);
-  inside.run({"rm", "/tmp/healthy"})->take_output(inside.now());
+  const auto session = UserSession::exec(inside.container(), {"rm", "/tmp/healthy"}, {});
   inside.world.run_for(60s);
   CHECK(restarts() == 1);
 }
 
 TEST_CASE("attach: leaving the shell that a container runs ends the container") {
   Inside inside({{"command", {"sh"}}, {"stdin", true}, {"tty", true}});
-  auto session = inside.run({"sh"}, true, true, true);
-  session->receive("exit 2\r", inside.now());
-  session->take_output(inside.now());
-  inside.world.run_for(2s);
+  auto session = UserSession::attach(inside.container(), {true, true, false, true}, false);
+  CHECK(session->take_output().printed == "/ # ");
+  session->receive("exit 2\r");
+  inside.world.run_for(3s);
   auto ended = inside.world.pod("box").at("/status/containerStatuses/0/lastState/terminated"_json_pointer);
   CHECK(ended["exitCode"] == 2);
 }

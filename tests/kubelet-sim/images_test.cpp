@@ -6,25 +6,10 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/images/catalogue.hpp"
-#include "kubelet-sim/runtime/behaviour.hpp"
-#include "kubelet-sim/shell/timeline.hpp"
-#include "libs/api/codec/view.hpp"
-#include "libs/api/codec/yaml.hpp"
+#include "tests/kubelet-sim/pod_bench.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// A pod with these containers, written as in a manifest. They need no names.
-api::Pod pod_of(const std::string& containers) {
-  auto documents = api::parse_yaml("[" + containers + "]", "containers");
-  REQUIRE_MESSAGE(documents.has_value(), containers);
-  nlohmann::json list = documents->front().value, pod;
-  for (std::size_t i = 0; i < list.size(); ++i) list[i]["name"] = fmt::format("c{}", i);
-  pod["spec"]["containers"] = list;
-  auto view = api::decode_view<api::Pod>(pod.dump());
-  REQUIRE_MESSAGE(view.has_value(), containers);
-  return *view;
-}
 
 Behaviour last_of(const api::Pod& pod) {
   return behaviour_of(pod, pod.spec.containers.back());
@@ -39,27 +24,37 @@ std::string fate_of(const std::string& containers) {
   Behaviour behaviour = last_of(pod_of(containers));
   if (behaviour.pulls[0].error == PullError::kDenied) return "denied";
   if (behaviour.pulls[0].error == PullError::kNotFound) return "not found";
-  std::string error = entry_for(behaviour.start_errors, 0);
+  PodBench bench(pod_of(containers));
+  const std::string error = bench.record().message;
   if (auto at = error.find("exec: "); at != std::string::npos) return error.substr(at);
-  if (!error.empty()) return "cannot start";
-  auto run = entry_for(behaviour.runs, 0);
-  if (run.is_oom) return "oom";
-  return run.exit_after ? fmt::format("exit {} after {}", run.exit_code, seconds(*run.exit_after)) : "runs";
+  return error.empty() ? bench.run_for(61min).fate() : "cannot start";
 }
 
-// What the readiness probe of the last container gets: "refused 0s-2s", "404 0s-".
-std::string readiness_of(const std::string& containers) {
+// What the readiness probe of the last container gets when it runs at that time.
+std::string reply_at(const api::Pod& pod, Duration at) {
   using Kind = ProbeReply::Kind;
-  std::string text;
-  for (const auto& span : last_of(pod_of(containers)).readiness.spans) {
-    const auto& reply = span.reply;
-    std::string word = reply.kind == Kind::kRefuses  ? "refused"
-                       : reply.kind == Kind::kErrors ? "error"
-                       : reply.kind == Kind::kHangs  ? "hangs"
-                       : reply.http_error.empty()    ? std::to_string(reply.code)
-                                                     : reply.http_error;
-    std::string to = span.to == Duration::max() ? "" : seconds(span.to);
-    text += fmt::format("{}{} {}-{}", text.empty() ? "" : ", ", word, seconds(span.from), to);
+  PodBench bench(pod);
+  if (pod.spec.containers.back().lifecycle) bench.apply(RunHandler{bench.name(), HookKind::kPostStart});
+  bench.run_for(at).apply(RunHandler{bench.name(), ProbeKind::kReadiness});
+  const ProbeReply* reply = bench.run_for(1s).record().reply(ProbeKind::kReadiness);
+  REQUIRE(reply);
+  if (reply->kind == Kind::kFails && pod.spec.containers.back().readinessProbe->exec) return "fails";
+  if (reply->kind == Kind::kFails) return reply->http_error.empty() ? std::to_string(reply->code) : reply->http_error;
+  return reply->kind == Kind::kRefuses  ? "refused"
+         : reply->kind == Kind::kErrors ? "error"
+         : reply->kind == Kind::kHangs  ? "hangs"
+                                        : "";
+}
+
+// The same over time: "refused 0s-2s", "404 0s-".
+std::string readiness_of(const std::string& containers) {
+  const api::Pod pod = pod_of(containers);
+  std::string text, before;
+  for (Duration at{}; at < 32s; at += at == Duration(0) ? 400ms : 1000ms) {
+    const std::string word = reply_at(pod, at);
+    if (word != before && !before.empty()) text += seconds(at);
+    if (word != before && !word.empty()) text += fmt::format("{}{} {}-", text.empty() ? "" : ", ", word, seconds(at));
+    before = word;
   }
   return text.empty() ? "ok" : text;
 }
@@ -176,22 +171,22 @@ TEST_CASE("containers end or cannot start for the same mistakes as on a real clu
        "exit 7; fi']}",
        "exit 7 after 0s"},
       {"{image: 'python:3', command: [python, -m, http.server, '8080']}", "runs"},
-      {"{image: debian, command: [sh, -c, 'apt-get update && apt-get install -y curl && curl example.com']}",
-       "exit 0 after 6s"},
+      {"{image: debian, command: [sh, -c, 'apt-get update && apt-get install -y curl && curl localhost']}",
+       "exit 7 after 6s"},
       {"{image: 'perl:5.34', command: [perl, -Mbignum=bpi, -wle, print bpi(2000)]}", "exit 0 after 6s"},
       {"{image: redis, args: [--port, '6380']}", "runs"},
       {"{image: redis, args: [/usr/local/etc/redis/redis.conf], volumeMounts: [{name: a, mountPath: "
        "/usr/local/etc/redis}]}",
        "runs"},
-      {"{image: curlimages/curl, args: ['http://example.com']}", "exit 0 after 0s"},
+      {"{image: curlimages/curl, args: ['http://localhost']}", "exit 7 after 0s"},
       {"{image: minio/minio, args: [server, /data]}", "runs"},
       {"{image: minio/minio}", "exit 1 after 0s"},
       {"{image: hello-world}", "exit 0 after 0s"},
       // What an image needs.
       {"{image: postgres}", "exit 1 after 0s"},
       {"{image: postgres, env: [{name: POSTGRES_PASSWORD, value: x}]}", "runs"},
-      {"{image: postgres, env: [{name: POSTGRES_PASSWORD, valueFrom: {secretKeyRef: {name: a, key: b}}}]}", "runs"},
-      {"{image: postgres, envFrom: [{secretRef: {name: a}}]}", "runs"},
+      {"{image: postgres, env: [{name: POSTGRES_PASSWORD, valueFrom: {fieldRef: {fieldPath: metadata.uid}}}]}", "runs"},
+      {"{image: postgres, envFrom: [{secretRef: {name: empty}}]}", "exit 1 after 0s"},
       {"{image: 'mysql:8', env: [{name: MYSQL_PASSWORD, value: x}]}", "exit 1 after 0s"},
       {"{image: 'mysql:8', env: [{name: MYSQL_ROOT_PASSWORD, value: x}]}", "runs"},
       {"{image: mariadb, env: [{name: MARIADB_ALLOW_EMPTY_ROOT_PASSWORD, value: '1'}]}", "runs"},
@@ -235,7 +230,7 @@ TEST_CASE("probes succeed only on ports and paths that the container serves, onc
       {"{image: postgres, env: [{name: POSTGRES_PASSWORD, value: x}], readinessProbe: {tcpSocket: {port: 5432}}}",
        "refused 0s-2s"},
       {"{image: postgres, env: [{name: POSTGRES_PASSWORD, value: x}], readinessProbe: {exec: {command: [pg_isready]}}}",
-       "503 0s-2s"},
+       "fails 0s-2s"},
       {"{image: 'team/app:1', readinessProbe: {httpGet: {path: /ready, port: 9999}}}", "ok"},
       {"{image: 'team/app:1', ports: [{containerPort: 80}], readinessProbe: {httpGet: {port: 9999}}}", "refused 0s-"},
       {"{image: redis}, {image: busybox, command: [sleep, '99'], readinessProbe: {tcpSocket: {port: 6379}}}",
@@ -250,23 +245,24 @@ TEST_CASE("probes succeed only on ports and paths that the container serves, onc
        "refused 0s-0s"},
       {"{image: 'registry.k8s.io/e2e-test-images/agnhost:2.40', args: [liveness], readinessProbe: {httpGet: {path: "
        "/healthz, port: 8080}}}",
-       "refused 0s-0s, 500 10s-"},
+       "500 10s-"},
       // Commands.
       {"{image: busybox, args: [/bin/sh, -c, touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600], "
        "readinessProbe: {exec: {command: [cat, /tmp/healthy]}}}",
-       "503 30s-"},
+       "fails 30s-"},
       {"{image: busybox, command: [sh, -c, sleep 20; touch /tmp/ready; sleep 99], readinessProbe: {exec: {command: "
        "[test, "
        "-f, /tmp/ready]}}}",
-       "503 0s-20s"},
+       "fails 0s-20s"},
       {"{image: nginx, lifecycle: {postStart: {exec: {command: [touch, /tmp/ready]}}}, readinessProbe: {exec: "
        "{command: "
        "[ls, /tmp/ready]}}}",
        "ok"},
-      {"{image: nginx, readinessProbe: {exec: {command: [cat, /tmp/healthy]}}}", "503 0s-"},
+      {"{image: nginx, readinessProbe: {exec: {command: [cat, /tmp/healthy]}}}", "fails 0s-"},
+      {"{image: team/web, readinessProbe: {exec: {command: [cat, /tmp/healthy]}}}", "ok"},  // it may have written it
       {"{image: nginx, readinessProbe: {exec: {command: [ls]}}}", "ok"},
       {"{image: nginx, readinessProbe: {exec: {command: [wget, localhost]}}}", "error 0s-"},
-      {"{image: nginx, readinessProbe: {exec: {command: [curl, -f, 'http://localhost:80/']}}}", "503 0s-0s"},
+      {"{image: nginx, readinessProbe: {exec: {command: [curl, -f, 'http://localhost:80/']}}}", "fails 0s-0s"},
       {"{image: nginx, readinessProbe: {exec: {command: [sleep, '5']}}}", "hangs 0s-"},
   };
   for (const auto& one : cases) CHECK_MESSAGE(readiness_of(one.containers) == one.outcome, std::string(one.containers));
@@ -275,47 +271,11 @@ TEST_CASE("probes succeed only on ports and paths that the container serves, onc
 TEST_CASE("who says how a container runs replaces its program") {
   auto pod = pod_of("{image: nginx, command: [ngnix], readinessProbe: {httpGet: {port: 8080}}}");
   pod.metadata.annotations["kubeloop.dev/run"] = "forever";
-  auto behaviour = last_of(pod);
-  CHECK(behaviour.start_errors.empty());
-  CHECK(behaviour.readiness.always_succeeds());
+  CHECK(PodBench(pod).run_for(1h).fate() == "runs");
+  CHECK(reply_at(pod, 1s) == "");
   auto web = pod_of("{image: 'web:1'}");
   CHECK(last_of(web).pulls[0].error == PullError::kDenied);
   CHECK(behaviour_of(web, web.spec.containers[0], {{"web:*", {{"stop", "2s"}}}}).pulls[0].error == PullError::kNone);
-}
-
-TEST_CASE("a script is played as a timeline: what it prints, the files it changes and the hosts it waits for") {
-  auto play = [](const std::string& script, Surroundings around = {}) {
-    static const api::Container kContainer;
-    around.container = &kContainer;
-    return play_command({"sh", "-c", script}, around);
-  };
-  auto hello = play("name=you\necho \"hello $name\"; sleep 2; echo bye > /tmp/a; cat /tmp/a | tee /tmp/b");
-  REQUIRE(hello.printed.size() == 2);
-  CHECK(hello.printed[0].text == "hello you\n");
-  CHECK(hello.printed[1].at == Duration(2s));
-  CHECK(hello.printed[1].text == "bye\n");
-  CHECK(hello.file_at("/tmp/b", 1s) == nullptr);
-  REQUIRE(hello.file_at("/tmp/b", 2s));
-  CHECK(hello.file_at("/tmp/b", 2s)->text == "bye\n");
-  Surroundings a_while;
-  a_while.play_until = 10s;
-  CHECK(play("while true; do date +%T; sleep 3; done", a_while).printed.size() == 4);
-  auto waiting = play("until nslookup db.shop; do echo waiting; sleep 2; done; echo found");
-  CHECK(waiting.waits_for == "db.shop");
-  CHECK_FALSE(waiting.ends_at);
-  Surroundings answered;
-  answered.hosts_answer_from = 5s;
-  CHECK(play("until nslookup db.shop; do echo waiting; sleep 2; done; echo found", answered).ends_at == Duration(6s));
-  // Endless loops repeat what they do with files.
-  auto loop = play("while true; do touch /x; sleep 5; rm /x; sleep 5; done");
-  CHECK(loop.file_at("/x", 1003s)->exists);
-  CHECK_FALSE(loop.file_at("/x", 1007s)->exists);
-  // Nothing a script says may hang or crash the interpreter.
-  for (const char* odd :
-       {"while :; do :; done", "$(", "`", "if", "for", "((", "done", "a() { a; }; a", "eval eval", "|", "while",
-        "echo ${", "case x in", "sh -c 'sh -c \"sh\"'", "exec", "x=$(x=$(x=$(", "<<", "\\", "'"}) {
-    play(odd);
-  }
 }
 
 }  // namespace kubeloop::kubelet_sim

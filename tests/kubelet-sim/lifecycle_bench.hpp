@@ -12,14 +12,14 @@
 
 #include "kubelet-sim/lifecycle/lifecycle.hpp"
 #include "libs/api/time.hpp"
-#include "libs/base/time.hpp"
+#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::kubelet_sim {
 
 class LifecycleBench {
  public:
   explicit LifecycleBench(api::Pod pod)
-      : runtime(Rng(1), timings_without_jitter()), state(Rng(2)), pod_(std::move(pod)) {
+      : runtime(loop, Rng(1), timings_without_jitter(), {}, links()), state(Rng(2)), pod_(std::move(pod)) {
     timings = timings_without_jitter();
     if (pod_.metadata.name.empty()) pod_.metadata.name = "web";
     pod_.metadata.namespace_ = "default";
@@ -48,7 +48,7 @@ class LifecycleBench {
   }
 
   // Starts the clock at `when` instead of 0.
-  void start_at(Duration when) { now_ = at(when); }
+  void start_at(Duration when) { loop.run_until(now_ = at(when)); }
 
   void run_until(Duration horizon) {
     Instant end = at(horizon);
@@ -68,8 +68,9 @@ class LifecycleBench {
       if (is_changed_) next = now_;
       is_changed_ = false;
       if (!inputs_.empty()) next = std::min(next, inputs_.begin()->first);
-      if (next > end) break;
-      now_ = std::max(now_, next);
+      const bool is_woken = loop.run_until(std::clamp(next, now_, end), [this] { return is_changed_; });
+      now_ = loop.now();
+      if (!is_woken && next > end) break;
     }
     now_ = std::max(now_, end);
   }
@@ -81,10 +82,14 @@ class LifecycleBench {
   std::optional<Rejection> rejection;
   bool fails_status_writes = false;
   Timings timings;
+  simulator::SimLoop loop;  // runs the processes of the containers
   Runtime runtime;
   PodState state;
 
  private:
+  RuntimeLinks links() {
+    return {.on_change = [this](const PodRuntime&) { is_changed_ = true; }};
+  }
   WallTime wall() const {
     return WallTime(std::chrono::sys_days(std::chrono::year(2026) / 1 / 1)) + now_.time_since_epoch();
   }

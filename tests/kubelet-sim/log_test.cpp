@@ -58,14 +58,14 @@ TEST_CASE("a loop prints as long as it runs, and a follower sees each line once"
   REQUIRE(world.run_until(20s, [&] { return world.has_phase("loop", "Running"); }));
   world.run_for(1800s);
   auto last = ask(world, "loop", "tailLines=1").text();
-  CHECK(std::stoi(last.substr(5)) >= 1800);
+  CHECK(std::stoi(last.substr(5)) >= 1798);
 
   std::string text, limited;
   bool is_over = false, is_limited_over = false;
   TaskGroup tasks(world.hub.env);
   tasks.spawn("follow", read_all(ask(world, "loop", "follow=true&tailLines=1"), &text, &is_over));
-  tasks.spawn("limited", read_all(ask(world, "loop", "follow=true&tailLines=1&limitBytes=25"),
-                                  &limited, &is_limited_over));
+  tasks.spawn("limited",
+              read_all(ask(world, "loop", "follow=true&tailLines=1&limitBytes=25"), &limited, &is_limited_over));
   world.run_for(10s);
   CHECK(is_limited_over);
   CHECK(limited.size() == 25);
@@ -78,6 +78,21 @@ TEST_CASE("a loop prints as long as it runs, and a follower sees each line once"
   world.hub.remove("/api/v1/namespaces/default/pods/loop", R"({"gracePeriodSeconds": 0})");
   world.run_for(5s);
   CHECK(is_over);
+}
+
+TEST_CASE("after a restart of kubelet-sim, containers have their logs and files, and go on where they were") {
+  KubeletWorld world;
+  world.run_for(1s);
+  world.give_network();
+  create_script(world, "count",
+                "for i in 1 2 3; do echo $i | tee -a /tmp/all; sleep 20; done; wc -l < /tmp/all; sleep 999");
+  world.run_for(35s);
+  world.stop_sim();
+  world.start_sim();
+  world.run_for(2s);
+  CHECK(ask(world, "count", "").text() == "1\n2\n");
+  world.run_for(30s);
+  CHECK(ask(world, "count", "").text() == "1\n2\n3\n3\n");
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,96 @@
+// The inside of one instance of a simulated container: its processes, files and log. It ends with its first process.
+// The runtime sets its public members and then starts it (runtime/launch.cpp).
+#pragma once
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+
+#include "kubelet-sim/images/catalogue.hpp"
+#include "kubelet-sim/kernel/container_log.hpp"
+#include "kubelet-sim/kernel/process.hpp"
+#include "kubelet-sim/kernel/sockets.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// What all containers of all nodes share. It must outlive those that run.
+struct Kernel {
+  explicit Kernel(Clock& c) : clock(c) {}
+
+  Clock& clock;
+  Network* network = nullptr;  // null: containers reach only their own pod
+  std::size_t fibers = 0;
+  Instant cpu_free_at{};
+  std::shared_ptr<Space> memory = std::make_shared<Space>(kMaxTotalMemoryBytes);
+  std::shared_ptr<Space> disks = std::make_shared<Space>(kMaxTotalDiskBytes);
+  std::shared_ptr<Space> logs = std::make_shared<Space>(kMaxTotalLogBytes);
+
+  // An empty folder with a limit of its own.
+  FilePointer new_disk() const;
+};
+
+// The processes that see each other: those of a container, or of a pod with shareProcessNamespace.
+struct ProcessNamespace {
+  std::map<int, ProcessPointer> by_id;
+  int next_id = 1;
+};
+
+using Variables = std::map<std::string, std::string, std::less<>>;
+
+class Container {
+ public:
+  Container(Kernel& shared, Rng random);
+  ~Container() { kill(); }
+  Container(const Container&) = delete;
+
+  // Creates the first process, which writes to the log. With `has_input`, it reads what is put into `input`.
+  ProcessPointer start(Process::Body body, bool has_input = false, bool has_terminal = false);
+  // Creates a process in a session of its own, without streams. Null when the container has ended or is full.
+  ProcessPointer spawn(Process::Body body);
+  // Ends all processes before it returns, without calling on_exit of the first. None of them may call this.
+  void kill();
+  // Sends a signal to all processes of a session.
+  void signal(const Session& session, int number);
+  void run_out_of_memory(Duration after);
+
+  const ProcessPointer& main() const { return main_; }  // null before start()
+  bool has_ended() const { return has_ended_; }
+  bool is_oom_killed() const { return is_oom_killed_; }
+  StreamPointer log_stream(bool is_error);
+  // What its processes use now.
+  std::int64_t memory_bytes() const;
+  std::int64_t millicores() const;
+
+  Kernel& kernel;
+  Rng rng;
+  std::string image_name;
+  const KnownImage* image = nullptr;                   // null: nobody knows what the image contains
+  bool has_every_program = false;                      // the image is unknown, or a script has installed packages
+  bool runs_unknown_program = false;                   // which may have written any file
+  bool uses_entrypoint = true, has_arguments = false;  // what the spec says about its command
+  std::vector<std::int64_t> declared_ports;
+  Variables variables;
+  std::string folder = "/";
+  Credentials credentials;
+  std::int64_t memory_limit = 0;  // bytes; 0: none
+  std::shared_ptr<FileSystem> files;
+  std::set<std::string, std::less<>> known_paths;  // made or removed by commands, so nothing is assumed about them
+  std::shared_ptr<NetworkNamespace> network;
+  std::shared_ptr<ProcessNamespace> processes = std::make_shared<ProcessNamespace>();
+  ContainerLog log;
+  StreamPointer input;  // null: it has no stdin, or that is closed
+
+ private:
+  friend class Process;
+  std::vector<ProcessPointer> own_processes() const;
+  void remove(Process& process);
+  void count_busy(Instant since);
+
+  std::shared_ptr<Space> memory_;
+  ProcessPointer main_;
+  bool has_ended_ = false, is_oom_killed_ = false;
+  Duration busy_{};  // how long processes have recently computed or waited for the CPU
+  Instant busy_until_{};
+};
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,55 @@
+// Keeps the output of a simulated container in the pieces in which it was printed, and finds positions in it.
+#include "kubelet-sim/kernel/container_log.hpp"
+
+#include <algorithm>
+
+namespace kubeloop::kubelet_sim {
+
+void ContainerLog::append(std::string_view text, bool is_error, WallTime at) {
+  constexpr std::size_t kJoinedBytes = 4096;
+  if (text.empty()) return;
+  const Piece* last = pieces_.empty() ? nullptr : &pieces_.back();
+  if (!last || last->at != at || last->is_error != is_error || last->text.size() > kJoinedBytes) {
+    pieces_.push_back(Piece{end_, at, "", is_error});
+  }
+  pieces_.back().text += text;
+  end_ += text.size();
+  for (; pieces_.size() > 1; pieces_.pop_front()) {
+    const std::size_t bytes = end_ - pieces_.front().position + pieces_.size() * sizeof(Piece);
+    if (bytes <= kMaxLogBytes && allocation_.resize(bytes - std::min(bytes, kMinLogBytes))) break;
+  }
+  changed.notify();
+}
+
+std::size_t ContainerLog::position_of_last(std::size_t lines) const {
+  if (lines == 0) return end_;
+  for (auto piece = pieces_.rbegin(); piece != pieces_.rend(); ++piece) {
+    for (std::size_t after = piece->text.size(); after > 0; --after) {
+      const std::size_t position = piece->position + after;
+      if (piece->text[after - 1] == '\n' && position < end_ && --lines == 0) return position;
+    }
+  }
+  return 0;
+}
+
+std::size_t ContainerLog::position_at(WallTime since) const {
+  const auto piece = std::ranges::find_if(pieces_, [&](const Piece& one) { return one.at >= since; });
+  return piece == pieces_.end() ? end_ : piece->position;
+}
+
+std::optional<ContainerLog::Piece> ContainerLog::next(std::size_t& position) const {
+  if (position >= end_) return std::nullopt;
+  position = std::max(position, pieces_.front().position);
+  const Piece& whole = *std::prev(std::ranges::upper_bound(pieces_, position, {}, &Piece::position));
+  Piece rest{position, whole.at, whole.text.substr(position - whole.position), whole.is_error};
+  position += rest.text.size();
+  return rest;
+}
+
+std::string ContainerLog::text(std::size_t from) const {
+  std::string all;
+  while (auto piece = next(from)) all += piece->text;
+  return all;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,42 @@
+// What a simulated container has printed, and the parts of it that `kubectl logs` asks for. The oldest output is
+// dropped when the log is too large.
+#pragma once
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "kubelet-sim/kernel/limits.hpp"
+#include "kubelet-sim/kernel/wait_list.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// A position counts the bytes that the container has printed since it started.
+class ContainerLog {
+ public:
+  struct Piece {
+    std::size_t position = 0;
+    WallTime at{};
+    std::string text;  // not always whole lines
+    bool is_error = false;
+  };
+
+  explicit ContainerLog(std::shared_ptr<Space> all_logs) : allocation_(std::move(all_logs)) {}
+  void append(std::string_view text, bool is_error, WallTime at);
+
+  std::size_t end() const { return end_; }
+  std::size_t position_of_last(std::size_t lines) const;
+  std::size_t position_at(WallTime since) const;
+  // Returns the next piece from `position` on, and moves `position` behind it. Nothing at the end.
+  std::optional<Piece> next(std::size_t& position) const;
+  std::string text(std::size_t from = 0) const;
+
+  WaitList changed;  // also when the container ends
+
+ private:
+  std::deque<Piece> pieces_;
+  std::size_t end_ = 0;
+  Allocation allocation_;
+};
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,145 @@
+// The part of Runtime that runs probes and hooks. Each is a hidden process of the container, which runs the command or
+// makes the request, and leaves its reply in the container's record.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "kubelet-sim/runtime/runtime.hpp"
+#include "kubelet-sim/servers/web_server.hpp"
+#include "kubelet-sim/shell/shell.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+using HandlerBody = std::function<ProbeReply(Process&)>;
+constexpr std::size_t kMaxProbeOutput = 10 << 10;
+
+ProbeReply reply_of(ProbeReply::Kind kind, std::string output = "", int code = 1) {
+  return ProbeReply{kind, code, std::move(output), ""};
+}
+
+ProbeReply run_handler_command(Process& self, const Words& line, Instant deadline) {
+  using enum ProbeReply::Kind;
+  const std::string error = exec_error(self.container(), line.empty() ? "" : line[0]);
+  if (!error.empty()) return reply_of(kErrors, "rpc error: code = Unknown desc = " + exec_failure(error));
+  auto child = self.fork(command_body(line));
+  if (!child) return reply_of(kErrors, "the container has too many processes");
+  const Pipe pipe;
+  child->streams = {std::make_shared<Stream>(), pipe.writer, pipe.writer};
+  child->run_now();
+  std::string output;
+  do {
+    while (auto piece = pipe.reader->take()) output += piece->substr(0, kMaxProbeOutput - output.size());
+    if (auto code = child->exit_code()) return reply_of(*code == 0 ? kOk : kFails, valid_utf8(output), *code);
+    pipe.reader->watch(self.shared_from_this());
+  } while (self.wait(child->ended, deadline));
+  self.container().signal(*self.session, SIGKILL);
+  return reply_of(kHangs);
+}
+
+// The kubelet comes from the first address of its node's range.
+std::optional<Connection> connect_as_kubelet(Process& self, std::int64_t port) {
+  const auto& network = *self.container().network;
+  return network.connect(port, network.address.substr(0, network.address.rfind('.')) + ".1", self.now());
+}
+
+ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int64_t port, const char* agent,
+                          Instant deadline) {
+  using enum ProbeReply::Kind;
+  auto connection = connect_as_kubelet(self, port);
+  if (!connection) return reply_of(kRefuses);
+  if (get.scheme == "HTTPS" && (port == 80 || port == 8080) && !self.container().runs_unknown_program) {
+    return ProbeReply{kFails, 0, "", "http: server gave HTTP response to HTTPS client"};
+  }
+  http::Request request("GET", get.path.starts_with('/') ? get.path : "/" + get.path);
+  request.headers.add("User-Agent", agent);
+  for (const auto& header : get.httpHeaders) request.headers.set(header.name, header.value);
+  const auto response =
+      exchange_http(self, *connection, request, fmt::format("{}:{}", connection->peer, port), deadline);
+  if (!response) return ProbeReply{response.error() == "timeout" ? kHangs : kFails, 0, "", response.error()};
+  return reply_of(response->code < 400 ? kOk : kFails, "", response->code);
+}
+
+// A number or a name; -1 if it is neither.
+std::int64_t probed_port(const api::Container& container, const std::string& port) {
+  auto named = std::ranges::find(container.ports, port, &api::ContainerPort::name);
+  if (named != container.ports.end()) return named->containerPort;
+  std::int64_t number = -1;
+  std::from_chars(port.data(), port.data() + port.size(), number);
+  return number;
+}
+
+HandlerBody probe_body(const api::Container& container, const api::Probe& probe) {
+  using enum ProbeReply::Kind;
+  const std::string name = probe.httpGet     ? probe.httpGet->port
+                           : probe.tcpSocket ? probe.tcpSocket->port
+                           : probe.grpc      ? std::to_string(probe.grpc->port)
+                                             : "";
+  return [probe, name, port = probed_port(container, name)](Process& self) {
+    const Instant deadline = self.now() + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
+    if (probe.exec) return run_handler_command(self, probe.exec->command, deadline);
+    const bool is_other_host =
+        probe.httpGet ? !probe.httpGet->host.empty() : probe.tcpSocket && !probe.tcpSocket->host.empty();
+    if (is_other_host || name.empty()) return ProbeReply();
+    if (port < 0) return reply_of(kErrors, fmt::format("strconv.Atoi: parsing \"{}\": invalid syntax", name));
+    if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, "kube-probe/1.35", deadline);
+    return reply_of(connect_as_kubelet(self, port) ? kOk : kRefuses);
+  };
+}
+
+HandlerBody hook_body(const api::Container& container, const api::LifecycleHandler& hook,
+                      std::optional<HookBehaviour> described) {
+  using enum ProbeReply::Kind;
+  static constexpr Duration kUntilRequest = 200ms;  // a real kubelet is slower than a quick server
+  return [hook, described, port = hook.httpGet ? probed_port(container, hook.httpGet->port) : 0](Process& self) {
+    if (hook.sleep)
+      return self.sleep(std::chrono::seconds(std::min(hook.sleep->seconds, kLongestRun / 1s))), ProbeReply();
+    if (described) {
+      self.sleep(described->takes.value_or(kLongestRun));
+      return reply_of(described->exit_code == 0 ? kOk : kFails, "not healthy\n", described->exit_code);
+    }
+    if (hook.exec) return run_handler_command(self, hook.exec->command, Instant::max());
+    if (!hook.httpGet || !hook.httpGet->host.empty()) return ProbeReply();
+    if (!self.container().network->listener_for(port, "", self.now())) self.sleep(kUntilRequest);
+    const ProbeReply reply = get_as_kubelet(self, *hook.httpGet, port, "kube-lifecycle/1.35", Instant::max());
+    return reply.kind == kFails && reply.http_error.empty() ? ProbeReply() : reply;  // any status will do
+  };
+}
+
+}  // namespace
+
+std::string exec_failure(const std::string& error) {
+  return fmt::format(
+      "failed to exec in container: failed to start exec \"{}\": OCI runtime exec failed: exec failed: unable to start "
+      "container process: {}",
+      Rng(1).fork(error).word(64, "0123456789abcdef"), error);
+}
+
+void Runtime::run_handler(PodRuntime& pod, const api::Pod& spec, const RunHandler& op) {
+  const api::Container* container = find_container(spec, op.container);
+  if (!container || !pod.latest(op.container)) return;
+  HandlerBody body;
+  if (const auto* kind = std::get_if<ProbeKind>(&op.kind)) {
+    body = probe_body(*container, *probe_of(*container, *kind));
+  } else if (std::get<HookKind>(op.kind) == HookKind::kPostStart) {
+    body = hook_body(*container, *container->lifecycle->postStart, behaviour(spec, *container).post_start);
+  } else {
+    body = hook_body(*container, *container->lifecycle->preStop, behaviour(spec, *container).pre_stop);
+  }
+  auto& record = pod.containers[op.container].back();
+  auto reply = record.replies[op.kind] = std::make_shared<std::optional<ProbeReply>>();
+  auto process =
+      record.inside->spawn([reply, body = std::move(body)](Process& self) { return *reply = body(self), 0; });
+  if (!process) {
+    *reply = reply_of(ProbeReply::Kind::kErrors, "the container has ended or has too many processes");
+    return;
+  }
+  process->on_exit = [this, &pod, reply](int code) {
+    if (!*reply) *reply = reply_of(ProbeReply::Kind::kFails, "", code);
+    if (links_.on_change) links_.on_change(pod);
+  };
+  process->run_now();
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,230 @@
+// Works out the command line, variables and projected files of a container from its pod and the objects that it names.
+#include "kubelet-sim/runtime/inputs.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/runtime/pod_runtime.hpp"
+#include "libs/api/quantity.hpp"
+#include "libs/base/crypto/encoding.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+// The object's data as text: that of a Secret is in base64.
+api::StringMap texts_of(const api::DataObject& object, ReferencedKind kind) {
+  const bool is_secret = kind == ReferencedKind::kSecret;
+  api::StringMap texts = object.data;
+  for (const auto& [key, value] : is_secret ? object.data : object.binaryData)
+    texts[key] = crypto::base64_decode(value).value_or("");
+  return texts;
+}
+
+class Collector {
+ public:
+  explicit Collector(const InputSources& from) : pod_(from.pod), from_(from) {}
+
+  void add_variables(const api::Container& container, Variables& all) const {
+    for (const auto& source : container.envFrom) {
+      for (auto [kind, ref] : {std::pair(ReferencedKind::kConfigMap, &source.configMapRef),
+                               std::pair(ReferencedKind::kSecret, &source.secretRef)}) {
+        if (!*ref) continue;
+        for (auto& [key, value] : data(kind, (*ref)->name)) all[source.prefix + key] = value;
+      }
+    }
+    for (const auto& one : container.env) {
+      auto value = one.valueFrom ? value_from(*one.valueFrom, container.name) : with_variables(one.value, all);
+      if (value) all[one.name] = std::move(*value);
+    }
+  }
+
+  std::map<std::string, ProjectedFile> files(const api::Volume& volume) && {
+    const auto mode = volume.configMap   ? volume.configMap->defaultMode
+                      : volume.secret    ? volume.secret->defaultMode
+                      : volume.projected ? volume.projected->defaultMode
+                                         : std::nullopt;
+    mode_ = static_cast<int>(mode.value_or(0644));
+    if (volume.configMap) add_data(ReferencedKind::kConfigMap, volume.configMap->name, volume.configMap->items);
+    if (volume.secret) add_data(ReferencedKind::kSecret, volume.secret->secretName, volume.secret->items);
+    if (volume.downwardAPI) add_fields(*volume.downwardAPI);
+    for (const auto& source : volume.projected ? volume.projected->sources : std::vector<api::VolumeProjection>()) {
+      if (source.configMap) add_data(ReferencedKind::kConfigMap, source.configMap->name, source.configMap->items);
+      if (source.secret) add_data(ReferencedKind::kSecret, source.secret->name, source.secret->items);
+      if (source.downwardAPI) add_fields(*source.downwardAPI);
+      if (const auto& token = source.serviceAccountToken) files_[token->path] = {"", mode_, token};
+    }
+    return std::move(files_);
+  }
+
+ private:
+  api::StringMap data(ReferencedKind kind, const std::string& name) const {
+    const auto* object = from_.objects ? from_.objects->find(kind, pod_.metadata.namespace_, name) : nullptr;
+    return object ? texts_of(*object, kind) : api::StringMap();
+  }
+
+  std::optional<std::string> value_from(const api::EnvVarSource& source, const std::string& container) const {
+    for (auto [kind, ref] : {std::pair(ReferencedKind::kConfigMap, &source.configMapKeyRef),
+                             std::pair(ReferencedKind::kSecret, &source.secretKeyRef)}) {
+      if (!*ref) continue;
+      auto all = data(kind, (*ref)->name);
+      auto found = all.find((*ref)->key);
+      return found == all.end() ? std::nullopt : std::optional(found->second);
+    }
+    if (source.fieldRef) return field(source.fieldRef->fieldPath);
+    if (source.resourceFieldRef) return resource(*source.resourceFieldRef, container);
+    return std::nullopt;
+  }
+
+  // "metadata.labels['app']" names one entry; "metadata.labels" are all, as the files of the downward API have them.
+  static std::string entries(const api::StringMap& map, std::string_view path) {
+    if (const auto quote = path.find('\''); quote != std::string_view::npos) {
+      const auto found = map.find(std::string(path.substr(quote + 1, path.rfind('\'') - quote - 1)));
+      return found == map.end() ? "" : found->second;
+    }
+    std::string all;
+    for (const auto& [key, value] : map) all += (all.empty() ? "" : "\n") + key + "=\"" + value + "\"";
+    return all;
+  }
+
+  std::string field(std::string_view path) const {
+    if (path == "metadata.name") return pod_.metadata.name;
+    if (path == "metadata.namespace") return pod_.metadata.namespace_;
+    if (path == "metadata.uid") return pod_.metadata.uid;
+    if (path.starts_with("metadata.labels")) return entries(pod_.metadata.labels, path);
+    if (path.starts_with("metadata.annotations")) return entries(pod_.metadata.annotations, path);
+    if (path == "spec.nodeName") return pod_.spec.nodeName;
+    if (path == "spec.serviceAccountName") return pod_.spec.serviceAccountName;
+    if (path == "status.podIP" || path == "status.podIPs") return from_.pod_ip;
+    return path.starts_with("status.hostIP") ? from_.host_ip : "";
+  }
+
+  // In units of the divisor, rounded up: cores and bytes unless it says something else.
+  std::string resource(const api::ResourceFieldSelector& asked, const std::string& own) const {
+    const auto* container = find_container(pod_, asked.containerName.empty() ? own : asked.containerName);
+    if (!container) return "0";
+    const auto& of = container->resources;
+    const auto dot = asked.resource.find('.');
+    const std::string name = asked.resource.substr(std::min(dot, asked.resource.size() - 1) + 1);
+    const auto& amounts = asked.resource.starts_with("limits") ? of.limits : of.requests;
+    const auto found = amounts.find(name);
+    if (found == amounts.end()) return "0";
+    const bool has_divisor = !asked.divisor.empty() && asked.divisor != "0";
+    const auto divisor = std::max<std::int64_t>(has_divisor ? api::quantity_milli(asked.divisor) : 1000, 1);
+    return std::to_string((api::quantity_milli(found->second) + divisor - 1) / divisor);
+  }
+
+  void add_data(ReferencedKind kind, const std::string& name, const std::vector<api::KeyToPath>& items) {
+    const auto all = data(kind, name);
+    for (const auto& [key, text] : all) {
+      if (items.empty()) files_[key] = {text, mode_};
+    }
+    for (const auto& item : items) {
+      if (all.contains(item.key)) files_[item.path] = {all.at(item.key), static_cast<int>(item.mode.value_or(mode_))};
+    }
+  }
+
+  void add_fields(const api::DownwardApiVolume& volume) {
+    for (const auto& item : volume.items) {
+      if (item.fieldRef) files_[item.path] = {field(item.fieldRef->fieldPath), mode_};
+      if (item.resourceFieldRef) files_[item.path] = {resource(*item.resourceFieldRef, ""), mode_};
+    }
+  }
+
+  const api::Pod& pod_;
+  const InputSources& from_;
+  std::map<std::string, ProjectedFile> files_;
+  int mode_ = 0644;
+};
+
+// What the image puts before the container's arguments, or in their place.
+Words image_command(const KnownImage* image, const Words& arguments) {
+  if (!image || (image->entrypoint.empty() && image->command.empty())) {
+    // Nobody knows what it runs. Arguments that are a usual command are probably run as such.
+    return !arguments.empty() && is_usual_program(base_name(arguments[0])) ? Words() : Words{"/server"};
+  }
+  Words line = image->entrypoint;
+  if (arguments.empty()) {
+    line.insert(line.end(), image->command.begin(), image->command.end());
+    return line;
+  }
+  const std::string& first = arguments[0];
+  const bool is_for_server =
+      first.starts_with('-') || first.ends_with(".conf") || (image->adds_program && !image->has_program(first));
+  if (image->runs_arguments && is_for_server && !image->command.empty()) line.push_back(image->command[0]);
+  return line;
+}
+
+}  // namespace
+
+Variables variables_of(const InputSources& from, const api::Container& container, Variables variables) {
+  Collector(from).add_variables(container, variables);
+  return variables;
+}
+
+std::map<std::string, ProjectedFile> projected_files(const InputSources& from, const api::Volume& volume) {
+  return Collector(from).files(volume);
+}
+
+std::string with_variables(std::string_view text, const Variables& variables) {
+  constexpr std::size_t kMost = 1 << 16;  // variables that contain each other twice grow fast
+  std::string result;
+  for (auto at = text.find('$'); at != std::string_view::npos && result.size() < kMost; at = text.find('$')) {
+    result += text.substr(0, at);
+    text.remove_prefix(at);
+    const auto end = text.starts_with("$(") ? text.find(')') : std::string_view::npos;
+    if (end == std::string_view::npos) {
+      result += '$';
+      text.remove_prefix(text.starts_with("$$") ? 2 : 1);
+      continue;
+    }
+    const auto known = variables.find(text.substr(2, end - 2));
+    result += known == variables.end() ? text.substr(0, end + 1) : std::string_view(known->second);
+    text.remove_prefix(end + 1);
+  }
+  return result.append(text);
+}
+
+Words command_of(const api::Container& container, const KnownImage* image, const Variables& variables) {
+  Words line = container.command.empty() ? image_command(image, container.args) : Words();
+  for (const auto* words : {&container.command, &container.args}) {
+    for (const auto& word : *words) line.push_back(with_variables(word, variables));
+  }
+  return line;
+}
+
+Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user) {
+  static const api::SecurityContext kNone;
+  const auto& of_pod = pod.spec.securityContext ? *pod.spec.securityContext : kNone;
+  const auto& own = container.securityContext ? *container.securityContext : kNone;
+  Credentials result;
+  result.user = own.runAsUser.value_or(of_pod.runAsUser.value_or(image_user));
+  result.group = own.runAsGroup.value_or(of_pod.runAsGroup.value_or(0));
+  std::set<std::int64_t> groups(of_pod.supplementalGroups.begin(), of_pod.supplementalGroups.end());
+  groups.insert({result.group, of_pod.fsGroup.value_or(result.group)});
+  result.other_groups.assign(groups.begin(), groups.end());
+  return result;
+}
+
+std::string hosts_file(const api::Pod& pod, const NetworkNamespace& network) {
+  std::string names = network.hostname;
+  if (!pod.spec.subdomain.empty())
+    names = fmt::format("{0}.{1}.{2}.svc.cluster.local\t{0}", names, pod.spec.subdomain, network.namespace_);
+  std::string text = fmt::format(
+      "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
+      "fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n{}\t{}\n",
+      network.address, names);
+  if (!pod.spec.hostAliases.empty()) text += "\n# Entries added by HostAliases.\n";
+  for (const auto& alias : pod.spec.hostAliases)
+    text += fmt::format("{}\t{}\n", alias.ip, fmt::join(alias.hostnames, "\t"));
+  return text;
+}
+
+std::string resolver_file(const api::Pod& pod) {
+  return fmt::format(
+      "search {}.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n",
+      pod.metadata.namespace_);
+}
+
+}  // namespace kubeloop::kubelet_sim

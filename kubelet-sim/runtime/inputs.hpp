@@ -1,0 +1,47 @@
+// What a container gets from its spec and from other objects: its command line, its user, the variables of its
+// environment, and the files of ConfigMaps, Secrets and the downward API. Pure. Follows makeEnvironmentVariables and
+// the volume plugins of the kubelet (v1.35).
+#pragma once
+#include <map>
+#include <string>
+
+#include "kubelet-sim/kernel/container.hpp"
+#include "kubelet-sim/runtime/references.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// All must outlive the call that gets them.
+struct InputSources {
+  const api::Pod& pod;
+  const ReferencedObjects* objects = nullptr;  // null: there are none
+  std::string pod_ip, host_ip;
+};
+
+// Adds all keys of envFrom to `variables`, then env; later ones win.
+Variables variables_of(const InputSources& from, const api::Container& container, Variables variables);
+
+// Replaces "$(NAME)" where the name is known, and "$$" by "$".
+std::string with_variables(std::string_view text, const Variables& variables);
+
+// The container's own command and arguments, else those of the image, which may be null.
+Words command_of(const api::Container& container, const KnownImage* image, const Variables& variables);
+
+// The container's settings come before the pod's, and these before the image's.
+Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user);
+
+struct ProjectedFile {
+  std::string text;
+  int mode = 0644;
+  std::optional<api::TokenProjection> token;  // the text has to come from the API server
+};
+inline bool is_projected(const api::Volume& volume) {
+  return volume.configMap || volume.secret || volume.downwardAPI || volume.projected;
+}
+// By their paths within the volume.
+std::map<std::string, ProjectedFile> projected_files(const InputSources& from, const api::Volume& volume);
+
+// The texts of /etc/hosts and /etc/resolv.conf.
+std::string hosts_file(const api::Pod& pod, const NetworkNamespace& network);
+std::string resolver_file(const api::Pod& pod);
+
+}  // namespace kubeloop::kubelet_sim

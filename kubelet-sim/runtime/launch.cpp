@@ -1,0 +1,151 @@
+// The part of Runtime that gives a container its inside (kernel/container.hpp), starts its first process, and records
+// how that ends.
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/runtime/runtime.hpp"
+#include "kubelet-sim/servers/servers.hpp"
+#include "libs/api/quantity.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::int64_t kLeastMemoryLimit = 1 << 20;  // less is a mistake: "100m" in place of "100M"
+constexpr std::size_t kMaxMessageBytes = 4096, kMaxLogMessageBytes = 2048, kMaxLogMessageLines = 80;
+constexpr const char* kCannotStart =
+    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
+    "unable to start container process: ";
+
+Variables usual_variables(const Container& inside) {
+  return {{"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
+          {"HOME", inside.credentials.user == 0 ? "/root" : "/"},
+          {"HOSTNAME", inside.network->hostname}};
+}
+
+// The kubelet tells each container where the API server is.
+Variables cluster_variables() {
+  return {{"KUBERNETES_PORT", "tcp://10.96.0.1:443"},
+          {"KUBERNETES_PORT_443_TCP", "tcp://10.96.0.1:443"},
+          {"KUBERNETES_PORT_443_TCP_ADDR", "10.96.0.1"},
+          {"KUBERNETES_PORT_443_TCP_PORT", "443"},
+          {"KUBERNETES_PORT_443_TCP_PROTO", "tcp"},
+          {"KUBERNETES_SERVICE_HOST", "10.96.0.1"},
+          {"KUBERNETES_SERVICE_PORT", "443"},
+          {"KUBERNETES_SERVICE_PORT_HTTPS", "443"}};
+}
+
+// Stands in for the program of a container whose behaviour says how it runs: it answers on every port.
+Process::Body described_program(Words line) {
+  return [line = std::move(line)](Process& self) {
+    self.line = line;
+    open_ports(self, {{0, Site()}}, self.now());
+    self.linger();
+    return 0;
+  };
+}
+
+std::string last_bytes(const std::string& text, std::size_t count) {
+  return valid_utf8(text.substr(text.size() - std::min(text.size(), count)));
+}
+
+std::shared_ptr<ProcessNamespace> process_namespace(PodRuntime& pod, const api::Container& spec) {
+  if (const auto* target = pod.latest(spec.targetContainerName)) return target->inside->processes;
+  if (!pod.spec->spec.shareProcessNamespace) return std::make_shared<ProcessNamespace>();
+  constexpr int kAfterPause = 7;  // process 1 is that of the sandbox
+  if (!pod.processes) pod.processes = std::make_shared<ProcessNamespace>(ProcessNamespace{{}, kAfterPause});
+  return pod.processes;
+}
+
+}  // namespace
+
+std::string valid_utf8(const std::string& bytes) {
+  return nlohmann::json::parse(nlohmann::json(bytes).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+}
+
+std::int64_t memory_limit_of(const api::Pod& pod, const api::ResourceRequirements& own) {
+  const auto& limits = own.limits.contains("memory") || !pod.spec.resources ? own.limits : pod.spec.resources->limits;
+  const auto limit = limits.find("memory");
+  return limit == limits.end() ? 0 : std::max<std::int64_t>(api::quantity_value(limit->second), 1);
+}
+
+std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
+                                                const ContainerRecord& record) {
+  if (!pod.spec) pod.spec = std::make_shared<const api::Pod>(api::Pod{spec.metadata, spec.spec, {}});
+  if (!pod.network) {
+    const std::string& hostname = spec.spec.hostNetwork        ? pod.node
+                                  : spec.spec.hostname.empty() ? pod.name
+                                                               : spec.spec.hostname;
+    pod.network =
+        std::make_shared<NetworkNamespace>(NetworkNamespace{"", hostname, pod.namespace_, pod.name, pod.node});
+  }
+  pod.network->address = pod.sandbox ? pod.sandbox->ip : spec.status.podIP;
+  // The id stays the same after a restart of kubelet-sim, and so do the random numbers.
+  auto inside = std::make_shared<Container>(kernel_, Rng(1).fork(record.id));
+  inside->image_name = container.image;
+  inside->image = find_known_image(container.image);
+  inside->has_every_program = !inside->image || inside->image->has_every_program;
+  inside->uses_entrypoint = container.command.empty();
+  inside->has_arguments = !container.args.empty();
+  for (const auto& port : container.ports) inside->declared_ports.push_back(port.containerPort);
+  inside->folder = absolute_path("/", container.workingDir);
+  inside->credentials = credentials_of(spec, container, inside->image ? inside->image->user : 0);
+  inside->memory_limit = memory_limit_of(spec, record.resources);
+  inside->network = pod.network;
+  inside->processes = process_namespace(pod, container);
+  const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address};
+  inside->variables = variables_of(sources, container, cluster_variables());
+  inside->files = volumes_.file_system(pod, container, *inside);
+  return inside;
+}
+
+// Returns why it cannot be started; "" if it can. A record that began in the past catches up with the present.
+std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
+                            ContainerRecord& record, const Behaviour& behaviour) {
+  record.inside = make_inside(pod, spec, container, record);
+  Container& inside = *record.inside;
+  Words line = command_of(container, inside.image, inside.variables);
+  inside.variables.merge(usual_variables(inside));
+  if (auto error = entry_for(behaviour.start_errors, record.attempt); !error.empty()) return error;
+  const bool is_described = !behaviour.runs.empty();
+  if (is_described) {
+    inside.has_every_program = inside.runs_unknown_program = true;
+  } else if (inside.memory_limit > 0 && inside.memory_limit < kLeastMemoryLimit) {
+    return std::string(kCannotStart) + "container init was OOM-killed (memory limit too low?)";
+  } else if (!(inside.uses_entrypoint && inside.image && inside.image->runs_arguments) && !line.empty()) {
+    const std::string error = exec_error(inside, line[0]);
+    if (!error.empty()) return std::string(kCannotStart) + "error during container init: " + error;
+  }
+  if (!behaviour.log.empty()) inside.log.append(behaviour.log + "\n", false, record.started_wall);
+  auto first =
+      inside.start(is_described ? described_program(line) : command_body(line), container.stdin_, container.tty);
+  first->lag = std::max(kernel_.clock.now() - record.started_at, Duration(0));
+  first->run_at(std::max(record.started_at, kernel_.clock.now()));
+  first->on_exit = [this, &pod, name = container.name, id = record.id, path = termination_path(container)](int code) {
+    auto& records = pod.containers[name];
+    if (auto ended = std::ranges::find(records, id, &ContainerRecord::id); ended != records.end()) {
+      record_exit(pod, *ended, code, path);
+    }
+  };
+  record.falls_back_to_log = container.terminationMessagePolicy == "FallbackToLogsOnError";
+  return "";
+}
+
+void Runtime::record_exit(PodRuntime& pod, ContainerRecord& record, int code, const std::string& message_path) {
+  Container& inside = *record.inside;
+  const auto message = inside.files->is_used() ? inside.files->find(message_path) : nullptr;
+  if (message && record.message.empty()) record.message = last_bytes(message->text(), kMaxMessageBytes);
+  inside.files = nullptr;
+  const Instant now = kernel_.clock.now();
+  if (record.has_exited(now)) return;  // as it was planned
+  record.set_exit(now, code, inside.is_oom_killed() && code == 128 + SIGKILL);
+  pod.last_exit_at = now;
+  ++pod.exits;
+  if (links_.on_change) links_.on_change(pod);
+}
+
+std::string ContainerRecord::termination_message() const {
+  if (!message.empty() || exit_code == 0 || !falls_back_to_log) return message;
+  return last_bytes(inside->log.text(inside->log.position_of_last(kMaxLogMessageLines)), kMaxLogMessageBytes);
+}
+
+}  // namespace kubeloop::kubelet_sim

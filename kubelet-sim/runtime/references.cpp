@@ -1,0 +1,135 @@
+// Finds the ConfigMaps, Secrets and claims that a pod needs and that do not exist, and says so in the kubelet's words.
+#include "kubelet-sim/runtime/references.hpp"
+
+#include <fmt/format.h>
+
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::string_view kTokenVolume = "kube-api-access-";
+
+std::string not_found(ReferencedKind kind, const std::string& name) {
+  return fmt::format("{} \"{}\" not found", kind == ReferencedKind::kConfigMap ? "configmap" : "secret", name);
+}
+
+bool has_key(const api::DataObject& object, const std::string& key) {
+  return object.data.contains(key) || object.binaryData.contains(key);
+}
+
+// What is wrong with a volume from a ConfigMap or Secret; "" when nothing is.
+std::string volume_error(const api::Pod& pod, const ReferencedObjects& objects, ReferencedKind kind,
+                         const std::string& name, bool is_optional, const std::vector<api::KeyToPath>& items) {
+  if (is_optional) return "";
+  const auto* object = objects.find(kind, pod.metadata.namespace_, name);
+  if (!object) return not_found(kind, name);
+  for (const auto& item : items) {
+    if (!has_key(*object, item.key)) return fmt::format("references non-existent config key: {}", item.key);
+  }
+  return "";
+}
+
+std::string projected_error(const api::Pod& pod, const ReferencedObjects& objects, const api::ProjectedVolume& volume) {
+  for (const auto& source : volume.sources) {
+    for (auto [kind, part] : {std::pair(ReferencedKind::kConfigMap, &source.configMap),
+                              std::pair(ReferencedKind::kSecret, &source.secret)}) {
+      if (!*part) continue;
+      auto error = volume_error(pod, objects, kind, (*part)->name, (*part)->optional, (*part)->items);
+      if (!error.empty()) return error;
+    }
+  }
+  return "";
+}
+
+std::string key_error(const api::Pod& pod, const ReferencedObjects& objects, ReferencedKind kind,
+                      const api::ObjectKeyRef& ref) {
+  if (ref.optional) return "";
+  const auto* object = objects.find(kind, pod.metadata.namespace_, ref.name);
+  if (!object) return not_found(kind, ref.name);
+  if (has_key(*object, ref.key)) return "";
+  return fmt::format("couldn't find key {} in {} {}/{}", ref.key,
+                     kind == ReferencedKind::kConfigMap ? "ConfigMap" : "Secret", pod.metadata.namespace_, ref.name);
+}
+
+}  // namespace
+
+void ReferencedObjects::set(ReferencedKind kind, const Ptr& object) {
+  objects_[{kind, object->metadata.namespace_ + "/" + object->metadata.name}] = object;
+}
+
+void ReferencedObjects::erase(ReferencedKind kind, const std::string& namespace_, const std::string& name) {
+  objects_.erase({kind, namespace_ + "/" + name});
+}
+
+const api::DataObject* ReferencedObjects::find(ReferencedKind kind, const std::string& namespace_,
+                                               const std::string& name) const {
+  auto it = objects_.find({kind, namespace_ + "/" + name});
+  return it == objects_.end() ? nullptr : it->second.get();
+}
+
+std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const ReferencedObjects& objects) {
+  std::vector<MissingVolume> missing;
+  auto add = [&](const api::Volume& volume, std::string error, bool is_claim = false) {
+    if (error.empty()) return;
+    MissingVolume one;
+    one.volume = volume.name;
+    one.error = std::move(error);
+    one.is_claim = is_claim;
+    missing.push_back(std::move(one));
+  };
+  for (const auto& volume : pod.spec.volumes) {
+    if (volume.name.starts_with(kTokenVolume)) continue;
+    if (const auto& map = volume.configMap) {
+      add(volume, volume_error(pod, objects, ReferencedKind::kConfigMap, map->name, map->optional, map->items));
+    }
+    if (const auto& secret = volume.secret) {
+      add(volume,
+          volume_error(pod, objects, ReferencedKind::kSecret, secret->secretName, secret->optional, secret->items));
+    }
+    if (volume.projected) add(volume, projected_error(pod, objects, *volume.projected));
+    if (const auto& claim = volume.persistentVolumeClaim;
+        claim && !objects.find(ReferencedKind::kClaim, pod.metadata.namespace_, claim->claimName)) {
+      add(volume,
+          fmt::format("error processing PVC {}/{}: failed to fetch PVC from API server: persistentvolumeclaims \"{}\" "
+                      "not found",
+                      pod.metadata.namespace_, claim->claimName, claim->claimName),
+          true);
+    }
+  }
+  return missing;
+}
+
+std::string environment_error(const api::Pod& pod, const api::Container& container, const ReferencedObjects& objects) {
+  for (const auto& source : container.envFrom) {
+    for (auto [kind, ref] : {std::pair(ReferencedKind::kConfigMap, &source.configMapRef),
+                             std::pair(ReferencedKind::kSecret, &source.secretRef)}) {
+      if (!*ref || (*ref)->optional) continue;
+      if (!objects.find(kind, pod.metadata.namespace_, (*ref)->name)) return not_found(kind, (*ref)->name);
+    }
+  }
+  for (const auto& variable : container.env) {
+    if (!variable.valueFrom) continue;
+    for (auto [kind, ref] : {std::pair(ReferencedKind::kConfigMap, &variable.valueFrom->configMapKeyRef),
+                             std::pair(ReferencedKind::kSecret, &variable.valueFrom->secretKeyRef)}) {
+      if (!*ref) continue;
+      if (auto error = key_error(pod, objects, kind, **ref); !error.empty()) return error;
+    }
+  }
+  return "";
+}
+
+std::string user_error(const api::Pod& pod, const api::Container& container, std::int64_t image_user) {
+  static const api::SecurityContext kNone;
+  const auto& of_pod = pod.spec.securityContext ? *pod.spec.securityContext : kNone;
+  const auto& own = container.securityContext ? *container.securityContext : kNone;
+  if (!own.runAsNonRoot.value_or(of_pod.runAsNonRoot.value_or(false))) return "";
+  auto user = own.runAsUser ? own.runAsUser : of_pod.runAsUser;
+  std::string where = fmt::format("(pod: \"{}_{}({})\", container: {})", pod.metadata.name, pod.metadata.namespace_,
+                                  pod.metadata.uid, container.name);
+  if (user && *user == 0) return "container's runAsUser breaks non-root policy " + where;
+  if (!user && image_user == 0) return "container has runAsNonRoot and image will run as root " + where;
+  return "";
+}
+
+}  // namespace kubeloop::kubelet_sim

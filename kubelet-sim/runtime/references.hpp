@@ -1,0 +1,46 @@
+// What a pod refers to and may be missing: ConfigMaps, Secrets and claims, in its volumes and in the environment of its
+// containers. Pure functions. Follows the kubelet's volume manager and makeEnvironmentVariables (v1.35).
+#pragma once
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "libs/api/views/core.hpp"
+#include "libs/api/views/pod.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+enum class ReferencedKind { kConfigMap, kSecret, kClaim };
+
+// The objects that exist, with their data.
+class ReferencedObjects {
+ public:
+  using Ptr = std::shared_ptr<const api::DataObject>;
+  void set(ReferencedKind kind, const Ptr& object);
+  void erase(ReferencedKind kind, const std::string& namespace_, const std::string& name);
+  // Null when there is no such object.
+  const api::DataObject* find(ReferencedKind kind, const std::string& namespace_, const std::string& name) const;
+
+ private:
+  std::map<std::pair<ReferencedKind, std::string>, Ptr> objects_;  // by kind and NAMESPACE/NAME
+};
+
+struct MissingVolume {
+  std::string volume;
+  std::string error;      // configmap "settings" not found
+  bool is_claim = false;  // the kubelet cannot even begin to mount it
+};
+
+// The volumes that cannot be mounted yet, in the order of the spec. The token of the service account is always there.
+std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const ReferencedObjects& objects);
+
+// Why the container's environment cannot be made; "" when it can.
+std::string environment_error(const api::Pod& pod, const api::Container& container, const ReferencedObjects& objects);
+
+// Why the container may not run as the user that it would get; "" when it may. `image_user` is the user id that the
+// image sets.
+std::string user_error(const api::Pod& pod, const api::Container& container, std::int64_t image_user);
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,55 @@
+// Makes the file systems of simulated containers: the files of the image, and the volumes of the pod mounted on them.
+// Keeps what outlives a pod: the content of claims, and the files of the nodes.
+#pragma once
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "kubelet-sim/runtime/inputs.hpp"
+#include "kubelet-sim/runtime/pod_runtime.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// What the runtime needs from the kubelets. Each may be null.
+struct RuntimeLinks {
+  const ReferencedObjects* objects = nullptr;
+  // The newest version of the pod NAMESPACE/NAME, or null.
+  std::function<std::shared_ptr<const api::Pod>(const std::string& key)> find_pod;
+  // Asks the API server for a token, and later calls `done` with it; with "" if there is none.
+  std::function<void(const api::Pod&, const api::TokenProjection&, std::function<void(std::string)> done)>
+      request_token;
+  // A container, a probe or a hook of the pod has ended.
+  std::function<void(const PodRuntime&)> on_change;
+};
+
+// Gives an empty folder the files of an image, which may be null.
+void add_image_files(File& root, const KnownImage* image);
+
+class Volumes {
+ public:
+  // Both must outlive this.
+  Volumes(Kernel& kernel, const RuntimeLinks& links) : kernel_(kernel), links_(links) {}
+
+  // `inside` must have its image, variables and network.
+  std::shared_ptr<FileSystem> file_system(PodRuntime& pod, const api::Container& spec, const Container& inside);
+  // The root folder of a node, in which hostPath volumes lie.
+  FilePointer machine(const std::string& node);
+
+ private:
+  FilePointer make_volume(const PodRuntime& pod, const api::Volume& volume);
+  FilePointer claimed(const std::string& namespace_, const std::string& name);
+  void project(File& root, const std::shared_ptr<const api::Pod>& pod, const api::Volume& volume) const;
+  void load_token(File& file, Process& reader, const api::Pod& pod, const api::TokenProjection& token) const;
+
+  struct Claim {
+    std::string namespace_, name;
+    FilePointer root;
+  };
+  Kernel& kernel_;
+  const RuntimeLinks& links_;
+  std::map<std::string, Claim> claims_;  // by uid
+  std::map<std::string, FilePointer> machines_;
+};
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,153 @@
+// Replaces escapes and formats one argument after the other with the formats of C.
+#include "kubelet-sim/shell/commands/text_format.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <cstdlib>
+
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::size_t kMostFormatted = 1 << 20;
+
+bool is_octal(char c) {
+  return c >= '0' && c <= '7';
+}
+
+// A number as a shell reads it: "12", "0x1f", "'a". `error` tells what follows the number.
+template <class Number, class Read>
+Number number_of_argument(const std::string& text, std::string& error, Read read) {
+  if (text.size() > 1 && (text[0] == '\'' || text[0] == '"')) return static_cast<unsigned char>(text[1]);
+  char* end = nullptr;
+  Number value = read(text.c_str(), &end);
+  if (*end != '\0') error = text + (end == text.c_str() ? ": expected numeric value" : ": not completely converted");
+  return value;
+}
+
+// One argument with "%5d" or the like; `format` ends with its letter.
+std::string formatted(std::string format, const std::string& argument, std::string& error) {
+  constexpr std::size_t kMostWidth = 1000;
+  std::array<char, 2 * kMostWidth + 400> text{};
+  char letter = format.back();
+  std::size_t width = 0;
+  for (char c : format)
+    width = is_digit(c) ? width * 10 + static_cast<std::size_t>(c - '0') : width > kMostWidth ? width : 0;
+  if (width > kMostWidth || format.size() > 20) return argument;
+  if (letter == 's' || letter == 'c') {
+    // The width counts for texts of any length.
+    std::string value = letter == 's' ? argument : argument.empty() ? std::string(1, '\0') : argument.substr(0, 1);
+    auto dot = format.find('.');
+    if (dot != std::string::npos)
+      value.resize(std::min<std::size_t>(value.size(), std::strtoul(&format[dot + 1], nullptr, 10)));
+    std::size_t wanted = std::strtoul(format.c_str() + format.find_first_not_of("%-+ #0"), nullptr, 10);
+    std::string space(wanted > value.size() ? wanted - value.size() : 0, ' ');
+    return format.contains('-') ? value + space : space + value;
+  }
+  if (std::string_view("eEfFgG").contains(letter)) {
+    double value = number_of_argument<double>(argument, error, std::strtod);
+    std::snprintf(text.data(), text.size(), format.c_str(), value);
+  } else {
+    auto read = [](const char* from, char** end) { return std::strtoll(from, end, 0); };
+    format.insert(format.size() - 1, "ll");
+    std::snprintf(text.data(), text.size(), format.c_str(), number_of_argument<long long>(argument, error, read));
+  }
+  return text.data();
+}
+
+}  // namespace
+
+UnescapedText with_escapes(std::string_view text, bool is_format) {
+  static constexpr std::string_view kLetters = "abfnrtv\\e", kValues = "\a\b\f\n\r\t\v\\\x1b";
+  UnescapedText result;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] != '\\' || i + 1 == text.size()) {
+      result.text += text[i];
+      continue;
+    }
+    char next = text[++i];
+    if (next == 'c') {
+      result.has_stop = true;
+      break;
+    }
+    if (auto known = kLetters.find(next); known != std::string_view::npos) {
+      result.text += kValues[known];
+    } else if (is_octal(next) && (is_format || next == '0')) {
+      int value = 0;
+      std::size_t end = std::min(text.size(), i + (is_format ? 3 : 4));
+      for (; i < end && is_octal(text[i]); ++i) value = value * 8 + (text[i] - '0');
+      --i;
+      result.text += static_cast<char>(value);
+    } else if (is_format && (next == '"' || next == '\'')) {
+      result.text += next;
+    } else {
+      result.text += '\\';
+      result.text += next;
+    }
+  }
+  return result;
+}
+
+FormattedText format_text(std::string_view format, const std::vector<std::string>& arguments, bool is_once) {
+  FormattedText result;
+  std::size_t argument = 0;
+  bool has_stop = false;
+  auto take = [&] { return argument < arguments.size() ? arguments[argument++] : (++argument, std::string()); };
+  do {
+    std::size_t before = argument;
+    for (std::size_t i = 0; i < format.size() && !has_stop; ++i) {
+      if (format[i] != '%') {
+        std::size_t end = std::min(format.find('%', i), format.size());
+        auto plain = is_once ? UnescapedText{std::string(format.substr(i, end - i)), false}
+                             : with_escapes(format.substr(i, end - i), true);
+        result.text += plain.text;
+        has_stop = plain.has_stop;
+        i = end - 1;
+        continue;
+      }
+      std::string one = "%";
+      for (++i; i < format.size() && std::string_view("-+ #0123456789.*").contains(format[i]); ++i) {
+        format[i] == '*' ? one += take() : one += format[i];
+      }
+      char letter = i < format.size() ? format[i] : '%';
+      if (letter == '%') {
+        result.text += '%';
+      } else if (letter == 'b') {
+        auto text = with_escapes(take(), false);
+        result.text += text.text;
+        has_stop = text.has_stop;
+      } else if (std::string_view("sdiouxXceEfFgG").contains(letter)) {
+        bool is_missing = argument >= arguments.size();
+        std::string value = take();
+        if (is_missing && letter != 's' && letter != 'c') value = "0";
+        result.text += formatted(one + letter, value, result.error);
+      } else {
+        result.error = one + letter + ": invalid directive";
+        return result;
+      }
+    }
+    if (argument == before || is_once) break;
+  } while (argument < arguments.size() && !has_stop && result.text.size() < kMostFormatted);
+  return result;
+}
+
+std::string format_date(WallTime time, const std::string& format) {
+  const std::time_t seconds = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
+  std::tm parts{};
+  gmtime_r(&seconds, &parts);
+  char text[500];
+  return std::string(text, std::strftime(text, sizeof text, format.c_str(), &parts));
+}
+
+std::string replace_all(std::string text, std::string_view from, std::string_view to) {
+  constexpr std::size_t kMaxBytes = 1 << 20;
+  for (auto at = text.find(from); at != std::string::npos && text.size() < kMaxBytes && !from.empty();
+       at = text.find(from, at + to.size())) {
+    text.replace(at, from.size(), to);
+  }
+  return text;
+}
+
+}  // namespace kubeloop::kubelet_sim

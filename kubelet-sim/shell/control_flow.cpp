@@ -1,0 +1,175 @@
+// Runs the lists, conditions and loops of a script in the simulated shell.
+#include <algorithm>
+
+#include "kubelet-sim/shell/expansion.hpp"
+#include "kubelet-sim/shell/patterns.hpp"
+#include "kubelet-sim/shell/shell.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// Endless recursion ends a real shell with a segmentation fault.
+void Shell::descend() {
+  constexpr int kMaxDepth = 1500;  // of blocks, functions and programs in each other
+  if (++depth_ > kMaxDepth) process_->exit(128 + SIGSEGV);
+}
+
+void Shell::play(const ShellNode& node) {
+  if (!is_live()) return;
+  descend();
+  const std::size_t bytes = command_bytes_;
+  if (node.kind == ShellNode::Kind::kSimple || node.redirects.empty()) {
+    play_block(node);
+  } else {
+    line_ = node.line;
+    Streams streams = process_->streams;
+    redirect(node.redirects) ? play_block(node) : check_status();
+    if (!is_program_) process_->streams = std::move(streams);
+  }
+  run_traps();
+  command_bytes_ = bytes;
+  --depth_;
+}
+
+// Runs all that is left for this process to do.
+void Shell::play_last(const ShellNode& node) {
+  using enum ShellNode::Kind;
+  last_ = &node;
+  while ((last_->kind == kList || last_->kind == kAndOr) && !last_->parts.empty()) last_ = last_->parts.back().get();
+  play(node);
+  last_ = nullptr;
+}
+
+void Shell::play_block(const ShellNode& node) {
+  switch (node.kind) {
+    case ShellNode::Kind::kSimple:
+      play_simple(node);
+      break;
+    case ShellNode::Kind::kPipe:
+      play_pipe(node);
+      check_status();
+      break;
+    case ShellNode::Kind::kNot:
+      play_condition(*node.parts[0]);
+      if (is_live()) status_ = status_ == 0 ? 1 : 0;
+      break;
+    case ShellNode::Kind::kAndOr:
+      play_and_or(node);
+      break;
+    case ShellNode::Kind::kList:
+      play_list(node);
+      break;
+    case ShellNode::Kind::kGroup:
+      play(*node.parts[0]);
+      break;
+    case ShellNode::Kind::kSubshell:
+      if (&node == last_ && scope_.traps.empty()) return play_last(*node.parts[0]);
+      status_ = run_child(fork_subshell(node.parts[0]));
+      check_status();
+      break;
+    case ShellNode::Kind::kIf:
+      play_if(node);
+      break;
+    case ShellNode::Kind::kLoop:
+      play_loop(node);
+      break;
+    case ShellNode::Kind::kFor:
+      play_for(node);
+      break;
+    case ShellNode::Kind::kCase:
+      play_case(node);
+      break;
+    case ShellNode::Kind::kFunction:
+      scope_.functions[node.name] = node.parts[0];
+      status_ = 0;
+      break;
+  }
+}
+
+// With `set -e`, a command that fails ends the shell.
+void Shell::check_status() {
+  if (status_ != 0 && scope_.stops_at_errors && tested_ == 0 && is_live()) jump_ = Jump::kExit;
+}
+
+void Shell::play_list(const ShellNode& node) {
+  for (std::size_t i = 0; i < node.parts.size() && is_live(); ++i) {
+    node.joints[i] == "&" ? play_background(node.parts[i]) : play(*node.parts[i]);
+  }
+}
+
+void Shell::play_condition(const ShellNode& node) {
+  ++tested_;
+  play(node);
+  --tested_;
+}
+
+void Shell::play_and_or(const ShellNode& node) {
+  for (std::size_t i = 0; i < node.parts.size() && is_live(); ++i) {
+    if (i > 0 && (status_ == 0) != (node.joints[i] == "&&")) continue;
+    i + 1 < node.parts.size() ? play_condition(*node.parts[i]) : play(*node.parts[i]);
+  }
+}
+
+void Shell::play_if(const ShellNode& node) {
+  std::size_t i = 0;
+  for (; i + 1 < node.parts.size(); i += 2) {
+    play_condition(*node.parts[i]);
+    if (!is_live()) return;
+    if (status_ == 0) return play(*node.parts[i + 1]);
+  }
+  status_ = 0;
+  if (i < node.parts.size()) play(*node.parts[i]);
+}
+
+// After a round, or a part of it: whether the loop is over.
+bool Shell::leaves_loop() {
+  bool is_for_this = (jump_ == Jump::kBreak || jump_ == Jump::kContinue) && --jump_levels_ == 0;
+  if (!is_for_this) return jump_ != Jump::kNone;
+  return std::exchange(jump_, Jump::kNone) == Jump::kBreak;
+}
+
+void Shell::play_loop(const ShellNode& node) {
+  int status = 0;
+  ++loops_;
+  while (take_step()) {
+    play_condition(*node.parts[0]);
+    if (leaves_loop() || (status_ == 0) == node.is_until) break;
+    play(*node.parts[1]);
+    status = status_;
+    if (leaves_loop()) break;
+    if (node.parts.size() > 2) play_condition(*node.parts[2]);
+  }
+  --loops_;
+  if (is_live()) status_ = status;
+}
+
+void Shell::play_for(const ShellNode& node) {
+  Words values = scope_.parameters;
+  if (node.is_over_words) {
+    values = Expander(*this).fields(node.words);
+  } else if (!values.empty()) {
+    values.erase(values.begin());
+  }
+  int status = 0;
+  ++loops_;
+  for (const auto& value : values) {
+    if (!take_step()) break;
+    assign(node.name, value);
+    play(*node.parts[0]);
+    status = status_;
+    if (leaves_loop()) break;
+  }
+  --loops_;
+  if (is_live()) status_ = status;
+}
+
+void Shell::play_case(const ShellNode& node) {
+  std::string text = Expander(*this).text(node.words[0]);
+  status_ = 0;
+  for (std::size_t i = 0; i < node.patterns.size() && is_live(); ++i) {
+    bool is_match = std::ranges::any_of(
+        node.patterns[i], [&](const ShellWord& word) { return matches_pattern(Expander(*this).pattern(word), text); });
+    if (is_match) return play(*node.parts[i]);
+  }
+}
+
+}  // namespace kubeloop::kubelet_sim
