@@ -10,6 +10,7 @@
 
 #include "kubelet-sim/node/node_agent.hpp"
 #include "kubelet-sim/object_watch.hpp"
+#include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/cluster_watch.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
@@ -90,6 +91,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         pods(env, client, api::kPods, bound_pods()),
         nodes(env, client, api::kNodes, client::ListOptions()),
         traffic(env, client, pods, nodes),
+        network(traffic.cluster(), runtime, env.rng.fork("network")),
+        ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
     for (auto& profile : o.nodes) add_profile(std::move(profile));
@@ -150,6 +153,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     links.request_token = [this](const api::Pod& pod, const api::TokenProjection& token, auto done) {
       tasks.spawn("token", request_token(client.as(node_identity(pod.spec.nodeName)), pod, token, std::move(done)));
     };
+    links.service_variables = [this](const api::Pod& pod) { return service_variables(traffic.cluster(), pod); };
     links.on_change = [this](const PodRuntime& pod) {
       if (auto* node = find(pod.node); node && node->agent) node->agent->pods().look_again(pod.uid);
     };
@@ -181,6 +185,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     tasks.spawn("pods", pods.run());
     objects.start(tasks);
     traffic.start(tasks);
+    if (ingress_port != 0)
+      tasks.spawn("serve", serve_on_loopback(env, network, traffic.services_changed, ingress_port));
     tasks.spawn("first pods", start_pods_when_synced(shared_from_this()));
   }
   static awaitable<void> start_pods_when_synced(std::shared_ptr<State> state) {
@@ -203,6 +209,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   client::Informer<api::Pod> pods;
   client::Informer<api::Node> nodes;
   traffic::ClusterWatch traffic;
+  traffic::ClusterNetwork network;
+  int ingress_port;
   std::map<std::string, std::unique_ptr<Node>> all_nodes;
   std::list<std::shared_ptr<NodeAgent>> stopping;  // stopped, but their coroutines have not ended yet
   std::set<std::string> silent;

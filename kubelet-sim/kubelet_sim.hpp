@@ -25,6 +25,7 @@ struct Cluster;
 struct Options {
   std::vector<NodeProfile> nodes;
   std::string served_at;         // where the API server reaches this process: "127.0.0.1:PORT"; "" = nowhere
+  int ingress_port = 0;          // on 127.0.0.1, where node ports are served too; 0 = no such sockets
   std::set<std::string> silent;  // nodes that are not started until start_node()
   ImageRules image_rules;
   Timings timings;

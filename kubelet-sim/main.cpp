@@ -34,6 +34,9 @@ int main(int argc, char** argv) {
            "how often a node computes its status (default 10s)");
   line.add("--node-lease-renew-interval", timings.lease_renew,
            "time between two renewals of a node's lease (default 10s)");
+  int ingress_port = 0;
+  line.add("--serve", ingress_port, "serve Ingresses at this port of 127.0.0.1, and node ports at their own")
+      .in_range(1, 65535);
   if (auto code = line.parse(argc, argv)) return *code;
   std::optional<kubelet_sim::Options> config;
   if (!config_path.empty()) {
@@ -47,6 +50,7 @@ int main(int argc, char** argv) {
     auto chosen = names.empty() ? kubelet_sim::Options::with_nodes(count) : kubelet_sim::Options::with_names(names);
     if (config) chosen = *config;
     chosen.timings = timings;
+    chosen.ingress_port = ingress_port;
     if (options.secure_port > 0) chosen.served_at = fmt::format("127.0.0.1:{}", options.secure_port);
     auto sim = std::make_shared<kubelet_sim::KubeletSim>(std::move(env), hub, std::move(chosen));
     client::Component component;

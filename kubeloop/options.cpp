@@ -58,6 +58,9 @@ void define_up(CommandLine& line, UpCommand& up) {
               "file for the context kubeloop-NAME (default: $KUBECONFIG, else ~/.kube/config)");
   command.add("--no-switch-context", up.keeps_context, "do not make the new context the current one");
   command.add("--insecure", up.is_insecure, "plain HTTP without authentication");
+  command.add("--serve", up.serves, "let node ports and Ingresses answer on 127.0.0.1");
+  command.add("--ingress-port", up.ingress_port, "like --serve, with Ingresses at this port instead of a free one")
+      .in_range(1, 65535);
 }
 
 void define_run(CommandLine& line, RunCommand& run) {

@@ -38,6 +38,27 @@ void print_next_commands(const UpCommand& command, const ClusterDirectory& direc
   fmt::print("curl {}{}/api/v1/namespaces/default/pods\n", identity, server_url(record));
 }
 
+// The port at which the cluster serves Ingresses; "" if it serves nothing.
+std::string served_port(ClusterRecord record) {
+  for (const auto& flag : record.flags["kubelet-sim"]) {
+    if (flag.starts_with("--serve=")) return flag.substr(flag.find('=') + 1);
+  }
+  return "";
+}
+
+// Like the other options, --serve cannot change a cluster that exists.
+Result<void> add_serving(const UpCommand& command, const ClusterDirectory& directory, UpOptions& options) {
+  if (!command.serves && command.ingress_port == 0) return {};
+  const auto port = std::to_string(command.ingress_port != 0 ? command.ingress_port : find_free_port());
+  options.components["kubelet-sim"].flags = {{"serve", port}};
+  const auto record = directory.read();
+  const auto served = record ? served_port(*record) : port;
+  if (served == port || (!served.empty() && command.ingress_port == 0)) return {};
+  return failure(409, "Conflict",
+                 fmt::format("cluster \"{0}\" has {1}; run kubeloop down --name {0} first to create a different one",
+                             command.name, served.empty() ? "no --serve" : "--ingress-port " + served));
+}
+
 // Tries for two seconds, because another program may be changing the files.
 awaitable<Result<std::vector<std::string>>> add_with_retries(const Env& env, std::vector<std::string> files,
                                                              std::string config, bool switches_context) {
@@ -85,6 +106,7 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   options.port = command.port;
   options.is_insecure = command.is_insecure;
   options.bin_dir = program_folder();
+  if (auto added = add_serving(command, *directory, options); !added) co_return terminal.fail(added.error());
   Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
   auto record = co_await start_cluster(env, context, *directory, options, progress);
   if (!record) co_return terminal.fail(record.error());
@@ -95,6 +117,9 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   }
   double seconds = static_cast<double>((env.clock.now() - began).count()) / 1e9;
   terminal.line(fmt::format("Ready in {:.1f} s", seconds));
+  if (const auto port = served_port(*record); !port.empty()) {
+    terminal.line("Ingresses answer at http://127.0.0.1:" + port + ", node ports at 127.0.0.1:NODEPORT");
+  }
   print_next_commands(command, *directory, *record);
   co_return 0;
 }

@@ -207,24 +207,4 @@ Credentials credentials_of(const api::Pod& pod, const api::Container& container,
   return result;
 }
 
-std::string hosts_file(const api::Pod& pod, const NetworkNamespace& network) {
-  std::string names = network.hostname;
-  if (!pod.spec.subdomain.empty())
-    names = fmt::format("{0}.{1}.{2}.svc.cluster.local\t{0}", names, pod.spec.subdomain, network.namespace_);
-  std::string text = fmt::format(
-      "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
-      "fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n{}\t{}\n",
-      network.address, names);
-  if (!pod.spec.hostAliases.empty()) text += "\n# Entries added by HostAliases.\n";
-  for (const auto& alias : pod.spec.hostAliases)
-    text += fmt::format("{}\t{}\n", alias.ip, fmt::join(alias.hostnames, "\t"));
-  return text;
-}
-
-std::string resolver_file(const api::Pod& pod) {
-  return fmt::format(
-      "search {}.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n",
-      pod.metadata.namespace_);
-}
-
 }  // namespace kubeloop::kubelet_sim

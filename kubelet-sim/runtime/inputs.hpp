@@ -40,8 +40,4 @@ inline bool is_projected(const api::Volume& volume) {
 // By their paths within the volume.
 std::map<std::string, ProjectedFile> projected_files(const InputSources& from, const api::Volume& volume);
 
-// The texts of /etc/hosts and /etc/resolv.conf.
-std::string hosts_file(const api::Pod& pod, const NetworkNamespace& network);
-std::string resolver_file(const api::Pod& pod);
-
 }  // namespace kubeloop::kubelet_sim

@@ -22,18 +22,6 @@ Variables usual_variables(const Container& inside) {
           {"HOSTNAME", inside.network->hostname}};
 }
 
-// The kubelet tells each container where the API server is.
-Variables cluster_variables() {
-  return {{"KUBERNETES_PORT", "tcp://10.96.0.1:443"},
-          {"KUBERNETES_PORT_443_TCP", "tcp://10.96.0.1:443"},
-          {"KUBERNETES_PORT_443_TCP_ADDR", "10.96.0.1"},
-          {"KUBERNETES_PORT_443_TCP_PORT", "443"},
-          {"KUBERNETES_PORT_443_TCP_PROTO", "tcp"},
-          {"KUBERNETES_SERVICE_HOST", "10.96.0.1"},
-          {"KUBERNETES_SERVICE_PORT", "443"},
-          {"KUBERNETES_SERVICE_PORT_HTTPS", "443"}};
-}
-
 // Stands in for the program of a container whose behaviour says how it runs: it answers on every port.
 Process::Body described_program(Words line) {
   return [line = std::move(line)](Process& self) {
@@ -93,7 +81,8 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
   inside->network = pod.network;
   inside->processes = process_namespace(pod, container);
   const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address};
-  inside->variables = variables_of(sources, container, cluster_variables());
+  const auto services = links_.service_variables ? links_.service_variables(spec) : api::StringMap();
+  inside->variables = variables_of(sources, container, Variables(services.begin(), services.end()));
   inside->files = volumes_.file_system(pod, container, *inside);
   return inside;
 }

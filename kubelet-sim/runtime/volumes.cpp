@@ -8,6 +8,7 @@
 
 #include "kubelet-sim/images/contents.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
+#include "kubelet-sim/traffic/dns.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 
@@ -86,8 +87,8 @@ std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Con
     using enum File::Kind;
     add_image_files(top, image);
     top.add("etc/hostname", kRegular, network->hostname + "\n");
-    top.add("etc/hosts", kRegular, hosts_file(*whole, *network));
-    top.add("etc/resolv.conf", kRegular, resolver_file(*whole));
+    top.add("etc/hosts", kRegular, traffic::hosts_text(*whole, network->address));
+    top.add("etc/resolv.conf", kRegular, traffic::resolv_conf_text(*whole));
     top.add(message, kRegular)->mode = 0666;
     top.add(folder, kFolder);
   };

@@ -19,6 +19,8 @@ struct RuntimeLinks {
   // Asks the API server for a token, and later calls `done` with it; with "" if there is none.
   std::function<void(const api::Pod&, const api::TokenProjection&, std::function<void(std::string)> done)>
       request_token;
+  // WEB_SERVICE_HOST and the like, for the Services that exist now.
+  std::function<api::StringMap(const api::Pod&)> service_variables;
   // A container, a probe or a hook of the pod has ended.
   std::function<void(const PodRuntime&)> on_change;
 };

@@ -89,7 +89,7 @@ std::optional<int> parse_port_number(std::string_view text);
 std::vector<const api::ContainerPort*> declared_ports(const api::Pod& pod);
 
 struct OpenPort {
-  Port port;
+  Port port;  // number 0: every port
   bool is_loopback_only = false;
 };
 

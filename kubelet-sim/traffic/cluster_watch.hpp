@@ -22,6 +22,7 @@ class ClusterWatch {
     keep_index(nodes, cluster_.nodes);
     keep_index(services_, cluster_.services);
     keep_index(slices_, cluster_.slices);
+    services_.add_handler([this](const auto&, const auto&, std::uint64_t) { services_changed.notify(); });
   }
   ClusterWatch(const ClusterWatch&) = delete;
 
@@ -40,6 +41,8 @@ class ClusterWatch {
     co_await ingresses_.wait_until_synced();
   }
   Cluster& cluster() { return cluster_; }
+
+  Signal services_changed;
 
  private:
   template <class T>

@@ -136,9 +136,10 @@ class RouteFinder {
     const auto name = full_name(pod.metadata);
     std::vector<std::string> others;
     for (const auto& open : cluster_.open_ports(pod)) {
+      if (open.port == Port{0} && !pod.spec.hostNetwork) return "";
       if (open.port == port() && (is_loopback_ || !open.is_loopback_only)) return "";
       if (open.port == port()) return fmt::format("pod {} listens on port {} only at 127.0.0.1", name, port().text());
-      others.push_back(open.port.text());
+      if (open.port.number != 0) others.push_back(open.port.text());
     }
     return fmt::format("nobody listens on port {} in pod {}{}{}", port().text(), name,
                        others.empty() ? "" : ", only on ", fmt::join(others, ", "));

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "libs/base/task_group.hpp"
+#include "libs/http/joined_streams.hpp"
 #include "libs/http/socket_stream.hpp"
 
 namespace kubeloop::http {
@@ -40,6 +41,14 @@ struct HttpServer::State {
 
 namespace {
 
+awaitable<void> relay_connection(std::shared_ptr<SessionHost> host, std::unique_ptr<ByteStream> stream,
+                                 std::unique_ptr<Duplex> other) {
+  if (!other) co_return;
+  if (co_await stream->open()) co_return;
+  ConnectionInput input(*stream);
+  co_await join_streams(host->env, *stream, input, *other);
+}
+
 template <class State>
 awaitable<void> accept_all(std::shared_ptr<State> state) {
   bool is_full = false;
@@ -60,7 +69,11 @@ awaitable<void> accept_all(std::shared_ptr<State> state) {
       state->host->env.log.warning("{} connections are open: closing old ones for new ones", state->sessions.live());
     }
     auto stream = make_server_stream(std::move(socket), state->tls);
-    state->sessions.spawn("session", serve_session(state->host, std::move(stream)));
+    if (!state->options.relay_to) {
+      state->sessions.spawn("session", serve_session(state->host, std::move(stream)));
+    } else if (state->sessions.live() < state->options.limits.strangers) {
+      state->sessions.spawn("relay", relay_connection(state->host, std::move(stream), state->options.relay_to()));
+    }
   }
 }
 

@@ -21,6 +21,8 @@ struct ServerOptions {
   std::optional<ServerTls> tls;
   SessionLimits limits;
   HeadCheck check_head;  // see session.hpp; null: clients without a certificate are treated as all others
+  // If set, the server speaks no HTTP itself: it joins each connection to what this returns, or closes it for null.
+  std::function<std::unique_ptr<Duplex>()> relay_to;
 };
 
 class HttpServer {

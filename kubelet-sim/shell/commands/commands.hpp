@@ -77,8 +77,9 @@ Command play_true, play_false, play_sleep, play_date, play_hostname, play_id, pl
 Command play_shell, play_env, play_wrapper, play_timeout, play_xargs, play_chroot;
 // process_commands.cpp
 Command play_ps, play_kill, play_find_process;
-// network_clients.cpp
-Command play_web_client, play_lookup, play_netcat, play_database_client;
+// kubelet-sim/clients/
+Command play_curl, play_wget, play_netcat, play_telnet, play_nslookup, play_dig, play_host, play_getent, play_ping,
+    play_netstat, play_ip, play_ifconfig, play_database_client;
 // programs.cpp: any program that find_command() does not know
 Command play_program;
 

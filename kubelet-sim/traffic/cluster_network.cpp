@@ -1,0 +1,150 @@
+// Joins simulated processes along the routes of the model, and runs the built-in servers in a container of their own.
+#include "kubelet-sim/traffic/cluster_network.hpp"
+
+#include <fmt/format.h>
+
+#include "kubelet-sim/runtime/runtime.hpp"
+#include "kubelet-sim/servers/web_server.hpp"
+
+namespace kubeloop::kubelet_sim::traffic {
+namespace {
+
+constexpr Duration kIngressConnectTimeout = 5s, kIngressReadTimeout = 60s;  // those of ingress-nginx
+
+http::Response internet_page(const WebRequest& web) {
+  const auto host = web.request.headers.get("Host");
+  return http::Response(
+      200, "text/html",
+      fmt::format("<html>\n<head><title>{0}</title></head>\n<body>\n<h1>{0}</h1>\n"
+                  "<p>kubeloop simulates this page. Nothing has left the cluster.</p>\n</body>\n</html>\n",
+                  host.contains("example.") ? "Example Domain" : host));
+}
+
+// What the API server tells a stranger. No request is passed on, because it would carry the kubelets' certificate.
+http::Response api_server_page(const WebRequest& web) {
+  if (web.path == "/healthz" || web.path == "/livez" || web.path == "/readyz")
+    return http::Response(200, "text/plain", "ok");
+  if (web.path == "/version") {
+    return http::Response(200, "application/json", R"({"major":"1","minor":"35","gitVersion":"v1.35.0+kubeloop"})");
+  }
+  if (web.request.headers.has("Authorization")) {
+    return http::status_response(501, "", "kubeloop does not pass the requests of containers to the API server");
+  }
+  return http::status_response(403, "Forbidden",
+                               fmt::format(R"(forbidden: User "system:anonymous" cannot get path "{}")", web.path));
+}
+
+http::Response ingress_error_page(int code, std::string rule) {
+  auto page = error_page(code);
+  page.headers.add(kRuleHeader, std::move(rule));
+  return page;
+}
+
+}  // namespace
+
+ClusterNetwork::ClusterNetwork(Cluster& cluster, Runtime& runtime, Rng rng)
+    : cluster_(cluster), runtime_(runtime), balancer_(rng) {
+  runtime.kernel().network = this;
+  cluster.open_ports = [this](const api::Pod& pod) { return ports_of(pod); };
+}
+
+ClusterNetwork::~ClusterNetwork() {
+  runtime_.kernel().network = nullptr;
+}
+
+Instant ClusterNetwork::now() const {
+  return runtime_.kernel().clock.now();
+}
+
+const NetworkNamespace* ClusterNetwork::network_of(const api::Pod& pod) const {
+  const auto* running = runtime_.find(pod.spec.nodeName, identity_of(pod));
+  return running ? running->network.get() : nullptr;
+}
+
+// Simulated servers speak only TCP. For the other protocols, a pod is trusted to open what it declares.
+std::vector<OpenPort> ClusterNetwork::ports_of(const api::Pod& pod) const {
+  std::vector<OpenPort> ports;
+  const auto* network = network_of(pod);
+  if (!network) return ports;
+  for (const auto& one : network->listeners) {
+    if (one.from <= now()) ports.push_back({{static_cast<int>(one.port)}, one.is_loopback_only});
+  }
+  for (const auto* one : declared_ports(pod)) {
+    if (one->protocol != "TCP") ports.push_back({{static_cast<int>(one->containerPort), one->protocol}});
+  }
+  return ports;
+}
+
+Party ClusterNetwork::party_of(const NetworkNamespace& network) const {
+  return {cluster_.pods.find(network.namespace_ + "/" + network.pod), network.address, network.node};
+}
+
+Resolver ClusterNetwork::resolver_of(const NetworkNamespace& network) const {
+  if (network.pod.empty()) return {{kNodeDnsAddress}};
+  const auto* pod = party_of(network).pod;
+  const auto unlisted = imaginary_pod(network.namespace_, network.pod, {}, "");
+  return Resolver::parse(resolv_conf_text(pod ? *pod : unlisted), "");
+}
+
+std::expected<Words, NetworkError> ClusterNetwork::resolve(const NetworkNamespace& from, const std::string& name) {
+  const auto answer = traffic::resolve(cluster_, party_of(from), resolver_of(from), name);
+  if (answer.status == DnsStatus::kFound) return answer.addresses();
+  const bool is_late = answer.status == DnsStatus::kTimedOut;
+  return std::unexpected(
+      NetworkError{is_late ? NetworkError::Kind::kTimeout : NetworkError::Kind::kUnknownHost, answer.reason});
+}
+
+Route ClusterNetwork::route_to(const Party& client, const std::string& ip, const Port& port) {
+  return find_route(cluster_, client, ip, port, balancer_.chooser(client.ip, now()));
+}
+
+std::expected<Connection, NetworkError> ClusterNetwork::connect(const NetworkNamespace& from,
+                                                                const std::string& address, std::int64_t port) {
+  return open(route_to(party_of(from), address, {static_cast<int>(port)}));
+}
+
+std::expected<Connection, NetworkError> ClusterNetwork::open(const Route& route) {
+  if (route.outcome == Outcome::kDropped)
+    return std::unexpected(NetworkError{NetworkError::Kind::kTimeout, route.reason});
+  if (route.is_reached() && route.receiver != Receiver::kPod) return open_built_in(route);
+  const auto* server = route.server.pod ? network_of(*route.server.pod) : nullptr;
+  if (auto connection = server ? server->connect(route.port.number, route.client_ip, now()) : std::nullopt) {
+    return std::move(*connection);
+  }
+  // A declared UDP port swallows what it gets.
+  if (route.is_reached())
+    return Connection{std::make_shared<Stream>(), std::make_shared<Stream>(), route.server.ip, route.port.number};
+  return std::unexpected(NetworkError{NetworkError::Kind::kRefused, route.reason});
+}
+
+Connection ClusterNetwork::open_built_in(const Route& route) {
+  if (!built_in_ || built_in_->has_ended()) {
+    built_in_ = std::make_unique<Container>(runtime_.kernel(), Rng(0));
+    built_in_->start([](Process& self) { return self.linger(), 0; });
+  }
+  WebHandler handler = route.receiver == Receiver::kApiServer ? api_server_page : internet_page;
+  if (route.receiver == Receiver::kIngress) handler = [this](const WebRequest& web) { return pass_to_backend(web); };
+  NetworkNamespace server{route.server.ip};
+  server.listen({.accept = serve_http(*built_in_->main(), std::move(handler))});
+  return *server.connect(route.port.number, route.client_ip, now());
+}
+
+http::Response ClusterNetwork::pass_to_backend(const WebRequest& web) {
+  const std::string host(web.request.headers.get("Host"));
+  const auto found = route_request(cluster_, host, web.request.target, balancer_.chooser(web.connection.peer, now()));
+  auto connection = open(found.route);
+  if (found.status == 504) web.process.sleep(kIngressConnectTimeout);
+  if (!connection) return ingress_error_page(found.status, found.route.reason);
+  auto request = web.request;
+  request.target = found.target;
+  request.headers.set("X-Real-IP", web.connection.peer);
+  request.headers.set("X-Forwarded-For", web.connection.peer);
+  request.headers.set("X-Forwarded-Host", host);
+  auto response = exchange_http(web.process, *connection, std::move(request), host, now() + kIngressReadTimeout);
+  if (!response)
+    return ingress_error_page(response.error() == "timeout" ? 504 : 502, connection->peer + " gives no HTTP response");
+  response->headers.erase("Date");
+  return std::move(*response);
+}
+
+}  // namespace kubeloop::kubelet_sim::traffic

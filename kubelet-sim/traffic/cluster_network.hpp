@@ -1,0 +1,53 @@
+// The network that simulated processes use. It asks the model where a connection ends, and then joins the client to the
+// listener there, or to a built-in server: the Ingress controller, or the stand-in for the internet.
+#pragma once
+#include "kubelet-sim/kernel/sockets.hpp"
+#include "kubelet-sim/traffic/dns.hpp"
+#include "kubelet-sim/traffic/routing.hpp"
+#include "libs/http/message.hpp"
+
+namespace kubeloop::kubelet_sim {
+class Runtime;
+struct WebRequest;
+}  // namespace kubeloop::kubelet_sim
+
+namespace kubeloop::kubelet_sim::traffic {
+
+// In an error page of the Ingress controller, this header names the rule that decided.
+inline constexpr const char* kRuleHeader = "Kubeloop-Rule";
+
+class ClusterNetwork final : public Network {
+ public:
+  // Becomes the network of `runtime`, and tells `cluster` who listens. Both must outlive it.
+  ClusterNetwork(Cluster& cluster, Runtime& runtime, Rng rng);
+  ~ClusterNetwork() override;
+
+  std::expected<Words, NetworkError> resolve(const NetworkNamespace& from, const std::string& name) override;
+  std::expected<Connection, NetworkError> connect(const NetworkNamespace& from, const std::string& address,
+                                                  std::int64_t port) override;
+
+  // A Party and a Route point into the cluster: do not keep them while you wait.
+  const Cluster& cluster() const { return cluster_; }
+  Party party_of(const NetworkNamespace& network) const;
+  Resolver resolver_of(const NetworkNamespace& network) const;
+  Route route_to(const Party& client, const std::string& ip, const Port& port);
+  std::expected<Connection, NetworkError> open(const Route& route);
+
+ private:
+  Instant now() const;
+  const NetworkNamespace* network_of(const api::Pod& pod) const;
+  std::vector<OpenPort> ports_of(const api::Pod& pod) const;
+  Connection open_built_in(const Route& route);
+  http::Response pass_to_backend(const WebRequest& web);
+
+  Cluster& cluster_;
+  Runtime& runtime_;
+  Balancer balancer_;
+  std::unique_ptr<Container> built_in_;  // made at the first connection
+};
+
+// `kubeloop up --serve`: until it is cancelled, the Ingress controller answers at `ingress_port` of the host's
+// 127.0.0.1, and each node port at its own number. Only for real time. Throws if `ingress_port` is taken.
+awaitable<void> serve_on_loopback(const Env& env, ClusterNetwork& network, Signal& services_changed, int ingress_port);
+
+}  // namespace kubeloop::kubelet_sim::traffic
