@@ -15,10 +15,9 @@ namespace {
 
 struct Row {
   const char* name;
-  const char* script;           // for bash; must succeed. Rows run in this order, on one cluster.
-  const char* expected;         // a regular expression that the output must match
-  int since = 0;                // the first minor version of kubectl that can do this
-  const char* later = nullptr;  // what kubeloop lacks for it: the row is not run
+  const char* script;    // for bash; must succeed. Rows run in this order, on one cluster.
+  const char* expected;  // a regular expression that the output must match
+  int since = 0;         // the first minor version of kubectl that can do this
 };
 
 // Defines `seen TEXT COMMAND...`, which lets a command run until it has printed the text, and `request_certificate
@@ -111,7 +110,7 @@ const std::vector<Row> kRows = {
      "created \\(server dry run\\)"},
     {"run, run --expose", "kubectl run two --image=nginx:1.27 --port=80 --expose",
      "service/two created\npod/two created"},
-    {"run -i --rm", "kubectl run shell -i --rm --restart=Never --image=busybox -- echo hello", "hello", 0, "attach"},
+    {"run -i --rm", "kubectl run shell -i --rm --restart=Never --image=busybox -- echo hello", "hello"},
     {"expose", "kubectl expose deployment web --name=again --port=80", "service/again exposed"},
     {"apply",
      "kubectl delete -f map.yaml && kubectl apply -f map.yaml && kubectl apply -f map.yaml && kubectl apply -f "
@@ -173,8 +172,8 @@ const std::vector<Row> kRows = {
      "kubectl logs deploy/web >/dev/null && kubectl logs -l app=web >/dev/null && "
      "kubectl wait --for=jsonpath='{.status.phase}'=Running pod/says --timeout=30s >/dev/null && kubectl logs -f says",
      "hello\nbye\n"},
-    {"exec, attach, cp", "kubectl exec deploy/web -- echo hello", "hello", 0, "exec"},
-    {"port-forward", "seen Forwarding kubectl port-forward deploy/web :80", "Forwarding from 127", 0, "port-forward"},
+    {"exec (containers_test.cpp has more)", "kubectl exec deploy/web -- echo hello", "hello"},
+    {"port-forward", "seen Forwarding kubectl port-forward deploy/web :80", "Forwarding from 127"},
     {"debug POD", "kubectl run sick --image=nginx && kubectl debug sick --image=busybox", "debugger-"},
     {"debug --copy-to, debug node/",
      "kubectl run copied --image=nginx && kubectl debug copied --copy-to=copy --image=busybox && "
@@ -234,7 +233,7 @@ void fill(Column& column) {
   environment["PATH"] = folder + ":" + std::getenv("PATH");
   if (column.is_watch_list) environment["KUBE_FEATURE_WatchListClient"] = "true";
   for (const Row& row : kRows) {
-    if (row.later || row.since > column.kubectl.minor) {
+    if (row.since > column.kubectl.minor) {
       column.cells.emplace_back("-");
       continue;
     }
@@ -268,10 +267,6 @@ TEST_CASE("the commands of kubectl work in every installed version") {
   for (const auto& column : columns) std::printf(" 1.%d%s", column.kubectl.minor, column.is_watch_list ? "w" : " ");
   for (std::size_t i = 0; i < kRows.size(); ++i) {
     std::printf("\n%-52s", kRows[i].name);
-    if (kRows[i].later) {
-      std::printf(" later: %s", kRows[i].later);
-      continue;
-    }
     for (const auto& column : columns) std::printf(" %-5s", column.cells[i].c_str());
   }
   std::printf("\n");

@@ -1,0 +1,41 @@
+// Runs the script inside_containers with real kubectls: logs, exec, attach, cp, port-forward, debug and run. Afterwards
+// the daemons must not have grown by what went through them.
+#include <doctest/doctest.h>
+
+#include "tests/e2e/cluster_fixture.hpp"
+#include "tests/e2e/kubectl_versions.hpp"
+#include "tests/support/effort.hpp"
+
+namespace kubeloop::tests {
+namespace {
+
+long peak_megabytes(int pid) {
+  const std::string status = read_text("/proc/" + std::to_string(pid) + "/status");
+  return std::stol(status.substr(status.find("VmHWM:") + 6)) / 1024;
+}
+
+TEST_CASE("kubectl works with the inside of containers, over SPDY and WebSockets") {
+  auto kubectls = find_kubectls();
+  if (kubectls.empty()) {
+    MESSAGE("no kubectl 1.27 or newer is on this machine: the test is skipped (set KUBELOOP_KUBECTL_DIRS)");
+    return;
+  }
+  // The oldest one speaks SPDY, the newest one WebSockets.
+  if (!is_thorough() && kubectls.size() > 2) kubectls.erase(kubectls.begin() + 1, kubectls.end() - 1);
+  for (const auto& kubectl : kubectls) {
+    const RunningCluster cluster({"--store", "memory"});
+    auto environment = cluster.home.environment();
+    environment["KUBECONFIG"] = cluster.home.file("config");
+    const std::string script = source_folder() + "/tests/e2e/inside_containers";
+    const auto result = run_command({script, kubectl.path, is_thorough() ? "1024" : "256"}, environment, "", 500);
+    CHECK_MESSAGE(result.code == 0, kubectl.version, "\n", result.all());
+    for (const std::string daemon : {"apiserver", "kubelet-sim"}) {
+      const long peak = peak_megabytes(cluster.home.pid_of(daemon));
+      MESSAGE(kubectl.version, ": ", daemon, " took at most ", peak, " MB");
+      CHECK(peak < 150);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace kubeloop::tests
