@@ -104,6 +104,14 @@ struct ReachCommand {
 // Returns 4 when the pod does not reach the target.
 int run_reach(const ReachCommand& command);
 
+struct SshCommand {
+  std::string name = "kubeloop";
+  std::string node;
+  std::vector<std::string> words;  // of the command; empty: a shell
+};
+// Returns the exit code of the command, or 255 when the node cannot be reached.
+int run_ssh(const SshCommand& command);
+
 struct LogsCommand {
   std::string name = "kubeloop";
   std::string component;

@@ -151,6 +151,13 @@ void define_reach(CommandLine& line, ReachCommand& reach) {
   command.add("-o,--output", reach.output, "text or json").one_of({"text", "json"}).shows_default();
 }
 
+void define_ssh(CommandLine& line, SshCommand& ssh) {
+  auto command = line.add_command("ssh", "open a shell on a simulated node, with systemctl, journalctl and crictl");
+  command.add("NODE", ssh.node, "name of the node").required();
+  command.add("COMMAND", ssh.words, "after --: run this instead of a shell, and exit with its code");
+  command.add("--name", ssh.name, "name of the cluster").shows_default();
+}
+
 void define_logs(CommandLine& line, LogsCommand& logs) {
   auto command = line.add_command("logs", "show the log of one of a cluster's daemons");
   command.add("COMPONENT", logs.component, "apiserver, scheduler, controller-manager or kubelet-sim")
@@ -185,6 +192,7 @@ void define_commands(CommandLine& line, Commands& commands) {
   define_check(line, commands.check);
   define_flow(line, commands.flow);
   define_reach(line, commands.reach);
+  define_ssh(line, commands.ssh);
   define_logs(line, commands.logs);
   define_completion(line, commands.completion);
 }

@@ -20,6 +20,7 @@ struct Commands {
   CheckCommand check;
   FlowCommand flow;
   ReachCommand reach;
+  SshCommand ssh;
   LogsCommand logs;
   CompletionCommand completion;
 };

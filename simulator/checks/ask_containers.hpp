@@ -28,7 +28,7 @@ struct CommandEnd {
   std::string out, err;
 };
 
-// Does what `kubectl exec` does (remote_command.cpp); `pod_path` is /api/v1/namespaces/NAMESPACE/pods/NAME. Errors: 400
+// Does what `kubectl exec` does (exec_client.cpp); `pod_path` is /api/v1/namespaces/NAMESPACE/pods/NAME. Errors: 400
 // when the command cannot be started, prints too much or does not end within `command.within`; 503 when the connection
 // breaks; else the hub's status.
 awaitable<Result<CommandEnd>> run_remote_command(const HubAccess& hub, std::string pod_path, std::string container,

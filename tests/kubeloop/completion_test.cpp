@@ -17,7 +17,7 @@ using Words = std::vector<std::string>;
 
 TEST_CASE("the first word is a command") {
   CHECK(at({""}).words ==
-        Words{"check", "completion", "down", "flow", "lint", "logs", "reach", "repair", "run", "status", "up"});
+        Words{"check", "completion", "down", "flow", "lint", "logs", "reach", "repair", "run", "ssh", "status", "up"});
   CHECK(at({"st"}).words == Words{"status"});
   CHECK(at({"--v"}).words == Words{"--version"});
   CHECK(at({}).words.size() == 10);
