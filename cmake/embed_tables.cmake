@@ -25,3 +25,5 @@ embed_tables(kubeloop_api libs/api/schema/tables/*.schema libs/api/schema/table_
              embedded_tables)
 embed_tables(kubeloop_kubelet_sim kubelet-sim/images/tables/*.images kubelet-sim/images/catalogue.hpp
              kubeloop::kubelet_sim EmbeddedImages embedded_images)
+embed_tables(kubeloop_kubelet_sim kubelet-sim/console/*.files kubelet-sim/console/node_files.hpp kubeloop::kubelet_sim
+             EmbeddedNodeFiles embedded_node_files)

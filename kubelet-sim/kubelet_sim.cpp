@@ -8,6 +8,7 @@
 #include <list>
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/console/machine.hpp"
 #include "kubelet-sim/node/node_agent.hpp"
 #include "kubelet-sim/object_watch.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
@@ -78,6 +79,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     NodeProfile profile;
     NodePods::LastSeen last_seen;
     std::shared_ptr<NodeAgent> agent;  // null while stopped
+    std::shared_ptr<Machine> machine;  // null until somebody needs the files of the node
     int lives = 0;                     // how often it was started
   };
 
@@ -133,7 +135,24 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     for (const auto& [key, pod] : pods.objects()) {
       if (pod->spec.nodeName == node.profile.name && is_mirror(*pod)) node.agent->on_pod(nullptr, pod, 0);
     }
-    node.agent->set_manifests(objects.manifests(node.profile.name));
+    pass_manifests(node);
+  }
+  void pass_manifests(Node& node) {
+    if (!node.agent || !is_synced) return;
+    auto files = node.machine ? node.machine->manifests() : objects.manifests(node.profile.name);
+    node.agent->set_manifests(std::move(files), [this, &node](const std::string& error) {
+      env.log.warning("manifest on node {}: {}", node.profile.name, error);
+      if (node.machine) node.machine->log_kubelet_error("Could not process manifest file", error);
+    });
+  }
+  void boot(Node& node) {
+    node.machine = std::make_shared<Machine>(node.profile, runtime, [this, &node] {
+      if (!is_running || !node.machine->does_kubelet_work()) return stop(node);
+      start(node);
+      pass_manifests(node);
+    });
+    node.machine->boot(began, node.agent != nullptr);
+    node.machine->copy_manifests(objects.manifests(node.profile.name));
   }
   void stop(Node& node) {
     if (!node.agent) return;
@@ -157,11 +176,15 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     links.on_change = [this](const PodRuntime& pod) {
       if (auto* node = find(pod.node); node && node->agent) node->agent->pods().look_again(pod.uid);
     };
+    links.on_new_machine = [this](const std::string& name) { boot(*find(name)); };
     return links;
   }
   void stop_all() {
     is_running = false;
-    for (auto& [name, node] : all_nodes) stop(*node);
+    for (auto& [name, node] : all_nodes) {
+      stop(*node);
+      if (node->machine) node->machine->power_off();
+    }
     runtime.kill_all();
     tasks.stop();
   }
@@ -169,7 +192,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   void watch() {
     objects.on_manifests([this](const std::string& name) {
       auto* node = find(name);
-      if (node && node->agent && is_synced) node->agent->set_manifests(objects.manifests(name));
+      if (node && node->machine) node->machine->copy_manifests(objects.manifests(name));
+      if (node) pass_manifests(*node);
     });
     pods.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       auto* node = find((after ? after : before)->spec.nodeName);
@@ -215,6 +239,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   std::list<std::shared_ptr<NodeAgent>> stopping;  // stopped, but their coroutines have not ended yet
   std::set<std::string> silent;
   std::string served_at;
+  WallTime began = env.clock.wall();
   bool is_running = false;
   bool is_synced = false;
 };
@@ -249,6 +274,7 @@ awaitable<void> KubeletSim::stop() {
 Result<void> KubeletSim::stop_node(std::string_view name) {
   auto* node = state_->find(name);
   if (!node) return failure(404, "NotFound", fmt::format("node \"{}\" is not simulated here", name));
+  if (node->machine) node->machine->stop(node->machine->kubelet());
   state_->stop(*node);
   return {};
 }
@@ -256,7 +282,11 @@ Result<void> KubeletSim::stop_node(std::string_view name) {
 Result<void> KubeletSim::start_node(std::string_view name) {
   auto* node = state_->find(name);
   if (!node) return failure(404, "NotFound", fmt::format("node \"{}\" is not simulated here", name));
-  if (state_->is_running) state_->start(*node);
+  if (node->machine) {
+    node->machine->start(node->machine->kubelet());
+  } else if (state_->is_running) {
+    state_->start(*node);
+  }
   return {};
 }
 
@@ -275,6 +305,13 @@ bool KubeletSim::is_node_running(std::string_view name) const {
 const NodeProfile* KubeletSim::find_node(std::string_view name) const {
   auto* node = state_->find(name);
   return node ? &node->profile : nullptr;
+}
+
+Machine* KubeletSim::machine(std::string_view name) {
+  auto* node = state_->find(name);
+  if (!node) return nullptr;
+  state_->runtime.machine(node->profile.name);  // boots it
+  return node->machine.get();
 }
 
 std::vector<std::string> KubeletSim::node_names() const {

@@ -22,6 +22,8 @@ namespace traffic {
 struct Cluster;
 }
 
+class Machine;
+
 struct Options {
   std::vector<NodeProfile> nodes;
   std::string served_at;         // where the API server reaches this process: "127.0.0.1:PORT"; "" = nowhere
@@ -59,6 +61,8 @@ class KubeletSim {
   Result<void> add_node(std::string name);
   bool is_node_running(std::string_view name) const;
   const NodeProfile* find_node(std::string_view name) const;  // null when it is not simulated here
+  // The operating system of the node, which is made at the first call. Null for an unknown node.
+  Machine* machine(std::string_view name);
   std::vector<std::string> node_names() const;
 
   // The pod NAMESPACE/NAME if it is bound to a node; null otherwise.
@@ -89,6 +93,9 @@ http::Response serve_log(const KubeletSim& sim, const http::Request& request, bo
 // /exec/NAMESPACE/POD/CONTAINER?command=... and /attach/NAMESPACE/POD/CONTAINER: upgrades the connection. `sim` must
 // outlive the answer.
 http::Response serve_command(KubeletSim& sim, const http::Request& request);
+// /kubeloop/v1/nodes/NAME/console?command=...: the same for a command on the node itself, even if its kubelet is
+// stopped.
+http::Response serve_console(KubeletSim& sim, const std::string& node, const http::Request& request);
 // /portForward/NAMESPACE/POD: the same.
 http::Response serve_port_forward(KubeletSim& sim, const http::Request& request);
 

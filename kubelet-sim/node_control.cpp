@@ -49,6 +49,7 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
   }
   const auto& name = parts[3];
   const auto& verb = parts[4];
+  if (verb == "console") return serve_console(sim, name, request);
   if (verb != "stop" && verb != "start") return answer(404, "no such path: " + url.path);
   if (request.method != "POST") return answer(405, "only POST is served here");
   if (verb == "stop") return answer(sim.stop_node(name), "node " + name + " stopped");

@@ -1,4 +1,5 @@
 // The program `kubeloop`: parses the options (options.cpp) and runs a command (commands.hpp).
+#include <algorithm>
 #include <string_view>
 
 #include "kubeloop/options.hpp"
@@ -11,7 +12,11 @@ int main(int argc, char** argv) {
   kubeloop::CommandLine line("kubeloop: a Kubernetes control plane in miniature");
   Commands commands;
   define_commands(line, commands);
-  if (auto code = line.parse(argc, argv)) return *code;
+  // The parser must not see the command of `ssh`: it would read "[ -f x ]" as a list.
+  char** end = argv + argc;
+  char** dashes = argc > 1 && std::string_view(argv[1]) == "ssh" ? std::find(argv, end, std::string_view("--")) : end;
+  if (auto code = line.parse(static_cast<int>(dashes - argv), argv)) return *code;
+  if (dashes != end) commands.ssh.words.insert(commands.ssh.words.end(), dashes + 1, end);
   if (line.has_command("up")) return run_up(commands.up);
   if (line.has_command("down")) return run_down(commands.down);
   if (line.has_command("status")) return run_status(commands.status);

@@ -6,6 +6,7 @@
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/responses.hpp"
+#include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/cancellable.hpp"
 
@@ -90,7 +91,7 @@ api::ObjectPtr metrics_of(const api::KindInfo& kind, const Header& header, const
   for (const char* field : {"timestamp", "window"}) metrics[field] = text_at(*sample, field);
   metrics[kind.is_namespaced ? "containers" : "usage"] = usage;
   // As text, which takes a tenth of the memory.
-  return std::make_shared<const api::Object>(api::Object(std::move(metrics)).stored(), 0);
+  return api::Object::received(api::json_text(metrics));
 }
 
 awaitable<http::Response> get_metrics(HubPtr hub, RequestPtr ctx, Endpoint endpoint, Output output) {

@@ -78,7 +78,9 @@ class Container {
   std::shared_ptr<NetworkNamespace> network;
   std::shared_ptr<ProcessNamespace> processes = std::make_shared<ProcessNamespace>();
   ContainerLog log;
-  StreamPointer input;  // null: it has no stdin, or that is closed
+  StreamPointer input;        // null: it has no stdin, or that is closed
+  ProcessPointer oom_killer;  // begins when the memory of its behaviour passes the limit (metrics/usage.hpp)
+  bool is_removed = false;    // by `crictl rm`
 
  private:
   friend class Process;

@@ -16,6 +16,7 @@
 namespace kubeloop::kubelet_sim {
 
 class Process;
+class Shell;
 struct PipeBuffer;
 struct File;
 using FilePointer = std::shared_ptr<File>;
@@ -64,7 +65,8 @@ struct File {
   // at the entries of a folder, and `refresh` before each. `load` runs when a process opens the file, and may wait.
   std::function<void(File&)> fill, refresh;
   std::function<void(File&, Process&)> load;
-  std::weak_ptr<PipeBuffer> pipe;  // of a kFifo
+  std::function<int(Shell&, const std::vector<std::string>& line)> run;  // of a kProgram that only nodes have
+  std::weak_ptr<PipeBuffer> pipe;                                        // of a kFifo
 
  private:
   std::string text_;

@@ -27,6 +27,10 @@ struct ResourceUsage {
 ResourceUsage container_usage(const Runtime& runtime, const api::Pod& pod, const api::Container& container,
                               Instant now);
 
+// Lets each container of the pod end as OOMKilled when the memory of its behaviour passes its limit. Call it again when
+// a container has started, or limits or annotations have changed.
+void plan_oom_kills(const Runtime& runtime, const api::Pod& pod, Instant now);
+
 // GET /kubeloop/v1/usage?nodes=A,B. The answer has a sample for each of these nodes whose kubelet runs, with the
 // running containers of its pods:
 //

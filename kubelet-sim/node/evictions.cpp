@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/metrics/usage.hpp"
+
 namespace kubeloop::kubelet_sim {
 namespace {
 
@@ -66,9 +68,10 @@ bool Evictions::evict_one(const Shortage& shortage) {
     Candidate one;
     one.pod = worker->pod().get();
     for (const auto& container : one.pod->spec.containers) {
-      one.usage[container.name] = shortage.resource == PressedResource::kDisk
-                                      ? kDiskUsed
-                                      : context_.runtime.behaviour(*one.pod, container).memory;
+      one.usage[container.name] =
+          shortage.resource == PressedResource::kDisk
+              ? kDiskUsed
+              : container_usage(context_.runtime, *one.pod, container, context_.env.clock.now()).bytes;
     }
     candidates.push_back(std::move(one));
   }

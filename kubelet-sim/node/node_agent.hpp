@@ -31,7 +31,9 @@ class NodeAgent {
   // Takes a change of one of the node's pods from the watch.
   void on_pod(const NodePods::PodPtr& before, const NodePods::PodPtr& after, std::uint64_t revision);
   // Takes the manifests of static pods that lie on the node.
-  void set_manifests(api::StringMap files) { static_pods_.set_files(std::move(files)); }
+  void set_manifests(api::StringMap files, StaticPods::Report report) {
+    static_pods_.set_files(std::move(files), std::move(report));
+  }
   // Takes a change of the node from the watch; null when it was deleted.
   void on_node(NodePtr node);
   const NodePtr& node() const { return node_; }

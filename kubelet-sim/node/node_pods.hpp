@@ -52,6 +52,10 @@ class NodePods {
   void update(const PodPtr& pod, std::uint64_t revision);
   // Ends the static pods whose manifest is not among these.
   void keep_static(const std::set<std::string>& identities);
+  // Whether the pod with this identity is deleted, and its containers are not cleaned up yet.
+  bool is_ending(const std::string& identity) const {
+    return workers_.contains(identity) && workers_.at(identity)->is_deleted();
+  }
   void set_node(std::shared_ptr<const api::Node> node) { node_ = std::move(node); }
   void set_health(const NodeHealth& health) { health_ = health; }
   std::size_t size() const { return workers_.size(); }

@@ -12,7 +12,6 @@ namespace {
 
 using nlohmann::json;
 
-constexpr const char* kVersion = "v1.35.0+kubeloop";
 constexpr const char* kAttachAnnotation = "volumes.kubernetes.io/controller-managed-attach-detach";
 constexpr std::size_t kMaxImages = 50;  // nodeStatusMaxImages
 constexpr int kKubeletPort = 10250;
@@ -57,8 +56,8 @@ json node_info_json(const NodeProfile& profile) {
   info["bootID"] = rng.uuid();
   info["kernelVersion"] = "6.12.0-kubeloop";
   info["osImage"] = "Debian GNU/Linux 12 (bookworm)";
-  info["containerRuntimeVersion"] = "containerd://2.1.4";
-  info["kubeletVersion"] = kVersion;
+  info["containerRuntimeVersion"] = std::string("containerd://") + kContainerdVersion;
+  info["kubeletVersion"] = kKubeletVersion;
   info["kubeProxyVersion"] = "";
   info["operatingSystem"] = "linux";
   info["architecture"] = "amd64";

@@ -15,6 +15,9 @@
 
 namespace kubeloop::kubelet_sim {
 
+inline constexpr const char* kKubeletVersion = "v1.35.0+kubeloop";
+inline constexpr const char* kContainerdVersion = "2.1.4";
+
 // Fixed for the lifetime of the process.
 struct NodeProfile {
   std::string name;

@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/lifecycle/lifecycle.hpp"
 #include "kubelet-sim/lifecycle/pod_status.hpp"
+#include "kubelet-sim/metrics/usage.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/planted.hpp"
@@ -44,6 +45,7 @@ PodWorker::PodWorker(NodeContext& context, PodPtr pod, std::optional<Rejection> 
       state_(context.env.rng.fork(pod_->metadata.uid)) {}
 
 void PodWorker::update(PodPtr pod, std::uint64_t revision) {
+  if (pod->metadata.annotations != pod_->metadata.annotations) plan_oom_kills(context_.runtime, *pod, env_.clock.now());
   pod_ = std::move(pod);
   revision_ = revision;
   changed_.notify();
@@ -97,6 +99,7 @@ Observation PodWorker::observe(const api::Pod& pod) const {
 }
 
 awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self, std::function<void()> on_finished) {
+  plan_oom_kills(self->context_.runtime, *self->pod_, self->env_.clock.now());  // for containers that it takes over
   int turns_at_once = 0;
   for (;;) {
     PodPtr pod = self->pod_;
@@ -135,6 +138,9 @@ awaitable<void> PodWorker::perform(PodPtr pod, Action action, client::Cause caus
     record_event(draft->type, draft->reason, draft->message, draft->field_path, cause);
   } else if (auto* op = std::get_if<RuntimeOp>(&action)) {
     context_.runtime.apply(context_.profile.name, *pod, *op, env_.clock.now(), env_.clock.wall());
+    if (std::holds_alternative<StartContainer>(*op) || std::holds_alternative<ResizeContainer>(*op)) {
+      plan_oom_kills(context_.runtime, *pod_, env_.clock.now());
+    }
   } else if (auto* steps = std::get_if<ReportSteps>(&action)) {
     post_steps(*steps, cause);
   } else if (auto* patch = std::get_if<PatchStatus>(&action)) {

@@ -18,6 +18,10 @@ std::string key_of_object(const json& pod) {
   return pod["metadata"]["namespace"].get<std::string>() + "/" + pod["metadata"]["name"].get<std::string>();
 }
 
+std::string manifest_identity(const json& mirror) {
+  return mirror["metadata"]["annotations"]["kubernetes.io/config.mirror"];
+}
+
 json mirror_of(json pod, const std::string& text, const api::Node& node, WallTime now) {
   std::string hash = Rng(1).fork(node.metadata.name + "/" + text).word(32, "0123456789abcdef");
   json& metadata = pod["metadata"];
@@ -83,10 +87,16 @@ void StaticPods::set_node(std::shared_ptr<const api::Node> node) {
   if (is_new) changed_.notify();
 }
 
-void StaticPods::set_files(api::StringMap files) {
+void StaticPods::set_files(api::StringMap files, Report report) {
+  report_ = std::move(report);
   if (files == files_) return;
+  reported_.clear();
   files_ = std::move(files);
   changed_.notify();
+}
+
+void StaticPods::report_once(const std::string& error) {
+  if (reported_.insert(error).second) report_(error);
 }
 
 // A mirror that is being deleted goes at once, and comes back if its manifest is still there.
@@ -118,10 +128,10 @@ awaitable<bool> StaticPods::sync() {
   if (!node_ || (files_.empty() && mirrors_.empty())) co_return true;
   std::vector<std::string> errors;
   auto wanted = mirror_pods(files_, *node_, context_.env.clock.wall(), errors);
-  for (const auto& error : errors) context_.env.log.warning("manifest on node {}: {}", node_->metadata.name, error);
+  for (const auto& error : errors) report_once(error);
   std::set<std::string> identities;
   for (const auto& [key, pod] : wanted) {
-    identities.insert(pod["metadata"]["annotations"]["kubernetes.io/config.mirror"].get<std::string>());
+    identities.insert(manifest_identity(pod));
   }
   pods_.keep_static(identities);
   bool is_settled = true;
@@ -134,10 +144,17 @@ awaitable<bool> StaticPods::sync() {
   }
   for (const auto& [key, pod] : wanted) {
     if (mirrors_.contains(key)) continue;
+    if (pods_.is_ending(manifest_identity(pod))) {  // its file was moved away and back
+      is_settled = false;
+      continue;
+    }
     std::string namespace_ = pod["metadata"]["namespace"].get<std::string>();
-    std::string body = pod.dump();
+    std::string body = pod.dump(-1, ' ', false, json::error_handler_t::replace);
     auto made = co_await context_.client.create(api::kPods, namespace_, std::move(body), client::Cause());
-    is_settled &= made.has_value();
+    if (made) continue;
+    const int code = made.error().code;
+    if (code < 500 && code != 409) report_once(made.error().message);
+    is_settled &= code == 400 || code == 422;  // only a change of the file can help
   }
   co_return is_settled;
 }

@@ -25,8 +25,9 @@ class StaticPods {
 
   void start() { context_.tasks.spawn("static pods", keep()); }
   void set_node(std::shared_ptr<const api::Node> node);
-  // Takes the files that lie on the node now.
-  void set_files(api::StringMap files);
+  // Takes the files that lie on the node now. `report` gets each of their mistakes once.
+  using Report = std::function<void(const std::string& error)>;
+  void set_files(api::StringMap files, Report report);
   // Takes a change of a mirror pod from the watch.
   void on_mirror(const NodePods::PodPtr& before, const NodePods::PodPtr& after, std::uint64_t revision);
 
@@ -34,11 +35,14 @@ class StaticPods {
   awaitable<void> keep();
   awaitable<bool> sync();
   awaitable<bool> remove(NodePods::PodPtr mirror);
+  void report_once(const std::string& error);
 
   NodeContext& context_;
   NodePods& pods_;
   std::shared_ptr<const api::Node> node_;
   api::StringMap files_;
+  Report report_;
+  std::set<std::string> reported_;
   std::map<std::string, NodePods::PodPtr> mirrors_;  // by namespace/name: those at the API server
   Signal changed_;
 };

@@ -1,8 +1,9 @@
 // Answers the API server's requests to run a command in a container, /exec/NAMESPACE/POD/CONTAINER?command=..., and to
 // attach to the one that runs there, /attach/NAMESPACE/POD/CONTAINER, with a connection that is upgraded. Follows the
-// kubelet's server (v1.35).
+// kubelet's server (v1.35). `kubeloop ssh` runs a command on the node itself in the same way.
 #include <fmt/format.h>
 
+#include "kubelet-sim/console/machine.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/requests/session.hpp"
 #include "libs/http/url.hpp"
@@ -23,6 +24,14 @@ ChannelRequest channels_in(const http::Url& url) {
   return wanted;
 }
 
+Words command_in(const http::Url& url) {
+  Words command;
+  for (const auto& [parameter, value] : url.query) {
+    if (parameter == "command") command.push_back(value);
+  }
+  return command;
+}
+
 }  // namespace
 
 http::Response serve_command(KubeletSim& sim, const http::Request& request) {
@@ -41,10 +50,7 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
   }
   const bool is_attach = url.segments[0] == "attach";
   const auto wanted = channels_in(url);
-  Words command;
-  for (const auto& [parameter, value] : url.query) {
-    if (parameter == "command") command.push_back(value);
-  }
+  const Words command = command_in(url);
   if (!is_attach && command.empty()) return refusal(400, "you must specify at least 1 command");
   http::Response response;
   auto channels = open_channels(request.headers, wanted, response);
@@ -52,6 +58,20 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
   auto session = is_attach ? UserSession::attach(record->inside, wanted, container->stdinOnce)
                            : UserSession::exec(record->inside, command, wanted);
   response.body = exec_stream(sim.env(), std::move(channels), std::move(session));
+  return response;
+}
+
+http::Response serve_console(KubeletSim& sim, const std::string& node, const http::Request& request) {
+  const auto url = http::parse_url(request.target);
+  const Machine* machine = sim.machine(node);
+  if (!machine) return http::status_response(404, "NotFound", fmt::format("there is no simulated node \"{}\"", node));
+  if (!url.has("command")) return refusal(400, "you must specify at least 1 command");
+  const auto wanted = channels_in(url);
+  http::Response response;
+  if (auto channels = open_channels(request.headers, wanted, response)) {
+    response.body =
+        exec_stream(sim.env(), std::move(channels), UserSession::exec(machine->system, command_in(url), wanted));
+  }
   return response;
 }
 

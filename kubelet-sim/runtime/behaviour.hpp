@@ -81,10 +81,9 @@ struct Behaviour {
   std::optional<StopBehaviour> stop;
   std::optional<ProbeScript> startup, liveness, readiness;
   std::optional<HookBehaviour> post_start, pre_stop;
-  std::string message;             // what it writes to its termination log
-  std::string log;                 // the last lines that it prints
-  std::int64_t user = 0;           // the user id that the image sets; 0: root
-  std::int64_t memory = 20 << 20;  // what it uses, in bytes
+  std::string message;    // what it writes to its termination log
+  std::string log;        // the last lines that it prints
+  std::int64_t user = 0;  // the user id that the image sets; 0: root
 
   const std::optional<ProbeScript>& probe(ProbeKind kind) const;
 };

@@ -113,8 +113,8 @@ FilePointer Volumes::machine(const std::string& node) {
   auto& root = machines_[node];
   if (root) return root;
   root = kernel_.new_disk();
-  add_image_files(*root, find_known_image("ubuntu"));
-  root->add("etc/hostname", File::Kind::kRegular, node + "\n");
+  add_image_files(*root, find_known_image("debian"));
+  if (links_.on_new_machine) links_.on_new_machine(node);
   return root;
 }
 

@@ -23,6 +23,8 @@ struct RuntimeLinks {
   std::function<api::StringMap(const api::Pod&)> service_variables;
   // A container, a probe or a hook of the pod has ended.
   std::function<void(const PodRuntime&)> on_change;
+  // The root folder of a node has been made.
+  std::function<void(const std::string& node)> on_new_machine;
 };
 
 // Gives an empty folder the files of an image, which may be null.

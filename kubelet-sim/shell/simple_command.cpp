@@ -176,6 +176,8 @@ int Shell::exec(const Words& line) {
   is_interactive_ = false;
   if (script) return exec_script(path, line);
   name_ = base_name(name);
+  const auto binary = process_->files->is_used() ? process_->files->find(path) : nullptr;
+  if (binary && binary->run) return binary->run(*this, line);
   const auto* image = container().image;
   const bool is_server = image && (image->servers.contains(name) || image->servers.contains(name_));
   const auto command = is_server ? nullptr : find_command(name_);

@@ -22,6 +22,22 @@ void kill_and_wait(int pid) {
   for (int i = 0; i < 1000 && contains(read_text(stat), "\\) [^ZX] "); ++i) run_command({"sleep", "0.01"});
 }
 
+TEST_CASE("ssh passes input, output and the exit code, also without a kubelet and an API server") {
+  RunningCluster cluster;
+  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  CHECK(cluster.home.kubeloop({"ssh", "node-2", "--", "systemctl", "stop", "kubelet"}).code == 0);
+  kill_and_wait(cluster.home.pid_of("apiserver"));
+  const auto shell = run_command({program("kubeloop"), "ssh", "node-2"}, cluster.home.environment(),
+                                 "hostname >&2\nsystemctl is-active kubelet\n");
+  CHECK(shell.out == "inactive\n");
+  CHECK(shell.err == "node-2\n");
+  CHECK(shell.code == 3);
+  CHECK(cluster.home.kubeloop({"ssh", "node-2", "--", "[ -d /etc/kubernetes ]"}).code == 0);
+  const auto unknown = cluster.home.kubeloop({"ssh", "nope"});
+  CHECK(unknown.code == 255);
+  CHECK(contains(unknown.err, "no simulated node \"nope\""));
+}
+
 TEST_CASE("up, status and down; a second up restarts dead daemons") {
   RunningCluster cluster;
   REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());

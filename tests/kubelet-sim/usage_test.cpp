@@ -1,5 +1,6 @@
 // CPU and memory usage: the curves of a behaviour, and what metrics.k8s.io reports about pods and nodes.
 #include "kubelet-sim/metrics/usage_curve.hpp"
+#include "libs/api/quantity.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -66,6 +67,38 @@ TEST_CASE("a pod uses what its behaviour says, within its limit, and a node uses
   CHECK(world.hub.get(kMetricsApi + "/nodes/node-1").json()["usage"]["cpu"] == "4");
 }
 
+TEST_CASE("without a behaviour, usage follows from what the processes do") {
+  MeasuredWorld world;
+  world.start("idle", {});
+  world.start("stress", {}, R"({"image":"polinux/stress","command":["stress","--vm","1","--vm-bytes","150M"]})");
+  world.start("loop", {}, R"({"command":["sh","-c","while :; do :; done"],"resources":{"limits":{"cpu":"100m"}}})");
+  world.run_for(1s);
+  CHECK(world.used("idle", "cpu") == "1m");
+  CHECK(world.used("loop", "cpu") == "100m");
+  CHECK(api::quantity_value(world.used("idle", "memory")) < 10 << 20);
+  CHECK(api::quantity_value(world.used("stress", "memory")) >= 150 << 20);
+}
+
+TEST_CASE("memory above the limit ends a container as OOMKilled, by the annotation that the pod has then") {
+  MeasuredWorld world;
+  const char* limit = R"({"resources":{"limits":{"memory":"100Mi"}}})";
+  const auto set_memory = [&](const char* text) {
+    const Json patch{{"metadata", {{"annotations", {{"kubeloop.dev/memory", text}}}}}};
+    REQUIRE(world.hub.patch("/api/v1/namespaces/default/pods/changed", patch).code == 200);
+  };
+  const auto end_after = [&](Duration time, const char* pod) {
+    world.run_for(time);
+    return world.pod(pod).value("/status/containerStatuses/0/lastState/terminated/reason"_json_pointer, "");
+  };
+  for (const char* pod : {"changed", "leaks"}) world.start(pod, {{"memory", "ramp 0 to 200Mi in 2m"}}, limit);
+  set_memory("100Mi");
+  CHECK(end_after(55s, "leaks") == "");
+  CHECK(end_after(10s, "leaks") == "OOMKilled");
+  CHECK(end_after(1min, "changed") == "");
+  set_memory("101Mi");
+  CHECK(end_after(20s, "changed") == "OOMKilled");
+}
+
 TEST_CASE("metrics exist for running pods on nodes that answer, and can be selected") {
   MeasuredWorld world;
   world.start("a", {});
@@ -78,6 +111,7 @@ TEST_CASE("metrics exist for running pods on nodes that answer, and can be selec
   CHECK(world.listed(kMetricsApi + "/namespaces/kube-system/pods") == "");
   CHECK(world.hub.get(kPodMetrics + "/waits").json()["message"] ==
         R"(podmetrics.metrics.k8s.io "default/waits" not found)");
+  CHECK_FALSE(world.hub.get(kPodMetrics).body.contains("resourceVersion"));
   CHECK(world.hub.get(kPodMetrics + "/none").code == 404);
   CHECK(world.hub.get(kPodMetrics + "?watch=1").code == 405);
   CHECK(world.hub.request("DELETE", kPodMetrics + "/a").code == 405);

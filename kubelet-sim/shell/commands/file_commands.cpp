@@ -43,7 +43,11 @@ int report_problem(Shell& shell, const Words& line, std::string_view what, const
 bool copy_all(Shell& shell, const std::string& from, const std::string& to) {
   if (!shell.has_folder(from)) {
     if (!shell.write_file(to, shell.text_of_file(from))) return false;
-    if (auto source = shell.find_file(from), copy = shell.find_file(to); source && copy) copy->mode = source->mode;
+    if (auto source = shell.find_file(from), copy = shell.find_file(to); source && copy) {
+      copy->mode = source->mode;
+      if (source->kind == File::Kind::kProgram && copy->kind == File::Kind::kRegular) copy->kind = source->kind;
+      copy->run = source->run;
+    }
     return true;
   }
   Words names = shell.names_in(from);

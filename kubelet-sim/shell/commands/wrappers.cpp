@@ -127,6 +127,7 @@ int play_chroot(Shell& shell, const Words& line) {
   }
   const auto root = shell.process().files->look_up(shell.absolute(line[1]));
   shell.process().files = std::make_shared<FileSystem>(root->file, root->is_read_only);
+  shell.process().files->find("/");  // from now on exec() looks for programs among these files
   shell.scope().folder = "/";
   return shell.exec(line.size() > 2 ? rest_of(line, 2) : Words{"sh"});
 }

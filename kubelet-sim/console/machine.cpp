@@ -1,0 +1,215 @@
+// Does for a node what systemd does: starts and stops its services, tries again when one fails, and keeps the journal.
+// Also watches the folder of static pods.
+#include "kubelet-sim/console/machine.hpp"
+
+#include <fmt/format.h>
+
+#include "kubelet-sim/console/programs.hpp"
+#include "libs/api/time.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr Duration kServiceRestartDelay = 10s;
+constexpr Duration kManifestDelay = 500ms;  // so that the kubelet seldom reads a half-written file
+constexpr std::size_t kMaxJournalEntries = 1000, kMaxJournalEntryBytes = 1024;
+constexpr int kFirstServicePid = 412;
+constexpr const char* kSystemd = "systemd[1]";
+
+Process::Body idle_daemon(Words line) {
+  return [line = std::move(line)](Process& self) {
+    self.line = line;
+    self.linger();
+    return 0;
+  };
+}
+
+}  // namespace
+
+Machine::Machine(const NodeProfile& profile, Runtime& shared, std::function<void()> on_change)
+    : node(profile),
+      runtime(shared),
+      system(std::make_shared<Container>(shared.kernel(), Rng(1).fork(profile.name))),
+      clock_(shared.kernel().clock),
+      on_change_(std::move(on_change)) {
+  containerd().name = "containerd";
+  kubelet().name = "kubelet";
+  system->image_name = "debian";
+  system->image = find_known_image(system->image_name);
+  system->folder = "/root";
+  system->variables = {{"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
+                       {"HOME", "/root"},
+                       {"HOSTNAME", node.name},
+                       {"USER", "root"}};
+  system->network = std::make_shared<NetworkNamespace>(NetworkNamespace{node.address, node.name, "", "", node.name});
+  system->files = std::make_shared<FileSystem>(runtime.machine(node.name));
+  system->start(idle_daemon({"/sbin/init"}));
+  system->processes->next_id = kFirstServicePid;
+}
+
+Machine::~Machine() {
+  power_off();
+}
+
+void Machine::power_off() {
+  for (auto& service : services) set_state(service, SystemService::State::kInactive);
+  system->kill();
+  if (timer_) clock_.disarm(*std::exchange(timer_, std::nullopt));
+}
+
+void Machine::boot(WallTime at, bool does_kubelet_run) {
+  File& root = *runtime.machine(node.name);
+  add_node_files(root, node, runtime);
+  add_node_programs(root, *this);
+  for (auto& service : services) {
+    service.unit = read_unit(*system->files, service.name);
+    service.command = unit_command(*system->files, service.unit);
+    log(service, kSystemd, "Started " + service.title() + ".");
+    activate(service);
+    service.since = journal.back().at = at;
+  }
+  if (!does_kubelet_run) stop(kubelet());
+}
+
+bool Machine::does_kubelet_work() const {
+  return std::ranges::all_of(services, &SystemService::is_active) && setup_.cut_off_by.empty();
+}
+
+api::StringMap Machine::manifests() {
+  api::StringMap texts;
+  if (setup_.static_pod_path.empty()) return texts;
+  const auto watch = [&](const std::string& path) {
+    auto file = system->files->find(path);
+    if (file) file->changed.add(shared_from_this());
+    return file;
+  };
+  const std::string path = absolute_path("/", setup_.static_pod_path);
+  for (auto above = path; above != "/";) watch(above = absolute_path(above, ".."));  // the folder may come and go
+  const auto folder = watch(path);
+  if (!folder) return texts;
+  for (const auto& [name, entry] : File::Entries(folder->entries())) {
+    if (name.starts_with('.') || entry->is_folder() || texts.size() == kMaxNodeConfigFiles) continue;
+    const std::string file = absolute_path(path, name);
+    watch(file);
+    auto text = read_node_config(*system->files, file);
+    if (text) texts[file] = std::move(*text);
+    if (!text) log_kubelet_error("Could not process manifest file", text.error());
+  }
+  return texts;
+}
+
+void Machine::copy_manifests(const api::StringMap& files) {
+  const auto folder = runtime.machine(node.name)->add(KubeletSetup().static_pod_path, File::Kind::kFolder);
+  for (const auto& [name, text] : copied_manifests_) {
+    if (!files.contains(name)) folder->entries().erase(name);
+  }
+  for (const auto& [name, text] : files) {
+    if (copied_manifests_[name] != text) folder->add(name, File::Kind::kRegular, text);
+  }
+  copied_manifests_ = files;
+  wake();
+}
+
+void Machine::start(SystemService& service) {
+  if (service.is_active()) return;
+  set_state(service, SystemService::State::kStarting);
+  service.starts_at = clock_.now();
+}
+
+void Machine::stop(SystemService& service) {
+  if (service.state == SystemService::State::kInactive) return;
+  log(service, kSystemd, "Stopped " + service.title() + ".");
+  set_state(service, SystemService::State::kInactive);
+  if (kubelet().is_active()) log_kubelet_error("Skipping pod synchronization", "container runtime is down");
+}
+
+void Machine::wake() {
+  settle_at(clock_.now() + kManifestDelay);
+}
+
+void Machine::settle_at(Instant at) {
+  if (system->has_ended()) return;
+  if (timer_ && timer_at_ <= at) return;
+  if (timer_) clock_.disarm(*timer_);
+  timer_at_ = at;
+  timer_ = clock_.arm(at, [weak = weak_from_this()] {
+    if (const auto self = weak.lock()) self->settle();
+  });
+}
+
+void Machine::settle() {
+  timer_.reset();
+  for (auto& service : services) {
+    if (service.state != SystemService::State::kStarting) continue;
+    if (service.starts_at <= clock_.now()) try_start(service);
+    if (!service.is_active()) settle_at(service.starts_at);
+  }
+  on_change_();
+}
+
+void Machine::try_start(SystemService& service) {
+  log(service, kSystemd, "Started " + service.title() + ".");
+  service.pid = system->processes->next_id++;
+  service.command = unit_command(*system->files, service.unit);
+  const std::string path = service.command.empty() ? "" : service.command[0];
+  const auto program = system->files->find(absolute_path("/usr/bin", path));
+  if (!program || program->is_folder() || !program->allows(Credentials(), File::kExecute)) {
+    const auto why = program ? kDenied : kNoSuchFile;
+    log(service, kSystemd, fmt::format("{}.service: Failed at step EXEC spawning {}: {}", service.name, path, why),
+        true);
+    return fail(service, "203/EXEC");
+  }
+  if (&service != &kubelet()) return activate(service);
+  const auto setup = read_kubelet_setup(*system->files, service.command, containerd().is_active());
+  if (!setup) {
+    log_kubelet_error("command failed", setup.error());
+    return fail(service, "1/FAILURE");
+  }
+  setup_ = *setup;
+  activate(service);
+  if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);
+}
+
+void Machine::activate(SystemService& service) {
+  auto process = system->spawn(idle_daemon(service.command));
+  if (!process) return fail(service, "1/FAILURE");
+  set_state(service, SystemService::State::kActive);
+  process->on_exit = [this, &service](int code) { fail(service, std::to_string(code)); };  // somebody has killed it
+  service.pid = process->id();
+  service.process = std::move(process);
+}
+
+void Machine::fail(SystemService& service, const std::string& exit_status) {
+  log(service, kSystemd, service.name + ".service: Main process exited, code=exited, status=" + exit_status, true);
+  set_state(service, SystemService::State::kStarting);
+  service.exit_status = exit_status;
+  service.starts_at = clock_.now() + kServiceRestartDelay;
+}
+
+void Machine::set_state(SystemService& service, SystemService::State state) {
+  if (const auto process = std::exchange(service.process, nullptr)) {
+    process->on_exit = nullptr;
+    process->signal(SIGKILL);
+  }
+  service.state = state;
+  service.since = clock_.wall();
+  service.exit_status.clear();
+  settle_at(clock_.now());
+}
+
+// In the format of klog: E0101 00:00:00.000000     412 kubelet.go:1] ...
+void Machine::log_kubelet_error(std::string_view what, std::string_view error) {
+  const std::string time = api::format_micro_time(clock_.wall());
+  const auto text = fmt::format("E{}{} {} {:7} kubelet.go:1] {:?} err={:?}", time.substr(5, 2), time.substr(8, 2),
+                                time.substr(11, 15), kubelet().pid, what, error);
+  log(kubelet(), fmt::format("kubelet[{}]", kubelet().pid), text, true);
+}
+
+void Machine::log(const SystemService& service, std::string writer, std::string_view text, bool is_error) {
+  journal.push_back({journal.empty() ? 1 : journal.back().number + 1, clock_.wall(), service.name, std::move(writer),
+                     std::string(text.substr(0, kMaxJournalEntryBytes)), is_error});
+  if (journal.size() > kMaxJournalEntries) journal.pop_front();
+  journal_changed.notify();
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,113 @@
+// Puts the files of node.files on a node, and shows the logs of its containers as files.
+#include "kubelet-sim/console/node_files.hpp"
+
+#include <fmt/format.h>
+
+#include "kubelet-sim/shell/commands/text_format.hpp"
+#include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::string_view kPodLogs = "/var/log/pods", kFileMark = "\n==> ", kLinkMark = " -> ";
+
+void add_listed_files(File& root, std::string_view list) {
+  for (auto at = list.find(kFileMark); at != std::string_view::npos;) {
+    const auto begin = at + kFileMark.size(), end_of_path = list.find('\n', begin);
+    const auto path = list.substr(begin, end_of_path - begin);
+    at = list.find(kFileMark, end_of_path);
+    if (const auto arrow = path.find(kLinkMark); arrow != std::string_view::npos) {
+      root.add(path.substr(0, arrow), File::Kind::kLink, std::string(path.substr(arrow + kLinkMark.size())));
+    } else {
+      root.add(path, path.ends_with('/') ? File::Kind::kFolder : File::Kind::kRegular,
+               std::string(list.substr(end_of_path + 1, at - end_of_path)));
+    }
+  }
+}
+
+// Copies a container's log into a file, in the format of the CRI, from the moment at which somebody opens that file.
+class LogCopier final : public Waiter, public std::enable_shared_from_this<LogCopier> {
+ public:
+  LogCopier(File& file, const std::shared_ptr<Container>& container) : file_(file), container_(container) {}
+
+  void wake() override {
+    const auto container = container_.lock();
+    if (!container) return;
+    while (const auto piece = container->log.next(position_)) {
+      if (file_.text().size() > kMaxLogBytes) file_.set_text("", piece->at);
+      const auto head = api::format_micro_time(piece->at) + (piece->is_error ? " stderr" : " stdout");
+      const auto lines = split(piece->text, '\n');
+      for (const auto& line : lines) {
+        const bool is_partial = &line == &lines.back();
+        if (is_partial && line.empty()) break;
+        file_.append(fmt::format("{} {} {}\n", head, is_partial ? 'P' : 'F', line), piece->at);
+      }
+    }
+    container->log.changed.add(shared_from_this());
+  }
+
+ private:
+  File& file_;  // owns this
+  std::weak_ptr<Container> container_;
+  std::size_t position_ = 0;
+};
+
+// Builds the tree anew. The files of containers that are still there stay the same, because processes may follow them.
+void show_pod_logs(File& folder, const std::vector<NodeContainer>& containers) {
+  const auto old_tree = std::make_shared<File>(File::Kind::kFolder, nullptr, folder.modified);
+  old_tree->entries().swap(folder.entries());
+  FileSystem before(old_tree);
+  for (const auto& container : containers) {
+    const std::string path = container.log_path().substr(kPodLogs.size());
+    if (auto known = before.find(path)) {
+      folder.add(path.substr(0, path.rfind('/')), File::Kind::kFolder)->entries().emplace(base_name(path), known);
+      continue;
+    }
+    const auto file = folder.add(path, File::Kind::kRegular);
+    file->load = [copier = std::make_shared<LogCopier>(*file, container.record.inside)](File&, Process&) {
+      copier->wake();
+    };
+  }
+}
+
+void show_log_links(File& folder, const std::vector<NodeContainer>& containers) {
+  folder.entries().clear();
+  for (const auto& one : containers) {
+    folder.add(fmt::format("{}_{}_{}-{}.log", one.pod, one.namespace_, one.name, one.id()), File::Kind::kLink,
+               one.log_path());
+  }
+}
+
+}  // namespace
+
+std::string NodeContainer::log_path() const {
+  return fmt::format("{}/{}_{}_{}/{}/{}.log", kPodLogs, namespace_, pod, pod_identity, name, record.attempt);
+}
+
+std::vector<NodeContainer> containers_on(const Runtime& runtime, const std::string& node) {
+  std::vector<NodeContainer> all;
+  for (const auto& identity : runtime.pods_on(node)) {
+    const PodRuntime& pod = *runtime.find(node, identity);
+    for (const auto& [name, records] : pod.containers) {
+      for (const auto& record : records) {
+        if (record.inside->is_removed) continue;
+        all.push_back({pod.namespace_, pod.name, identity, pod.sandbox ? pod.sandbox->id : "", name, record});
+      }
+    }
+  }
+  std::ranges::stable_sort(all, std::greater(), [](const NodeContainer& one) { return one.record.started_at; });
+  return all;
+}
+
+void add_node_files(File& root, const NodeProfile& node, const Runtime& runtime) {
+  const auto named = replace_all(std::string(embedded_node_files()[0].text), "{name}", node.name);
+  add_listed_files(root, replace_all(named, "{address}", node.address));
+  for (auto [path, show] : {std::pair(kPodLogs, &show_pod_logs), {"/var/log/containers", &show_log_links}}) {
+    root.add(path, File::Kind::kFolder)->refresh = [&runtime, name = node.name, show = show](File& folder) {
+      show(folder, containers_on(runtime, name));
+    };
+  }
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,107 @@
+// The list of a node's programs, the small ones among them, and how they read options and print tables.
+#include "kubelet-sim/console/programs.hpp"
+
+#include <fmt/format.h>
+
+#include <ctime>
+
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+// `service kubelet restart`
+int run_service(Machine& machine, Shell& shell, const Words& line) {
+  if (line.size() != 3) return shell.fail("Usage: service NAME COMMAND");
+  return run_systemctl(machine, shell, {"systemctl", line[2], line[1]});
+}
+
+// `sudo -i`, `sudo su -` and `sudo COMMAND`. The user is root already.
+int run_as_root(Machine&, Shell& shell, const Words& line) {
+  auto rest = line.begin() + 1;
+  while (rest != line.end() && (rest->starts_with('-') || *rest == "root") && *rest != "-c") ++rest;
+  Words command(rest, line.end());
+  if (command.empty() || command[0] == "-c") command.insert(command.begin(), "bash");
+  return shell.exec(command);
+}
+
+int run_daemon_by_hand(Machine&, Shell& shell, const Words& line) {
+  const auto name = base_name(line[0]);
+  if (!has_word(line, "--version")) {
+    return shell.fail(fmt::format("kubeloop: {0} runs only as a service: systemctl start {0}", name));
+  }
+  shell.print(name == "kubelet" ? fmt::format("Kubernetes {}\n", kKubeletVersion)
+                                : fmt::format("containerd v{}\n", kContainerdVersion));
+  return 0;
+}
+
+int refuse_editor(Machine&, Shell& shell, const Words&) {
+  return shell.fail("kubeloop: editors are not simulated; use `sed -i s/OLD/NEW/ FILE` or `cat > FILE`", 127);
+}
+
+constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
+    {run_systemctl, "systemctl"},
+    {run_journalctl, "journalctl"},
+    {run_crictl, "crictl"},
+    {run_service, "service"},
+    {run_as_root, "sudo su"},
+    {run_daemon_by_hand, "kubelet containerd"},
+    {refuse_editor, "vi vim nano"},
+    {nullptr, "ps pgrep pkill top watch curl wget nc nslookup ping"},  // as in containers
+};
+
+}  // namespace
+
+void add_node_programs(File& root, Machine& machine) {
+  File& folder = *root.add("/usr/bin", File::Kind::kFolder);
+  folder.fill = [&machine, add_usual = std::move(folder.fill)](File& programs) {
+    if (add_usual) add_usual(programs);
+    for (const auto& [run, names] : kNodePrograms) {
+      for (auto name : split(names, ' ')) {
+        const auto file = programs.add(name, File::Kind::kProgram);
+        if (run) file->run = std::bind_front(run, std::ref(machine));
+      }
+    }
+  };
+}
+
+CommandLine read_node_options(const Words& line, std::string_view with_value, LongOptions long_options) {
+  Words words;
+  for (const auto& word : line) {
+    const auto equals = word.find('=');
+    if (!word.starts_with("--")) words.push_back(word);
+    for (const auto& [name, letter] : long_options) {
+      if (word.substr(0, equals) != name) continue;
+      words.push_back({'-', letter});
+      if (equals != std::string::npos && with_value.contains(letter)) words.push_back(word.substr(equals + 1));
+    }
+  }
+  return CommandLine(words, with_value);
+}
+
+std::string aligned_rows(const std::vector<Words>& rows) {
+  std::map<std::size_t, std::size_t> widths;
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
+  }
+  std::string text;
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i + 1 < row.size(); ++i) text += fmt::format("{:{}}   ", row[i], widths[i]);
+    text += row.back() + "\n";
+  }
+  return text;
+}
+
+std::string service_name(std::string unit) {
+  if (unit.ends_with(".service")) unit.resize(unit.rfind('.'));
+  return unit;
+}
+
+std::string node_time_text(WallTime at, const char* format) {
+  const std::time_t seconds = at.time_since_epoch() / 1s;
+  std::tm parts{};
+  char text[64];
+  return {text, std::strftime(text, sizeof(text), format, gmtime_r(&seconds, &parts))};
+}
+
+}  // namespace kubeloop::kubelet_sim
