@@ -137,6 +137,7 @@ IngressRoute route_request(const Cluster& cluster, std::string_view host, const 
   auto onward = find_route(cluster, Party::of(ingress_pod()), backend->ip, {backend->port}, choose);
   onward.steps.insert(onward.steps.begin(), step);
   const int status = onward.is_reached() ? 0 : onward.outcome == Outcome::kRejected ? 502 : 504;
+  if (status == 504) onward.reason += " (the client is the Ingress controller, in namespace ingress-nginx)";
   return {std::move(onward), status, match.path + target.substr(path.size())};
 }
 

@@ -286,4 +286,4 @@ rows: |
   client http://node-1/any => reached: on port 8080
   client http://api.test/v1/users => reached: on port 8080 // to Service default/web as /users
   client http://api.test/v12 => reached: on port 9090 // the default backend of Ingress default/rewrite
-  shop/api http://cart.test => refused: NetworkPolicy shop/own lets only pods of namespace shop in
+  shop/api http://cart.test => refused: NetworkPolicy shop/own lets only pods of namespace shop in (the client is the Ingress controller
