@@ -1,0 +1,13 @@
+title: Find out what happened ten minutes ago
+level: beginner
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: troubleshooting, objective: evidence}
+- {exam: ckad, domain: observability, objective: evidence}
+- {exam: kcna, domain: architecture, objective: observability}
+variables:
+  ns: [parcels, freight, courier]
+  order: {from: 10000, to: 99999}
+  gone: [migrate, backfill, cleanup]
+  busy: [north, south, west]

@@ -1,0 +1,10 @@
+title: Connections to the database time out
+level: intermediate
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: networking, objective: policies}
+- {exam: ckad, domain: networking, objective: policies}
+variables:
+  ns: [bank, insurance, broker]
+  app: [accounts, payments, claims]

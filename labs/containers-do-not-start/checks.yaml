@@ -1,0 +1,17 @@
+checks:
+- name: The pod of web runs
+  say: The Deployment web does not have one ready pod with nginx 1.27.
+  object: deployment/{{ns}}/web
+  matches:
+    spec: {template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27'}}]}}}
+    status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
+- name: The pod of api runs and knows its database
+  say: The Deployment api does not have one ready pod that gets the database host from the ConfigMap.
+  object: deployment/{{ns}}/api
+  matches:
+    spec: {template: {spec: {containers: [{env: [{name: DB_HOST, valueFrom: {configMapKeyRef: {name: settings, key: database-host}}}]}]}}}
+    status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
+- name: The ConfigMap is unchanged
+  say: The ConfigMap settings was changed.
+  untouched: {object: configmap/{{ns}}/settings}
+  brokenBy: kubectl -n {{ns}} patch configmap settings -p '{"data":{"db-host":"x"}}'

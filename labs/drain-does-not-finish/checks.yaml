@@ -1,0 +1,20 @@
+checks:
+- name: The node takes no new pods
+  say: The node {{node}} is not marked unschedulable.
+  object: node/{{node}}
+  matches: {spec: {unschedulable: true}}
+- name: The node is empty
+  say: There are still pods on {{node}}.
+  points: 4
+  objects: pods
+  namespace: "*"
+  matches: {spec: {nodeName: {{node}}}}
+  count: 0
+- name: The team's settings were kept
+  say: The PodDisruptionBudget was weakened or deleted.
+  history: {always: {object: poddisruptionbudget/{{ns}}/{{app}}, matches: {spec: {minAvailable: 2, selector: {matchLabels: {app: {{app}}}}}}}}
+  brokenBy: kubectl -n {{ns}} delete pdb {{app}}
+- name: Two pods were always ready
+  say: For a moment, fewer than two pods of {{app}} were ready.
+  history: {always: {noDowntime: {namespace: {{ns}}, selector: app={{app}}, minReady: 2}}}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=1

@@ -1,0 +1,10 @@
+title: A deleted namespace is still there
+level: intermediate
+minutes: 7
+points: 10
+tracks:
+- {exam: cka, domain: architecture, objective: api}
+- {exam: ckad, domain: observability, objective: debugging}
+variables:
+  ns: [preview, staging, demo]
+  held: [customer-list, price-table, mail-templates]

@@ -1,0 +1,36 @@
+checks:
+- name: Both pods run on big-1
+  say: Fewer than two pods of {{app}} are ready on big-1.
+  points: 3
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  condition: Ready
+  matches: {spec: {nodeName: big-1}}
+  count: {$gte: 2}
+- name: Future pods stay away from general-1
+  say: The Deployment has no strict rule that keeps its pods away from general-1.
+  points: 2
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    spec:
+      template:
+        spec:
+          $in:
+          - nodeSelector: {size: big}
+          - nodeSelector: {kubernetes.io/hostname: big-1}
+          - affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {$exists: true}}}
+- name: The nodes are unchanged
+  say: A node was changed.
+  untouched: {objects: nodes}
+  brokenBy: kubectl taint node big-1 team-
+- name: Only the rules for the scheduler have changed
+  say: The Deployment was changed in more than its rules for the scheduler.
+  untouched:
+    object: deployment/{{ns}}/{{app}}
+    allow:
+    - spec.template.spec.tolerations
+    - spec.template.spec.nodeSelector
+    - spec.template.spec.affinity
+    - spec.strategy
+  brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=1m

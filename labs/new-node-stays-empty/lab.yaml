@@ -1,0 +1,10 @@
+title: The new node stays empty
+level: beginner
+minutes: 6
+points: 10
+tracks:
+- {exam: cka, domain: workloads, objective: scheduling}
+- {exam: kcna, domain: fundamentals, objective: scheduling}
+variables:
+  ns: [research, analytics, studio]
+  app: [trainer, renderer, encoder]

@@ -1,0 +1,3 @@
+# "Kubelet stopped posting node status."
+kubectl describe node {{node}}
+kubeloop ssh {{node}} -- systemctl start kubelet

@@ -1,0 +1,21 @@
+checks:
+- name: All {{replicas}} replicas are ready
+  say: The Deployment {{app}} does not have {{replicas}} ready pods.
+  points: 3
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}
+- name: You know the cause
+  say: You have not named the reason why the new pods waited.
+  points: 2
+  question:
+    ask: Why did the new pods wait?
+    right: The scheduler was not running.
+    wrong:
+    - The controller manager was not running.
+    - The kubelets were not running.
+    - The nodes were full.
+- name: The Deployment is unchanged
+  say: The Deployment {{app}} was changed.
+  untouched: {object: deployment/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'

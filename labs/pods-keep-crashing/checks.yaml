@@ -1,0 +1,27 @@
+checks:
+- name: The pod of web stays up
+  say: The Deployment web does not have one pod that is ready and stays up.
+  object: deployment/{{ns}}/web
+  matches:
+    status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
+- name: The pod of {{app}} stays up
+  say: The Deployment {{app}} does not have one pod that stays up within the allowed limits.
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    spec: {template: {spec: {containers: [{resources: {limits: {memory: {$gte: {{need}}Mi, $lte: 512Mi}}}}]}}}
+    status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
+- name: The rest of web is unchanged
+  say: A setting of web was changed that did not cause its crash.
+  untouched:
+    object: deployment/{{ns}}/web
+    allow:
+    - spec.template.spec.containers.0.command
+    - spec.template.spec.containers.0.args
+  brokenBy: kubectl -n {{ns}} patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
+- name: The rest of {{app}} is unchanged
+  say: A setting of {{app}} was changed that did not cause its crash.
+  untouched:
+    object: deployment/{{ns}}/{{app}}
+    allow:
+    - spec.template.spec.containers.0.resources
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=nginx:1.27

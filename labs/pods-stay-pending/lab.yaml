@@ -1,0 +1,12 @@
+title: Two applications stay Pending
+level: beginner
+minutes: 7
+points: 10
+tracks:
+- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: ckad, domain: environment, objective: resources}
+- {exam: kcna, domain: fundamentals, objective: scheduling}
+variables:
+  ns: [store, market, outlet]
+  app: [catalog, search, reviews]
+  cpu: [100, 200, 250]

@@ -1,0 +1,9 @@
+title: "Predict, then play: a container crashes"
+level: beginner
+minutes: 4
+points: 10
+tracks:
+- {exam: kcna, domain: fundamentals, objective: pods}
+variables:
+  pod: [shaky, fragile, wobbly]
+  code: {from: 1, to: 9}

@@ -1,0 +1,5 @@
+kubeloop lab answer 1 stored
+kubeloop lab answer 2 scheduler
+kubeloop lab answer 3 watches
+kubeloop lab answer 4 'Pending, and web waits'
+kubeloop lab play

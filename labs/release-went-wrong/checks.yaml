@@ -1,0 +1,15 @@
+checks:
+- name: The last good release runs
+  say: The Deployment {{app}} does not run two ready pods with the image and settings of the last good release.
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    spec: {template: {spec: {containers: [{image: "acme/{{app}}:1.1", env: [{name: PRICE_RULES, value: classic}]}]}}}
+    status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
+- name: The Service was never down
+  say: For a moment, the Service {{app}} had no ready pod.
+  history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=0
+- name: The Deployment was kept
+  say: The Deployment {{app}} was deleted.
+  history: {kept: deployment/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} delete deployment {{app}}

@@ -1,0 +1,34 @@
+checks:
+- name: The rollout is complete
+  say: The Deployment {{app}} does not yet run two ready pods of version {{major}}.1 and no others.
+  points: 3
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
+- name: The next rollout can finish
+  say: The next rollout would hang again, or would stop both pods at once.
+  points: 2
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    spec:
+      strategy:
+        rollingUpdate:
+          $in:    # each of these lets exactly one of two pods be unavailable
+          - {maxUnavailable: 1}
+          - {maxUnavailable: {$regex: "^[5-9][0-9]%$"}}
+          - {maxSurge: {$in: [0, "0%"]}, maxUnavailable: {$regex: "^[0-9]{1,2}%$"}}
+- name: The pod template is unchanged
+  say: The Deployment was changed in more than how it rolls out.
+  untouched:
+    object: deployment/{{ns}}/{{app}}
+    allow:
+    - spec.strategy
+    - spec.replicas
+    - spec.paused
+    - spec.progressDeadlineSeconds
+    - spec.minReadySeconds
+  brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=100m
+- name: The Service was never down
+  say: For a moment, the Service {{app}} had no ready pod.
+  history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=0

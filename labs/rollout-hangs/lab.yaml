@@ -1,0 +1,11 @@
+title: The new version does not arrive
+level: intermediate
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: ckad, domain: deployment, objective: rollouts}
+variables:
+  ns: [radio, cinema, podcast]
+  app: [player, stream, library]
+  major: {from: 2, to: 7}

@@ -1,0 +1,20 @@
+checks:
+- name: Both pods get traffic, for as long as they answer
+  say: The Deployment {{app}} does not have two repaired pods that pass an HTTP health check.
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    spec:
+      template:
+        spec:
+          containers:
+          - $in:    # the probe asks for a page that exists, or each pod gets the missing page
+            - readinessProbe: {httpGet: {path: {$ne: /{{path}}}}, tcpSocket: null, exec: null}
+            - readinessProbe: {exec: {command: {$any: {$regex: curl}}}}
+            - {readinessProbe: {httpGet: {$exists: true}}, volumeMounts: {$exists: true}}
+            - {readinessProbe: {httpGet: {$exists: true}}, lifecycle: {$exists: true}}
+            - {readinessProbe: {httpGet: {$exists: true}}, command: {$exists: true}}
+    status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
+- name: The Service is unchanged
+  say: The Service {{app}} was changed.
+  untouched: {object: service/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"publishNotReadyAddresses":true}}'

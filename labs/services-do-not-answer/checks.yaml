@@ -1,0 +1,26 @@
+checks:
+- name: The Service {{app}} answers
+  say: A request to port 80 of the Service {{app}} gets no answer.
+  points: 2
+  reaches: {namespace: {{ns}}, to: "{{app}}:80"}
+- name: The Service orders answers
+  say: A request to port 80 of the Service orders gets no answer.
+  points: 2
+  reaches: {namespace: {{ns}}, to: "orders:80"}
+- name: Each Service leads to its own application
+  say: At least one Service does not lead to the application with its name.
+  objects: endpointslices
+  namespace: {{ns}}
+  count: {$gte: 2}
+  matches:
+    $in:
+    - {metadata: {labels: {kubernetes.io/service-name: {{app}}}}, endpoints: [{targetRef: {name: {$regex: "^{{app}}-"}}}]}
+    - {metadata: {labels: {kubernetes.io/service-name: orders}}, endpoints: [{targetRef: {name: {$regex: "^orders-"}}}]}
+- name: The Deployments are unchanged
+  say: A Deployment was changed.
+  untouched: {objects: deployments, namespace: {{ns}}}
+  brokenBy: kubectl -n {{ns}} scale deployment orders --replicas=0
+- name: The pods are not altered to fit
+  say: A pod was given another label to fit the Service.
+  history: {always: {objects: pods, namespace: {{ns}}, selector: app={{app}}-web, count: 0}}
+  brokenBy: kubectl -n {{ns}} label pods -l app={{app}} app={{app}}-web --overwrite

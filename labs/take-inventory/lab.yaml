@@ -1,0 +1,14 @@
+title: Answer four questions about a namespace
+level: beginner
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: architecture, objective: api}
+- {exam: ckad, domain: observability, objective: evidence}
+- {exam: kcna, domain: fundamentals, objective: kubectl}
+variables:
+  ns: [transit, railway, airport]
+  app: [routes, fares, departures]
+  replicas: {from: 2, to: 4}
+  redis: ["7.0", "7.2", "7.4"]
+  pin: {from: 1000, to: 9999}
