@@ -35,6 +35,9 @@ struct ProcessNamespace {
   int next_id = 1;
 };
 
+// Adds the files of /proc and /sys that describe processes and their limits (proc_files.cpp).
+void add_proc_files(File& root, std::weak_ptr<ProcessNamespace> processes);
+
 using Variables = std::map<std::string, std::string, std::less<>>;
 
 class Container {
@@ -57,7 +60,10 @@ class Container {
   bool has_ended() const { return has_ended_; }
   bool is_oom_killed() const { return is_oom_killed_; }
   StreamPointer log_stream(bool is_error);
-  // What its processes use now.
+  const std::shared_ptr<Space>& memory() const {
+    return memory_;
+  }  // what its processes really keep
+     // What its processes use now.
   std::int64_t memory_bytes() const;
   std::int64_t millicores() const;
 

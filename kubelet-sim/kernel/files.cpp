@@ -18,6 +18,18 @@ File::File(Kind k, std::shared_ptr<Space> disk, WallTime now) : kind(k), modifie
   mode = k == Kind::kLink ? 0777 : k == Kind::kDevice ? 0666 : k == Kind::kFolder || k == Kind::kProgram ? 0755 : 0644;
 }
 
+// Without recursion, because with chroot a tree can grow deeper than the stack.
+File::~File() {
+  std::vector<FilePointer> doomed;
+  for (auto& [name, entry] : entries_) doomed.push_back(std::move(entry));
+  while (!doomed.empty()) {
+    const FilePointer file = std::move(doomed.back());
+    doomed.pop_back();
+    if (file.use_count() != 1) continue;
+    for (auto& [name, entry] : file->entries_) doomed.push_back(std::move(entry));
+  }
+}
+
 bool File::allows(const Credentials& who, Access access) const {
   if (who.user == 0) return access != kExecute || (mode & 0111) != 0;
   const bool is_in_group = who.group == group || std::ranges::count(who.other_groups, group) > 0;
@@ -104,13 +116,13 @@ void FileSystem::add_mount_points() {
   }
 }
 
-FileResult<FileSystem::Entry> FileSystem::look_up(std::string_view given, bool follows_link) {
+FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool follows_link, int links) {
   if (!std::exchange(is_used_, true)) add_mount_points();
   const Mount& root = mounts_.begin()->second;
   const Entry top{nullptr, root.root, std::string(given), root.is_read_only};
   Entry entry = top;
-  int links = 0;
   for (std::size_t at = 1; at < entry.path.size();) {
+    ++unpaid_names;
     const std::string_view path = entry.path;
     if (path.size() > kMaxPathBytes) return std::unexpected("File name too long");
     if (!entry.file) return std::unexpected(kNoSuchFile);
@@ -130,6 +142,7 @@ FileResult<FileSystem::Entry> FileSystem::look_up(std::string_view given, bool f
     }
     if (++links > kMaxLinks) return std::unexpected("Too many levels of symbolic links");
     std::string target = absolute_path(path.substr(0, at - 1), entry.file->text() + std::string(path.substr(end)));
+    if (const auto other = entry.file->other_root.lock()) return other->follow(target, follows_link, links);
     entry = top;
     entry.path = std::move(target);
     at = 1;

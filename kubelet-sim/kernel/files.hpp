@@ -19,6 +19,7 @@ class Process;
 class Shell;
 struct PipeBuffer;
 struct File;
+class FileSystem;
 using FilePointer = std::shared_ptr<File>;
 
 // Errors, in the words of the C library.
@@ -42,6 +43,7 @@ struct File {
   using Entries = std::map<std::string, FilePointer, std::less<>>;
 
   File(Kind k, std::shared_ptr<Space> disk, WallTime now);
+  ~File();
 
   bool is_folder() const { return kind == Kind::kFolder; }
   bool allows(const Credentials& who, Access access) const;
@@ -67,6 +69,7 @@ struct File {
   std::function<void(File&, Process&)> load;
   std::function<int(Shell&, const std::vector<std::string>& line)> run;  // of a kProgram that only nodes have
   std::weak_ptr<PipeBuffer> pipe;                                        // of a kFifo
+  std::weak_ptr<FileSystem> other_root;                                  // a kLink leads there, as /proc/PID/root does
 
  private:
   std::string text_;
@@ -103,7 +106,7 @@ class FileSystem {
   // Whether anybody has looked at a file yet.
   bool is_used() const { return is_used_; }
 
-  FileResult<Entry> look_up(std::string_view path, bool follows_link = true);
+  FileResult<Entry> look_up(std::string_view path, bool follows_link = true) { return follow(path, follows_link, 0); }
   FilePointer find(std::string_view path, bool follows_link = true);  // null if there is none
   // The entry, if `who` may write that file or create it.
   FileResult<Entry> writable(std::string_view path, const Credentials& who);
@@ -112,8 +115,11 @@ class FileSystem {
   // Removes a file, or a folder with all that it contains.
   FileResult<void> remove(std::string_view path, const Credentials& who);
 
+  std::int64_t unpaid_names = 0;  // in the paths that were followed; the next process that works pays for them
+
  private:
   void add_mount_points();
+  FileResult<Entry> follow(std::string_view path, bool follows_link, int links);
 
   std::map<std::string, Mount, std::less<>> mounts_;
   bool is_used_ = false;

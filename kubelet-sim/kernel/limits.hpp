@@ -11,9 +11,10 @@ namespace kubeloop::kubelet_sim {
 // CPU, so that busy containers together take only a part of a real core.
 inline constexpr Duration kCommandCost = 10us;
 inline constexpr Duration kForkCost = 200us;
-inline constexpr Duration kCopyCost = 2ns;   // for each byte that is passed on
-inline constexpr Duration kScanCost = 20ns;  // for each byte that is looked at
-inline constexpr Duration kTimeSlice = 2ms;  // then a process lets the others run
+inline constexpr Duration kCopyCost = 2ns;    // for each byte that is passed on
+inline constexpr Duration kScanCost = 20ns;   // for each byte that is looked at
+inline constexpr Duration kNameCost = 500ns;  // for each name in a path that is followed
+inline constexpr Duration kTimeSlice = 2ms;   // then a process lets the others run
 // A command that nobody watches may compute this long at full speed. After that it gets one part in kBusyShare of the
 // CPU, so that a busy loop does not slow down a virtual day.
 inline constexpr Duration kCpuBurst = 10s;

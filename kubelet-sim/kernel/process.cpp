@@ -158,6 +158,8 @@ void Process::sleep(Duration time) {
 }
 
 void Process::work(Duration cost) {
+  if (files && files->unpaid_names > 0) cost += kNameCost * std::exchange(files->unpaid_names, 0);
+  for (; cost > kTimeSlice; cost -= kTimeSlice) work(kTimeSlice);  // or it would keep the shared CPU from all others
   if (exits_at_ != Instant::max() && exits_at_ <= now()) throw Exit();
   Session& own = *session;
   own.unpaid += cost;
@@ -277,7 +279,10 @@ std::optional<int> Process::join(Process& child, Instant deadline) {
 
 void Process::hold(std::size_t bytes) {
   held_ = bytes;
-  if (memory_.resize(bytes)) return;
+  if (!memory_.resize(bytes)) run_out_of_memory();
+}
+
+void Process::run_out_of_memory() {
   container_.run_out_of_memory(Duration(0));
   exit(128 + SIGKILL);
 }

@@ -76,6 +76,7 @@ class Process final : public Waiter, public std::enable_shared_from_this<Process
   [[noreturn]] void exit(int code);
   // Says how many bytes the body really keeps. Too many end the container as OOMKilled.
   void hold(std::size_t bytes);
+  [[noreturn]] void run_out_of_memory();
   // Says how much memory the program would use. More than the container's limit ends the container as OOMKilled.
   void pretend_memory(std::int64_t bytes);
 

@@ -83,9 +83,10 @@ void add_image_files(File& root, const KnownImage* image) {
 std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Container& spec, const Container& inside) {
   auto root = kernel_.new_disk();
   root->fill = [image = inside.image, network = inside.network, whole = pod.spec, folder = inside.folder,
-                message = termination_path(spec)](File& top) {
+                message = termination_path(spec), processes = std::weak_ptr(inside.processes)](File& top) {
     using enum File::Kind;
     add_image_files(top, image);
+    add_proc_files(top, processes);
     top.add("etc/hostname", kRegular, network->hostname + "\n");
     top.add("etc/hosts", kRegular, traffic::hosts_text(*whole, network->address));
     top.add("etc/resolv.conf", kRegular, traffic::resolv_conf_text(*whole));

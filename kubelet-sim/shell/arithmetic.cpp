@@ -129,7 +129,9 @@ class Expression {
     std::int64_t base = operand();
     skip_spaces();
     if (!variables_.has_steps || !take("**")) return base;
-    std::int64_t exponent = std::clamp<std::int64_t>(power(), 0, 64), value = 1;
+    ++depth_;
+    std::int64_t exponent = error_.empty() ? std::clamp<std::int64_t>(power(), 0, 64) : 0, value = 1;
+    --depth_;
     for (; exponent > 0; --exponent) value = calculate(value, '*', base);
     return value;
   }
@@ -160,7 +162,7 @@ class Expression {
       return number_in(name);
     }
     std::size_t end = at_;
-    while (end < text_.size() && is_name_character(text_[end])) ++end;
+    while (end < text_.size() && (is_name_character(text_[end]) || (variables_.has_steps && text_[end] == '#'))) ++end;
     if (end == at_) fail("expecting primary");
     auto word = text_.substr(at_, end - at_);
     at_ = end;
@@ -192,11 +194,21 @@ class Expression {
 
   std::int64_t number_in(const std::string& name) {
     std::string value = variables_.get(name);
+    // Except in dash, a variable may hold the name of another one.
+    auto is_name = [&] {
+      return !value.empty() && !is_digit(value[0]) && std::ranges::all_of(value, is_name_character);
+    };
+    for (int i = 0; variables_.has_steps && i < kMaxNesting && is_name(); ++i) value = variables_.get(value);
     return value.empty() ? 0 : number(value);
   }
 
-  // "12", "0x1f" or "017".
+  // "12", "0x1f", "017" or "2#101".
   std::int64_t number(std::string_view word) {
+    if (const auto sign = word.find('#'); sign != word.npos) {
+      const auto base = number(word.substr(0, sign));
+      if (base >= 2 && base <= 36)
+        return std::strtoll(std::string(word.substr(sign + 1)).c_str(), nullptr, static_cast<int>(base));
+    }
     while (!word.empty() && is_space(word.front())) word.remove_prefix(1);
     while (!word.empty() && is_space(word.back())) word.remove_suffix(1);
     auto digits = word;

@@ -80,7 +80,9 @@ struct Builtins {
   static int source(Shell& shell, const Words& line) {
     if (line.size() < 2) return 0;
     if (!shell.has_file(line[1]) || shell.has_folder(line[1])) {
-      if (shell.kind_ != ShellKind::kDash) {
+      if (shell.kind_ == ShellKind::kBusybox)
+        return shell.abort(fmt::format("{}: can't open '{}': {}", line[0], line[1], kNoSuchFile)), 2;
+      if (shell.kind_ == ShellKind::kBash) {
         return shell.fail(fmt::format("{}{}: No such file or directory", shell.error_prefix(), line[1]));
       }
       bool is_path = line[1].contains('/');
@@ -153,6 +155,7 @@ struct Builtins {
       if (shell.kind_ == ShellKind::kDash) shell.abort("shift: can't shift that many");
       return shell.kind_ == ShellKind::kDash ? 2 : 1;
     }
+    shell.scan(parameters.size());
     parameters.erase(parameters.begin() + 1, parameters.begin() + 1 + *count);
     return 0;
   }
@@ -177,7 +180,10 @@ struct Builtins {
       }
       auto old = shell.scope_.variables.find(name);
       bool is_known = old != shell.scope_.variables.end();
-      if (!is_export && !is_fixed && shell.locals_) {
+      shell.scan(shell.locals_ ? shell.locals_->size() : 0);
+      if (!is_export && !is_fixed && shell.locals_ &&
+          std::ranges::count(*shell.locals_, name, &Shell::Locals::value_type::first) == 0) {
+        shell.local_bytes_ += kTreeBytes + name.size() + shell.variable(name).size();
         shell.locals_->emplace_back(name, is_known ? std::optional(old->second) : std::nullopt);
       }
       if (equals != std::string::npos) shell.assign(name, line[i].substr(equals + 1));
@@ -209,6 +215,7 @@ struct Builtins {
       has_end = row->ends_with('\n');
       if (has_end) row->pop_back();
       for (std::size_t i = 0; i < row->size(); ++i) {
+        shell.scan(1);
         bool is_escape = (*row)[i] == '\\' && !options.has('r');
         if (is_escape && ++i == row->size()) {
           has_end = false;  // the line goes on
@@ -218,7 +225,8 @@ struct Builtins {
         is_escaped.push_back(is_escape);
       }
     }
-    std::string separators = shell.scope_.variables.contains("IFS") ? shell.variable("IFS") : " \t\n";
+    std::string separators =
+        shell.scope_.variables.contains("IFS") ? shell.variable("IFS").substr(0, kMaxSeparators) : " \t\n";
     Words fields = fields_of_line(text, is_escaped, separators, names.size());
     for (std::size_t i = 0; i < names.size(); ++i) shell.assign(names[i], fields[i]);
     return has_end ? 0 : 1;
@@ -240,6 +248,7 @@ struct Builtins {
       if (!number) return shell.fail(fmt::format("trap: {}: bad trap", line[i]));
       traps.erase(*number);
       if (!is_reset) traps[*number] = line[first];
+      shell.count_scope_bytes();
       shell.process().handled[static_cast<std::size_t>(*number)] = !is_reset && !line[first].empty();
       shell.process().ignored[static_cast<std::size_t>(*number)] = !is_reset && line[first].empty();
     }
@@ -314,6 +323,7 @@ struct Builtins {
   static int getopts(Shell& shell, const Words& line) {
     if (line.size() < 3) return 2;
     Words all = line.size() > 3 ? Words(line.begin() + 2, line.end()) : shell.scope_.parameters;
+    for (const auto& one : all) shell.scan(sizeof one + one.size());
     auto index = static_cast<std::size_t>(std::max<std::int64_t>(whole_number(shell.variable("OPTIND")), 1));
     if (index == 1 && shell.option_at_ == 0) shell.option_at_ = 1;
     auto finish = [&](const std::string& letter, int status) {
@@ -356,7 +366,6 @@ struct Builtins {
   }
 
   static int quiet(Shell& shell, const Words& line) {
-    if (line[0] == "umask" && line.size() == 1) shell.print("0022\n");
     if (line[0] == "ulimit") shell.print("unlimited\n");
     return 0;
   }
@@ -388,7 +397,7 @@ CommandFunction find_builtin(std::string_view name, ShellKind kind) {
                                                                              {"type", Builtins::command},
                                                                              {"getopts", Builtins::getopts},
                                                                              {"let", Builtins::let},
-                                                                             {"umask", Builtins::quiet},
+                                                                             {"umask", play_umask},
                                                                              {"ulimit", Builtins::quiet},
                                                                              {"alias", Builtins::quiet},
                                                                              {"hash", Builtins::quiet},

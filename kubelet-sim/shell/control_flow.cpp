@@ -16,6 +16,7 @@ void Shell::descend() {
 void Shell::play(const ShellNode& node) {
   if (!is_live()) return;
   descend();
+  process_->work(kCommandCost / 10);
   const std::size_t bytes = command_bytes_;
   if (node.kind == ShellNode::Kind::kSimple || node.redirects.empty()) {
     play_block(node);
@@ -79,7 +80,7 @@ void Shell::play_block(const ShellNode& node) {
       play_case(node);
       break;
     case ShellNode::Kind::kFunction:
-      scope_.functions[node.name] = node.parts[0];
+      scope_.functions[node.name] = ShellTree(node.parts[0].get(), [tree = node.parts[0], code = code_](auto*) {});
       status_ = 0;
       break;
   }
@@ -143,11 +144,12 @@ void Shell::play_loop(const ShellNode& node) {
 }
 
 void Shell::play_for(const ShellNode& node) {
-  Words values = scope_.parameters;
+  Words values;
   if (node.is_over_words) {
     values = Expander(*this).fields(node.words);
-  } else if (!values.empty()) {
-    values.erase(values.begin());
+  } else {
+    for (std::size_t i = 1; i < scope_.parameters.size(); ++i)
+      use_memory(sizeof values + values.emplace_back(scope_.parameters[i]).size());
   }
   int status = 0;
   ++loops_;
@@ -166,8 +168,9 @@ void Shell::play_case(const ShellNode& node) {
   std::string text = Expander(*this).text(node.words[0]);
   status_ = 0;
   for (std::size_t i = 0; i < node.patterns.size() && is_live(); ++i) {
-    bool is_match = std::ranges::any_of(
-        node.patterns[i], [&](const ShellWord& word) { return matches_pattern(Expander(*this).pattern(word), text); });
+    bool is_match = std::ranges::any_of(node.patterns[i], [&](const ShellWord& word) {
+      return matches_pattern(Expander(*this).pattern(word), text, process_);
+    });
     if (is_match) return play(*node.parts[i]);
   }
 }

@@ -13,61 +13,68 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 // "{1..5}" and "a{b,c}", as bash has them. Appends the word itself if it is neither.
-void add_braces(const std::string& word, Words& out) {
-  constexpr std::size_t kMost = 10'000;
+void add_braces(Shell& shell, const std::string& word, Words& out, int depth = 0) {
+  shell.use_memory(sizeof word + word.size());
+  if (depth > kMaxNesting) shell.process().run_out_of_memory();
   auto open = word.find('{'), close = word.find('}', open);
   if (open == std::string::npos || close == std::string::npos || word.contains('\\')) return out.push_back(word);
   std::string head = word.substr(0, open), inner = word.substr(open + 1, close - open - 1),
               tail = word.substr(close + 1);
-  Words middle;
+  auto add = [&](std::string_view middle) { add_braces(shell, head + std::string(middle) + tail, out, depth + 1); };
   if (auto dots = inner.find(".."); dots != std::string::npos) {
     int from = 0, to = 0;
     const char* end = inner.data() + inner.size();
     bool is_range = std::from_chars(inner.data(), inner.data() + dots, from).ptr == inner.data() + dots &&
                     std::from_chars(inner.data() + dots + 2, end, to).ptr == end && dots > 0;
-    if (!is_range || static_cast<std::size_t>(std::abs(static_cast<long>(to) - from)) > kMost)
-      return out.push_back(word);
-    for (int i = from; i != to; i += to > from ? 1 : -1) middle.push_back(std::to_string(i));
-    middle.push_back(std::to_string(to));
+    if (!is_range) return out.push_back(word);
+    for (int i = from; i != to; i += to > from ? 1 : -1) add(std::to_string(i));
+    add(std::to_string(to));
   } else {
-    for (auto part : split(inner, ',')) middle.emplace_back(part);
-    if (middle.size() < 2) return out.push_back(word);
-  }
-  for (const auto& one : middle) {
-    if (out.size() < kMost) add_braces(head + one + tail, out);
+    if (!inner.contains(',')) return out.push_back(word);
+    for (auto part : split(inner, ',')) add(part);
   }
 }
 
 // The length of the part at the beginning or the end of `value` that the pattern matches; npos: none.
-std::size_t matching_part(const std::string& value, const std::string& pattern, bool is_at_end, bool is_longest) {
+std::size_t matching_part(Shell& shell, std::string_view value, const std::string& pattern, bool is_at_end,
+                          bool is_longest) {
+  shell.scan(10 + pattern.size());
+  if (!has_wildcards(pattern)) {
+    const std::string text = without_escapes(pattern);
+    return (is_at_end ? value.ends_with(text) : value.starts_with(text)) ? text.size() : std::string::npos;
+  }
+  const bool has_plain_end = !std::string_view("*?]").contains(pattern.back());
   std::size_t size = value.size();
   for (std::size_t i = 0; i <= size; ++i) {
     std::size_t length = is_longest ? size - i : i;
     std::string_view part = std::string_view(value).substr(is_at_end ? size - length : 0, length);
-    if (matches_pattern(pattern, part)) return length;
+    shell.scan(1);
+    if (has_plain_end && !part.ends_with(pattern.back())) continue;
+    if (matches_pattern(pattern, part, &shell.process())) return length;
   }
   return std::string::npos;
 }
 
-std::string without_part(const std::string& value, const std::string& pattern, bool is_at_end, bool is_longest) {
-  std::size_t length = matching_part(value, pattern, is_at_end, is_longest);
+std::string without_part(Shell& shell, const std::string& value, const std::string& pattern, bool is_at_end,
+                         bool is_longest) {
+  std::size_t length = matching_part(shell, value, pattern, is_at_end, is_longest);
   if (length == std::string::npos) return value;
   return is_at_end ? value.substr(0, value.size() - length) : value.substr(length);
 }
 
 // ${X/pattern/text} and ${X//pattern/text}.
-std::string replaced(const std::string& value, const std::string& change, bool is_everywhere) {
+std::string replaced(Shell& shell, const std::string& value, const std::string& change, bool is_everywhere) {
   auto slash = change.find('/');
   std::string pattern = change.substr(0, slash), text = slash == std::string::npos ? "" : change.substr(slash + 1);
   std::string result;
   std::size_t at = 0;
   while (at < value.size()) {
-    std::string rest = value.substr(at);
-    std::size_t length = matching_part(rest, pattern, false, true);
+    std::size_t length = matching_part(shell, std::string_view(value).substr(at), pattern, false, true);
     if (length == 0 || length == std::string::npos) {
       result += value[at++];
       continue;
     }
+    shell.use_memory(text.size());
     result += without_escapes(text);
     at += length;
     if (!is_everywhere) break;
@@ -104,13 +111,13 @@ void Expander::end_field() {
   has_current_ = false;
   Words all;
   if (shell_.kind() == ShellKind::kBash && is_splitting_ && pattern.contains('{')) {
-    add_braces(pattern, all);
+    add_braces(shell_, pattern, all);
   } else {
     all.push_back(std::move(pattern));
   }
   for (const auto& one : all) {
     shell_.use_memory(sizeof(std::string) + one.size());
-    if (is_splitting_ && !shell_.scope().has_no_globs && has_wildcards(one)) {
+    if (is_splitting_ && !shell_.scope().has_no_globs && one.size() <= kMaxPathBytes && has_wildcards(one)) {
       add_files(one);
     } else {
       done_.push_back(one.contains('\\') ? without_escapes(one) : one);
@@ -122,6 +129,7 @@ void Expander::end_field() {
 void Expander::add(const ShellWord& word, bool is_argument) {
   for (const auto& part : word) {
     if (!shell_.is_live()) return;
+    shell_.scan(10 + part.text.size());
     if (part.kind == WordPart::Kind::kVariable) {
       add_variable(part);
     } else if (part.kind == WordPart::Kind::kCommand) {
@@ -145,9 +153,12 @@ void Expander::add_value(std::string_view value, bool is_quoted) {
     has_current_ = true;
     return;
   }
-  std::string separators = shell_.scope().variables.contains("IFS") ? shell_.variable("IFS") : " \t\n";
+  std::string separators =
+      shell_.scope().variables.contains("IFS") ? shell_.variable("IFS").substr(0, kMaxSeparators) : " \t\n";
+  if (!is_splitting_ && !value.contains('\\')) return void(current_ += value);
   bool is_after_space = false;  // a space ended a field, so that a separator after it ends none
   for (char c : value) {
+    shell_.scan(1);
     if (!is_splitting_ || !separators.contains(c)) {
       if (c == '\\' && !is_pattern_) current_ += c;
       current_ += c;
@@ -166,13 +177,14 @@ void Expander::add_value(std::string_view value, bool is_quoted) {
 
 // $@ and $*.
 void Expander::add_parameters(const WordPart& part) {
-  const Words parameters = shell_.scope().parameters;
+  const Words& parameters = shell_.scope().parameters;
   bool is_joined = !is_splitting_ || (part.is_quoted && part.text == "*");
-  std::string separators = shell_.scope().variables.contains("IFS") ? shell_.variable("IFS") : " ";
+  std::string separators =
+      shell_.scope().variables.contains("IFS") ? shell_.variable("IFS").substr(0, kMaxSeparators) : " ";
   for (std::size_t i = 1; i < parameters.size(); ++i) {
     if (i > 1 && is_joined) add_value(part.text == "*" ? separators.substr(0, 1) : " ", true);
     if (i > 1 && !is_joined && has_current_) end_field();
-    shell_.use_memory(parameters[i].size());
+    shell_.use_memory(1 + parameters[i].size());
     add_value(parameters[i], part.is_quoted || is_joined);
   }
 }
@@ -209,12 +221,9 @@ void Expander::add_variable(const WordPart& part) {
 std::string Expander::changed(const WordPart& part, const std::string& value) {
   const std::string& change = part.change;
   std::string pattern = Expander(shell_).pattern(part.argument);
-  // A pattern is tried at each position, which takes long in long texts.
-  constexpr std::size_t kMostTried = 10'000, kTriesPerStep = 2000;
-  if (value.size() > kMostTried) return value;
-  shell_.process().work(kCommandCost * static_cast<std::int64_t>(value.size() * value.size() / kTriesPerStep));
-  if (change[0] == '#' || change[0] == '%') return without_part(value, pattern, change[0] == '%', change.size() == 2);
-  if (change[0] == '/') return replaced(value, pattern, change.size() == 2);
+  if (change[0] == '#' || change[0] == '%')
+    return without_part(shell_, value, pattern, change[0] == '%', change.size() == 2);
+  if (change[0] == '/') return replaced(shell_, value, pattern, change.size() == 2);
   if (change == ":") return substring(value, without_escapes(pattern));
   std::string result = value;
   std::size_t count = change.size() == 2 ? result.size() : std::min<std::size_t>(result.size(), 1);
@@ -243,7 +252,6 @@ std::int64_t Expander::number_of(const std::string& expression) {
 
 // Appends the files and folders whose paths match, or the pattern itself if there are none.
 void Expander::add_files(const std::string& pattern) {
-  constexpr std::size_t kMost = 10'000;
   Words found = {pattern.starts_with('/') ? "/" : ""};
   auto parts = split(pattern, '/');
   for (std::size_t i = 0; i < parts.size() && !found.empty(); ++i) {
@@ -257,8 +265,10 @@ void Expander::add_files(const std::string& pattern) {
         continue;
       }
       for (const auto& name : shell_.names_in(folder.empty() ? "." : folder)) {
-        if (next.size() > kMost || (name.starts_with('.') && parts[i][0] != '.')) continue;
-        if (!matches_pattern(parts[i], name) || (!is_last && !shell_.has_folder(folder + name))) continue;
+        if (name.starts_with('.') && parts[i][0] != '.') continue;
+        if (!matches_pattern(parts[i], name, &shell_.process()) || (!is_last && !shell_.has_folder(folder + name)))
+          continue;
+        shell_.use_memory(sizeof name + folder.size() + name.size());
         next.push_back(folder + name + (is_last ? "" : "/"));
       }
     }

@@ -67,7 +67,7 @@ void Shell::make_assumed_parent(const std::string& path) {
 
 FileResult<StreamPointer> Shell::open(std::string_view path, Process::Open how) {
   if (path.empty()) return std::unexpected(kNoSuchFile);
-  if (how != Process::Open::kRead) make_assumed_parent(absolute(path));
+  if (how != Process::Open::kRead && !find_file(path)) create(path, File::Kind::kRegular);
   auto stream = process_->open(absolute(path), how);
   if (stream || how != Process::Open::kRead || !is_assumed(path)) return stream;
   Pipe unknown;
@@ -90,7 +90,9 @@ bool Shell::write_file(std::string_view path, std::string_view text, Process::Op
 FileResult<FilePointer> Shell::create(std::string_view given, File::Kind kind) {
   const std::string path = absolute(given);
   make_assumed_parent(path);
+  const bool is_masked = kind != File::Kind::kLink && !find_file(path);
   auto file = process_->files->create(path, kind, container().credentials, process_->wall());
+  if (file && is_masked) (*file)->mode = ((*file)->mode | 0666) & ~scope_.umask;
   if (file && kind == File::Kind::kFolder) remember_path(container(), path);
   return file;
 }

@@ -29,14 +29,14 @@ std::string_view signal_name(int number) {
 
 ProcessPointer Shell::fork(std::function<int(Shell&)> body) {
   use_memory(0);
-  process_->work(kScanCost * static_cast<std::int64_t>(scope_bytes_));
+  scan(scope_bytes_ + kTreeBytes * scope_.functions.size());
   Shell copy = *this;
   copy.locals_ = nullptr;
   copy.last_ = nullptr;
   copy.scope_.traps.clear();
   copy.jobs_.clear();
   copy.is_interactive_ = false;
-  copy.command_bytes_ = 0;
+  copy.command_bytes_ = copy.local_bytes_ = 0;
   auto child = process_->fork([shell = std::move(copy), body = std::move(body)](Process& self) mutable {
     shell.process_ = &self;
     shell.use_memory(0);
@@ -59,7 +59,7 @@ int Shell::run_child(const ProcessPointer& child) {
 }
 
 std::string Shell::output_of(ShellTree command) {
-  const int tested = std::exchange(tested_, 0);
+  const int tested = std::exchange(tested_, kind_ == ShellKind::kDash ? 0 : 1);  // only dash keeps `set -e`
   auto child = fork_subshell(std::move(command));
   tested_ = tested;
   Pipe pipe;
@@ -105,6 +105,7 @@ void Shell::play_background(ShellTree command) {
 
 // `id` is that of a process, or "%1" for the first job.
 ProcessPointer Shell::find_job(std::string_view id) const {
+  scan(10 * jobs_.size());
   for (std::size_t i = 0; i < jobs_.size(); ++i) {
     if (id == std::to_string(jobs_[i]->id()) || id == "%" + std::to_string(i + 1)) return jobs_[i];
   }

@@ -1,4 +1,5 @@
-// The patterns of the shell ("*.txt", "[a-z]?") and, for grep, sed and awk, regular expressions. Pure functions.
+// The patterns of the shell ("*.txt", "[a-z]?") and, for grep, sed and awk, regular expressions.
+// Matching can take long, so a process that is given as `payer` uses CPU time for it, and may pause or end meanwhile.
 #pragma once
 #include <memory>
 #include <optional>
@@ -8,8 +9,13 @@
 
 namespace kubeloop::kubelet_sim {
 
+class Process;
+
 // A backslash takes the meaning from the sign that follows.
-bool matches_pattern(std::string_view pattern, std::string_view text);
+bool matches_pattern(std::string_view pattern, std::string_view text, Process* payer = nullptr);
+// Matches a character with the set that begins at `at`, after its "[". Moves `at` behind the set; npos if that has no
+// end. In a regular expression, "!" and the backslash are plain characters.
+bool is_in_set(std::string_view pattern, std::size_t& at, char c, bool is_regular_expression = false);
 // Whether it has signs that stand for other text.
 bool has_wildcards(std::string_view pattern);
 // Puts backslashes before everything that has a meaning in patterns; without_escapes() removes them.
@@ -22,14 +28,17 @@ class RegularExpression {
   struct Range {
     std::size_t from = std::string::npos, to = std::string::npos;  // npos: this group has matched nothing
   };
-  // Nothing if the text is no valid expression, or so large that it could take much time.
-  static std::optional<RegularExpression> parse(const std::string& text, bool is_extended, bool ignores_case);
-  // The whole match and its groups; empty if there is none. `is_first`: `from` is where a line begins.
+  // Nothing if the text is invalid or too large. Without a payer, a search that takes too long finds nothing.
+  static std::optional<RegularExpression> parse(const std::string& text, bool is_extended, bool ignores_case,
+                                                Process* payer = nullptr);
+  // The first and longest match at or after `from`, and nine groups; empty if there is none.
   std::vector<Range> find(const std::string& text, std::size_t from = 0) const;
   bool matches(const std::string& text) const { return !find(text).empty(); }
 
+  struct Program;
+
  private:
-  std::shared_ptr<void> compiled_;  // a regex_t
+  std::shared_ptr<const Program> program_;
 };
 
 }  // namespace kubeloop::kubelet_sim

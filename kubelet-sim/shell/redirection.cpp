@@ -8,7 +8,8 @@
 namespace kubeloop::kubelet_sim {
 
 void Shell::write(int descriptor, std::string_view text) {
-  if (const StreamPointer stream = process_->streams[static_cast<std::size_t>(descriptor)]) write(*stream, text);
+  if (const StreamPointer stream = process_->streams[static_cast<std::size_t>(descriptor)]) return write(*stream, text);
+  scan(100 + text.size());
 }
 
 // A program ends when it cannot write. A shell goes on, and the builtin fails.
@@ -34,9 +35,19 @@ StreamPointer Shell::input() const {
   return process_->streams[0] ? process_->streams[0] : std::make_shared<Stream>();
 }
 
-std::optional<std::string> Shell::read_line() {
-  auto line = process_->read_line(*input());
+std::optional<std::string> Shell::read_line(Stream& stream) {
+  auto line = process_->read_line(stream);
   return line && !line->empty() ? std::move(line) : std::nullopt;
+}
+
+std::string Shell::read(Stream& stream, std::size_t limit) {
+  return limit == 0 ? "" : process_->read(stream, std::min(limit, kPipeBytes)).value_or("");
+}
+
+std::string Shell::read_exactly(Stream& stream, std::size_t bytes) {
+  std::string all;
+  for (std::string piece; !(piece = read(stream, bytes - all.size())).empty();) all += piece;
+  return all;
 }
 
 std::string Shell::read_all(Stream& stream) {
@@ -79,8 +90,11 @@ bool Shell::redirect(const std::vector<Redirect>& redirects) {
 // Returns null after printing why this is impossible.
 StreamPointer Shell::open_target(const std::string& arrow, const std::string& target) {
   using enum Process::Open;
-  if (arrow == "<<") return text_stream(target);
-  if (arrow == "<<<") return text_stream(target + "\n");
+  if (arrow.starts_with("<<")) {
+    const auto file = std::make_shared<File>(File::Kind::kRegular, container().memory(), WallTime());
+    if (!file->set_text(arrow == "<<<" ? target + "\n" : target, WallTime())) process_->run_out_of_memory();
+    return file_stream(file);
+  }
   const auto how = arrow.ends_with(">>") || arrow == "<>" ? kAppend : arrow.starts_with('<') ? kRead : kTruncate;
   const auto stream = open(target, how);
   if (stream) return *stream;

@@ -43,9 +43,11 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
     if (one.is_exported) inherited.variables[key] = ShellVariable{std::move(one.value), true};
   }
   inherited.folder = scope_.folder;
+  inherited.umask = scope_.umask;
   inherited.variables["PWD"] = ShellVariable{scope_.folder, true};
   inherited.parameters = std::move(parameters);
   scope_ = std::move(inherited);
+  count_scope_bytes();
   name_ = scope_.parameters.at(0);
   kind_ = kind_of(name);
   shell_id_ = process_->id();
@@ -60,17 +62,16 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
 }
 
 void Shell::play_text(std::string_view text, bool is_whole_process) {
-  constexpr std::size_t kTreeBytes = 100;  // for each byte of a script
-  const std::size_t before = command_bytes_, functions = scope_.functions.size();
-  use_memory(text.size() * kTreeBytes);
-  process_->work(10 * kScanCost * std::ssize(text));
+  const auto outer = std::exchange(code_, std::make_shared<Allocation>(container().memory()));
+  if (!code_->resize(text.size() * kTreeBytes)) process_->run_out_of_memory();
+  process_->work(40 * kScanCost * std::ssize(text));
   const ParsedScript script = parse_script(text, kind_);
   const bool is_valid = !script.is_too_deep && script.unexpected.empty();
   for (const auto& line : script.lines) {
-    is_whole_process&& is_valid&& line == script.lines.back() ? play_last(*line) : play(*line);
+    const bool is_last = is_whole_process && is_valid && line == script.lines.back();
+    is_last ? play_last(*line) : play(*line);
   }
-  command_bytes_ = before;
-  if (scope_.functions.size() > functions) code_bytes_ += text.size() * kTreeBytes;
+  code_ = outer;
   if (script.is_too_deep) abort("the script is nested too deeply");
   if (!is_valid) report_syntax(script);
 }
@@ -81,14 +82,15 @@ void Shell::play_input() {
   is_interactive_ = input()->is_terminal;
   process_->handled[SIGINT] = is_interactive_;
   std::string text;
-  while (is_live() && text.size() < kMaxCommandBytes) {
+  while (is_live()) {
     if (is_interactive_) write(2, text.empty() ? prompt() : "> ");
     process_->is_interruptible = true;
     const auto line = process_->read_line(*input());
     process_->is_interruptible = false;
     if (line && line->empty()) break;
     text = line ? text + *line : "";
-    process_->work(10 * kScanCost * std::ssize(text));
+    process_->work(40 * kScanCost * std::ssize(text));
+    if (text.size() >= kMaxCommandBytes) return abort("the command is too long");
     if (text.ends_with("\\\n") || parse_script(text, kind_).is_unfinished) continue;
     run_traps();
     play_text(std::exchange(text, ""));
@@ -137,8 +139,13 @@ bool Shell::take_step() {
 
 void Shell::use_memory(std::size_t bytes) {
   command_bytes_ += bytes;
-  process_->hold(scope_bytes_ + code_bytes_ + command_bytes_);
+  process_->hold(scope_bytes_ + local_bytes_ + command_bytes_);
   process_->work(kScanCost * static_cast<std::int64_t>(bytes));
+}
+
+void Shell::set_memory(std::size_t bytes) {
+  command_bytes_ = bytes;
+  use_memory(0);
 }
 
 void Shell::assign(const std::string& name, std::string value) {
@@ -154,6 +161,8 @@ void Shell::count_scope_bytes() {
   scope_bytes_ = added_bytes_ = 0;
   for (const auto& [name, one] : scope_.variables) scope_bytes_ += kVariableBytes + name.size() + one.value.size();
   for (const auto& parameter : scope_.parameters) scope_bytes_ += kVariableBytes + parameter.size();
+  for (const auto& trap : scope_.traps) scope_bytes_ += trap.second.size();
+  scan(scope_.variables.size() + scope_.parameters.size());
   use_memory(0);
 }
 
@@ -186,7 +195,8 @@ std::string Shell::variable(std::string_view name) const {
     for (char c : name.substr(0, 5)) number = number * 10 + static_cast<std::size_t>(c - '0');
     return number < scope_.parameters.size() ? scope_.parameters[number] : "";
   }
-  if (auto it = scope_.variables.find(name); it != scope_.variables.end()) return it->second.value;
+  if (auto it = scope_.variables.find(name); it != scope_.variables.end())
+    return scan(it->second.value.size() / 10), it->second.value;
   if (name == "?") return std::to_string(status_);
   if (name == "#") return std::to_string(scope_.parameters.size() - 1);
   if (name == "$") return std::to_string(shell_id_);

@@ -31,6 +31,7 @@ struct ShellScope {
   std::map<int, std::string> traps;  // by signal; 0: EXIT
   Words parameters;
   std::string folder = "/";
+  int umask = 022;
   bool stops_at_errors = false, stops_at_unset = false, shows_commands = false, has_no_globs = false,
        fails_with_any = false, exports_all = false;  // set -e, -u, -x, -f, -o pipefail, -a
 };
@@ -59,6 +60,10 @@ class Shell {
   bool take_step();
   // Counts bytes that the present command keeps until it ends. Too many end the container.
   void use_memory(std::size_t bytes);
+  // The same for a program that also frees memory: says how much it keeps in all.
+  void set_memory(std::size_t bytes);
+  // Uses the CPU time for looking at so many bytes.
+  void scan(std::size_t bytes) const { process_->work(kScanCost * static_cast<std::int64_t>(bytes)); }
 
   // Running commands (simple_command.cpp, jobs.cpp). All return the exit code.
   // Runs a builtin or a function, or waits for a program in a new process.
@@ -80,7 +85,12 @@ class Shell {
   // Prints an error and returns the exit code.
   int fail(std::string_view text, int code = 1);
   // With its line break, if it has one. Nothing at the end of the input.
-  std::optional<std::string> read_line();
+  std::optional<std::string> read_line() { return read_line(*input()); }
+  std::optional<std::string> read_line(Stream& stream);
+  // The next piece; empty at the end.
+  std::string read(Stream& stream, std::size_t limit = kPipeBytes);
+  // Fewer bytes only at the end.
+  std::string read_exactly(Stream& stream, std::size_t bytes);
   std::string read_all() { return read_all(*input()); }
   std::string read_all(Stream& stream);
   StreamPointer input() const;
@@ -183,8 +193,9 @@ class Shell {
   bool has_write_error_ = false;
   std::vector<ProcessPointer> jobs_;
 
-  std::size_t scope_bytes_ = 0, added_bytes_ = 0;   // of the variables when they were last counted, and since then
-  std::size_t code_bytes_ = 0, command_bytes_ = 0;  // of functions, and of the commands that run
+  std::size_t scope_bytes_ = 0, added_bytes_ = 0;    // of the variables when they were last counted, and since then
+  std::size_t local_bytes_ = 0, command_bytes_ = 0;  // of the values that `local` hides, and of the commands that run
+  std::shared_ptr<Allocation> code_;                 // for the tree of the present script; its functions keep it
 };
 
 // "SIGTERM", "TERM" and "15" -> 15; "EXIT" -> 0. Nothing for other texts.

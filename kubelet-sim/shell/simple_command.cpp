@@ -23,6 +23,24 @@ std::string quoted_word(const std::string& word) {
   return is_plain ? word : "'" + word + "'";
 }
 
+bool is_too_long_for_linux(const Words& line) {
+  constexpr std::size_t kMaxArgumentBytes = 128 << 10, kMaxLineBytes = 2 << 20;
+  std::size_t bytes = 0;
+  return std::ranges::any_of(line, [&](const auto& word) {
+    return word.size() > kMaxArgumentBytes || (bytes += word.size() + 1 + sizeof(char*)) > kMaxLineBytes;
+  });
+}
+
+// Each child gets a copy of it, which no limit counts.
+Words shortened_for_ps(const Words& line) {
+  constexpr std::size_t kMaxShownBytes = 4096;
+  Words shown;
+  for (std::size_t bytes = 0; shown.size() < line.size() && bytes < kMaxShownBytes; bytes += sizeof(std::string)) {
+    bytes += shown.emplace_back(line[shown.size()].substr(0, kMaxShownBytes - bytes)).size();
+  }
+  return shown;
+}
+
 // Where a program is: one of the image, or a file. `search` is $PATH. Empty if there is none.
 std::string locate_program(const Container& container, FileSystem& files, std::string_view name,
                            std::string_view folder, std::string_view search) {
@@ -86,6 +104,7 @@ void Shell::play_simple(const ShellNode& node) {
     if (scope_.shows_commands) shown += name + "=" + quoted_word(value) + " ";
     if (!line.empty()) {
       auto old = scope_.variables.find(name);
+      use_memory(variable(name).size());
       changed.emplace_back(name, old == scope_.variables.end() ? std::nullopt : std::optional(old->second));
     }
     assign(name, std::move(value));
@@ -119,17 +138,20 @@ int Shell::call_function(ShellTree function, const Words& line) {
   Locals locals;
   auto* outer = std::exchange(locals_, &locals);
   int loops = std::exchange(loops_, 0);
+  const std::size_t local_bytes = local_bytes_;
   status_ = 0;
   play(*function);
   if (jump_ == Jump::kReturn) jump_ = Jump::kNone;
   loops_ = loops;
   locals_ = outer;
+  local_bytes_ = local_bytes;
   restore(locals);
   scope_.parameters = std::move(parameters);
   return status_;
 }
 
 std::string Shell::program_path(std::string_view name) const {
+  scan(100 + name.size());
   return locate_program(container(), *process_->files, name, scope_.folder, variable("PATH"));
 }
 
@@ -168,7 +190,8 @@ int Shell::exec(const Words& line) {
   if (script && (script->is_folder() || !is_executable(path))) {
     return fail(fmt::format("{}{}: {}", error_prefix(), name, kDenied), 126);
   }
-  process_->line = line;
+  if (is_too_long_for_linux(line)) return fail(fmt::format("{}{}: Argument list too long", error_prefix(), name), 126);
+  process_->line = shortened_for_ps(line);
   process_->handled.reset();
   process_->pending.reset();
   scope_.traps.clear();
@@ -206,6 +229,7 @@ int Shell::run_without_functions(const Words& line) {
 }
 
 std::int64_t Shell::calculated(std::string_view expression) {
+  scan(10 * expression.size());
   ArithmeticVariables variables;
   variables.get = [this](std::string_view name) { return variable(name); };
   variables.set = [this](const std::string& name, std::int64_t value) { assign(name, std::to_string(value)); };

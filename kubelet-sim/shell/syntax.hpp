@@ -74,6 +74,8 @@ struct ParsedScript {
 ParsedScript parse_script(std::string_view text, ShellKind kind);
 
 inline constexpr int kMaxNesting = 200;
+inline constexpr std::size_t kMaxSeparators = 256;  // in $IFS
+inline constexpr std::size_t kTreeBytes = 100;      // the memory of a parsed script, for each byte of its text
 
 bool is_name_character(char c);  // of a variable
 

@@ -1,8 +1,8 @@
-// Tests the shell that plays the commands of simulated containers: its output and exit codes are those that the real
-// dash gave (tests/golden/shell/scripts.tsv, which record_shell writes).
+// Compares the simulated shell with the dash and the busybox of this machine, and tests what cannot be compared.
+// The scripts of tests/golden/shell/scripts.txt really run here: they must change nothing outside their folder.
 #include <doctest/doctest.h>
 
-#include <fstream>
+#include <filesystem>
 
 #include "libs/base/text.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
@@ -15,32 +15,87 @@ std::string script_output(const std::string& image, const std::string& script, c
   return PodBench(pod_with_script(script, image, shell)).run_for(1min).log();
 }
 
-// "\n", "\t" and "\\" as the signs that they mean.
-std::string column(std::string_view text) {
-  std::string result;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    bool is_escape = text[i] == '\\' && i + 1 < text.size();
-    if (is_escape) ++i;
-    result += !is_escape ? text[i] : text[i] == 'n' ? '\n' : text[i] == 't' ? '\t' : text[i];
+// `programs` is the $PATH of the real shell. Scripts that begin with `skipped` are only for the other shell.
+void compare_scripts(const std::string& image, const std::string& programs, std::string_view skipped) {
+  const std::string all = tests::read_text(source_folder() + "/tests/golden/shell/scripts.txt");
+  const std::string separator = "\n----\n";
+  int count = 0;
+  for (std::size_t at = 0; at < all.size();) {
+    const std::string script = all.substr(at, all.find(separator, at) - at);
+    at += script.size() + separator.size();
+    if (script.starts_with(skipped)) continue;
+    const tests::TemporaryFolder folder;
+    const auto real = tests::run_command({"env", "-i", "--default-signal", "-C", folder.path(), "PATH=" + programs,
+                                          "HOME=" + folder.path(), "TMPDIR=" + folder.path(), "HOSTNAME=pod-0",
+                                          "TZ=UTC", "sh", "-c", "umask 022; " + script});
+    PodBench bench(pod_with_script(script, image));
+    INFO(script);
+    CHECK(bench.run_for(1min).fate() != "runs");
+    CHECK(fmt::format("{}[{}]", bench.printed(), bench.record().exit_code) ==
+          fmt::format("{}[{}]", real.out, real.code));
+    ++count;
   }
-  return result;
+  CHECK(count >= 420);
 }
 
 }  // namespace
 
 TEST_CASE("scripts print what they print in dash, and end with the same code") {
-  std::ifstream table(std::string(source_folder()) + "/tests/golden/shell/scripts.tsv");
-  int count = 0;
-  for (std::string row; std::getline(table, row); ++count) {
-    auto columns = split(row, '\t');
-    REQUIRE(columns.size() == 3);
-    std::string script = column(columns[0]);
-    PodBench bench(pod_with_script(script, "debian"));
-    CHECK_MESSAGE(bench.run_for(1min).fate() != "runs", script);
-    CHECK_MESSAGE(std::to_string(bench.record().exit_code) == std::string(columns[1]), script);
-    CHECK_MESSAGE(bench.printed() == column(columns[2]), script);
-  }
-  CHECK(count >= 250);
+  const tests::TemporaryFolder programs;
+  std::filesystem::create_symlink("/bin/dash", programs.path() + "/sh");
+  std::filesystem::create_symlink("/usr/bin/mawk", programs.path() + "/awk");
+  compare_scripts("debian", programs.path() + ":/usr/bin:/bin", "# busybox only");
+}
+
+TEST_CASE("scripts print what they print in busybox, and end with the same code") {
+  const tests::TemporaryFolder programs;
+  REQUIRE(tests::run_command({"/bin/busybox", "--install", "-s", programs.path()}).code == 0);
+  compare_scripts("busybox", programs.path(), "# dash only");
+}
+
+TEST_CASE("more bytes than a container may keep pass through a pipe") {
+  const std::size_t bytes = kMaxMemoryBytes + 1;
+  CHECK(
+      script_output(
+          "busybox",
+          fmt::format(
+              "head -c {} /dev/zero | cat | dd status=none | tee f | tail -c 3 | wc -c; tar cf - f | tar xOf - | wc -c",
+              bytes)) == fmt::format("3\n{}\n", bytes));
+}
+
+TEST_CASE("each line of a followed file passes all filters at once") {
+  CHECK(script_output("busybox", "echo a > f; tail -f f | sed s/a/b/ | grep b | tr b c | awk '{print $1 NR}'") ==
+        "c1\n");
+}
+
+TEST_CASE("programs that only print, sleep and exit are run") {
+  CHECK(script_output("perl", "perl -Mbignum=bpi -wle 'print bpi(12)'") == "3.14159265359\n");
+  CHECK(script_output("node", "node -e 'console.log(\"a; b\"); process.exit(3)'; echo $?") == "a; b\n3\n");
+  CHECK(script_output("python", "import time\nwhile True:\n  print('hi', flush=True)\n  time.sleep(40)", "python") ==
+        "hi\nhi\n");
+  CHECK(script_output("python", "print('a' * 3)", "python").contains("not simulated"));
+}
+
+TEST_CASE("commands show the users, mounts and processes of their container") {
+  PodBench bench(
+      pod_of("{image: nginx, command: [sleep, '99'], env: [{name: A, value: b}]}, {image: busybox, command: [sleep, "
+             "'98'], volumeMounts: [{name: v, mountPath: /v}], securityContext: {runAsUser: 33}}",
+             "shareProcessNamespace: true, volumes: [{name: v}], securityContext: {fsGroup: 2000}"));
+  CHECK(bench.exec("cd /v; echo a > f; ls -l; du -sh; chown 0 f") ==
+        "total 4\n-rw-r--r--    1 www-data 2000             2 Jan  1 00:00 f\n8.0K\t.\nchown: f: Operation not "
+        "permitted\n");
+  CHECK(bench.exec("cd /proc/7; xargs -0 < cmdline; tr '\\0' '\\n' < environ | grep ^A; ls root/etc/nginx/conf.d") ==
+        "sleep 99\nA=b\ndefault.conf\n");
+  CHECK(bench.exec("mount | grep ' /v'; df -h /v/f | awk 'END {print $2, $NF}'") ==
+        "/dev/vda1 on /v type ext4 (rw,relatime)\n256.0M /v\n");
+  CHECK(bench.exec("top -bn1").contains("sleep 98"));
+  CHECK(bench.exec("watch -t -n 0.6 echo a") == "a\na\n");
+  CHECK(bench.output_of(*bench.session({"ls", "/proc/self/fd"}, true, true)) == "0  1  2\r\n");
+  CHECK(script_output("nginx", "echo '$A ${A}x $uri' | A=1 envsubst '${A}'") == "1 1x $uri\n");
+}
+
+TEST_CASE("an argument of printf cannot become a format of the C library") {
+  CHECK(script_output("busybox", "printf '%*d' 's%n%' 7") == "7");
 }
 
 TEST_CASE("errors have the words of the image's own shell") {

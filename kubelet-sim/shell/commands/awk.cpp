@@ -7,45 +7,12 @@
 #include <unordered_map>
 
 #include "kubelet-sim/shell/commands/awk_syntax.hpp"
+#include "kubelet-sim/shell/commands/awk_value.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
-#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// A text, a number, or a text from the input that looks like a number and is compared as one.
-struct AwkValue {
-  std::string text;
-  double number = 0;
-  bool is_number = false, is_input = false;
-
-  AwkValue() = default;
-  AwkValue(double value) : number(value), is_number(true) {}
-  AwkValue(std::string value) : text(std::move(value)) {}
-
-  static AwkValue from_input(std::string value) {
-    AwkValue result(std::move(value));
-    result.is_input = true;
-    return result;
-  }
-  double as_number() const { return is_number ? number : std::strtod(text.c_str(), nullptr); }
-  std::string as_text() const {
-    if (!is_number) return text;
-    bool is_whole = std::abs(number) < 1e16 && number == std::floor(number);
-    return is_whole ? std::to_string(static_cast<std::int64_t>(number)) : fmt::format("{:.6g}", number);
-  }
-  bool looks_like_number() const {
-    if (is_number) return true;
-    if (!is_input) return false;
-    char* end = nullptr;
-    std::strtod(text.c_str(), &end);
-    if (end == text.c_str()) return false;
-    while (is_space(*end)) ++end;
-    return *end == '\0';
-  }
-  bool is_true() const { return looks_like_number() ? as_number() != 0 : !text.empty(); }
-};
 
 class AwkRun {
  public:
@@ -56,6 +23,9 @@ class AwkRun {
     variables_["ORS"] = AwkValue("\n");
     variables_["NR"] = AwkValue(0.0);
     variables_["NF"] = AwkValue(0.0);
+    for (const auto& [name, one] : shell.scope().variables) {
+      if (one.is_exported) arrays_["ENVIRON"][name] = AwkValue::from_input(one.value);
+    }
   }
 
   void set(const std::string& name, std::string value) {
@@ -66,13 +36,9 @@ class AwkRun {
     run_rules(AwkRule::When::kBegin);
     bool reads = std::ranges::any_of(program_.rules, [](const auto& one) { return one.when != AwkRule::When::kBegin; });
     int status = 0;
-    if (reads && jump_ != Jump::kExit) {
-      status = for_each_line(shell_, line, files, [&](std::string&& text, bool /*has_end*/) {
-        if (jump_ == Jump::kExit || steps_ > kMostSteps) return;
-        variables_["NR"] = AwkValue(variables_["NR"].as_number() + 1);
-        set_line(std::move(text));
-        run_rules(AwkRule::When::kAlways);
-      });
+    for (const auto& file : files.empty() ? Words{"-"} : files) {
+      variables_["FILENAME"] = AwkValue(file);
+      if (reads) status |= for_each_input(shell_, line, {file}, [&](Stream& stream) { read(stream); });
     }
     if (jump_ == Jump::kExit) jump_ = Jump::kNone;
     if (shell_.is_live()) run_rules(AwkRule::When::kEnd);
@@ -82,11 +48,44 @@ class AwkRun {
  private:
   enum class Jump { kNone, kNext, kBreak, kContinue, kExit };
   using Kind = AwkNode::Kind;
-  static constexpr int kMostSteps = 300'000;
-  static constexpr std::size_t kMostText = 1 << 20;
+  static constexpr std::size_t kValueBytes = 120;  // beside its name and text
+
+  void read(Stream& stream) {
+    for (double number = 1; jump_ != Jump::kExit; ++number) {
+      auto text = shell_.read_line(stream);
+      if (!text) return;
+      if (text->ends_with('\n')) text->pop_back();
+      variables_["NR"] = AwkValue(variables_["NR"].as_number() + 1);
+      variables_["FNR"] = AwkValue(number);
+      set_line(std::move(*text));
+      run_rules(AwkRule::When::kAlways);
+    }
+  }
+
+  // Pays for a new value. It counts as memory until count_memory() finds that it is gone.
+  void pay(std::size_t bytes) {
+    added_bytes_ += kValueBytes + bytes;
+    shell_.scan(20 + bytes / 10);
+    shell_.set_memory(kept_bytes_ + added_bytes_);
+  }
+
+  void count_memory() {
+    if (added_bytes_ < kept_bytes_ / 2 + kPipeBytes) return;
+    kept_bytes_ = added_bytes_ = 0;
+    auto count = [&](const auto& values) {
+      for (const auto& [name, one] : values) kept_bytes_ += kValueBytes + name.size() + one.text.capacity();
+    };
+    count(variables_);
+    for (const auto& array : arrays_) count(array.second);
+  }
+
+  [[noreturn]] void refuse(const std::string& name) {
+    shell_.process().exit(shell_.fail("kubeloop: awk: " + name + " is not simulated", 2));
+  }
 
   void run_rules(AwkRule::When when) {
     for (std::size_t i = 0; i < program_.rules.size() && jump_ == Jump::kNone; ++i) {
+      count_memory();
       const auto& rule = program_.rules[i];
       bool is_for_lines = rule.when != AwkRule::When::kBegin && rule.when != AwkRule::When::kEnd;
       if (is_for_lines ? when != AwkRule::When::kAlways : when != rule.when) continue;
@@ -110,27 +109,28 @@ class AwkRun {
     variables_["NF"] = AwkValue(static_cast<double>(fields_.size() - 1));
   }
 
-  static Words parts_of(const std::string& text, const std::string& separator) {
+  Words parts_of(const std::string& text, const std::string& separator) {
     Words parts;
+    auto add = [&](std::size_t from, std::size_t to) { pay(parts.emplace_back(text.substr(from, to - from)).size()); };
     if (separator == " ") {
       for (std::size_t at = 0; at < text.size();) {
         while (at < text.size() && is_space(text[at])) ++at;
         std::size_t end = at;
         while (end < text.size() && !is_space(text[end])) ++end;
-        if (end > at) parts.push_back(text.substr(at, end - at));
+        if (end > at) add(at, end);
         at = end;
       }
     } else if (text.empty()) {
       return parts;
-    } else if (separator.size() == 1 && separator != "|" && separator != "\\") {
-      for (auto part : split(text, separator[0])) parts.emplace_back(part);
+    } else if (separator.size() == 1) {
+      for (std::size_t at = 0; at <= text.size(); at += parts.back().size() + 1) add(at, text.find(separator[0], at));
     } else {
-      auto expression = RegularExpression::parse(separator == "|" ? "\\|" : separator, true, false);
+      auto expression = RegularExpression::parse(separator, true, false, &shell_.process());
       std::size_t at = 0;
       while (expression) {
         auto found = expression->find(text, at);
         if (found.empty() || found[0].to == found[0].from) break;
-        parts.push_back(text.substr(at, found[0].from - at));
+        add(at, found[0].from);
         at = found[0].to;
       }
       parts.push_back(text.substr(at));
@@ -139,7 +139,9 @@ class AwkRun {
   }
 
   void run(const AwkNode& node) {
-    if (jump_ != Jump::kNone || ++steps_ > kMostSteps || !shell_.is_live()) return;
+    if (jump_ != Jump::kNone) return;
+    count_memory();
+    pay(0);
     switch (node.kind) {
       case Kind::kBlock:
         for (const auto& part : node.parts) run(*part);
@@ -164,8 +166,8 @@ class AwkRun {
         break;
       case Kind::kForIn: {
         Words keys;
-        for (const auto& [key, one] : arrays_[node.parts[0]->text]) keys.push_back(key);
-        std::ranges::stable_sort(keys, {}, [](const std::string& key) { return std::strtod(key.c_str(), nullptr); });
+        for (const auto& [key, one] : arrays_[node.parts[0]->text]) shell_.scan(keys.emplace_back(key).size());
+        std::ranges::stable_sort(keys, {}, [&](const std::string& key) { return shell_.scan(5), whole_number(key); });
         for (const auto& key : keys) {
           variables_[node.text] = AwkValue::from_input(key);
           run(*node.parts[1]);
@@ -181,7 +183,7 @@ class AwkRun {
         }
         break;
       case Kind::kJump:
-        if (!node.parts.empty()) exit_code_ = static_cast<int>(value(*node.parts[0]).as_number()) & 0xff;
+        if (!node.parts.empty()) exit_code_ = static_cast<int>(whole_number(value(*node.parts[0]).as_text()) & 0xff);
         jump_ = node.text == "next"    ? Jump::kNext
                 : node.text == "exit"  ? Jump::kExit
                 : node.text == "break" ? Jump::kBreak
@@ -194,33 +196,44 @@ class AwkRun {
 
   bool leaves_loop() {
     if (jump_ == Jump::kContinue) jump_ = Jump::kNone;
-    if (jump_ == Jump::kNone) return steps_ > kMostSteps;
+    if (jump_ == Jump::kNone) return false;
     if (jump_ == Jump::kBreak) jump_ = Jump::kNone;
     return true;
   }
 
+  std::string formatted(const AwkNode& node) {
+    std::vector<AwkValue> values;
+    for (const auto& part : node.parts) values.push_back(value(*part));
+    return format_awk_values(values);
+  }
+
+  std::string output_separator() { return value(AwkNode{Kind::kVariable, "OFS"}).as_text(); }
+
   void print(const AwkNode& node) {
     std::string text;
     if (node.text == "printf") {
-      Words arguments;
-      for (const auto& part : node.parts) arguments.push_back(value(*part).as_text());
-      if (!arguments.empty()) text = format_text(arguments[0], {arguments.begin() + 1, arguments.end()}, true).text;
+      text = formatted(node);
     } else {
       if (node.parts.empty()) text = fields_[0];
       for (std::size_t i = 0; i < node.parts.size(); ++i) {
-        text += (i > 0 ? variables_["OFS"].as_text() : "") + value(*node.parts[i]).as_text();
+        text += (i > 0 ? output_separator() : "") + value(*node.parts[i]).as_text();
       }
       text += variables_["ORS"].as_text();
     }
     if (!node.target) return shell_.print(text);
     std::string file = value(*node.target).as_text();
     if (file == "/dev/stderr") return shell_.write(2, text);
-    if (written_.insert(file).second) shell_.write_file(file, "");
-    shell_.append_file(file, text);
+    const bool truncates = !node.appends && written_.insert(shell_.absolute(file)).second;
+    if (!(truncates ? shell_.write_file(file, text) : shell_.append_file(file, text))) shell_.process().exit(2);
   }
 
   AwkValue value(const AwkNode& node) {
-    if (++steps_ > kMostSteps) return AwkValue();
+    AwkValue result = evaluate(node);
+    pay(result.text.size());
+    return result;
+  }
+
+  AwkValue evaluate(const AwkNode& node) {
     switch (node.kind) {
       case Kind::kNumber:
         return AwkValue(node.number);
@@ -229,6 +242,7 @@ class AwkRun {
       case Kind::kExpression:
         return AwkValue(node.expression->matches(fields_[0]) ? 1.0 : 0.0);
       case Kind::kVariable:
+        if (node.text == "getline" || node.text == "function") refuse(node.text);
         return variables_[node.text];
       case Kind::kElement:
         return arrays_[node.text][value(*node.parts[0]).as_text()];
@@ -284,11 +298,7 @@ class AwkRun {
       return AwkValue(matches(*node.parts[1], left.as_text()) == (sign == "~") ? 1.0 : 0.0);
     }
     AwkValue right = value(*node.parts[1]);
-    if (sign == " ") {
-      std::string text = left.as_text() + right.as_text();
-      if (text.size() > kMostText) steps_ = kMostSteps;
-      return AwkValue(std::move(text));
-    }
+    if (sign == " ") return AwkValue(left.as_text() + right.as_text());
     if (!std::string_view("<=>!").contains(sign[0])) {
       return AwkValue(calculated(left.as_number(), sign[0], right.as_number()));
     }
@@ -308,7 +318,7 @@ class AwkRun {
 
   std::optional<RegularExpression> expression_of(const AwkNode& node) {
     if (node.kind == Kind::kExpression) return node.expression;
-    return RegularExpression::parse(value(node).as_text(), true, false);
+    return RegularExpression::parse(value(node).as_text(), true, false, &shell_.process());
   }
 
   bool matches(const AwkNode& node, const std::string& text) {
@@ -324,15 +334,14 @@ class AwkRun {
     } else if (target.kind == Kind::kField) {
       constexpr double kMostFields = 10'000;
       double position = value(*target.parts[0]).as_number();
-      if (position < 0 || position > kMostFields) return;
+      if (!(position >= 0 && position <= kMostFields)) refuse(fmt::format("field {}", position));
       auto index = static_cast<std::size_t>(position);
       if (index == 0) return set_line(value_now.as_text());
       if (index >= fields_.size()) fields_.resize(index + 1);
       fields_[index] = value_now.as_text();
       variables_["NF"] = AwkValue(static_cast<double>(fields_.size() - 1));
       fields_[0].clear();
-      for (std::size_t i = 1; i < fields_.size(); ++i)
-        fields_[0] += (i > 1 ? variables_["OFS"].as_text() : "") + fields_[i];
+      for (std::size_t i = 1; i < fields_.size(); ++i) fields_[0] += (i > 1 ? output_separator() : "") + fields_[i];
     }
   }
 
@@ -363,11 +372,7 @@ class AwkRun {
       });
       return AwkValue(std::move(result));
     }
-    if (name == "sprintf") {
-      Words arguments;
-      for (std::size_t i = 1; i < node.parts.size(); ++i) arguments.push_back(text(i));
-      return AwkValue(format_text(text(0), arguments, true).text);
-    }
+    if (name == "sprintf") return AwkValue(formatted(node));
     if (name == "split" && node.parts.size() > 1) {
       auto& array = arrays_[node.parts[1]->text];
       std::string separator = node.parts.size() < 3                      ? variables_["FS"].as_text()
@@ -392,7 +397,13 @@ class AwkRun {
     if (name == "log") return AwkValue(std::log(number(0)));
     if (name == "sin") return AwkValue(std::sin(number(0)));
     if (name == "cos") return AwkValue(std::cos(number(0)));
-    return AwkValue();
+    if (name == "atan2") return AwkValue(std::atan2(number(0), number(1)));
+    if (name == "rand") return AwkValue(static_cast<double>(shell_.container().rng.below(1 << 30)) / (1 << 30));
+    if (name == "systime") return AwkValue::from_input(format_date(shell_.process().wall(), "%s"));
+    if (name == "strftime" && node.parts.size() == 1) return AwkValue(format_date(shell_.process().wall(), text(0)));
+    if (name == "system") return AwkValue(shell_.run({"sh", "-c", text(0)}) * 1.0);
+    if (name != "srand" && name != "fflush" && name != "close") refuse(name);
+    return AwkValue(0.0);
   }
 
   double replaced(const AwkNode& node, bool is_everywhere) {
@@ -401,13 +412,15 @@ class AwkRun {
     std::string whole = node.parts.size() > 2 ? value(*node.parts[2]).as_text() : fields_[0];
     double count = 0;
     std::size_t at = 0;
-    while (expression && at <= whole.size() && result.size() < kMostText) {
+    while (expression && at <= whole.size()) {
+      pay(text.size());
       auto found = expression->find(whole, at);
       if (found.empty()) break;
       auto [from, to] = found[0];
       result += whole.substr(at, from - at);
       for (std::size_t i = 0; i < text.size(); ++i) {
         if (text[i] == '&') {
+          pay(to - from);
           result += whole.substr(from, to - from);
         } else {
           if (text[i] == '\\' && i + 1 < text.size() && text[i + 1] == '&') ++i;
@@ -440,7 +453,8 @@ class AwkRun {
   Words fields_ = {""};
   std::set<std::string> written_;
   Jump jump_ = Jump::kNone;
-  int exit_code_ = 0, steps_ = 0;
+  int exit_code_ = 0;
+  std::size_t kept_bytes_ = 0, added_bytes_ = 0;
 };
 
 }  // namespace
@@ -453,7 +467,8 @@ int play_awk(Shell& shell, const Words& line) {
     text = files[0];
     files.erase(files.begin());
   }
-  AwkProgram program = parse_awk(text);
+  shell.use_memory(text.size() * kTreeBytes);
+  AwkProgram program = parse_awk(text, shell.process());
   if (!program.error.empty()) return shell.fail(fmt::format("{}: {}", line[0], program.error), 2);
   AwkRun run(shell, program);
   if (options.has('F')) run.set("FS", options.value('F'));

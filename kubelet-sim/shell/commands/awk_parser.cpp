@@ -13,7 +13,7 @@ namespace {
 
 class AwkParser {
  public:
-  explicit AwkParser(std::string_view text) : text_(text) {}
+  AwkParser(std::string_view text, Process& process) : process_(process), text_(text) {}
 
   AwkProgram run() {
     AwkProgram program;
@@ -30,11 +30,13 @@ class AwkParser {
   using Kind = AwkNode::Kind;
   using Node = std::shared_ptr<AwkNode>;
 
-  static Node make(Kind kind, std::string_view text = "", std::vector<AwkTree> parts = {}) {
+  Node make(Kind kind, std::string_view text = "", std::vector<AwkTree> parts = {}) {
     auto node = std::make_shared<AwkNode>();
     node->kind = kind;
     node->text = text;
-    node->parts = std::move(parts);
+    for (const auto& part : parts) node->height = std::max(node->height, part->height + 1);
+    if (node->height > kMaxNesting) fail("too deep");
+    if (error_.empty()) node->parts = std::move(parts);
     return node;
   }
 
@@ -163,7 +165,8 @@ class AwkParser {
         } while (take(","));
       }
     }
-    if (take(">>") || take(">")) node->target = expression();
+    node->appends = take(">>");
+    if (node->appends || take(">")) node->target = expression();
     is_printing_ = false;
     return node;
   }
@@ -277,16 +280,18 @@ class AwkParser {
     }
     if (take("$")) {
       bool is_step = is_at("++") || is_at("--");
-      return make(Kind::kField, "", {is_step || is_at("-") ? unary() : primary()});
+      return make(Kind::kField, "", {is_step || is_at("-") || is_at("$") ? unary() : primary()});
     }
     if (c == '"' || c == '/') return quoted(c);
     if (is_digit(c) || c == '.') {
-      std::string rest(text_.substr(at_, 40));
+      std::string rest(text_.substr(at_, text_.find_first_not_of("0123456789.", at_) - at_));
+      rest += text_.substr(at_ + rest.size(), sizeof "e+308");
       char* end = nullptr;
       Node number = make(Kind::kNumber);
       number->number = std::strtod(rest.c_str(), &end);
       if (end == rest.c_str()) fail("syntax error");
-      at_ += static_cast<std::size_t>(end - rest.c_str());
+      number->text.assign(rest.data(), end);
+      at_ += number->text.size();
       return number;
     }
     std::string name = take_name();
@@ -298,7 +303,7 @@ class AwkParser {
       ++at_;
       Node call = make(Kind::kCall, name);
       while (error_.empty() && !take(")")) {
-        call->parts.push_back(expression());
+        call->height = std::max(call->height, call->parts.emplace_back(expression())->height + 1);
         if (!is_at(")") && !take(",")) fail("expected )");
       }
       return call;
@@ -336,7 +341,7 @@ class AwkParser {
     ++at_;
     if (end == '"') return make(Kind::kText, with_escapes(text, true).text);
     Node node = make(Kind::kExpression, text);
-    node->expression = RegularExpression::parse(text, true, false);
+    node->expression = RegularExpression::parse(text, true, false, &process_);
     if (!node->expression) fail("invalid regular expression");
     return node;
   }
@@ -396,6 +401,7 @@ class AwkParser {
     if (error_.empty()) error_ = std::move(text);
   }
 
+  Process& process_;
   std::string_view text_;
   std::size_t at_ = 0;
   int depth_ = 0;
@@ -405,8 +411,8 @@ class AwkParser {
 
 }  // namespace
 
-AwkProgram parse_awk(std::string_view text) {
-  return AwkParser(text).run();
+AwkProgram parse_awk(std::string_view text, Process& process) {
+  return AwkParser(text, process).run();
 }
 
 }  // namespace kubeloop::kubelet_sim

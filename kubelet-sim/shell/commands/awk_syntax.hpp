@@ -45,6 +45,8 @@ struct AwkNode {
   std::vector<AwkTree> parts;
   std::optional<RegularExpression> expression;
   AwkTree target;
+  bool appends = false;  // to `target`
+  int height = 0;        // of the tree below it
 };
 
 struct AwkRule {
@@ -58,6 +60,7 @@ struct AwkProgram {
   std::string error;
 };
 
-AwkProgram parse_awk(std::string_view text);
+// `process` pays for the regular expressions.
+AwkProgram parse_awk(std::string_view text, Process& process);
 
 }  // namespace kubeloop::kubelet_sim

@@ -13,7 +13,7 @@ namespace {
 
 // Each command with its names.
 constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
-    {play_cat, "cat"},
+    {play_cat, "cat less more"},
     {play_head, "head"},
     {play_tail, "tail"},
     {play_tee, "tee"},
@@ -36,22 +36,39 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_basename, "basename"},
     {play_dirname, "dirname"},
     {play_base64, "base64"},
-    {play_checksum, "sha256sum md5sum sha1sum"},
+    {play_checksum, "md5sum sha1sum sha224sum sha256sum sha384sum sha512sum"},
     {play_test, "test ["},
     {play_expr, "expr"},
     {play_ls, "ls"},
     {play_touch, "touch"},
-    {play_rm, "rm"},
+    {play_rm, "rm unlink"},
     {play_rmdir, "rmdir"},
-    {play_mkdir, "mkdir"},
-    {play_copy, "cp mv ln"},
-    {play_chmod, "chmod chown chgrp"},
+    {play_mkdir, "mkdir mkfifo"},
+    {play_copy, "cp mv"},
+    {play_ln, "ln"},
+    {play_chmod, "chmod"},
+    {play_chown, "chown chgrp"},
     {play_mktemp, "mktemp"},
     {play_readlink, "readlink realpath"},
     {play_stat, "stat"},
     {play_find, "find"},
     {play_true, "true : sync usleep"},
-    {play_dd, "dd truncate"},
+    {play_dd, "dd"},
+    {play_truncate, "truncate fallocate"},
+    {play_gzip, "gzip gunzip zcat"},
+    {play_editor, "vi vim nano"},
+    {play_od, "od"},
+    {play_xxd, "xxd"},
+    {play_shuf, "shuf"},
+    {play_envsubst, "envsubst"},
+    {play_du, "du"},
+    {play_df, "df"},
+    {play_mount, "mount"},
+    {play_bc, "bc"},
+    {play_free, "free"},
+    {play_uptime, "uptime"},
+    {play_clear, "clear"},
+    {play_watch, "watch"},
     {play_tar, "tar"},
     {play_fold, "fold"},
     {play_diff, "cmp diff"},
@@ -65,7 +82,7 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_uname, "uname"},
     {play_install, "apt-get apt apk yum dnf microdnf"},
     {play_find_process, "killall pkill pgrep pidof"},
-    {play_top, "top watch"},
+    {play_top, "top"},
     {play_which, "which"},
     {play_shell, "sh bash ash dash zsh"},
     {play_env, "env printenv"},
@@ -92,6 +109,30 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
      "rabbitmqctl cqlsh nodetool healthcheck.sh zkCli.sh zookeeper-ready etcdctl influx cypher-shell"},
 };
 
+// A long option counts as its first letter, except these. '-' is a letter without a meaning.
+char letter_of_long_option(std::string_view name) {
+  static const std::map<std::string_view, char> kLetters = {{"lines", 'n'},
+                                                            {"bytes", 'c'},
+                                                            {"invert-match", 'v'},
+                                                            {"line-number", 'n'},
+                                                            {"extended-regexp", 'E'},
+                                                            {"fixed-strings", 'F'},
+                                                            {"iso-8601", 'I'},
+                                                            {"rfc-3339", '3'},
+                                                            {"retry", 'F'},
+                                                            {"color", '-'},
+                                                            {"line-buffered", '-'},
+                                                            {"no-run-if-empty", 'r'},
+                                                            {"strip-components", 'S'},
+                                                            {"no-same-owner", 'o'},
+                                                            {"no-same-permissions", '-'},
+                                                            {"exclude", 'X'},
+                                                            {"extract", 'x'},
+                                                            {"gzip", 'z'}};
+  const auto found = kLetters.find(name);
+  return found != kLetters.end() ? found->second : name.empty() ? '-' : name[0];
+}
+
 }  // namespace
 
 CommandFunction find_command(std::string_view name) {
@@ -116,9 +157,9 @@ CommandLine::CommandLine(const Words& line, std::string_view with_value) {
     } else if (word == "--") {
       is_over = true;
     } else if (word[1] == '-') {
-      // A long option counts as its first letter, which is right for all that scripts use.
       auto equals = word.find('=');
-      options.emplace(word[2], equals == std::string::npos ? "" : word.substr(equals + 1));
+      options.emplace(letter_of_long_option(word.substr(2, equals - 2)),
+                      equals == std::string::npos ? "" : word.substr(equals + 1));
     } else {
       for (std::size_t at = 1; at < word.size(); ++at) {
         if (!with_value.contains(word[at])) {
@@ -146,6 +187,36 @@ int report_missing(Shell& shell, const Words& line, const std::string& file) {
     return shell.fail(
         fmt::format("{}: {}{}", line[0], is_cat ? "can't open '" + file + "'" : file, fmt::format(": {}", problem)));
   return shell.fail(fmt::format("{}: {}: {}", line[0], file, problem));
+}
+
+int report_problem(Shell& shell, const Words& line, std::string_view what, const std::string& file,
+                   std::string_view problem, int code) {
+  return shell.fail(
+      fmt::format("{}: {} {} '{}': {}", line[0], shell.has_busybox() ? "can't" : "cannot", what, file, problem), code);
+}
+
+std::string path_below(const std::string& folder, std::string_view name) {
+  return folder + (folder.ends_with('/') ? "" : "/") + std::string(name);
+}
+
+void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after, int depth) {
+  const auto file =
+      path.size() > kMaxPathBytes ? nullptr : shell.find_file(path, path.ends_with('/') || path.ends_with("/."));
+  if (!file) return;
+  shell.take_step();
+  if ((!before || before(path, *file, depth)) && file->is_folder()) {
+    for (const auto& name : shell.names_in(path)) walk_files(shell, path_below(path, name), before, after, depth + 1);
+  }
+  if (after) after(path, *file, depth);
+}
+
+std::size_t byte_count(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of("+-"), text.size()));
+  auto count = std::min(static_cast<std::size_t>(whole_number(text)), kMaxByteCount);
+  const auto unit = to_lower(text.substr(std::min(text.find_first_not_of("0123456789"), text.size())));
+  const std::size_t power = unit.empty() ? 0 : std::string_view("kmgt").find(unit[0]) + 1;
+  for (std::size_t i = 0; i < power; ++i) count = std::min(count * (unit[1] == 'b' ? 1000 : 1024), kMaxByteCount);
+  return count;
 }
 
 int for_each_input(Shell& shell, const Words& line, const Words& files, const std::function<void(Stream&)>& use) {

@@ -52,29 +52,62 @@ int not_simulated(Shell& shell);
 std::optional<Duration> sleep_length(std::string text);
 std::int64_t whole_number(std::string_view text);  // at its beginning; 0 if there is none
 
+// "512", "4k", "1G" or "1MB", at most kMaxByteCount. A sign is ignored.
+std::size_t byte_count(std::string_view text);
+inline constexpr std::size_t kMaxByteCount = std::size_t{1} << 50;
+
+// "NAME: cannot WHAT 'FILE': PROBLEM", in the words of the system. Returns `code`.
+int report_problem(Shell& shell, const Words& line, std::string_view what, const std::string& file,
+                   std::string_view problem, int code = 1);
+std::string path_below(const std::string& folder, std::string_view name);
+// Visits a file and, if `before` returns true, all that is below it. Follows no link, unless `path` ends with a slash.
+using FileVisit = std::function<bool(const std::string& path, File& file, int depth)>;
+void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after = nullptr,
+                int depth = 0);
+
+// permissions.cpp. `table` is "/etc/passwd" or "/etc/group". An id without a name is returned as a number.
+std::string account_name(Shell& shell, std::string_view table, std::int64_t id);
+// Applies "644" or "u+x,go-w". Nothing if the text is invalid.
+std::optional<int> changed_mode(int mode, std::string_view change, bool is_folder, int umask = 0);
+// dates.cpp: "@1700000000", "2026-01-31 12:00" or "2 days ago". Nothing if the text is invalid.
+std::optional<WallTime> parse_date(const std::string& text, WallTime now);
+
 // text_commands.cpp
-Command play_cat, play_head, play_tail, play_tee, play_wc, play_tac, play_rev, play_nl, play_cut, play_tr, play_paste,
-    play_fold;
+Command play_cat, play_tee, play_wc, play_tac, play_rev, play_nl, play_cut, play_tr, play_paste, play_fold;
+// head_and_tail.cpp
+Command play_head, play_tail;
+// bytes.cpp
+Command play_dd, play_truncate, play_base64, play_od, play_xxd, play_gzip;
 // sorting.cpp
-Command play_sort, play_uniq;
+Command play_sort, play_uniq, play_shuf;
 // grep.cpp, sed.cpp, awk.cpp
 Command play_grep, play_sed, play_awk;
 // printing.cpp
-Command play_echo, play_printf, play_seq, play_yes, play_basename, play_dirname, play_base64;
+Command play_echo, play_printf, play_seq, play_yes, play_basename, play_dirname, play_envsubst;
 // comparing.cpp
 Command play_checksum, play_diff;
 // test_command.cpp
 Command play_test, play_expr;
 // file_commands.cpp
-Command play_ls, play_touch, play_rm, play_rmdir, play_mkdir, play_copy, play_chmod, play_mktemp, play_readlink,
-    play_stat, play_find, play_dd;
+Command play_touch, play_rm, play_rmdir, play_mkdir, play_copy, play_ln, play_mktemp, play_readlink;
+// listing.cpp
+Command play_ls, play_stat, play_du, play_df, play_mount;
+// permissions.cpp
+Command play_chmod, play_chown, play_umask;
+// find.cpp, dates.cpp, bc.cpp
+Command play_find, play_date, play_bc;
+// bc.cpp: pi, rounded to so many digits
+std::string digits_of_pi(Shell& shell, std::size_t digits);
+// plain_code.cpp: runs a program in Python, JavaScript, Perl or Ruby that only prints literals, sleeps and exits.
+// Returns its exit code; nothing, without any effect, for other programs.
+std::optional<int> run_plain_code(Shell& shell, std::string_view code, bool print_ends_line);
 // tar.cpp
 Command play_tar;
 // system_commands.cpp
-Command play_true, play_false, play_sleep, play_date, play_hostname, play_id, play_whoami, play_nproc, play_uname,
-    play_install, play_top, play_which;
+Command play_true, play_false, play_sleep, play_hostname, play_id, play_whoami, play_nproc, play_uname, play_install,
+    play_top, play_free, play_uptime, play_clear, play_editor, play_which;
 // wrappers.cpp: programs that run another command
-Command play_shell, play_env, play_wrapper, play_timeout, play_xargs, play_chroot;
+Command play_shell, play_env, play_wrapper, play_timeout, play_xargs, play_watch, play_chroot;
 // process_commands.cpp
 Command play_ps, play_kill, play_find_process;
 // kubelet-sim/clients/

@@ -1,7 +1,8 @@
-// grep and its relatives.
+// grep, egrep and fgrep: print each matching line as soon as it arrives, and read no further than they must.
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <deque>
 
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/patterns.hpp"
@@ -12,7 +13,7 @@ namespace {
 
 class LineSearch {
  public:
-  LineSearch(const CommandLine& options, const std::string& patterns, bool is_extended, bool is_fixed)
+  LineSearch(Shell& shell, const CommandLine& options, const std::string& patterns, bool is_extended, bool is_fixed)
       : is_whole_line_(options.has('x')), is_word_(options.has('w')) {
     for (auto one : split(patterns, '\n')) {
       std::string text(one);
@@ -21,7 +22,8 @@ class LineSearch {
         for (char c : text) escaped += (std::string_view(".[]*^$\\").contains(c) ? "\\" : "") + std::string(1, c);
         text = std::move(escaped);
       }
-      auto expression = RegularExpression::parse(text, is_extended && !is_fixed, options.has('i') || options.has('y'));
+      auto expression = RegularExpression::parse(text, is_extended && !is_fixed, options.has('i') || options.has('y'),
+                                                 &shell.process());
       is_valid &= expression.has_value();
       if (expression) expressions_.push_back(std::move(*expression));
     }
@@ -57,91 +59,102 @@ class LineSearch {
   bool is_whole_line_, is_word_;
 };
 
-void add_files_below(const Shell& shell, const std::string& path, Words& out) {
-  constexpr std::size_t kMost = 1000;
-  if (!shell.has_folder(path)) return out.push_back(path);
-  for (const auto& name : shell.names_in(path)) {
-    if (out.size() < kMost) add_files_below(shell, path.ends_with('/') ? path + name : path + "/" + name, out);
+// Prints the selected lines of one file, with their context.
+struct GrepOutput {
+  void show(std::size_t number, const std::string& text, char sign) {
+    if (before + after > 0 && last_shown > 0 && number > last_shown + 1) shell.print("--\n");
+    last_shown = number;
+    shell.print((name.empty() ? "" : name + sign) + (options.has('n') ? std::to_string(number) + sign : "") + text +
+                "\n");
   }
-}
+
+  void add(std::size_t number, std::string text, bool is_selected) {
+    if (is_selected) {
+      for (; !earlier.empty(); earlier.pop_front()) show(number - earlier.size(), earlier.front(), '-');
+      bytes = 0;
+      shown_until = number + after;
+    }
+    if (number <= shown_until) return show(number, text, is_selected ? ':' : '-');
+    shell.set_memory(bytes += sizeof text + text.size());
+    earlier.push_back(std::move(text));
+    if (earlier.size() <= before) return;
+    bytes -= sizeof text + earlier.front().size();
+    earlier.pop_front();
+  }
+
+  // Returns how many lines are selected.
+  std::size_t read(Stream& stream, const LineSearch& search) {
+    const bool is_one_enough = options.has('q') || options.has('l') || options.has('L');
+    const std::size_t most = is_one_enough ? 1 : options.has('m') ? byte_count(options.value('m')) : SIZE_MAX;
+    std::size_t count = 0;
+    for (std::size_t number = 1; count < most || number <= shown_until; ++number) {
+      auto text = shell.read_line(stream);
+      if (!text) break;
+      if (text->ends_with('\n')) text->pop_back();
+      auto found = search.find(*text);
+      const bool is_selected = count < most && found.has_value() != options.has('v');
+      count += is_selected;
+      if (is_one_enough || options.has('c')) continue;
+      if (!options.has('o')) add(number, *text, is_selected);
+      for (; options.has('o') && is_selected && found;
+           found = search.find(*text, std::max(found->to, found->from + 1))) {
+        if (found->to > found->from) show(number, text->substr(found->from, found->to - found->from), ':');
+      }
+    }
+    if (options.has('c') && !is_one_enough) shell.print(fmt::format("{}{}\n", name.empty() ? "" : name + ":", count));
+    return count;
+  }
+
+  Shell& shell;
+  const CommandLine& options;
+  std::string name;  // empty: it is not printed
+  std::size_t before = byte_count(options.value('B', options.value('C')));
+  std::size_t after = byte_count(options.value('A', options.value('C')));
+  std::deque<std::string> earlier;
+  std::size_t bytes = 0, last_shown = 0, shown_until = 0;
+};
 
 }  // namespace
 
 int play_grep(Shell& shell, const Words& line) {
-  CommandLine options(line, "emABCf");
+  const CommandLine options(line, "emABCf");
   Words files = options.operands;
   std::string patterns;
   for (auto [one, end] = options.options.equal_range('e'); one != end; ++one) patterns += one->second + "\n";
-  if (!patterns.empty()) {
-    patterns.pop_back();
-  } else if (!files.empty()) {
+  if (options.has('f')) patterns += shell.text_of_file(options.value('f'));
+  if (patterns.ends_with('\n')) patterns.pop_back();
+  if (!options.has('e') && !options.has('f')) {
+    if (files.empty()) return shell.fail("Usage: grep [OPTION]... PATTERNS [FILE]...", 2);
     patterns = files[0];
     files.erase(files.begin());
-  } else {
-    return shell.fail("Usage: grep [OPTION]... PATTERNS [FILE]...", 2);
   }
-  bool is_fixed = options.has('F') || base_name(line[0]) == "fgrep";
-  LineSearch search(options, patterns, options.has('E') || options.has('P') || base_name(line[0]) == "egrep", is_fixed);
+  shell.use_memory(patterns.size() * kTreeBytes);
+  const LineSearch search(shell, options, patterns,
+                          options.has('E') || options.has('P') || base_name(line[0]) == "egrep",
+                          options.has('F') || base_name(line[0]) == "fgrep");
   if (!search.is_valid) return shell.fail(line[0] + ": Invalid regular expression", 2);
-  bool is_deep = options.has('r') || options.has('R');
-  if (is_deep) {
-    Words all;
-    for (const auto& file : files.empty() ? Words{"."} : files) add_files_below(shell, file, all);
-    files = std::move(all);
+  if (options.has('s')) shell.process().streams[2] = nullptr;
+  const bool is_deep = options.has('r') || options.has('R');
+  bool is_found = false, has_error = false;
+  auto read = [&](const std::string& path, bool has_name) {
+    has_error |= 0 != for_each_input(shell, line, {path}, [&](Stream& stream) {
+                   const std::string name = path == "-" ? "(standard input)" : path;
+                   const auto count =
+                       GrepOutput{shell, options, has_name && !options.has('h') ? name : ""}.read(stream, search);
+                   is_found |= count > 0 || stream.is_unknown();  // what nobody knows is assumed to match
+                   if (is_found && options.has('q')) shell.process().exit(0);
+                   if (options.has(count > 0 ? 'l' : 'L')) shell.print(name + "\n");
+                 });
+  };
+  auto visit = [&](const std::string& path, File& file, int /*depth*/) {
+    if (file.kind == File::Kind::kRegular) read(path, true);
+    return true;
+  };
+  for (const auto& path : files.empty() ? Words{is_deep ? "." : "-"} : files) {
+    is_deep&& shell.has_folder(path) ? walk_files(shell, path_below(path, ""), visit)
+                                     : read(path, files.size() > 1 || options.has('H'));
   }
-  bool has_names = (files.size() > 1 || is_deep || options.has('H')) && !options.has('h');
-  bool is_quiet = options.has('q'), is_listing = options.has('l') || options.has('L');
-  std::int64_t most = options.has('m') ? whole_number(options.value('m')) : INT64_MAX;
-  std::int64_t after = whole_number(options.value('A', options.value('C', "0")));
-  auto before =
-      static_cast<std::size_t>(std::max<std::int64_t>(whole_number(options.value('B', options.value('C', "0"))), 0));
-  bool has_context = after > 0 || before > 0, is_found = false;
-  int status = 0;
-  if (files.empty()) files.emplace_back("-");
-  for (const auto& file : files) {
-    std::int64_t count = 0, number = 0, last_shown = 0, left = 0;
-    Words earlier;
-    auto show = [&](std::int64_t at, const std::string& text, char sign) {
-      if (has_context && last_shown > 0 && at > last_shown + 1) shell.print("--\n");
-      last_shown = at;
-      shell.print((has_names ? file + sign : "") + (options.has('n') ? fmt::format("{}{}", at, sign) : "") + text +
-                  "\n");
-    };
-    status = std::max(status, for_each_line(shell, line, {file}, [&](std::string&& text, bool /*has_end*/) {
-                        ++number;
-                        if (count >= most || (is_quiet && count > 0)) return;
-                        auto found = search.find(text);
-                        if (found.has_value() == options.has('v')) {
-                          if (left-- > 0 && !options.has('c') && !is_quiet && !is_listing) show(number, text, '-');
-                          earlier.push_back(std::move(text));
-                          if (earlier.size() > before) earlier.erase(earlier.begin());
-                          return;
-                        }
-                        ++count;
-                        if (is_quiet || is_listing || options.has('c')) return;
-                        if (options.has('o')) {
-                          while (found) {
-                            if (found->to > found->from)
-                              show(number, text.substr(found->from, found->to - found->from), ':');
-                            found = search.find(text, std::max(found->to, found->from + 1));
-                          }
-                          return;
-                        }
-                        for (std::size_t i = 0; i < earlier.size(); ++i) {
-                          std::int64_t at = number - static_cast<std::int64_t>(earlier.size() - i);
-                          if (at > last_shown) show(at, earlier[i], '-');
-                        }
-                        earlier.clear();
-                        left = after;
-                        show(number, text, ':');
-                      }));
-    if (options.has('c') && !is_quiet) shell.print((has_names ? file + ":" : "") + fmt::format("{}\n", count));
-    if (is_listing && (count > 0) == options.has('l')) shell.print((file == "-" ? "(standard input)" : file) + "\n");
-    // What nobody knows is assumed to match.
-    is_found |= count > 0 || (file == "-" ? shell.input()->is_unknown() : shell.is_assumed(file));
-    if (is_quiet && is_found) return 0;
-  }
-  return status > 0 ? 2 : is_found ? 0 : 1;
+  return has_error ? 2 : is_found ? 0 : 1;
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -1,4 +1,4 @@
-// Commands that print what their arguments say: echo, printf, seq, and texts in another notation.
+// Commands that print what their arguments say: echo, printf, seq, envsubst and the like.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,7 +7,7 @@
 
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
-#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -25,7 +25,7 @@ int play_echo(Shell& shell, const Words& line) {
   std::string text;
   for (std::size_t i = first; i < line.size(); ++i) text += (i == first ? "" : " ") + line[i];
   if (has_escapes) {
-    auto unescaped = with_escapes(text, false);
+    auto unescaped = with_escapes(text, false, !is_dash);
     text = std::move(unescaped.text);
     has_end = has_end && !unescaped.has_stop;
   }
@@ -36,20 +36,22 @@ int play_echo(Shell& shell, const Words& line) {
 int play_printf(Shell& shell, const Words& line) {
   std::size_t first = line.size() > 1 && line[1] == "--" ? 2 : 1;
   if (line.size() <= first) return shell.fail("printf: usage: printf format [arg ...]", 2);
-  auto result = format_text(line[first], {line.begin() + static_cast<std::ptrdiff_t>(first) + 1, line.end()});
+  auto result = format_text(line[first], {line.begin() + static_cast<std::ptrdiff_t>(first) + 1, line.end()}, false,
+                            shell.kind() != ShellKind::kDash);
   shell.print(result.text);
   return result.error.empty() ? 0 : shell.fail("printf: " + result.error);
 }
 
 int play_seq(Shell& shell, const Words& line) {
-  constexpr double kMost = 1'000'000, kMostFormatted = 50'000;  // numbers
   Words numbers;
-  std::string separator = "\n";
+  std::string separator = "\n", format;
   bool has_width = false;
   for (std::size_t i = 1; i < line.size(); ++i) {
     if (line[i].starts_with("-s") && (line[i].size() > 2 || i + 1 < line.size())) {
       separator = line[i].size() > 2 ? line[i].substr(2) : line[i + 1];
       if (line[i].size() == 2) ++i;
+    } else if (line[i] == "-f" && i + 1 < line.size()) {
+      format = line[++i];
     } else if (line[i] == "-w") {
       has_width = true;
     } else {
@@ -64,7 +66,8 @@ int play_seq(Shell& shell, const Words& line) {
     if (*end != '\0' || number.empty()) {
       return shell.fail(fmt::format("seq: invalid floating point argument: '{}'", number));
     }
-    if (auto dot = number.find('.'); dot != std::string::npos) digits = std::max(digits, number.size() - dot - 1);
+    if (auto dot = number.find('.'); dot != std::string::npos)
+      digits = std::clamp<std::size_t>(number.size() - dot - 1, digits, 20);
   }
   if (values.empty()) return shell.fail("seq: missing operand");
   double from = values.size() > 1 ? values[0] : 1, step = values.size() > 2 ? values[1] : 1, to = values.back();
@@ -72,18 +75,18 @@ int play_seq(Shell& shell, const Words& line) {
   std::string text;
   std::size_t width =
       has_width ? std::max(fmt::format("{:.{}f}", from, digits).size(), fmt::format("{:.{}f}", to, digits).size()) : 0;
-  bool is_plain = digits == 0 && width == 0;
-  double count = std::min(std::floor((to - from) / step + 1e-9), is_plain ? kMost : kMostFormatted);
+  const double count = std::floor((to - from) / step + 1e-9);
   for (double i = 0; i <= count; ++i) {
-    if (i > 0) text += separator;
-    double value = from + i * step;
-    if (is_plain && std::abs(value) < 1e15) {
-      text += std::to_string(static_cast<std::int64_t>(value));
-    } else {
-      text += fmt::format("{:0{}.{}f}", value, width, std::min<std::size_t>(digits, 20));
-    }
+    const double value = from + i * step;
+    const std::string number = digits == 0 && width == 0 && std::abs(value) < 1e18
+                                   ? std::to_string(static_cast<std::int64_t>(value))
+                                   : fmt::format("{:0{}.{}f}", value, width, digits);
+    text += format.empty() ? number : format_text(format, {number}).text;
+    text += i < count ? separator : "\n";
+    shell.scan(20 + number.size());
+    if (text.size() >= kPipeBytes / 16) shell.print(std::exchange(text, ""));
   }
-  if (!text.empty()) shell.print(text + "\n");
+  shell.print(text);
   return 0;
 }
 
@@ -123,28 +126,28 @@ int play_dirname(Shell& shell, const Words& line) {
   return 0;
 }
 
-int play_base64(Shell& shell, const Words& line) {
-  CommandLine options(line, "w");
-  std::string text;
-  int status = for_each_line(shell, line, options.operands,
-                             [&](std::string&& row, bool has_end) { text += row + (has_end ? "\n" : ""); });
-  if (!shell.is_live()) return status;
-  if (options.has('d') || options.has('D')) {
-    auto decoded = crypto::base64_decode(text);
-    if (!decoded) return shell.fail("base64: invalid input");
-    shell.print(*decoded);
-    return status;
+// With an argument, it replaces only the variables that this names.
+int play_envsubst(Shell& shell, const Words& line) {
+  std::string wanted = line.size() > 1 ? " " + line[1] + " " : "";
+  std::ranges::replace_if(wanted, std::not_fn(is_name_character), ' ');
+  while (const auto row = shell.read_line()) {
+    std::size_t printed = 0;
+    for (auto at = row->find('$'); at != row->npos; at = row->find('$', at + 1)) {
+      shell.scan(10 + wanted.size());
+      const std::size_t braces = (*row)[at + 1] == '{', begin = at + 1 + braces;
+      std::size_t end = begin;
+      while (is_name_character((*row)[end])) ++end;
+      const std::string name = row->substr(begin, end - begin);
+      if (name.empty() || is_digit(name[0]) || (braces && (*row)[end] != '}')) continue;
+      if (!wanted.empty() && !wanted.contains(" " + name + " ")) continue;
+      const auto found = shell.scope().variables.find(name);
+      shell.print(row->substr(printed, at - printed));
+      if (found != shell.scope().variables.end() && found->second.is_exported) shell.print(found->second.value);
+      printed = end + braces;
+    }
+    shell.print(row->substr(printed));
   }
-  std::string encoded = crypto::base64_encode(text);
-  auto width = static_cast<std::size_t>(std::max<std::int64_t>(whole_number(options.value('w', "76")), 0));
-  if (width == 0) {
-    shell.print(encoded);
-    return status;
-  }
-  std::string rows;
-  for (std::size_t i = 0; i < encoded.size(); i += width) rows += encoded.substr(i, width) + "\n";
-  shell.print(rows);
-  return status;
+  return 0;
 }
 
 }  // namespace kubeloop::kubelet_sim

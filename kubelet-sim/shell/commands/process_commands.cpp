@@ -9,6 +9,7 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 std::vector<ProcessPointer> visible_processes(const Shell& shell) {
+  shell.process().work(kCommandCost * std::ssize(shell.container().processes->by_id));
   std::vector<ProcessPointer> all;
   for (const auto& [id, process] : shell.container().processes->by_id) {
     if (!process->line.empty()) all.push_back(process);
@@ -71,7 +72,8 @@ int play_find_process(Shell& shell, const Words& given) {
   if (options.operands.empty()) return shell.fail(line[0] + ": no process was named", 2);
   const std::string& wanted = options.operands[0];
   const bool is_exact = tool == "pidof" || tool == "killall" || options.has('x');
-  const auto pattern = RegularExpression::parse(is_exact ? "^(" + wanted + ")$" : wanted, true, false);
+  const auto pattern =
+      RegularExpression::parse(is_exact ? "^(" + wanted + ")$" : wanted, true, false, &shell.process());
   std::vector<int> ids;
   for (const auto& process : visible_processes(shell)) {
     const auto name = base_name(process->line[0]);

@@ -114,18 +114,22 @@ int run_stress(Shell& shell, const Words& line) {
 }
 
 // How long a program text runs, judged by the words in it, and how it ends.
-int run_code(Shell& shell, const std::string& code) {
+int run_code(Shell& shell, const Words& line, const std::string& code) {
   static constexpr std::array<std::string_view, 9> kEndless = {"while True",    "while true",  "while(true)",
                                                                "while (true)",  "while 1",     "while(1)",
                                                                "serve_forever", "setInterval", "loop do"};
   static constexpr std::array<std::string_view, 3> kErrors = {"raise ", "throw ", "die "};
+  const bool print_ends_line = line[0].contains("python") || std::ranges::any_of(line, [](const auto& word) {
+                                 return word.starts_with('-') && word.size() < 5 && word.contains('l');
+                               });
+  if (const auto status = run_plain_code(shell, code, print_ends_line)) return *status;
   not_simulated(shell);
   int exit_code = 0;
-  Duration takes = code.contains("bpi(") ? 6s : 100ms;
+  Duration takes = 100ms;
   if (code.contains("listen(") || code.contains("serve_forever")) return run_site(shell, 0, Site());
   if (std::ranges::any_of(kEndless, [&](auto word) { return code.contains(word); })) takes = kLongestRun;
   for (auto at = code.find("sleep("); at != std::string::npos; at = code.find("sleep(", at + 1)) {
-    auto seconds = std::min(first_number(std::string_view(code).substr(at)), kLongestRun / 1s);
+    auto seconds = std::min(first_number(std::string_view(code).substr(at, 30)), kLongestRun / 1s);
     takes = std::min<Duration>(takes + std::chrono::seconds(seconds), kLongestRun);
   }
   if (auto at = code.find("exit("); at != std::string::npos) {
@@ -164,16 +168,16 @@ int run_language(Shell& shell, const Language& language, const Words& line) {
       return run_site(shell, first_number(line[i + 1].substr(line[i + 1].rfind(':') + 1)), Site());
     }
     if (word.starts_with('-') && language.code_option != 0 && word.back() == language.code_option) {
-      return i + 1 < line.size() ? run_code(shell, line[i + 1]) : 0;
+      return i + 1 < line.size() ? run_code(shell, line, line[i + 1]) : 0;
     }
     if (word.starts_with('-')) continue;
     if (!shell.has_file(word))
       return shell.write(2, fmt::format(fmt::runtime(language.missing), word)), language.missing_code;
     const std::string text = shell.text_of_file(word);
-    return text.empty() ? run_unknown_server(shell) : run_code(shell, text);
+    return text.empty() ? run_unknown_server(shell) : run_code(shell, line, text);
   }
   const std::string text = shell.read_all();
-  return text.empty() ? 0 : run_code(shell, text);
+  return text.empty() ? 0 : run_code(shell, line, text);
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <deque>
 
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/patterns.hpp"
@@ -32,7 +31,8 @@ struct SedCommand {
 
 class SedParser {
  public:
-  SedParser(std::string_view text, bool is_extended) : text_(text), is_extended_(is_extended) {}
+  SedParser(Process& process, std::string_view text, bool is_extended)
+      : process_(process), text_(text), is_extended_(is_extended) {}
 
   std::vector<SedCommand> commands;
   std::string error;
@@ -105,14 +105,9 @@ class SedParser {
     return result;
   }
 
-  std::optional<RegularExpression> expression(char end, bool ignores_case = false) {
-    std::string text = part(end, true);
-    return compiled(text, ignores_case);
-  }
-
   std::optional<RegularExpression> compiled(const std::string& text, bool ignores_case) {
     if (text.empty() && last_) return last_;
-    auto result = RegularExpression::parse(text, is_extended_, ignores_case);
+    auto result = RegularExpression::parse(text, is_extended_, ignores_case, &process_);
     if (!result && error.empty()) error = "Invalid regular expression";
     last_ = result;
     return result;
@@ -135,8 +130,8 @@ class SedParser {
       char end = next();
       ++at_;
       result.kind = SedAddress::Kind::kMatch;
-      result.expression = expression(end);
-      take('I');
+      const std::string text = part(end, true);
+      result.expression = compiled(text, take('I'));
     }
     return result;
   }
@@ -188,6 +183,7 @@ class SedParser {
     return result;
   }
 
+  Process& process_;
   std::string_view text_;
   bool is_extended_;
   std::size_t at_ = 0;
@@ -198,15 +194,15 @@ class SedRun {
  public:
   using Next = std::function<std::optional<std::string>()>;
   using Print = std::function<void(std::string_view)>;
-  SedRun(std::vector<SedCommand>& commands, bool is_quiet, Next next, Print print)
-      : commands_(commands), is_quiet_(is_quiet), next_(std::move(next)), print_(std::move(print)) {}
+  SedRun(Shell& shell, std::vector<SedCommand>& commands, bool is_quiet, Next next, Print print)
+      : shell_(shell), commands_(commands), is_quiet_(is_quiet), next_(std::move(next)), print_(std::move(print)) {}
 
   // Returns the exit code.
   int run() {
     while (!is_over_ && take_line()) {
       bool is_kept = run_commands();
       if (is_kept && !is_quiet_) print_line(space_);
-      for (const auto& text : std::exchange(appended_, {})) print_(text + "\n");
+      print_(std::exchange(appended_, ""));
     }
     return status_;
   }
@@ -262,6 +258,8 @@ class SedRun {
     for (std::size_t i = 0; i < text.size(); ++i) {
       bool is_escape = text[i] == '\\' && i + 1 < text.size();
       if (is_escape) ++i;
+      count_memory(result.size());
+      shell_.scan(1);
       if (text[i] == '&' && !is_escape) {
         result += space_.substr(groups[0].from, groups[0].to - groups[0].from);
       } else if (is_escape && is_digit(text[i])) {
@@ -279,7 +277,8 @@ class SedRun {
     std::size_t at = 0;
     std::int64_t count = 0;
     bool is_changed = false;
-    while (at <= space_.size() && result.size() < kMostText) {
+    while (at <= space_.size()) {
+      count_memory(result.size());
       auto groups = command.expression->find(space_, at);
       if (groups.empty()) break;
       auto [from, to] = groups[0];
@@ -312,7 +311,8 @@ class SedRun {
   bool run_commands() {
     for (std::size_t i = 0; i < commands_.size(); ++i) {
       SedCommand& command = commands_[i];
-      if (++steps_ > kMostSteps || space_.size() > kMostText) return is_over_ = true;
+      count_memory();
+      shell_.scan(50 + commands_.size() + (space_.size() + hold_.size()) / 10);
       if (is_selected(command) == command.is_negated) {
         if (command.name == '{') i = command.end;
         continue;
@@ -369,7 +369,8 @@ class SedRun {
       case '=':
         return print_(fmt::format("{}\n", number_));
       case 'a':
-        return appended_.push_back(command.text);
+        appended_ += command.text + "\n";
+        break;
       case 'i':
         return print_(command.text + "\n");
       case 'h':
@@ -389,6 +390,7 @@ class SedRun {
         break;
       case 'y':
         for (char& c : space_) {
+          shell_.scan(1 + command.signs.size() / 10);
           if (auto at = command.signs.find(c); at != std::string::npos) c = command.text[at];
         }
         break;
@@ -397,24 +399,32 @@ class SedRun {
     }
   }
 
-  static constexpr std::size_t kMostText = 1 << 18;
-  static constexpr int kMostSteps = 100'000;
+  void count_memory(std::size_t more = 0) const {
+    shell_.set_memory(space_.size() + hold_.size() + appended_.size() + more);
+  }
+
+  Shell& shell_;
   std::vector<SedCommand>& commands_;
   bool is_quiet_;
   Next next_;
   Print print_;
   std::optional<std::string> ahead_;
   std::string space_, hold_;
-  Words appended_;
+  std::string appended_;
   std::int64_t number_ = 0;
   bool has_end_ = true, is_over_ = false, restarts_ = false, has_substituted_ = false;
-  int status_ = 0, steps_ = 0;
+  int status_ = 0;
 };
 
 }  // namespace
 
 int play_sed(Shell& shell, const Words& line) {
-  CommandLine options(line, "ef");
+  Words words = line;
+  std::string backup;  // "-i.bak"
+  for (auto& word : words) {
+    if (word.starts_with("-i.")) backup = std::exchange(word, "-i").substr(2);
+  }
+  const CommandLine options(words, "ef");
   Words files = options.operands;
   std::string script;
   for (auto [one, end] = options.options.equal_range('e'); one != end; ++one) script += one->second + "\n";
@@ -423,46 +433,35 @@ int play_sed(Shell& shell, const Words& line) {
     script = files[0];
     files.erase(files.begin());
   }
-  SedParser parser(script, options.has('E') || options.has('r'));
+  shell.use_memory(script.size() * kTreeBytes);
+  SedParser parser(shell.process(), script, options.has('E') || options.has('r'));
   parser.run();
   if (!parser.error.empty()) return shell.fail(fmt::format("{}: -e expression #1, char 0: {}", line[0], parser.error));
-  auto run = [&](SedRun::Next next, SedRun::Print print) {
-    auto commands = parser.commands;
-    return SedRun(commands, options.has('n') || options.has('s'), std::move(next), std::move(print)).run();
-  };
-  auto rows_of = [&](const Words& names, int& status) {
-    auto rows = std::make_shared<std::deque<std::string>>();
-    status = for_each_line(shell, line, names, [&](std::string&& text, bool has_end) {
-      rows->push_back(std::move(text) + (has_end ? "\n" : ""));
-    });
-    return rows;
-  };
-  auto next_of = [](const std::shared_ptr<std::deque<std::string>>& rows) {
-    return [rows]() -> std::optional<std::string> {
-      if (rows->empty()) return std::nullopt;
-      std::string row = std::move(rows->front());
-      rows->pop_front();
-      return row;
+  bool is_missing = false;
+  auto run = [&](const Words& paths, SedRun::Print print) {
+    auto path = paths.begin();
+    StreamPointer stream;
+    auto next = [&]() -> std::optional<std::string> {
+      for (;; ++path) {
+        if (auto row = stream ? shell.read_line(*stream) : std::nullopt) return row;
+        if (path == paths.end()) return stream = nullptr, std::nullopt;
+        stream = *path == "-" ? shell.input() : shell.open(*path).value_or(nullptr);
+        if (!stream) is_missing = report_missing(shell, line, *path);
+      }
     };
+    auto commands = parser.commands;
+    const int status = SedRun(shell, commands, options.has('n'), next, std::move(print)).run();
+    return !is_missing ? status : shell.has_busybox() ? 1 : 2;
   };
-  auto print = [&](std::string_view text) { shell.print(text); };
-  if (files.empty()) return run([&] { return shell.read_line(); }, print);
-  int missing = 0;
-  if (!options.has('i')) {
-    auto rows = rows_of(files, missing);
-    int status = run(next_of(rows), print);
-    return missing != 0 ? 2 : status;
-  }
+  if (!options.has('i')) return run(files.empty() ? Words{"-"} : files, [&](auto text) { shell.print(text); });
   for (const auto& file : files) {
-    int status = 0;
-    auto rows = rows_of({file}, status);
-    missing |= status;
-    if (status != 0) continue;
-    std::string text;
-    run(next_of(rows), [&](std::string_view part) { text += part; });
-    shell.write_file(file, std::move(text));
+    const auto edited =
+        std::make_shared<File>(File::Kind::kRegular, shell.container().kernel.new_disk()->disk(), WallTime());
+    if (const int status = run({file}, [&](auto text) { shell.write(*file_stream(edited), text); })) return status;
+    if (!backup.empty()) play_copy(shell, {"sed", file, file + backup});
+    if (!shell.write_file(file, edited->text())) return shell.has_busybox() ? 1 : 4;
   }
-  return missing != 0 ? 4 : 0;
+  return 0;
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -1,8 +1,9 @@
-// sort and uniq.
+// Commands about the order of lines: sort, uniq and shuf.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <cstdlib>
 
 #include "kubelet-sim/shell/commands/commands.hpp"
@@ -59,6 +60,7 @@ std::string_view key_text(std::string_view row, const SortKey& key, const std::s
 double human_number(const std::string& text) {
   char* end = nullptr;
   double value = std::strtod(text.c_str(), &end);
+  if (std::isnan(value)) return 0;
   auto unit = std::string_view("KMGTP").find(static_cast<char>(std::toupper(static_cast<unsigned char>(*end))));
   if (*end == '\0' || unit == std::string_view::npos) return value;
   for (std::size_t i = 0; i <= unit; ++i) value *= 1024;
@@ -70,7 +72,7 @@ double plain_number(std::string_view text) {
   if (text.starts_with('+')) text.remove_prefix(1);
   double value = 0;
   std::from_chars(text.data(), text.data() + text.size(), value, std::chars_format::fixed);
-  return value;
+  return std::isnan(value) ? 0 : value;
 }
 
 // Compares versions: each run of digits counts as a number.
@@ -129,10 +131,13 @@ int play_sort(Shell& shell, const Words& line) {
     if (keys.back().ways.empty()) keys.back().ways = ways;
   }
   Words rows;
-  int status = for_each_line(shell, line, options.operands,
-                             [&](std::string&& text, bool /*has_end*/) { rows.push_back(std::move(text)); });
+  int status = for_each_line(shell, line, options.operands, [&](std::string&& text, bool /*has_end*/) {
+    shell.use_memory(sizeof text + text.size());
+    rows.push_back(std::move(text));
+  });
   if (!shell.is_live()) return status;
   auto compare = [&](const std::string& a, const std::string& b) {
+    shell.scan((10 + a.size() + b.size()) * (1 + keys.size()));
     if (keys.empty()) return compare_keys(a, b, ways);
     for (const auto& key : keys) {
       int order = compare_keys(key_text(a, key, separator), key_text(b, key, separator), key.ways);
@@ -156,6 +161,31 @@ int play_sort(Shell& shell, const Words& line) {
   if (options.has('o')) return shell.write_file(options.value('o'), text) ? status : 2;
   shell.print(text);
   return status;
+}
+
+int play_shuf(Shell& shell, const Words& line) {
+  const CommandLine options(line, "in");
+  const std::string range = options.value('i');
+  const std::size_t low = byte_count(range), high = byte_count(range.substr(range.find('-') + 1));
+  Words rows = options.has('e') ? options.operands : Words();
+  auto keep = [&](std::string&& text, bool /*has_end*/) {
+    shell.use_memory(sizeof text + text.size());
+    rows.push_back(std::move(text));
+  };
+  if (high < low) return shell.fail("shuf: invalid input range: '" + range + "'");
+  if (range.empty() && !options.has('e') && for_each_line(shell, line, options.operands, keep) != 0) return 1;
+  const std::size_t count = range.empty() ? rows.size() : high - low + 1;
+  const std::size_t wanted = options.has('n') ? std::min(byte_count(options.value('n')), count) : count;
+  // A Fisher-Yates shuffle that stores only the positions that have changed, because the range may be huge.
+  std::map<std::size_t, std::size_t> moved;
+  auto at = [&](std::size_t i) -> std::size_t& { return moved.try_emplace(i, i).first->second; };
+  for (std::size_t i = 0; i < wanted; ++i) {
+    std::swap(at(i), at(i + shell.container().rng.below(count - i)));
+    shell.print((range.empty() ? rows[at(i)] : std::to_string(low + at(i))) + "\n");
+    moved.erase(i);
+    shell.use_memory(sizeof moved);
+  }
+  return 0;
 }
 
 int play_uniq(Shell& shell, const Words& line) {

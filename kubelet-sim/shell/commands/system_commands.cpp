@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <ctime>
 
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
@@ -14,7 +13,7 @@ std::optional<Duration> sleep_length(std::string text) {
   int hours = text.ends_with('d') ? 24 : 1;
   if (hours > 1) text.back() = 'h';
   if (!text.empty() && is_digit(text.back())) text += "s";
-  auto length = parse_go_duration(text);
+  auto length = parse_go_duration(text.starts_with('.') ? '0' + text : text);
   return length ? std::optional(std::min(*length, kLongestRun / hours) * hours) : std::nullopt;
 }
 
@@ -47,57 +46,43 @@ int play_sleep(Shell& shell, const Words& line) {
   return 0;
 }
 
-int play_date(Shell& shell, const Words& line) {
-  CommandLine options(line, "dr");
-  WallTime now = shell.process().wall();
-  if (std::string given = options.value('d'); given.starts_with('@')) {
-    now = WallTime(std::chrono::seconds(std::clamp<std::int64_t>(whole_number(given.substr(1)), 0, 1LL << 33)));
-  }
-  std::time_t seconds = std::chrono::floor<std::chrono::seconds>(now).time_since_epoch().count();
-  std::string format = options.has('I')   ? "%Y-%m-%d"
-                       : options.has('R') ? "%a, %d %b %Y %T +0000"
-                                          : "%a %b %e %H:%M:%S UTC %Y";
-  for (const auto& word : options.operands) {
-    if (word.starts_with('+')) format = word.substr(1);
-  }
-  auto replace = [&](std::string_view name, const std::string& value) { format = replace_all(format, name, value); };
-  replace("%s", std::to_string(seconds));  // strftime would use the local time zone
-  replace("%N", fmt::format("{:09}", (now.time_since_epoch() % 1s).count()));
-  replace("%3N", fmt::format("{:03}", (now.time_since_epoch() % 1s).count() / 1'000'000));
-  replace("%Z", "UTC");
-  shell.print(format_date(now, format) + "\n");
-  return 0;
-}
-
 int play_hostname(Shell& shell, const Words& line) {
+  const CommandLine options(line, "");
   const auto& network = *shell.container().network;
-  bool is_address = line.size() > 1 && (line[1] == "-i" || line[1] == "-I");
-  shell.print((is_address ? network.address : network.hostname) + "\n");
+  std::string name = options.has('i') || options.has('I') ? network.address : network.hostname;
+  if (options.has('f') || options.has('d')) {
+    for_each_line(shell, line, {"/etc/hosts"}, [&](std::string&& row, bool /*has_end*/) {
+      if (const auto cells = split(row, '\t'); cells.size() > 1 && cells[0] == network.address) name = cells[1];
+    });
+  }
+  if (options.has('d')) name.erase(0, std::min(name.find('.'), name.size()) + 1);
+  shell.print(name.substr(0, options.has('s') ? name.find('.') : name.npos) + "\n");
   return 0;
 }
 
 int play_id(Shell& shell, const Words& line) {
-  CommandLine options(line, "");
-  const auto& [user, group, other_groups] = shell.container().credentials;
-  std::string user_name = user == 0 ? "root" : "", group_name = group == 0 ? "root" : "";
-  if (options.has('u') || options.has('g')) {
-    bool is_user = options.has('u');
-    std::string name = is_user ? user_name : group_name, number = std::to_string(is_user ? user : group);
-    shell.print((options.has('n') && !name.empty() ? name : number) + "\n");
-    return 0;
-  }
-  auto shown = [](std::int64_t number, const std::string& name) {
-    return std::to_string(number) + (name.empty() ? "" : "(" + name + ")");
+  const CommandLine options(line, "");
+  const Credentials& who = shell.container().credentials;
+  auto shown = [&](std::string_view table, std::int64_t id) {
+    const std::string number = std::to_string(id), name = account_name(shell, table, id);
+    return options.has('n') ? name : name == number || !options.options.empty() ? number : number + "(" + name + ")";
   };
-  std::string groups = shown(group, group_name);
-  for (auto one : other_groups) groups += one == group ? "" : "," + std::to_string(one);
-  shell.print(fmt::format("uid={} gid={} groups={}\n", shown(user, user_name), shown(group, group_name), groups));
+  const std::string user = shown("/etc/passwd", who.user), group = shown("/etc/group", who.group);
+  std::string groups = group;
+  for (auto one : who.other_groups)
+    groups += one == who.group ? "" : (options.has('G') ? " " : ",") + shown("/etc/group", one);
+  shell.print((options.has('u')   ? user
+               : options.has('g') ? group
+               : options.has('G') ? groups
+                                  : fmt::format("uid={} gid={} groups={}", user, group, groups)) +
+              "\n");
   return 0;
 }
 
 int play_whoami(Shell& shell, const Words& /*line*/) {
   std::int64_t user = shell.container().credentials.user;
-  if (user == 0) return shell.print("root\n"), 0;
+  if (const auto name = account_name(shell, "/etc/passwd", user); name != std::to_string(user))
+    return shell.print(name + "\n"), 0;
   return shell.fail(shell.has_busybox() ? fmt::format("whoami: unknown uid {}", user)
                                         : fmt::format("whoami: cannot find name for user ID {}", user));
 }
@@ -126,16 +111,52 @@ int play_install(Shell& shell, const Words& line) {
   return 0;
 }
 
-// top and watch.
-int play_top(Shell& shell, const Words& line) {
-  bool is_once = base_name(line[0]) == "top" && CommandLine(line, "").has('n');
-  if (!is_once) shell.process().linger();
+// Shows a node of the usual size on which only this container runs.
+int play_free(Shell& shell, const Words& line) {
+  constexpr std::int64_t kTotal = std::int64_t{8} << 30, kSystem = 512 << 20;
+  const CommandLine options(line, "");
+  auto shown = [&](std::int64_t bytes) {
+    if (options.has('h')) return fmt::format("{:11.1f}G", static_cast<double>(bytes) / (1 << 30));
+    return fmt::format("{:12}", bytes >> (options.has('g') ? 30 : options.has('m') ? 20 : options.has('b') ? 0 : 10));
+  };
+  const auto used = std::min(kSystem + shell.container().memory_bytes(), kTotal);
+  shell.print("              total        used        free      shared  buff/cache   available\n");
+  shell.print(fmt::format("Mem:   {0}{1}{2}{3}{3}{2}\nSwap:  {3}{3}{3}\n", shown(kTotal), shown(used),
+                          shown(kTotal - used), shown(0)));
   return 0;
+}
+
+int play_uptime(Shell& shell, const Words& /*line*/) {
+  shell.print(fmt::format(" {0} up {1} min,  0 users,  load average: {2:.2f}, {2:.2f}, {2:.2f}\n",
+                          format_date(shell.process().wall(), "%T"), shell.process().now().time_since_epoch() / 1min,
+                          static_cast<double>(shell.container().millicores()) / 1000));
+  return 0;
+}
+
+int play_top(Shell& shell, const Words& line) {
+  const CommandLine options(line, "nd");
+  for (std::int64_t round = 1; shell.take_step(); ++round) {
+    for (auto part : {play_uptime, play_free, play_ps}) part(shell, {line[0]});
+    if (round == whole_number(options.value('n'))) break;
+    shell.process().sleep(sleep_length(options.value('d')).value_or(5s));
+  }
+  return 0;
+}
+
+int play_clear(Shell& shell, const Words& /*line*/) {
+  shell.print("\x1b[H\x1b[J");
+  return 0;
+}
+
+int play_editor(Shell& shell, const Words& line) {
+  return shell.fail(
+      fmt::format("kubeloop: {} is not simulated; use `cat > FILE <<EOF`, `sed -i` or `kubectl cp`", line[0]));
 }
 
 int play_which(Shell& shell, const Words& line) {
   int status = 0;
-  for (const auto& name : CommandLine(line, "").operands) {
+  const CommandLine options(line, "");
+  for (const auto& name : options.operands) {
     if (shell.has_program(name)) {
       shell.print(shell.program_path(name) + "\n");
     } else {

@@ -85,7 +85,7 @@ class Condition {
       bool is_true = error_.empty() && either();
       --depth_;
       if (error_.empty() && !is_at(")")) error_ = "closing paren expected";
-      ++at_;
+      if (left() > 0) ++at_;
       return is_true;
     }
     const std::string& word = words_[at_];
@@ -106,24 +106,44 @@ class Condition {
         return !word.empty();
       case 'v':
         return shell_.has_variable(word);
-      case 'd':
-        return shell_.has_folder(word) || (shell_.has_file(word) && !shell_.is_text_known(word));
-      case 's':
-        return shell_.has_file(word) && (!shell_.is_text_known(word) || !shell_.text_of_file(word).empty());
-      case 'f':
-        return shell_.has_file(word) && !shell_.has_folder(word);
-      case 'x':
-        return shell_.has_file(word) && shell_.is_executable(word);
-      case 't':
-      case 'L':
-      case 'h':
-      case 'p':
-      case 'S':
-      case 'b':
-      case 'c':
-        return false;
+      case 't': {
+        const auto& streams = shell_.process().streams;
+        const auto descriptor = static_cast<std::size_t>(number(word));
+        return descriptor < streams.size() && streams[descriptor] && streams[descriptor]->is_terminal;
+      }
       default:
-        return shell_.has_file(word);
+        return examine_file(what, word);
+    }
+  }
+
+  bool examine_file(char what, const std::string& path) {
+    const auto file = shell_.find_file(path, what != 'L' && what != 'h');
+    if (!file) return std::string_view("defrswx").contains(what) && shell_.is_assumed(path);
+    const Credentials& who = shell_.container().credentials;
+    switch (what) {
+      case 'e':
+        return true;
+      case 's':
+        return file->kind == File::Kind::kRegular ? file->load || !file->text().empty()
+                                                  : file->is_folder() || file->kind == File::Kind::kProgram;
+      case 'r':
+        return file->allows(who, File::kRead);
+      case 'x':
+        return file->allows(who, File::kExecute);
+      case 'w': {
+        const auto entry = shell_.process().files->look_up(shell_.absolute(path));
+        return entry && !entry->is_read_only && file->allows(who, File::kWrite);
+      }
+      case 'O':
+        return file->user == who.user;
+      case 'G':
+        return file->group == who.group;
+      case 'u':
+      case 'g':
+      case 'k':
+        return file->mode & (04000 >> std::string_view("ugk").find(what));
+      default:
+        return (what == 'h' ? 'L' : what) == "fdLpcf"[static_cast<int>(file->kind)];
     }
   }
 
@@ -140,13 +160,18 @@ class Condition {
   }
 
   bool compare(const std::string& left, const std::string& sign, const std::string& right) {
-    if (sign == "=" || sign == "==") return is_double() ? matches_pattern(right, left) : left == right;
-    if (sign == "!=") return is_double() ? !matches_pattern(right, left) : left != right;
+    if (sign == "=" || sign == "==")
+      return is_double() ? matches_pattern(right, left, &shell_.process()) : left == right;
+    if (sign == "!=") return is_double() ? !matches_pattern(right, left, &shell_.process()) : left != right;
     if (sign == "<") return left < right;
     if (sign == ">") return left > right;
     if (sign == "=~") return matches_expression(left, right);
-    if (sign == "-nt" || sign == "-ef") return shell_.has_file(left) && !shell_.has_file(right);
-    if (sign == "-ot") return !shell_.has_file(left) && shell_.has_file(right);
+    if (sign == "-ot") return compare(right, "-nt", left);
+    if (sign == "-nt" || sign == "-ef") {
+      const auto first = shell_.find_file(left), second = shell_.find_file(right);
+      if (!first || !second) return first && sign == "-nt" && shell_.kind() == ShellKind::kBash;
+      return sign == "-ef" ? first == second : first->modified > second->modified;
+    }
     std::int64_t a = number(left), b = number(right);
     if (sign == "-eq") return a == b;
     if (sign == "-ne") return a != b;
@@ -156,7 +181,7 @@ class Condition {
   }
 
   bool matches_expression(const std::string& text, const std::string& pattern) {
-    auto expression = RegularExpression::parse(pattern, true, false);
+    auto expression = RegularExpression::parse(pattern, true, false, &shell_.process());
     auto groups = expression ? expression->find(text) : std::vector<RegularExpression::Range>();
     for (std::size_t i = 0; i < groups.size(); ++i) {
       std::string value =
@@ -177,7 +202,7 @@ class Condition {
 // expr: each argument is a number, a text or an operator.
 class TextCalculation {
  public:
-  explicit TextCalculation(const Words& line) : words_(line.begin() + 1, line.end()) {}
+  TextCalculation(Process& process, const Words& line) : process_(process), words_(line.begin() + 1, line.end()) {}
 
   std::string run() {
     std::string value = binary(0);
@@ -234,7 +259,7 @@ class TextCalculation {
     if (word == "(") {
       word = binary(0);
       if (at_ >= words_.size() || words_[at_] != ")") error = "syntax error: expecting ')'";
-      ++at_;
+      if (at_ < words_.size()) ++at_;
     } else if (word == "length" && at_ < words_.size()) {
       word = std::to_string(operand().size());
     } else if (word == "substr" && at_ + 2 < words_.size()) {
@@ -255,7 +280,7 @@ class TextCalculation {
     if (sign == "|") return !is_false(a) ? a : is_false(b) ? "0" : b;
     if (sign == "&") return is_false(a) || is_false(b) ? "0" : a;
     if (sign == ":") {
-      auto expression = RegularExpression::parse("^" + b, false, false);
+      auto expression = RegularExpression::parse("^" + b, false, false, &process_);
       bool has_group = b.contains("\\(");
       auto groups = expression ? expression->find(a) : std::vector<RegularExpression::Range>();
       if (groups.empty()) return has_group ? "" : "0";
@@ -277,6 +302,7 @@ class TextCalculation {
     return std::to_string(calculate(x, sign[0], y));
   }
 
+  Process& process_;
   Words words_;
   std::size_t at_ = 0;
   int depth_ = 0;
@@ -291,7 +317,7 @@ int play_test(Shell& shell, const Words& line) {
 }
 
 int play_expr(Shell& shell, const Words& line) {
-  TextCalculation calculation(line);
+  TextCalculation calculation(shell.process(), line);
   std::string value = calculation.run();
   if (!calculation.error.empty()) return shell.fail("expr: " + calculation.error, 2);
   shell.print(value + "\n");

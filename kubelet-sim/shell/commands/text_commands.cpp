@@ -1,9 +1,8 @@
-// Commands that pass text on line by line: cat, head, tail, tee, wc, cut, tr and their relatives.
+// Commands that pass text on line by line: cat, tee, wc, cut, tr and their relatives.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
-#include <deque>
 
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
@@ -11,23 +10,6 @@
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// The old way to write a number of lines: "head -5".
-Words with_line_option(const Words& line) {
-  Words result;
-  for (const auto& word : line) {
-    bool is_value = !result.empty() && (result.back() == "-n" || result.back() == "-c");
-    bool is_number = word.size() > 1 && word[0] == '-' && is_digit(word[1]) && !is_value;
-    if (is_number) result.emplace_back("-n");
-    result.push_back(is_number ? word.substr(1) : word);
-  }
-  return result;
-}
-
-std::int64_t byte_count(const std::string& text) {
-  std::int64_t unit = text.ends_with('k') || text.ends_with('K') ? 1024 : text.ends_with('M') ? 1024 * 1024 : 1;
-  return std::min<std::int64_t>(whole_number(text), 1 << 30) * unit;
-}
 
 // "1,3-5,7-" as a test for one position.
 class Positions {
@@ -52,10 +34,15 @@ class Positions {
 
 // "a-z\n[:digit:]" with each of its signs.
 std::string signs_of_set(std::string_view text) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kClasses = {
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 12> kClasses = {
       {{"[:upper:]", "A-Z"},
        {"[:lower:]", "a-z"},
        {"[:digit:]", "0-9"},
+       {"[:blank:]", "\t "},
+       {"[:print:]", " -~"},
+       {"[:graph:]", "!-~"},
+       {"[:xdigit:]", "0-9A-Fa-f"},
+       {"[:cntrl:]", "\\0-\\37\\177"},
        {"[:alpha:]", "A-Za-z"},
        {"[:alnum:]", "0-9A-Za-z"},
        {"[:space:]", "\t-\r "},
@@ -77,37 +64,6 @@ std::string signs_of_set(std::string_view text) {
   return result;
 }
 
-struct FollowedFile {
-  std::string path;
-  FilePointer file;  // null: it does not exist yet
-  std::size_t printed = 0;
-};
-
-// Prints what is added to the files, forever. `by_name`: also those that take their place.
-void follow_files(Shell& shell, std::vector<FollowedFile> all, bool by_name) {
-  Process& process = shell.process();
-  std::erase_if(all, [](const auto& one) { return one.file && one.file->kind != File::Kind::kRegular; });
-  if (all.empty()) return process.linger();
-  for (;;) {
-    bool has_printed = false;
-    for (auto& [path, file, printed] : all) {
-      if (auto found = by_name ? shell.find_file(path) : nullptr; found && found != file) {
-        file = found;
-        printed = 0;
-      }
-      if (!file || file->text().size() == printed) continue;
-      if (file->text().size() < printed) printed = 0;
-      printed += print_stream(shell, *file_stream(file, printed));
-      has_printed = true;
-    }
-    if (has_printed) continue;
-    for (const auto& one : all) {
-      if (one.file) one.file->changed.add(process.shared_from_this());
-    }
-    process.wait(by_name ? process.now() + 1s : Instant::max());
-  }
-}
-
 }  // namespace
 
 int play_cat(Shell& shell, const Words& line) {
@@ -116,89 +72,11 @@ int play_cat(Shell& shell, const Words& line) {
   if (options.options.empty())
     return for_each_input(shell, line, options.operands, [&](Stream& stream) { print_stream(shell, stream); });
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool has_end) {
-    for (auto at = text.find('\t'); options.has('A') && at != std::string::npos; at = text.find('\t', at)) {
-      text.replace(at, 1, "^I");
-    }
+    if (options.has('A')) text = fmt::format("{}", fmt::join(split(text, '\t'), "^I"));
     if (options.has('n')) text = fmt::format("{:6}\t{}", ++number, text);
     if (has_end) text += options.has('A') || options.has('E') ? "$\n" : "\n";
     shell.print(text);
   });
-}
-
-int play_head(Shell& shell, const Words& given) {
-  CommandLine options(with_line_option(given), "nc");
-  std::string count = options.value('n', "10");
-  std::int64_t wanted = whole_number(count);
-  Words files = options.operands;
-  if (files.empty()) files.emplace_back("-");
-  int status = 0;
-  for (const auto& file : files) {
-    bool is_input = file == "-";
-    if (!is_input && (!shell.has_file(file) || shell.has_folder(file))) {
-      status = report_missing(shell, given, file);
-      continue;
-    }
-    if (files.size() > 1) shell.print(fmt::format("{}==> {} <==\n", file == files[0] ? "" : "\n", file));
-    if (options.has('c')) {
-      auto size = static_cast<std::size_t>(std::max<std::int64_t>(byte_count(options.value('c')), 0));
-      status |= for_each_input(shell, given, {file}, [&](Stream& stream) { print_stream(shell, stream, size); });
-    } else if (is_input && wanted >= 0 && !count.starts_with('-')) {
-      for (std::int64_t i = 0; i < wanted; ++i) {
-        auto text = shell.read_line();
-        if (!text) break;
-        shell.print(*text);
-      }
-    } else {
-      std::string text = is_input ? shell.read_all() : shell.text_of_file(file);
-      std::int64_t lines = std::ranges::count(text, '\n') + (text.ends_with('\n') || text.empty() ? 0 : 1);
-      std::int64_t left = wanted >= 0 && !count.starts_with('-') ? wanted : lines + wanted;
-      std::size_t end = 0;
-      for (; left > 0 && end < text.size(); --left) end = std::min(text.find('\n', end), text.size() - 1) + 1;
-      shell.print(std::string_view(text).substr(0, end));
-    }
-  }
-  return status;
-}
-
-int play_tail(Shell& shell, const Words& given) {
-  CommandLine options(with_line_option(given), "nc");
-  std::string count = options.has('c') ? options.value('c') : options.value('n', "10");
-  bool is_from_start = count.starts_with('+'), follows = options.has('f') || options.has('F');
-  auto wanted = static_cast<std::size_t>(std::abs(byte_count(count)));
-  auto end_of = [&](const std::string& text) {
-    if (options.has('c')) {
-      return is_from_start ? text.substr(std::min(text.size(), wanted - std::min<std::size_t>(wanted, 1)))
-                           : text.substr(text.size() - std::min(wanted, text.size()));
-    }
-    std::size_t at = is_from_start ? 0 : text.size();
-    if (is_from_start) {
-      for (std::size_t i = 1; i < wanted && at < text.size(); ++i)
-        at = std::min(text.find('\n', at), text.size() - 1) + 1;
-      return text.substr(at);
-    }
-    for (std::size_t i = 0; i < wanted && at > 0; ++i) at = at < 2 ? 0 : text.rfind('\n', at - 2) + 1;
-    return text.substr(at);
-  };
-  int status = 0;
-  std::vector<FollowedFile> followed;
-  if (options.operands.empty()) shell.print(end_of(shell.read_all()));
-  for (const auto& file : options.operands) {
-    if (file == "-") {
-      shell.print(end_of(shell.read_all()));
-    } else if (shell.has_file(file) && !shell.has_folder(file)) {
-      if (options.operands.size() > 1) {
-        shell.print(fmt::format("{}==> {} <==\n", file == options.operands[0] ? "" : "\n", file));
-      }
-      const std::string text = shell.text_of_file(file);
-      followed.push_back({file, shell.find_file(file), text.size()});
-      shell.print(end_of(text));
-    } else {
-      status = report_missing(shell, given, file);
-      if (options.has('F')) followed.push_back({file, nullptr, 0});
-    }
-  }
-  if (follows && !followed.empty()) follow_files(shell, std::move(followed), options.has('F'));
-  return status;
 }
 
 int play_tee(Shell& shell, const Words& line) {
@@ -228,30 +106,25 @@ int play_wc(Shell& shell, const Words& line) {
   };
   std::vector<Count> counts;
   int status = 0;
-  auto add = [&](const std::string& text, const std::string& name) {
-    Count count;
-    count.name = name;
-    count.bytes = text.size();
-    bool is_in_word = false;
-    std::size_t length = 0;
-    for (char c : text) {
-      if (!is_space(c) && !is_in_word) ++count.words;
-      is_in_word = !is_space(c);
-      length = c == '\n' ? 0 : length + 1;
-      count.longest = std::max(count.longest, length);
-      if (c == '\n') ++count.lines;
-    }
-    counts.push_back(std::move(count));
-  };
-  if (options.operands.empty()) add(shell.read_all(), "");
-  for (const auto& file : options.operands) {
-    if (file == "-") {
-      add(shell.read_all(), file);
-    } else if (!shell.has_file(file) || shell.has_folder(file)) {
-      status = report_missing(shell, line, file);
-    } else {
-      add(shell.text_of_file(file), file);
-    }
+  const bool needs_only_size = options.options.size() == 1 && options.has('c');
+  for (const auto& file : options.operands.empty() ? Words{"-"} : options.operands) {
+    status |= for_each_input(shell, line, {file}, [&](Stream& stream) {
+      Count& count = counts.emplace_back(Count{.name = options.operands.empty() ? "" : file});
+      bool is_in_word = false;
+      std::size_t length = 0;
+      for (std::string piece; !(piece = shell.read(stream)).empty();) {
+        count.bytes += piece.size();
+        if (needs_only_size) continue;
+        shell.scan(piece.size() / 2);
+        for (char c : std::string_view(piece)) {
+          count.words += !is_space(c) && !is_in_word;
+          is_in_word = !is_space(c);
+          length = c == '\n' ? 0 : length + 1;
+          count.longest = std::max(count.longest, length);
+          count.lines += c == '\n';
+        }
+      }
+    });
   }
   if (options.operands.size() > 1) {
     Count total;
@@ -267,6 +140,7 @@ int play_wc(Shell& shell, const Words& line) {
   bool is_all = options.options.empty();
   bool is_single = options.options.size() == 1 && options.operands.size() < 2;
   std::size_t width = options.operands.empty() ? 7 : counts.empty() ? 1 : std::to_string(counts.back().bytes).size();
+  if (shell.has_busybox()) width = 9;
   if (is_single) width = 1;
   for (const auto& count : counts) {
     std::string row;
@@ -285,6 +159,7 @@ int play_wc(Shell& shell, const Words& line) {
 int play_tac(Shell& shell, const Words& line) {
   Words rows;
   int status = for_each_line(shell, line, CommandLine(line, "").operands, [&](std::string&& text, bool has_end) {
+    shell.use_memory(sizeof text + text.size());
     rows.push_back(std::move(text) + (has_end ? "\n" : ""));
   });
   for (auto row = rows.rbegin(); row != rows.rend(); ++row) shell.print(*row);
@@ -313,9 +188,10 @@ int play_nl(Shell& shell, const Words& line) {
   int number = 0;
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool /*has_end*/) {
     bool is_numbered = !text.empty() || options.value('b') == "a";
-    shell.print(is_numbered ? fmt::format("{:>{}}{}{}\n", ++number, whole_number(options.value('w', "6")),
-                                          options.value('s', "\t"), text)
-                            : "       \n");
+    shell.print(is_numbered
+                    ? fmt::format("{:>{}}{}{}\n", ++number, std::min(byte_count(options.value('w', "6")), kPipeBytes),
+                                  options.value('s', "\t"), text)
+                    : "       \n");
   });
 }
 
@@ -328,10 +204,13 @@ int play_cut(Shell& shell, const Words& line) {
   std::string delimiter = options.value('d', "\t").substr(0, 1);
   std::string joint = options.has('o') ? options.value('o') : delimiter;
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool /*has_end*/) {
+    auto is_wanted = [&](std::size_t position) {
+      return shell.scan(list.size() + joint.size()), positions.contains(position);
+    };
     std::string result;
     if (!is_by_field) {
       for (std::size_t i = 0; i < text.size(); ++i) {
-        if (positions.contains(i + 1)) result += text[i];
+        if (is_wanted(i + 1)) result += text[i];
       }
     } else if (!text.contains(delimiter)) {
       if (options.has('s')) return;
@@ -340,9 +219,10 @@ int play_cut(Shell& shell, const Words& line) {
       auto parts = split(text, delimiter.empty() ? '\t' : delimiter[0]);
       bool is_first = true;
       for (std::size_t i = 0; i < parts.size(); ++i) {
-        if (!positions.contains(i + 1)) continue;
+        if (!is_wanted(i + 1)) continue;
         if (!std::exchange(is_first, false)) result += joint;
         result += parts[i];
+        shell.set_memory(result.size());
       }
     }
     shell.print(result + "\n");
@@ -361,19 +241,24 @@ int play_tr(Shell& shell, const Words& line) {
     }
     from = std::move(others);
   }
-  bool deletes = options.has('d'), squeezes = options.has('s');
-  std::string squeezed = to.empty() ? from : to;
-  while (auto text = shell.read_line()) {
-    std::string result;
-    for (char c : *text) {
-      auto at = from.find(c);
-      bool is_in = at != std::string::npos;
-      if (is_in && deletes) continue;
-      if (is_in && !to.empty()) c = to[std::min(at, to.size() - 1)];
-      if (squeezes && !result.empty() && result.back() == c && squeezed.contains(c)) continue;
-      result += c;
+  struct Rule {
+    char becomes = 0;
+    bool is_deleted = false, is_squeezed = false;
+  } rules[256];
+  auto rule = [&](char c) -> Rule& { return rules[static_cast<unsigned char>(c)]; };
+  for (int c = 0; c < 256; ++c) rules[c].becomes = static_cast<char>(c);
+  for (std::size_t i = 0; i < from.size(); ++i)
+    rule(from[i]) = {to.empty() ? from[i] : to[std::min(i, to.size() - 1)], options.has('d')};
+  for (char c : to.empty() ? from : to) rule(c).is_squeezed = options.has('s');
+  int last = 256;
+  for (std::string piece; !(piece = shell.read(*shell.input())).empty();) {
+    shell.scan(piece.size() / 2);
+    char* end = piece.data();
+    for (char c : std::string_view(piece)) {
+      const Rule& own = rule(c);
+      if (!own.is_deleted && !(own.becomes == last && rule(own.becomes).is_squeezed)) last = *end++ = own.becomes;
     }
-    shell.print(result);
+    shell.print(std::string_view(piece.data(), end));
   }
   return 0;
 }
@@ -383,30 +268,25 @@ int play_paste(Shell& shell, const Words& line) {
   std::string delimiter = with_escapes(options.value('d', "\t"), true).text;
   Words files = options.operands;
   if (files.empty()) files.emplace_back("-");
-  std::vector<std::deque<std::string>> columns(files.size());
-  int status = 0;
-  auto next = [&](std::size_t i) -> std::optional<std::string> {
-    auto row = files[i] == "-" ? shell.read_line() : std::nullopt;
-    if (files[i] != "-" && !columns[i].empty()) {
-      row = std::move(columns[i].front());
-      columns[i].pop_front();
-    }
+  std::vector<StreamPointer> columns;
+  for (const auto& file : files) {
+    columns.push_back(file == "-" ? shell.input() : shell.open(file).value_or(nullptr));
+    if (!columns.back()) return report_missing(shell, line, file);
+    shell.use_memory(kPipeBytes);
+  }
+  auto next = [&](std::size_t i) {
+    auto row = shell.read_line(*columns[i]);
     if (row && row->ends_with('\n')) row->pop_back();
     return row;
   };
   auto joint = [&](std::size_t i) { return delimiter.empty() ? "" : delimiter.substr(i % delimiter.size(), 1); };
-  for (std::size_t i = 0; i < files.size(); ++i) {
-    if (files[i] == "-") continue;
-    status |= for_each_line(shell, line, {files[i]},
-                            [&](std::string&& text, bool /*has_end*/) { columns[i].push_back(std::move(text)); });
-  }
   if (options.has('s')) {
     for (std::size_t i = 0; i < files.size(); ++i) {
-      std::string whole = next(i).value_or("");
-      for (std::size_t count = 0; auto row = next(i); ++count) whole += joint(count) + *row;
-      shell.print(whole + "\n");
+      shell.print(next(i).value_or(""));
+      for (std::size_t count = 0; auto row = next(i); ++count) shell.print(joint(count) + *row);
+      shell.print("\n");
     }
-    return status;
+    return 0;
   }
   while (shell.is_live()) {
     std::string whole;
@@ -415,11 +295,12 @@ int play_paste(Shell& shell, const Words& line) {
       auto row = next(i);
       is_over &= !row;
       whole += (i > 0 ? joint(i - 1) : "") + row.value_or("");
+      shell.set_memory(whole.size());
     }
     if (is_over) break;
     shell.print(whole + "\n");
   }
-  return status;
+  return 0;
 }
 
 }  // namespace kubeloop::kubelet_sim

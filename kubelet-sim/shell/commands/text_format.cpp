@@ -2,16 +2,17 @@
 #include "kubelet-sim/shell/commands/text_format.hpp"
 
 #include <algorithm>
-#include <array>
+#include <charconv>
 #include <cstdio>
 #include <cstdlib>
+#include <map>
 
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr std::size_t kMostFormatted = 1 << 20;
+constexpr std::size_t kMostFormatted = 16 << 20;
 
 bool is_octal(char c) {
   return c >= '0' && c <= '7';
@@ -29,13 +30,15 @@ Number number_of_argument(const std::string& text, std::string& error, Read read
 
 // One argument with "%5d" or the like; `format` ends with its letter.
 std::string formatted(std::string format, const std::string& argument, std::string& error) {
-  constexpr std::size_t kMostWidth = 1000;
-  std::array<char, 2 * kMostWidth + 400> text{};
-  char letter = format.back();
-  std::size_t width = 0;
-  for (char c : format)
-    width = is_digit(c) ? width * 10 + static_cast<std::size_t>(c - '0') : width > kMostWidth ? width : 0;
-  if (width > kMostWidth || format.size() > 20) return argument;
+  constexpr std::size_t kMostWidth = 4 << 20, kMostFormatBytes = 20, kMostDigits = 400;
+  const char letter = format.back();
+  std::size_t width = 0, number = 0;
+  for (char c : format) {
+    number = is_digit(c) ? number * 10 + static_cast<std::size_t>(c - '0') : 0;
+    width = std::max(width, number);
+  }
+  if (width > kMostWidth || format.size() > kMostFormatBytes) return error = format + ": invalid field width", "";
+  std::string text(width + kMostDigits, '\0');
   if (letter == 's' || letter == 'c') {
     // The width counts for texts of any length.
     std::string value = letter == 's' ? argument : argument.empty() ? std::string(1, '\0') : argument.substr(0, 1);
@@ -59,7 +62,7 @@ std::string formatted(std::string format, const std::string& argument, std::stri
 
 }  // namespace
 
-UnescapedText with_escapes(std::string_view text, bool is_format) {
+UnescapedText with_escapes(std::string_view text, bool is_format, bool knows_hex) {
   static constexpr std::string_view kLetters = "abfnrtv\\e", kValues = "\a\b\f\n\r\t\v\\\x1b";
   UnescapedText result;
   for (std::size_t i = 0; i < text.size(); ++i) {
@@ -74,11 +77,17 @@ UnescapedText with_escapes(std::string_view text, bool is_format) {
     }
     if (auto known = kLetters.find(next); known != std::string_view::npos) {
       result.text += kValues[known];
-    } else if (is_octal(next) && (is_format || next == '0')) {
+    } else if (is_octal(next)) {
       int value = 0;
-      std::size_t end = std::min(text.size(), i + (is_format ? 3 : 4));
+      std::size_t end = std::min(text.size(), i + (is_format || next != '0' ? 3 : 4));
       for (; i < end && is_octal(text[i]); ++i) value = value * 8 + (text[i] - '0');
       --i;
+      result.text += static_cast<char>(value);
+    } else if (unsigned char value = 0; knows_hex && next == 'x' && i + 1 < text.size() &&
+                                        std::isxdigit(static_cast<unsigned char>(text[i + 1]))) {
+      i = static_cast<std::size_t>(
+              std::from_chars(&text[i + 1], text.data() + std::min(i + 3, text.size()), value, 16).ptr - text.data()) -
+          1;
       result.text += static_cast<char>(value);
     } else if (is_format && (next == '"' || next == '\'')) {
       result.text += next;
@@ -90,7 +99,8 @@ UnescapedText with_escapes(std::string_view text, bool is_format) {
   return result;
 }
 
-FormattedText format_text(std::string_view format, const std::vector<std::string>& arguments, bool is_once) {
+FormattedText format_text(std::string_view format, const std::vector<std::string>& arguments, bool is_once,
+                          bool knows_hex) {
   FormattedText result;
   std::size_t argument = 0;
   bool has_stop = false;
@@ -98,10 +108,11 @@ FormattedText format_text(std::string_view format, const std::vector<std::string
   do {
     std::size_t before = argument;
     for (std::size_t i = 0; i < format.size() && !has_stop; ++i) {
+      if (result.text.size() > kMostFormatted) return {"", "the output is too long"};
       if (format[i] != '%') {
         std::size_t end = std::min(format.find('%', i), format.size());
         auto plain = is_once ? UnescapedText{std::string(format.substr(i, end - i)), false}
-                             : with_escapes(format.substr(i, end - i), true);
+                             : with_escapes(format.substr(i, end - i), true, knows_hex);
         result.text += plain.text;
         has_stop = plain.has_stop;
         i = end - 1;
@@ -109,7 +120,8 @@ FormattedText format_text(std::string_view format, const std::vector<std::string
       }
       std::string one = "%";
       for (++i; i < format.size() && std::string_view("-+ #0123456789.*").contains(format[i]); ++i) {
-        format[i] == '*' ? one += take() : one += format[i];
+        // Only a number may become a part of the format that snprintf gets.
+        format[i] == '*' ? one += std::to_string(std::atoi(take().c_str())) : one += format[i];
       }
       char letter = i < format.size() ? format[i] : '%';
       if (letter == '%') {
@@ -129,7 +141,7 @@ FormattedText format_text(std::string_view format, const std::vector<std::string
       }
     }
     if (argument == before || is_once) break;
-  } while (argument < arguments.size() && !has_stop && result.text.size() < kMostFormatted);
+  } while (argument < arguments.size() && !has_stop);
   return result;
 }
 
@@ -137,8 +149,23 @@ std::string format_date(WallTime time, const std::string& format) {
   const std::time_t seconds = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
   std::tm parts{};
   gmtime_r(&seconds, &parts);
-  char text[500];
-  return std::string(text, std::strftime(text, sizeof text, format.c_str(), &parts));
+  const std::string fraction = std::to_string((time.time_since_epoch() % 1s + 1s).count()).substr(1);
+  // strftime does not know these, or would use the time zone of the host.
+  const std::map<std::string, std::string> own = {
+      {"%s", std::to_string(seconds)}, {"%N", fraction}, {"%3N", fraction.substr(0, 3)},
+      {"%6N", fraction.substr(0, 6)},  {"%Z", "UTC"},    {"%:z", "+00:00"}};
+  std::string text;
+  for (std::size_t at = 0; at < format.size();) {
+    const auto end =
+        format[at] == '%' ? std::min(format.find_first_not_of("-_^:0123456789", at + 1), format.size()) : at;
+    const std::string part = format.substr(at, end + 1 - at);
+    at = end + 1;
+    char value[64];
+    const auto found = own.find(part.ends_with('s') && part[0] == '%' ? "%s" : part);
+    text += found != own.end() ? found->second
+                               : std::string(value, std::strftime(value, sizeof value, part.c_str(), &parts));
+  }
+  return text;
 }
 
 std::string replace_all(std::string text, std::string_view from, std::string_view to) {

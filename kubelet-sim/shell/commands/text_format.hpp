@@ -12,16 +12,17 @@ struct UnescapedText {
   std::string text;
   bool has_stop = false;  // "\c": nothing is printed after it
 };
-// Replaces "\n", "\t", "\101" and so on. `is_format`: octal numbers need no 0 before them; else they do, as for echo.
-UnescapedText with_escapes(std::string_view text, bool is_format);
+// Replaces "\n", "\t", "\101" and so on. `is_format`: a leading 0 counts as one of the three digits, unlike for echo.
+UnescapedText with_escapes(std::string_view text, bool is_format, bool knows_hex = true);
 
 struct FormattedText {
   std::string text, error;  // "abc: expected numeric value"
 };
 // Repeats the format as long as there are arguments, unless `is_once`.
-FormattedText format_text(std::string_view format, const std::vector<std::string>& arguments, bool is_once = false);
+FormattedText format_text(std::string_view format, const std::vector<std::string>& arguments, bool is_once = false,
+                          bool knows_hex = true);
 
-// Formats a time in UTC, as strftime does.
+// Formats a time in UTC, as `date` does.
 std::string format_date(WallTime time, const std::string& format);
 
 // Stops replacing when the text has grown beyond a megabyte.

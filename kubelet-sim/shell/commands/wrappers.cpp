@@ -80,10 +80,16 @@ int play_shell(Shell& shell, const Words& line) {
 int play_env(Shell& shell, const Words& line) {
   auto& variables = shell.scope().variables;
   if (base_name(line[0]) == "printenv" && line.size() > 1) {
-    auto it = variables.find(line[1]);
-    if (it == variables.end() || !it->second.is_exported) return 1;
-    shell.print(it->second.value + "\n");
-    return 0;
+    int status = 0;
+    for (const auto& name : rest_of(line, 1)) {
+      const auto it = variables.find(name);
+      if (it == variables.end() || !it->second.is_exported) {
+        status = 1;
+      } else {
+        shell.print(it->second.value + "\n");
+      }
+    }
+    return status;
   }
   std::size_t i = 1;
   for (; i < line.size(); ++i) {
@@ -148,6 +154,20 @@ int play_timeout(Shell& shell, const Words& line) {
   return shell.has_busybox() || code == 128 + SIGKILL ? code : 124;
 }
 
+int play_watch(Shell& shell, const Words& line) {
+  std::size_t first = 1;
+  while (first < line.size() && line[first].starts_with('-')) first += line[first] == "-n" ? 2 : 1;
+  if (first >= line.size()) return shell.fail("Usage: watch [-n SEC] [-t] PROG ARGS");
+  const CommandLine options(Words(line.begin(), line.begin() + static_cast<std::ptrdiff_t>(first)), "n");
+  const auto pause = std::max<Duration>(sleep_length(options.value('n')).value_or(2s), 100ms);
+  const std::string command = fmt::format("{}", fmt::join(rest_of(line, first), " "));
+  for (;; shell.process().sleep(pause)) {
+    if (shell.input()->is_terminal) play_clear(shell, line);
+    if (!options.has('t')) shell.print(fmt::format("Every {:.1f}s: {}\n\n", pause / 1.0s, command));
+    shell.run({"sh", "-c", command});
+  }
+}
+
 int play_xargs(Shell& shell, const Words& line) {
   std::string placeholder, separator;
   std::size_t at_once = 5000, i = 1;
@@ -166,6 +186,7 @@ int play_xargs(Shell& shell, const Words& line) {
   Words command = rest_of(line, i), items;
   if (command.empty()) command.emplace_back("echo");
   std::string text = shell.read_all();
+  shell.use_memory(text.size() * 8);  // for its words
   if (!placeholder.empty() || !separator.empty()) {
     if (text.ends_with(separator.empty() ? '\n' : separator[0])) text.pop_back();
     for (auto item : split(text, separator.empty() ? '\n' : separator[0])) {
@@ -187,13 +208,15 @@ int play_xargs(Shell& shell, const Words& line) {
         for (auto at = word.find(placeholder); at != std::string::npos;
              at = word.find(placeholder, at + item->size())) {
           word.replace(at, placeholder.size(), *item);
+          shell.use_memory(item->size());
+          shell.scan(word.size() / 10);
         }
       }
       run(words);
     }
     return status;
   }
-  if (items.empty() && !is_optional && !shell.has_busybox()) run(command);
+  if (items.empty() && !is_optional) run(command);
   for (std::size_t from = 0; from < items.size() && shell.take_step(); from += at_once) {
     Words words = command;
     auto begin = items.begin() + static_cast<std::ptrdiff_t>(from);
