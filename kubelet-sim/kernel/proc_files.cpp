@@ -39,6 +39,10 @@ std::string memory_limit_file(const Process& process) {
   return limit > 0 ? fmt::format("{}\n", limit) : "max\n";
 }
 
+std::string uuid_file(const Process& process) {
+  return process.container().rng.uuid() + "\n";
+}
+
 // `id`: the process that the file describes; 0: the one that reads it.
 void add_description(File& folder, std::string_view path, Describe describe, int id = 0) {
   const auto file = folder.add(path, File::Kind::kRegular);
@@ -73,6 +77,7 @@ void list_processes(File& proc, const ProcessNamespace& processes) {
 
 void add_proc_files(File& root, std::weak_ptr<ProcessNamespace> processes) {
   add_description(root, "sys/fs/cgroup/memory.max", memory_limit_file);
+  add_description(root, "proc/sys/kernel/random/uuid", uuid_file);
   add_description(root, "proc/mounts", mounts_file);
   add_process_files(*root.add("proc/self", File::Kind::kFolder), 0);
   root.add("proc", File::Kind::kFolder)->refresh = [processes,

@@ -111,6 +111,8 @@ http::Response serve_log(const KubeletSim& sim, const http::Request& request, bo
   const auto* runtime = sim.runtime().find(pod->spec.nodeName, identity_of(*pod));
   const ContainerRecord* record = runtime ? runtime->latest(name) : nullptr;
   if (record && is_previous && record->id != previous) record = runtime->previous(name);
+  // Until the next instance has started, the log is that of the one that crashed.
+  if (record && record->started_at > sim.env().clock.now() && runtime->previous(name)) record = runtime->previous(name);
   if (!record && is_previous) {
     return plain(400,
                  fmt::format("previous terminated container \"{}\" in pod \"{}\" not found", name, pod->metadata.name));

@@ -20,6 +20,18 @@ bool is_allowed_within(std::string_view name, std::string_view outer) {
   return (name != "http" && name != "events") || outer.empty();
 }
 
+// Nobody knows the directives of all modules, but none of them differs from a common one by a single letter.
+bool is_misspelt_directive(std::string_view name) {
+  static constexpr std::string_view kCommon[] = {"index", "listen", "location",    "proxy_pass", "return",
+                                                 "root",  "server", "server_name", "try_files"};
+  return std::ranges::any_of(kCommon, [name](std::string_view right) {
+    std::string_view given = name;
+    for (; !right.empty() && given.starts_with(right.front()); right.remove_prefix(1)) given.remove_prefix(1);
+    for (; !right.empty() && given.ends_with(right.back()); right.remove_suffix(1)) given.remove_suffix(1);
+    return std::max(given.size(), right.size()) == 1;
+  });
+}
+
 class NginxParser {
  public:
   explicit NginxParser(FileSystem& files) : files_(files) {}
@@ -106,6 +118,8 @@ class NginxParser {
                                   : R"(unexpected end of file, expecting ";" or "}")");
       if (end == '}' || words.empty()) return fail(fmt::format("unexpected \"{}\"", end));
       NginxDirective one{words[0], {words.begin() + 1, words.end()}, {}, source.place()};
+      if (outer.name != "map" && is_misspelt_directive(one.name))
+        return fail(fmt::format("unknown directive \"{}\"", one.name));
       if (!is_allowed_within(one.name, outer.name))
         return fail(fmt::format("\"{}\" directive is not allowed here", one.name));
       if (end == '{' &&

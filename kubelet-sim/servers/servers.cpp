@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "kubelet-sim/shell/commands/commands.hpp"
+#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -116,7 +117,11 @@ int run_unknown_server(Shell& shell) {
 int run_image_server(Shell& shell, const KnownImage& image, const Words& line) {
   const std::string_view name = base_name(line[0]);
   for (const auto& need : image.needs) {
-    if (!is_need_met(shell, need)) return shell.write(2, need.log), 1;
+    if (is_need_met(shell, need)) continue;
+    const bool is_read_only = shell.container().files->mounts().at("/").is_read_only;
+    shell.write(2,
+                is_read_only ? replace_all(need.log, "13: Permission denied", "30: Read-only file system") : need.log);
+    return 1;
   }
   const bool serves_files = !image.ports.empty() && std::ranges::count(image.ports[0].paths, "/index.html") > 0;
   if ((name == "nginx" || name == "nginx-debug") && serves_files) return run_nginx(shell, image, line);

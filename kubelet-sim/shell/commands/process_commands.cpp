@@ -36,6 +36,9 @@ void send_from_inside(Process& target, int number) {
 int play_ps(Shell& shell, const Words& /*line*/) {
   constexpr std::size_t kWidth = 1000;
   std::string text = "PID   USER     TIME  COMMAND\n";
+  // Where the containers of a pod share their processes, the first is that of the sandbox, which is not simulated.
+  const bool is_shared = !shell.container().network->pod.empty() && !shell.container().processes->by_id.contains(1);
+  if (is_shared) text += "    1 65535     0:00 /pause\n";
   for (const auto& process : visible_processes(shell)) {
     const auto user = process->container().credentials.user;
     std::string command = fmt::format("{}", fmt::join(process->line, " ")).substr(0, kWidth);

@@ -68,9 +68,15 @@ int play_id(Shell& shell, const Words& line) {
     return options.has('n') ? name : name == number || !options.options.empty() ? number : number + "(" + name + ")";
   };
   const std::string user = shown("/etc/passwd", who.user), group = shown("/etc/group", who.group);
-  std::string groups = group;
-  for (auto one : who.other_groups)
-    groups += one == who.group ? "" : (options.has('G') ? " " : ",") + shown("/etc/group", one);
+  std::set<std::int64_t> ids(who.other_groups.begin(), who.other_groups.end());
+  ids.insert(who.group);
+  // The kernel sorts them, and only busybox without -G leaves the main group in its place.
+  const bool is_sorted = shell.has_busybox() && !options.has('G');
+  std::string groups = is_sorted ? "" : group;
+  for (auto one : ids) {
+    if (is_sorted || one != who.group)
+      groups += (groups.empty() ? "" : options.has('G') ? " " : ",") + shown("/etc/group", one);
+  }
   shell.print((options.has('u')   ? user
                : options.has('g') ? group
                : options.has('G') ? groups
