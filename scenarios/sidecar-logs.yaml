@@ -1,0 +1,45 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
+# `kubectl logs` shows only what a container prints. This application writes into a file instead, so a second container
+# follows the file on a shared volume.
+apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata:
+  name: sidecar-logs
+  description: A sidecar shows the log file of an application that prints nothing.
+  labels: {suite: flow}
+spec:
+  times: [real, virtual]
+  cluster: {nodes: 1}
+  steps:
+  - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
+  - wait: {object: serviceaccount/default/default, within: 60s}
+  - apply:
+      inline:
+      - apiVersion: v1
+        kind: Pod
+        metadata: {name: shop}
+        spec:
+          containers:
+          - name: app
+            image: "busybox:1.36"
+            command: [sh, -c]
+            args:
+            - |
+              n=1
+              while true; do
+                echo "order $n" >> /logs/app.log
+                n=$((n + 1))
+                sleep 1
+              done
+            volumeMounts: [{name: logs, mountPath: /logs}]
+          - name: logger
+            image: "busybox:1.36"
+            command: [tail, "-n+1", -F, /logs/app.log]
+            volumeMounts: [{name: logs, mountPath: /logs}]
+          volumes: [{name: logs, emptyDir: {}}]
+  - wait: {object: pod/default/shop, condition: Ready, within: 60s}
+  - name: the sidecar prints the orders
+    wait: {logs: {pod: shop, container: logger, contains: "order 1\norder 2\n"}, within: 30s}
+  - name: the application prints nothing
+    assert: {logs: {pod: shop, container: app, equals: ""}}
+  - exec-in: {pod: shop, container: app, command: [head, -n, "1", /logs/app.log], stdout: {equals: order 1}}
