@@ -5,7 +5,6 @@ checks:
 - name: The Deployment is ready
   say: The namespace {{ns}} has no Deployment {{app}} with {{replicas}} ready pods of nginx:1.27.
   points: 4
-  explain: true
   object: deployment/{{ns}}/{{app}}
   matches:
     spec: {template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27$'}}]}}}
