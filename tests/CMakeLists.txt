@@ -110,6 +110,11 @@ target_link_libraries(fuzz_apiserver PRIVATE kubeloop_api kubeloop_malloc)
 kubeloop_use_precompiled(fuzz_apiserver base)
 add_dependencies(fuzz_apiserver apiserver)
 
+# The fuzzer of the simulated shell; .ci/run and .ci/nightly build it with the sanitizers.
+add_executable(fuzz_shell EXCLUDE_FROM_ALL fuzz-shell/main.cpp)
+target_link_libraries(fuzz_shell PRIVATE kubeloop_kubelet_sim kubeloop_sim_loop)
+kubeloop_use_precompiled(fuzz_shell base)
+
 # The fuzzer of the parsers, only with the preset `fuzz`.
 if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
   add_executable(fuzz_parsers EXCLUDE_FROM_ALL fuzz-parsers/main.cpp)

@@ -29,7 +29,7 @@ ParsedScript parse_script(std::string_view text, ShellKind kind) {
 ParsedScript ScriptParser::run() {
   while (!is_at_end()) {
     Node line = list(true);
-    if (!is_at_end() && (is_at_closing() || line->parts.empty()) && next() != '\n') fail(token_name());
+    if (!is_at_end() && next() != '\n') fail(token_name());
     if (has_failed()) break;
     if (!line->parts.empty()) result_.lines.push_back(std::move(line));
     if (next() == '\n') end_line();
@@ -126,8 +126,7 @@ ScriptParser::Node ScriptParser::block(std::string_view word) {
   if (kind_ == ShellKind::kBash && is_at("((")) {
     Node node = make(ShellNode::Kind::kSimple);
     node->words = {word_of_text("let"), ShellWord()};
-    take_arithmetic(node->words[1], true);
-    return node;
+    if (take_arithmetic(node->words[1], true)) return node;  // else two subshells begin here
   }
   if (take("(")) {
     Node node = make(ShellNode::Kind::kSubshell);

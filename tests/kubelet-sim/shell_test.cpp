@@ -116,6 +116,7 @@ TEST_CASE("what busybox and bash know beyond dash") {
 }
 
 TEST_CASE("no script hangs or crashes the parser") {
+  CHECK(script_output("debian", "((echo a) )", "bash") == "a\n");
   std::string nested;
   for (int i = 0; i < 10'000; ++i) nested += "${a:-";
   for (const auto& odd : Words{"$(", "`", "if", "for", "((", "done", "|", "while", "echo ${", "case x in",
