@@ -44,7 +44,9 @@ spec:
       metadata: {name: db-clients, namespace: {{ns}}}
       spec:
         podSelector: {matchLabels: {app: db}}
-        ingress: [{from: [{podSelector: {matchLabels: {tier: frontend}}}], ports: [{port: 6379}]}]
+        ingress:
+        - from: [{podSelector: {matchExpressions: [{key: tier, operator: NotIn, values: [backend]}]}}]
+          ports: [{port: 6379}]
   - sleep: 10m
   - assert: {reaches: {namespace: {{ns}}, pod: {{app}}, to: "db:6379", blocked: true, reason: NetworkPolicy}}
   - assert: {reaches: {namespace: {{ns}}, pod: web, to: "db:6379"}}

@@ -1,4 +1,4 @@
 kubectl -n {{ns}} describe networkpolicies
-# The policy admits the frontend instead of {{app}}.
+# The policy admits everybody except the backend.
 kubectl -n {{ns}} patch networkpolicy db-clients --type=json -p '
-- {op: replace, path: /spec/ingress/0/from/0/podSelector/matchLabels, value: {app: {{app}}}}'
+- {op: replace, path: /spec/ingress/0/from/0/podSelector, value: {matchLabels: {app: {{app}}}}}'

@@ -12,6 +12,6 @@ checks:
     spec: {template: {spec: {containers: [{env: [{name: DB_HOST, valueFrom: {configMapKeyRef: {name: settings, key: database-host}}}]}]}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
 - name: The ConfigMap is unchanged
-  say: The ConfigMap settings was changed.
+  say: The ConfigMap settings was changed or deleted.
   untouched: {object: configmap/{{ns}}/settings}
   brokenBy: kubectl -n {{ns}} patch configmap settings -p '{"data":{"db-host":"x"}}'

@@ -1,4 +1,4 @@
-title: Put a web server online in four minutes
+title: Put a web server online
 level: beginner
 minutes: 4
 points: 10

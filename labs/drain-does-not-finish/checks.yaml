@@ -10,7 +10,7 @@ checks:
   namespace: "*"
   matches: {spec: {nodeName: {{node}}}}
   count: 0
-- name: The team's settings were kept
+- name: The team's other objects were kept
   say: The PodDisruptionBudget was weakened or deleted.
   history: {always: {object: poddisruptionbudget/{{ns}}/{{app}}, matches: {spec: {minAvailable: 2, selector: {matchLabels: {app: {{app}}}}}}}}
   brokenBy: kubectl -n {{ns}} delete pdb {{app}}

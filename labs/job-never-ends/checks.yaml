@@ -11,7 +11,7 @@ checks:
           containers: [{name: main, command: [{$regex: "wrote {{rows}} rows"}], volumeMounts: [{mountPath: /logs}]}]
           initContainers: [{name: shipper, restartPolicy: Always, command: [{$regex: "tail -f"}], volumeMounts: [{mountPath: /logs}]}]
 - name: You know the cause
-  say: You have not named the reason why the Job kept running.
+  say: Your answer about why the Job kept running is wrong or missing.
   question:
     ask: Why did the Job keep running?
     right: One container had finished, but the other had not.

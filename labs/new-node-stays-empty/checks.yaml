@@ -21,11 +21,11 @@ checks:
           - nodeSelector: {kubernetes.io/hostname: big-1}
           - affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {$exists: true}}}
 - name: The nodes are unchanged
-  say: A node was changed.
+  say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl taint node big-1 team-
 - name: Only the rules for the scheduler have changed
-  say: The Deployment was changed in more than its rules for the scheduler.
+  say: The Deployment was deleted, or changed in more than its rules for the scheduler.
   untouched:
     object: deployment/{{ns}}/{{app}}
     allow:

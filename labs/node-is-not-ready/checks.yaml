@@ -1,9 +1,8 @@
 checks:
-- name: All nodes are Ready
-  say: Not all three nodes are Ready.
-  objects: nodes
-  condition: Ready
-  count: 3
+- name: The node works again
+  say: The node of {{app}} does not answer, or has not started the new pod yet.
+  # Anyone can write Ready into the status of a node, but only its kubelet can run a command.
+  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: ["true"], within: 2s}
 - name: The application is back
   say: The Deployment {{app}} has no ready pod on the node with its device.
   objects: pods
@@ -13,7 +12,7 @@ checks:
   matches: {metadata: {deletionTimestamp: null}, spec: {nodeName: {{node}}}}
   count: {$gte: 1}
 - name: The Deployment is unchanged
-  say: The Deployment {{app}} was changed.
+  say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
 - name: The node was kept

@@ -6,7 +6,7 @@ checks:
   matches:
     status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}
 - name: You know the cause
-  say: You have not named the reason why the new pods waited.
+  say: Your answer about why the new pods waited is wrong or missing.
   points: 2
   question:
     ask: Why did the new pods wait?
@@ -16,6 +16,6 @@ checks:
     - The kubelets were not running.
     - The nodes were full.
 - name: The Deployment is unchanged
-  say: The Deployment {{app}} was changed.
+  say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'

@@ -11,7 +11,7 @@ checks:
     spec: {template: {spec: {containers: [{resources: {limits: {memory: {$gte: {{need}}Mi, $lte: 512Mi}}}}]}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
 - name: The rest of web is unchanged
-  say: A setting of web was changed that did not cause its crash.
+  say: The Deployment web was deleted, or changed in a setting that did not cause its crash.
   untouched:
     object: deployment/{{ns}}/web
     allow:
@@ -19,7 +19,7 @@ checks:
     - spec.template.spec.containers.0.args
   brokenBy: kubectl -n {{ns}} patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'
 - name: The rest of {{app}} is unchanged
-  say: A setting of {{app}} was changed that did not cause its crash.
+  say: The Deployment {{app}} was deleted, or changed in a setting that did not cause its crash.
   untouched:
     object: deployment/{{ns}}/{{app}}
     allow:

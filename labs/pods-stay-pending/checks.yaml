@@ -20,6 +20,6 @@ checks:
       - {nodeName: fast-1, nodeSelector: {kubernetes.io/hostname: fast-1}}
       - {nodeName: fast-1, affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {$exists: true}}}}
 - name: The nodes are unchanged
-  say: A node was changed.
+  say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl label node fast-1 disktype=ssd

@@ -1,15 +1,15 @@
 checks:
-- name: The first crash
-  say: You have not predicted what follows the first crash.
+- name: You predicted what follows the first crash
+  say: Your prediction of what follows the first crash is wrong or missing.
   question:
     ask: What follows the first crash?
     right: The kubelet starts a new container in the same pod.
     wrong:
     - A controller creates a new pod with another name.
     - The scheduler moves the pod to another node.
-    - Nothing, because the pod has no Deployment.
-- name: Further crashes
-  say: You have not predicted how Kubernetes treats repeated crashes.
+    - The API server creates the pod again with the same name.
+- name: You predicted how Kubernetes treats repeated crashes
+  say: Your prediction of how Kubernetes treats repeated crashes is wrong or missing.
   question:
     ask: How does Kubernetes treat a container that crashes again and again?
     right: It tries again, with growing pauses.
@@ -17,8 +17,8 @@ checks:
     - It tries again every ten seconds.
     - It gives up after three attempts.
     - It goes back to an older image.
-- name: The phase
-  say: You have not predicted the phase of the pod.
+- name: You predicted the phase of the pod
+  say: Your prediction of the phase of the pod is wrong or missing.
   question:
     ask: What is the pod's status.phase two minutes later?
     right: Running

@@ -1,6 +1,6 @@
 checks:
-- name: The Service
-  say: You have not predicted when the Service gives up the pod.
+- name: You predicted when the Service gives up the pod
+  say: Your prediction of when the Service gives up the pod is wrong or missing.
   question:
     ask: When does the Service stop counting the pod as a ready endpoint?
     right: As soon as the deletion begins
@@ -8,8 +8,8 @@ checks:
     - When the program has ended
     - When the pod has left the API
     - After three failed requests
-- name: The program
-  say: You have not predicted how the program ends.
+- name: You predicted how the program ends
+  say: Your prediction of how the program ends is wrong or missing.
   question:
     ask: What happens to the program?
     right: It is killed after {{grace}} seconds.
@@ -17,8 +17,8 @@ checks:
     - It is killed at once.
     - It is killed after five minutes.
     - It runs until it ends by itself.
-- name: Afterwards
-  say: You have not predicted what is there in the end.
+- name: You predicted what is there in the end
+  say: Your prediction of what is there in the end is wrong or missing.
   question:
     ask: What does kubectl get pods show ten minutes later?
     right: No pod at all

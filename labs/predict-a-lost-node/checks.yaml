@@ -1,6 +1,6 @@
 checks:
-- name: After ten seconds
-  say: You have not predicted what the cluster knows after ten seconds.
+- name: You predicted what the cluster knows after ten seconds
+  say: Your prediction of what the cluster knows after ten seconds is wrong or missing.
   question:
     ask: What does kubectl show ten seconds after the kubelet has stopped?
     right: The node is Ready, and the pod is Running.
@@ -8,8 +8,8 @@ checks:
     - The node is NotReady, and the pod is Running.
     - The node is NotReady, and the pod is Failed.
     - The node and the pod are gone.
-- name: After eight minutes
-  say: You have not predicted the state of the pod after eight minutes.
+- name: You predicted the state of the pod after eight minutes
+  say: Your prediction of the state of the pod after eight minutes is wrong or missing.
   question:
     ask: What does kubectl show for the pod after eight minutes?
     right: Terminating on node-1
@@ -17,8 +17,8 @@ checks:
     - Running on node-1
     - Running on node-2
     - Pending without a node
-- name: After the return
-  say: You have not predicted what happens when the kubelet returns.
+- name: You predicted what happens when the kubelet returns
+  say: Your prediction of what happens when the kubelet returns is wrong or missing.
   question:
     ask: What happens when the kubelet is back?
     right: The pod is removed, and nothing replaces it.

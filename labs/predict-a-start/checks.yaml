@@ -1,6 +1,6 @@
 checks:
-- name: What "created" means
-  say: You have not predicted the state of the pod right after its creation.
+- name: You predicted the state of the pod right after its creation
+  say: Your prediction of the state of the pod right after its creation is wrong or missing.
   question:
     ask: kubectl prints "pod/{{pod}} created". What is certain at that moment?
     right: The pod is stored.
@@ -8,8 +8,8 @@ checks:
     - The pod has a node.
     - The images are pulled.
     - The containers run.
-- name: Who chooses the node
-  say: You have not predicted who chooses the node.
+- name: You predicted who chooses the node
+  say: Your prediction of who chooses the node is wrong or missing.
   question:
     ask: Who chooses the node for the pod?
     right: The scheduler
@@ -17,8 +17,8 @@ checks:
     - The API server
     - The controller manager
     - The fastest kubelet
-- name: How the node finds out
-  say: You have not predicted how the node learns of the pod.
+- name: You predicted how the node learns of the pod
+  say: Your prediction of how the node learns of the pod is wrong or missing.
   question:
     ask: How does the kubelet of that node learn of the pod?
     right: It watches the API server.
@@ -26,8 +26,8 @@ checks:
     - The controller manager calls it.
     - It reads from etcd.
     - It gets a copy from kubectl.
-- name: The phase during the preparation
-  say: You have not predicted the state of the pod while prepare runs.
+- name: You predicted the state of the pod while prepare runs
+  say: Your prediction of the state of the pod while prepare runs is wrong or missing.
   question:
     ask: What is true while the container prepare runs?
     right: The phase is Pending, and web waits.

@@ -1,6 +1,6 @@
 checks:
-- name: The readiness probe fails
-  say: You have not predicted what a failing readiness probe does.
+- name: You predicted what a failing readiness probe does
+  say: Your prediction of what a failing readiness probe does is wrong or missing.
   question:
     ask: What happens when /ready has failed {{failures}} times in a row?
     right: The pod runs on, but gets no traffic from the Service.
@@ -8,8 +8,8 @@ checks:
     - The container is restarted in the same pod.
     - The pod is deleted.
     - There is a warning, and nothing else changes.
-- name: The readiness probe recovers
-  say: You have not predicted what happens when the readiness probe succeeds again.
+- name: You predicted what happens when the readiness probe succeeds again
+  say: Your prediction of what happens when the readiness probe succeeds again is wrong or missing.
   question:
     ask: What does it take for the pod to be ready after that minute?
     right: One successful probe
@@ -17,8 +17,8 @@ checks:
     - As many successful probes as failed ones
     - A restart of the container
     - A command from an administrator
-- name: The liveness probe fails
-  say: You have not predicted what a failing liveness probe does.
+- name: You predicted what a failing liveness probe does
+  say: Your prediction of what a failing liveness probe does is wrong or missing.
   question:
     ask: What happens when /alive has failed {{failures}} times in a row?
     right: The container is restarted in the same pod.

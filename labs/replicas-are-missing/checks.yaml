@@ -7,7 +7,7 @@ checks:
     spec: {template: {spec: {containers: [{resources: {requests: {memory: {$gte: 100Mi}}}}]}}}
     status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}
 - name: You know what stopped the pods
-  say: You have not named the part of the cluster that stopped the pods.
+  say: Your answer about the part of the cluster that stopped the pods is wrong or missing.
   question:
     ask: Which part of the cluster stopped the missing pods?
     right: The API server
@@ -15,7 +15,7 @@ checks:
     - The scheduler
     - The kubelet
     - The container runtime
-- name: The administrators' settings are unchanged
+- name: The administrators' objects are unchanged
   say: The ResourceQuota was changed or deleted.
   untouched: {object: resourcequota/{{ns}}/team}
   brokenBy: kubectl -n {{ns}} delete resourcequota team

@@ -18,7 +18,7 @@ checks:
           - {maxUnavailable: {$regex: "^[5-9][0-9]%$"}}
           - {maxSurge: {$in: [0, "0%"]}, maxUnavailable: {$regex: "^[0-9]{1,2}%$"}}
 - name: The pod template is unchanged
-  say: The Deployment was changed in more than how it rolls out.
+  say: The Deployment was deleted, or changed in more than how it rolls out.
   untouched:
     object: deployment/{{ns}}/{{app}}
     allow:

@@ -15,6 +15,6 @@ checks:
             - {readinessProbe: {httpGet: {$exists: true}}, command: {$exists: true}}
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
 - name: The Service is unchanged
-  say: The Service {{app}} was changed.
+  say: The Service {{app}} was changed or deleted.
   untouched: {object: service/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"publishNotReadyAddresses":true}}'

@@ -7,7 +7,7 @@ checks:
     spec: {template: {spec: {containers: [{$in: [{startupProbe: {$exists: true}}, {livenessProbe: {initialDelaySeconds: {$gte: 5}}}]}]}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
 - name: You know what ended the container
-  say: You have not named what ended the container.
+  say: Your answer about what ended the container is wrong or missing.
   question:
     ask: What ended the container each time?
     right: The kubelet, because of the liveness probe
@@ -16,7 +16,7 @@ checks:
     - The kernel, because memory ran out
     - The program itself, because it had finished
 - name: The existing settings are unchanged
-  say: The Deployment was changed in more than how it treats a starting server.
+  say: The Deployment was deleted, or changed in more than how it treats a starting server.
   untouched:
     object: deployment/{{ns}}/{{app}}
     allow:

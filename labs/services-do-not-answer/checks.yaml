@@ -17,7 +17,7 @@ checks:
     - {metadata: {labels: {kubernetes.io/service-name: {{app}}}}, endpoints: [{targetRef: {name: {$regex: "^{{app}}-"}}}]}
     - {metadata: {labels: {kubernetes.io/service-name: orders}}, endpoints: [{targetRef: {name: {$regex: "^orders-"}}}]}
 - name: The Deployments are unchanged
-  say: A Deployment was changed.
+  say: A Deployment was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
   brokenBy: kubectl -n {{ns}} scale deployment orders --replicas=0
 - name: The pods are not altered to fit
