@@ -97,6 +97,11 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
+    if (!o.snapshot.empty()) {
+      auto saved = nlohmann::json::from_cbor(o.snapshot);
+      silent = saved.at("silent").get<std::set<std::string>>();
+      runtime.resume_from(std::move(saved));
+    }
     for (auto& profile : o.nodes) add_profile(std::move(profile));
   }
 
@@ -132,6 +137,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       if (pod->spec.nodeName == node.profile.name) bound.push_back(pod);
     }
     node.agent->pods().start(std::move(bound), node.agent->node());
+    if (runtime.has_snapshot() && !std::exchange(is_restoring, true))
+      tasks.spawn("restore", restore(shared_from_this()));
     for (const auto& [key, pod] : pods.objects()) {
       if (pod->spec.nodeName == node.profile.name && is_mirror(*pod)) node.agent->on_pod(nullptr, pod, 0);
     }
@@ -160,6 +167,15 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     stopping.push_back(node.agent);
     node.agent = nullptr;
     tasks.spawn("leaving " + node.profile.name, wait_until_stopped(shared_from_this(), stopping.back()));
+  }
+  // Restores the snapshot when the adopted commands have caught up, or have had enough time for it.
+  static awaitable<void> restore(std::shared_ptr<State> state) {
+    const Instant deadline = state->env.clock.now() + 300ms;
+    const auto& steps = state->runtime.kernel().catch_up_steps;
+    for (auto seen = steps - 1; std::exchange(seen, steps) != steps && state->env.clock.now() < deadline;)
+      co_await sleep_for(state->env, 5ms);
+    state->runtime.restore_adopted();
+    state->is_restoring = false;
   }
   static awaitable<void> wait_until_stopped(std::shared_ptr<State> state, std::shared_ptr<NodeAgent> agent) {
     co_await agent->join();
@@ -242,6 +258,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   WallTime began = env.clock.wall();
   bool is_running = false;
   bool is_synced = false;
+  bool is_restoring = false;
 };
 
 KubeletSim::KubeletSim(Env env, http::Transport& transport, Options options)
@@ -336,8 +353,18 @@ const Runtime& KubeletSim::runtime() const {
   return state_->runtime;
 }
 
+std::string KubeletSim::snapshot() const {
+  auto saved = state_->runtime.snapshot();
+  auto silent = node_names();
+  std::erase_if(silent, [this](const std::string& name) { return is_node_running(name); });
+  saved["silent"] = silent;
+  std::string bytes;
+  nlohmann::json::to_cbor(saved, bytes);
+  return bytes;
+}
+
 bool KubeletSim::is_synced() const {
-  return state_->is_synced;
+  return state_->is_synced && !state_->is_restoring;
 }
 
 std::string KubeletSim::metrics() const {

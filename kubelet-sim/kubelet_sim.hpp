@@ -29,6 +29,7 @@ struct Options {
   std::string served_at;         // where the API server reaches this process: "127.0.0.1:PORT"; "" = nowhere
   int ingress_port = 0;          // on 127.0.0.1, where node ports are served too; 0 = no such sockets
   std::set<std::string> silent;  // nodes that are not started until start_node()
+  std::string snapshot;          // of another process, whose containers and silent nodes this one resumes
   ImageRules image_rules;
   Timings timings;
 
@@ -72,6 +73,9 @@ class KubeletSim {
 
   // Which containers run where, and every container start so far. For the simulator's checkers.
   const Runtime& runtime() const;
+
+  // For Options::snapshot.
+  std::string snapshot() const;
 
   // Whether the watches for pods and nodes have delivered their first lists.
   bool is_synced() const;

@@ -30,6 +30,8 @@ int main(int argc, char** argv) {
   line.add("--config", config_path, "JSON file with the nodes and the behaviour of images")
       .excludes(nodes)
       .excludes(named);
+  std::string snapshot_path;
+  line.add("--resume", snapshot_path, "a lab's snapshot of containers; it is used once, and removed");
   line.add("--node-status-update-frequency", timings.node_status_update,
            "how often a node computes its status (default 10s)");
   line.add("--node-lease-renew-interval", timings.lease_renew,
@@ -50,6 +52,8 @@ int main(int argc, char** argv) {
     auto chosen = names.empty() ? kubelet_sim::Options::with_nodes(count) : kubelet_sim::Options::with_names(names);
     if (config) chosen = *config;
     chosen.timings = timings;
+    chosen.snapshot = read_text_file(snapshot_path).value_or("");
+    if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());
     chosen.ingress_port = ingress_port;
     if (options.secure_port > 0) chosen.served_at = fmt::format("127.0.0.1:{}", options.secure_port);
     auto sim = std::make_shared<kubelet_sim::KubeletSim>(std::move(env), hub, std::move(chosen));

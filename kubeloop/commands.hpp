@@ -9,8 +9,11 @@
 
 namespace kubeloop::cli {
 
+// The cluster of the lab that $KUBECONFIG names, else "kubeloop".
+std::string default_cluster();
+
 struct UpCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
   std::optional<int> nodes;  // default 3
   std::string data_dir;
   std::optional<std::string> store;  // default sqlite
@@ -24,13 +27,13 @@ struct UpCommand {
 int run_up(const UpCommand& command);
 
 struct DownCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
   std::string kubeconfig;  // "": the files that `up` changed
 };
 int run_down(const DownCommand& command);
 
 struct StatusCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
 };
 // Returns 0 when every daemon runs and is ready, otherwise 1.
 int run_status(const StatusCommand& command);
@@ -38,7 +41,7 @@ int run_status(const StatusCommand& command);
 std::string reason_of_end(const std::string& log);
 
 struct RepairCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
   std::string data_dir;  // "": that of the cluster
 };
 // Prints what is lost. Returns 0 when the data can be used again.
@@ -80,7 +83,7 @@ bool lint_before_run(const std::vector<std::string>& files);
 
 struct CheckCommand {
   std::string file;
-  std::string on = "kubeloop";
+  std::string on = default_cluster();
   bool is_watching = false;
   std::string output = "text";
 };
@@ -88,7 +91,7 @@ struct CheckCommand {
 int run_check(const CheckCommand& command);
 
 struct FlowCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
   std::string pod;  // NS/NAME
   bool is_following = false;
   std::string output = "text";
@@ -96,7 +99,7 @@ struct FlowCommand {
 int run_flow(const FlowCommand& command);
 
 struct ReachCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
   std::string namespace_ = "default";
   std::string pod, target;
   std::string output = "text";
@@ -113,7 +116,7 @@ struct SshCommand {
 int run_ssh(const SshCommand& command);
 
 struct LogsCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
   std::string component;
   bool is_following = false;
   std::optional<std::size_t> tail;  // lines
@@ -127,5 +130,14 @@ int run_completion(const CompletionCommand& command);
 
 // The directory of this program, which also contains the daemons.
 std::string program_folder();
+
+// The options of all verbs of `lab` and `exam` (lab_commands.hpp).
+struct LabCommand {
+  std::string id, folder, choice, track, domain, learner, output = "text";
+  std::vector<std::string> labs, reports;
+  std::optional<std::uint64_t> seed;
+  int number = 0, minutes = 60, tasks = 8;
+  bool opens_shell = false, is_watching = false, is_for_all = false, is_static = false, is_verbose = false;
+};
 
 }  // namespace kubeloop::cli

@@ -41,7 +41,7 @@ const std::vector<std::string>* values_of(const std::string& option, const std::
 }
 
 bool takes_files(const std::string& option) {
-  return option == "--kubeconfig" || option == "--data" || option == "FILE";
+  return option == "--kubeconfig" || option == "--data" || option == "FILE" || option == "FOLDER" || option == "--labs";
 }
 
 class Finder {
@@ -52,6 +52,7 @@ class Finder {
     if (word.starts_with(prefix_) && word != prefix_) found_.words.push_back(word);
   }
   void offer_values(const std::string& option) {
+    if (option == "ID") std::ranges::for_each(lab_ids(), [&](const auto& id) { offer(id); });
     if (takes_files(option)) found_.are_files = true;
     if (const auto* values = values_of(option, clusters_)) std::ranges::for_each(*values, [&](auto& v) { offer(v); });
   }
@@ -97,7 +98,10 @@ Candidates find_candidates(const std::vector<std::string>& words, const std::vec
     if (last.starts_with('-')) finder.offer_options(line.options_of(""));
     return finder.take();
   }
-  auto options = line.options_of(words.front());
+  const auto verbs = line.command_names(words.front());
+  if (words.size() == 2 && !words.front().empty())
+    std::ranges::for_each(verbs, [&](const auto& verb) { finder.offer(verb); });
+  auto options = line.options_of(verbs.empty() || words.size() == 2 ? words[0] : words[0] + " " + words[1]);
   const std::string& before = words[words.size() - 2];
   if (words.size() > 2 && wants_value(options, before)) {
     finder.offer_values(before);

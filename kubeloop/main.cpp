@@ -21,6 +21,7 @@ int main(int argc, char** argv) {
   if (line.has_command("down")) return run_down(commands.down);
   if (line.has_command("status")) return run_status(commands.status);
   if (line.has_command("repair")) return run_repair(commands.repair);
+  if (line.has_command("lab") || line.has_command("exam")) return run_lab_command(line, commands.lab);
   if (line.has_command("run")) return run_run(commands.run);
   if (line.has_command("check")) return run_check(commands.check);
   if (line.has_command("reach")) return run_reach(commands.reach);

@@ -187,6 +187,7 @@ void define_commands(CommandLine& line, Commands& commands) {
   auto repair = line.add_command("repair", "rebuild the damaged data of a stopped cluster, and list what is lost");
   repair.add("--name", commands.repair.name, "name of the cluster").shows_default();
   repair.add("--data-dir", commands.repair.data_dir, "the data directory (default: that of the cluster)");
+  define_lab_commands(line, commands.lab);
   define_run(line, commands.run);
   define_lint(line, commands.lint);
   define_check(line, commands.check);

@@ -15,6 +15,7 @@ struct Commands {
   DownCommand down;
   StatusCommand status;
   RepairCommand repair;
+  LabCommand lab;
   RunCommand run;
   LintCommand lint;
   CheckCommand check;
@@ -27,6 +28,11 @@ struct Commands {
 
 // `line` writes the parsed values into `commands`, which must outlive it.
 void define_commands(CommandLine& line, Commands& commands);
+
+// lab_options.cpp. `line` must have parsed a verb of `lab` or `exam` before it is run.
+void define_lab_commands(CommandLine& line, LabCommand& command);
+int run_lab_command(const CommandLine& line, const LabCommand& command);
+std::vector<std::string> lab_ids();
 
 inline constexpr const char* kCompleteWord = "__complete";
 

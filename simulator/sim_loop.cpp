@@ -30,11 +30,6 @@ void SimLoop::post(Task task) {
   ready_.push_back(std::move(task));
 }
 
-WallTime SimLoop::wall() const {
-  constexpr auto kStart = std::chrono::sys_days(std::chrono::year(2026) / 1 / 1);
-  return WallTime(kStart) + now_.time_since_epoch();
-}
-
 TimerId SimLoop::arm(Instant at, Task task) {
   std::uint32_t index = 0;
   if (free_slots_.empty()) {

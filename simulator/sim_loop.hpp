@@ -58,9 +58,10 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
 
   void post(Task task);
 
-  // Clock. Wall time starts at 2026-01-01T00:00:00Z.
+  // Clock. Wall time starts at 2026-01-01T00:00:00Z, unless begin_at() says otherwise.
   Instant now() const override { return now_; }
-  WallTime wall() const override;
+  WallTime wall() const override { return first_wall_ + now_.time_since_epoch(); }
+  void begin_at(WallTime wall) { first_wall_ = wall; }
   TimerId arm(Instant at, Task task) override;
   bool disarm(TimerId id) override;
 
@@ -102,6 +103,7 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
   std::function<void(Duration)> on_jump_;
   std::deque<Task> observing_;
   Instant now_{};
+  WallTime first_wall_ = std::chrono::sys_days(std::chrono::year(2026) / 1 / 1);
   std::uint64_t armed_ = 0;  // timers armed so far
   std::uint64_t steps_ = 0;
   std::deque<Task> ready_;

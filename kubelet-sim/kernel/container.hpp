@@ -21,6 +21,7 @@ struct Kernel {
   Network* network = nullptr;  // null: containers reach only their own pod
   std::size_t fibers = 0;
   Instant cpu_free_at{};
+  std::uint64_t catch_up_steps = 0;  // grows as long as processes with a lag work
   std::shared_ptr<Space> memory = std::make_shared<Space>(kMaxTotalMemoryBytes);
   std::shared_ptr<Space> disks = std::make_shared<Space>(kMaxTotalDiskBytes);
   std::shared_ptr<Space> logs = std::make_shared<Space>(kMaxTotalLogBytes);

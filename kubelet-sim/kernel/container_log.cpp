@@ -38,7 +38,7 @@ std::size_t ContainerLog::position_at(WallTime since) const {
 }
 
 std::optional<ContainerLog::Piece> ContainerLog::next(std::size_t& position) const {
-  if (position >= end_) return std::nullopt;
+  if (position >= end_ || pieces_.empty()) return std::nullopt;
   position = std::max(position, pieces_.front().position);
   const Piece& whole = *std::prev(std::ranges::upper_bound(pieces_, position, {}, &Piece::position));
   Piece rest{position, whole.at, whole.text.substr(position - whole.position), whole.is_error};

@@ -23,6 +23,7 @@ class ContainerLog {
 
   explicit ContainerLog(std::shared_ptr<Space> all_logs) : allocation_(std::move(all_logs)) {}
   void append(std::string_view text, bool is_error, WallTime at);
+  void clear() { pieces_.clear(); }
 
   std::size_t end() const { return end_; }
   std::size_t position_of_last(std::size_t lines) const;

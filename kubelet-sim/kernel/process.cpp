@@ -161,6 +161,7 @@ void Process::work(Duration cost) {
   if (files && files->unpaid_names > 0) cost += kNameCost * std::exchange(files->unpaid_names, 0);
   for (; cost > kTimeSlice; cost -= kTimeSlice) work(kTimeSlice);  // or it would keep the shared CPU from all others
   if (exits_at_ != Instant::max() && exits_at_ <= now()) throw Exit();
+  if (lag > kMaxCatchUpWait) ++container_.kernel.catch_up_steps;
   Session& own = *session;
   own.unpaid += cost;
   if (own.unpaid < kTimeSlice) return;

@@ -52,6 +52,7 @@ void Stepper::read_hub_status() {
     state_.published = pod_.status;
     state_.published_revision = pod_.metadata.revision();
     state_.start_time = pod_.status.startTime.empty() ? api::format_time(observed_.wall) : pod_.status.startTime;
+    if (observed_.pod_runtime->is_resumed) resume_backoffs();
   }
   if (observed_.is_gone || pod_.metadata.revision() <= state_.published_revision) return;
   if (!is_same_status(pod_.status, state_.published)) {

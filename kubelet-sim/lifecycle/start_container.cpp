@@ -8,6 +8,7 @@
 #include "kubelet-sim/lifecycle/pod_status.hpp"
 #include "kubelet-sim/lifecycle/stepper.hpp"
 #include "kubelet-sim/runtime/image.hpp"
+#include "libs/api/time.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -58,6 +59,32 @@ bool Stepper::is_in_crash_backoff(const api::Container& container) {
              fmt::format("back-off {} restarting failed container={} pod={}", format_go_duration(delay), container.name,
                          where));
   return true;
+}
+
+// A real kubelet forgets its back-offs when it restarts. After a handover they go on: the status shows how far they
+// were.
+void Stepper::resume_backoffs() {
+  constexpr std::string_view kPullError = "ErrImagePull: ";
+  const Duration age = observed_.wall - api::parse_time(state_.start_time).value_or(observed_.wall);
+  for (const auto* statuses : {&pod_.status.initContainerStatuses, &pod_.status.containerStatuses}) {
+    for (const auto& status : *statuses) {
+      const auto* container = find_container(pod_, status.name);
+      const auto* record = observed_.pod_runtime->latest(status.name);
+      if (!container) continue;
+      if (record && record->attempt > 0) {
+        const Duration delay = timings_.backoff_first * (1 << std::min(record->attempt - 1, 10));
+        state_.crashes[status.name + " " + container->image] = {std::min(delay, timings_.backoff_last),
+                                                                record->started_at};
+      }
+      const auto& waiting = status.state.waiting;
+      if (!waiting || waiting->message.empty()) continue;
+      state_.reasons[status.name] = {waiting->reason, waiting->message};
+      if (const auto at = waiting->message.find(kPullError); at != std::string::npos) {
+        state_.pulls[container->image] = {std::min(age / 2, timings_.backoff_last), observed_.now};
+        state_.pull_errors[container->image] = waiting->message.substr(at + kPullError.size());
+      }
+    }
+  }
 }
 
 // Pulls the image unless it is present or in backoff.

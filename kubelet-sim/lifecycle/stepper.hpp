@@ -69,6 +69,7 @@ class Stepper {
   void start(const api::Container& container);
   void fail_start(const api::Container& container, std::string reason, std::string message);
   bool is_in_crash_backoff(const api::Container& container);
+  void resume_backoffs();
   void ensure_image(const api::Container& container);
   void create(const api::Container& container);
   void finish_pull(const api::Container& container);

@@ -32,6 +32,16 @@ Process::Body described_program(Words line) {
   };
 }
 
+// A command that runs again may take another way, since it finds the present cluster. It must not end in the past.
+Process::Body known_to_run(Process::Body body) {
+  return [body = std::move(body)](Process& self) {
+    constexpr Duration kHandoverTime = 5s;
+    const int code = body(self);
+    if (self.lag > kHandoverTime) self.linger();
+    return code;
+  };
+}
+
 std::string last_bytes(const std::string& text, std::size_t count) {
   return valid_utf8(text.substr(text.size() - std::min(text.size(), count)));
 }
@@ -83,6 +93,7 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
   const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address};
   const auto services = links_.service_variables ? links_.service_variables(spec) : api::StringMap();
   inside->variables = variables_of(sources, container, Variables(services.begin(), services.end()));
+  if (auto saved = saved_variables(record.id)) inside->variables = std::move(*saved);
   inside->files = volumes_.file_system(pod, container, *inside);
   return inside;
 }
@@ -105,8 +116,9 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
     if (!error.empty()) return std::string(kCannotStart) + "error during container init: " + error;
   }
   if (!behaviour.log.empty()) inside.log.append(behaviour.log + "\n", false, record.started_wall);
-  auto first =
-      inside.start(is_described ? described_program(line) : command_body(line), container.stdin_, container.tty);
+  Process::Body body = is_described ? described_program(line) : command_body(line);
+  if (saved_variables(record.id)) body = known_to_run(std::move(body));
+  auto first = inside.start(std::move(body), container.stdin_, container.tty);
   first->lag = std::max(kernel_.clock.now() - record.started_at, Duration(0));
   first->run_at(std::max(record.started_at, kernel_.clock.now()));
   first->on_exit = [this, &pod, name = container.name, id = record.id, path = termination_path(container)](int code) {

@@ -81,7 +81,8 @@ struct PullRecord {
 
 struct PodRuntime {
   std::string node, namespace_, name;
-  std::string uid;  // identity_of(pod)
+  std::string uid;          // identity_of(pod)
+  bool is_resumed = false;  // from a snapshot, so that its back-offs go on
   std::optional<Sandbox> sandbox;
   std::optional<PullRecord> pull;
   std::string sandbox_error;              // of the last try to create a sandbox; "" = it succeeded

@@ -313,6 +313,7 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
 void Runtime::adopt(const std::string& name, const api::Pod& spec, Instant now, WallTime wall) {
   auto& pod_runtime = pod(name, spec);
   auto& entry = node(name);
+  pod_runtime.is_resumed = is_saved(pod_runtime.uid);
   const auto& all = spec.status;
   for (const auto* statuses : {&all.initContainerStatuses, &all.containerStatuses, &all.ephemeralContainerStatuses}) {
     for (const auto& status : *statuses) {

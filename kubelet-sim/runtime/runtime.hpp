@@ -4,6 +4,7 @@
 #pragma once
 #include <deque>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <set>
 #include <string>
 #include <string_view>
@@ -59,6 +60,14 @@ class Runtime {
   // Ends all processes without a report, as when kubelet-sim is killed.
   void kill_all();
 
+  // Handing over to another process (snapshot.cpp). A snapshot has the logs, variables and files of all containers; its
+  // strings need not be UTF-8. The other process calls resume_from(), adopts the pods, lets their commands catch up,
+  // and calls restore_adopted(), which throws if the snapshot is damaged.
+  nlohmann::json snapshot() const;
+  void resume_from(nlohmann::json snapshot);
+  bool has_snapshot() const { return saved_ != nullptr; }
+  void restore_adopted();
+
   Kernel& kernel() { return kernel_; }
   // The root folder of a node.
   FilePointer machine(const std::string& node) { return volumes_.machine(node); }
@@ -102,6 +111,9 @@ class Runtime {
   std::string launch(PodRuntime& pod, const api::Pod& spec, const api::Container& container, ContainerRecord& record,
                      const Behaviour& behaviour);
   void record_exit(PodRuntime& pod, ContainerRecord& record, int code, const std::string& message_path);
+  // snapshot.cpp
+  bool is_saved(const std::string& uid) const;
+  std::optional<Variables> saved_variables(const std::string& id) const;
   // handler_runs.cpp
   void run_handler(PodRuntime& pod, const api::Pod& spec, const RunHandler& op);
 
@@ -111,6 +123,7 @@ class Runtime {
   RuntimeLinks links_;
   Kernel kernel_;
   Volumes volumes_;
+  std::shared_ptr<nlohmann::json> saved_;  // what is not restored yet
   std::map<std::string, Node> nodes_;
   std::deque<StartEntry> starts_;
   std::uint64_t started_total_ = 0;

@@ -40,16 +40,19 @@ class Volumes {
   // The root folder of a node, in which hostPath volumes lie.
   FilePointer machine(const std::string& node);
 
- private:
-  FilePointer make_volume(const PodRuntime& pod, const api::Volume& volume);
-  FilePointer claimed(const std::string& namespace_, const std::string& name);
-  void project(File& root, const std::shared_ptr<const api::Pod>& pod, const api::Volume& volume) const;
-  void load_token(File& file, Process& reader, const api::Pod& pod, const api::TokenProjection& token) const;
-
   struct Claim {
     std::string namespace_, name;
     FilePointer root;
   };
+  // The root folder of a claim, which is empty at first.
+  FilePointer claimed(const std::string& namespace_, const std::string& name);
+  const std::map<std::string, Claim>& claims() const { return claims_; }
+
+ private:
+  FilePointer make_volume(const PodRuntime& pod, const api::Volume& volume);
+  void project(File& root, const std::shared_ptr<const api::Pod>& pod, const api::Volume& volume) const;
+  void load_token(File& file, Process& reader, const api::Pod& pod, const api::TokenProjection& token) const;
+
   Kernel& kernel_;
   const RuntimeLinks& links_;
   std::map<std::string, Claim> claims_;  // by uid

@@ -359,13 +359,15 @@ bool ScriptParser::take_redirect(ShellNode& node) {
 void ScriptParser::take_pending_texts() {
   for (const auto& one : std::exchange(pending_, {})) {
     std::string text;
-    while (at_ < text_.size()) {
+    bool has_end = false;
+    while (!has_end && at_ < text_.size()) {
       auto row = text_.substr(at_, text_.find('\n', at_) - at_);
       at_ = std::min(text_.size(), at_ + row.size() + 1);
       if (one.has_tabs) row.remove_prefix(std::min(row.find_first_not_of('\t'), row.size()));
-      if (row == one.end) break;
-      text.append(row).append("\n");
+      has_end = row == one.end;
+      if (!has_end) text.append(row).append("\n");
     }
+    result_.is_unfinished |= !has_end;
     if (one.is_literal) {
       *one.target = word_of_text(text);
     } else {

@@ -18,6 +18,7 @@ std::vector<const CLI::App*> commands_of(const CLI::App& app) {
 const CLI::App* find_command(const CLI::App& app, const std::string& name) {
   for (const auto* command : commands_of(app)) {
     if (command->get_name() == name) return command;
+    if (name.starts_with(command->get_name() + " ")) return find_command(*command, name.substr(name.find(' ') + 1));
   }
   return nullptr;
 }
@@ -144,12 +145,15 @@ int CommandLine::refuse(const std::string& problem) const {
 }
 
 bool CommandLine::has_command(const std::string& name) const {
-  return app_->got_subcommand(name);
+  const CLI::App* command = find_command(*app_, name);
+  return command && command->parsed();
 }
 
-std::vector<std::string> CommandLine::command_names() const {
+std::vector<std::string> CommandLine::command_names(const std::string& name) const {
+  const CLI::App* app = name.empty() ? app_ : find_command(*app_, name);
+  if (!app) return {};
   std::vector<std::string> names;
-  for (const auto* command : commands_of(*app_)) names.push_back(command->get_name());
+  for (const auto* command : commands_of(*app)) names.push_back(command->get_name());
   return names;
 }
 

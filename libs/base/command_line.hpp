@@ -70,9 +70,10 @@ class CommandLine {
   std::optional<int> parse(int argc, char** argv);
   // Reports `problem` on stderr and returns exit code 2. For errors that involve several options, after parse().
   int refuse(const std::string& problem) const;
+  // A `name` may have several words: "lab start".
   bool has_command(const std::string& name) const;
 
-  std::vector<std::string> command_names() const;
+  std::vector<std::string> command_names(const std::string& name = "") const;
   // The options of the subcommand `name`, or of the program itself for "". Empty when there is no such subcommand.
   std::vector<OptionShape> options_of(const std::string& name) const;
 

@@ -16,7 +16,6 @@
 namespace kubeloop::simulator {
 namespace {
 
-constexpr int kDefaultPort = 6443;
 constexpr Duration kStartLimit = std::chrono::seconds(30);   // until a new API server is ready
 constexpr Duration kRecoverLimit = std::chrono::seconds(5);  // until one that was running already is ready
 constexpr Duration kServeLimit = std::chrono::seconds(60);   // without progress of the others
@@ -239,12 +238,13 @@ class ClusterStarter {
     co_return Result<void>();
   }
 
-  // The recorded port, else 6443, else a free one. Only one, if the user named it or other daemons know it already.
+  // The recorded port, else the preferred one, else a free one. Only one, if the user named it or other daemons know it
+  // already.
   std::vector<int> ports() const {
     if (options_.port > 0) return {options_.port};
     if (record.port > 0 && record.daemons.size() > 1) return {record.port};
     if (options_.dies_with_parent) return {find_free_port(), find_free_port()};
-    return {record.port > 0 ? record.port : kDefaultPort, find_free_port(), find_free_port()};
+    return {record.port > 0 ? record.port : options_.preferred_port, find_free_port(), find_free_port()};
   }
 
   awaitable<Result<void>> start_hub() {

@@ -20,7 +20,8 @@ struct UpOptions {
   std::optional<int> nodes;
   std::string data_dir;  // "" = data/ in the cluster's directory
   std::optional<std::string> store;
-  int port = -1;                  // -1: the recorded one, else 6443, else a free one
+  int port = -1;  // -1: the recorded one, else the preferred one, else a free one
+  int preferred_port = 6443;
   bool is_insecure = false;       // plain HTTP without authentication
   bool dies_with_parent = false;  // for the private cluster of `kubeloop run`
   std::vector<Timing> timings;    // timeouts and periods of Kubernetes that differ from their defaults

@@ -60,6 +60,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   report.seed = options.seed;
   report.shuffle_seed = options.shuffle_seed;
   SimLoop loop(options.shuffle_seed);
+  if (options.begins_at) loop.begin_at(*options.begins_at);
   NoFaults no_faults;
   Rng rng(options.seed);
   Env env(loop.executor(), loop, rng, Log(), no_faults);
@@ -69,15 +70,16 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   Observers observers;
   if (options.has_checkers) observers.add(checkers);
   if (options.detail != Detail::kSteps) observers.add(recording);
+  if (options.observer) observers.add(*options.observer);
   {
     auto chosen = cluster_options(scenario, options);
-    bool is_observed = options.has_checkers || options.detail != Detail::kSteps;
+    bool is_observed = options.observer || options.has_checkers || options.detail != Detail::kSteps;
     if (is_observed) chosen.observer = &observers;
     VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));
     TaskGroup driver(env);
     VirtualRun run(loop, env, cluster, checkers, recording.objects, scenario, options, report, std::move(at_end));
     driver.spawn("scenario", run.drive());
-    Instant horizon = Instant{} + scenario.horizon.value_or(options.horizon) * options.patience;
+    Instant horizon = Instant{} + scenario.horizon.value_or(options.horizon) * options.patience + options.lasts;
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
     auto is_over = [&] {
       if (options.spectator.has_quit && options.spectator.has_quit()) return true;

@@ -31,6 +31,8 @@ struct Spectator {
   std::function<bool()> has_quit;                   // whether to abort the run
 };
 
+class Observer;
+
 struct VirtualRunOptions {
   std::uint64_t seed = 1;
   std::optional<std::uint64_t> shuffle_seed;
@@ -49,6 +51,10 @@ struct VirtualRunOptions {
   // The run is aborted as timed out when the virtual clock reaches this.
   Duration horizon = std::chrono::hours(24);
   Detail detail = Detail::kStory;
+  // For labs, whose setup must end at the present. The cluster runs on after the last step until `lasts` has passed.
+  std::optional<WallTime> begins_at;
+  Duration lasts{};
+  Observer* observer = nullptr;  // must outlive the run
   // For tests, see VirtualClusterOptions. `patience` multiplies the timeouts of all steps, because a killed component
   // delays them.
   std::optional<KillPlan> kill;

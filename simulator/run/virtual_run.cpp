@@ -69,7 +69,7 @@ VirtualRun::VirtualRun(SimLoop& loop, const Env& env, VirtualCluster& cluster, C
       report_(report),
       at_end_(std::move(at_end)),
       observer_env_(loop.observer_executor(), env.clock, env.rng.fork("onlooker"), env.log, env.faults),
-      flow_(observer_env_, interest_of(scenario, options, at_end_ != nullptr)),
+      flow_(observer_env_, interest_of(scenario, options, at_end_ && !options.begins_at)),
       objects_(objects),
       faults_(env, cluster),
       readers_(observer_env_),
@@ -142,7 +142,8 @@ awaitable<void> VirtualRun::run_phases() {
   if (options_.spectator.on_step) on_step = [this](const Step& step) { options_.spectator.on_step(step.text); };
   StepContext context{env_, cluster_, flow_, faults_, patience};
   auto outcome = co_await run_steps(context, scenario_, on_step);
-  co_await sleep_for(env_, kVirtualSettle);
+  const Instant end = std::max(env_.clock.now() + kVirtualSettle, Instant{} + options_.lasts);
+  co_await sleep_until(env_, end);
   report_.verdict = outcome.verdict;
   report_.steps = std::move(outcome.steps);
   report_.checks = std::move(outcome.checks);

@@ -70,6 +70,7 @@ TEST_CASE("exec: a shell at a terminal remembers what somebody has typed, and su
   CHECK(type("half\x03") == "half^C\r\n/ # ");
   type("cat > f\rtext\r\x04");
   CHECK(type("cat f\r") == "cat f\r\ntext\r\n/ # ");
+  CHECK(type("cat <<END\r$X\rEND\r").ends_with("> > 5\r\n/ # "));
   type("exit 4\r");
   CHECK(session->final_status().value().contains("exit status 4"));
 }

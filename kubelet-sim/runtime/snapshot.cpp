@@ -1,0 +1,113 @@
+// The part of Runtime that hands containers over to another process, as labs need it. A process cannot be saved, so
+// each command runs again until it has caught up (Process::lag); then the saved logs and files replace what that has
+// made.
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/runtime/runtime.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+using nlohmann::json;
+
+// What is made on demand is left out: null.
+json saved_file(File& file) {
+  if (file.fill || file.refresh || file.load) return nullptr;
+  json entries = json::object();
+  for (const auto& [name, entry] : file.entries()) entries[name] = saved_file(*entry);
+  return {{"kind", file.kind},
+          {"mode", file.mode},
+          {"user", file.user},
+          {"group", file.group},
+          {"modified", file.modified.time_since_epoch().count()},
+          {"text", file.text()},
+          {"entries", std::move(entries)}};
+}
+
+// Changes the files in place, since processes may have them open.
+void restore_file(File& file, const json& saved) {
+  if (saved.is_null()) return;
+  file.kind = saved.at("kind");
+  file.mode = saved.at("mode");
+  file.user = saved.at("user");
+  file.group = saved.at("group");
+  file.set_text(saved.at("text"), WallTime(Duration(saved.at("modified").get<std::int64_t>())));
+  const json& entries = saved.at("entries");
+  std::erase_if(file.entries(), [&](const auto& entry) { return !entries.contains(entry.first); });
+  for (const auto& [name, entry] : entries.items()) {
+    if (entry.is_null()) continue;
+    restore_file(file.entries().contains(name) ? *file.entries().at(name) : *file.add(name, File::Kind::kRegular),
+                 entry);
+  }
+}
+
+json saved_container(const Container& inside) {
+  json log = json::array();
+  for (std::size_t at = 0; const auto piece = inside.log.next(at);) {
+    log.push_back({piece->at.time_since_epoch().count(), piece->is_error, piece->text});
+  }
+  return {{"log", std::move(log)},
+          {"variables", inside.variables},
+          {"files", inside.files ? saved_file(*inside.files->mounts().at("/").root) : json()}};
+}
+
+void restore_container(Container& inside, const json& saved) {
+  for (const auto& [id, process] : inside.processes->by_id) process->lag = Duration(0);
+  inside.log.clear();
+  for (const auto& piece : saved.at("log")) {
+    inside.log.append(piece.at(2).get<std::string>(), piece.at(1), WallTime(Duration(piece.at(0).get<std::int64_t>())));
+  }
+  if (inside.files && !saved.at("files").is_null()) restore_file(*inside.files->find("/"), saved.at("files"));
+}
+
+}  // namespace
+
+json Runtime::snapshot() const {
+  json saved = {{"containers", json::object()}, {"volumes", json::object()}, {"claims", json::array()}};
+  for (const auto& [name, entry] : nodes_) {
+    for (const auto& [uid, pod] : entry.pods) {
+      json& volumes = saved["volumes"][uid] = json::object();
+      for (const auto& [volume, root] : pod.volumes) volumes[volume] = saved_file(*root);
+      for (const auto& [container, records] : pod.containers) {
+        for (const auto& record : records) saved["containers"][record.id] = saved_container(*record.inside);
+      }
+    }
+  }
+  for (const auto& [uid, claim] : volumes_.claims())
+    saved["claims"].push_back({claim.namespace_, claim.name, saved_file(*claim.root)});
+  return saved;
+}
+
+void Runtime::resume_from(json snapshot) {
+  saved_ = std::make_shared<json>(std::move(snapshot));
+}
+
+bool Runtime::is_saved(const std::string& uid) const {
+  return saved_ && saved_->at("volumes").contains(uid);
+}
+
+std::optional<Variables> Runtime::saved_variables(const std::string& id) const {
+  if (!saved_ || !saved_->at("containers").contains(id)) return std::nullopt;
+  return saved_->at("containers").at(id).at("variables").get<Variables>();
+}
+
+void Runtime::restore_adopted() {
+  for (const auto& claim : std::exchange(saved_->at("claims"), json::array()))
+    restore_file(*volumes_.claimed(claim.at(0), claim.at(1)), claim.at(2));
+  json &volumes = saved_->at("volumes"), &containers = saved_->at("containers");
+  for (auto& [name, entry] : nodes_) {
+    for (auto& [uid, pod] : entry.pods) {
+      if (!is_saved(uid)) continue;
+      for (const auto& [volume, root] : pod.volumes) restore_file(*root, volumes[uid][volume]);
+      volumes.erase(uid);
+      for (auto& [container, records] : pod.containers) {
+        for (auto& record : records) {
+          if (containers.contains(record.id)) restore_container(*record.inside, containers[record.id]);
+          containers.erase(record.id);
+        }
+      }
+    }
+  }
+}
+
+}  // namespace kubeloop::kubelet_sim

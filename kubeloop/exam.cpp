@@ -1,0 +1,198 @@
+// `kubeloop exam`: several labs against the clock, without hints or checks. A task gets its cluster when it is opened.
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "kubeloop/lab_commands.hpp"
+#include "lab-runner/judge.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+constexpr std::int64_t kSecondsToHandIn = 60;
+
+struct ExamTask {
+  std::string id, title, domain, folder;
+  int points = 0;
+  bool is_flagged = false;
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ExamTask, id, title, domain, folder, points, is_flagged)
+
+// The contents of exam.json. Times are seconds since 1970.
+struct Exam {
+  std::string track, title;
+  int pass_percent = 0;
+  std::uint64_t seed = 0;
+  std::int64_t started = 0, ends = 0;
+  std::vector<ExamTask> tasks;
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Exam, track, title, pass_percent, seed, started, ends, tasks)
+
+std::string exam_file() {
+  return simulator::ClusterDirectory::of("exam")->path() + ".json";
+}
+
+Result<void> save_exam(const Exam& exam) {
+  std::error_code ignored;
+  std::filesystem::create_directories(std::filesystem::path(exam_file()).parent_path(), ignored);
+  return simulator::write_file(exam_file(), nlohmann::json(exam).dump(2) + "\n");
+}
+
+// It must have a task with that number.
+Result<Exam> load_exam(int number = 1) {
+  const auto text = simulator::read_file(exam_file());
+  if (!text) return failure(404, "NotFound", "no exam is running; start one with `kubeloop exam start --track ckad`");
+  try {
+    Exam exam = nlohmann::json::parse(*text);
+    if (number >= 1 && number <= std::ssize(exam.tasks)) return exam;
+    return failure(400, "BadRequest", fmt::format("the exam has the tasks 1 to {}", exam.tasks.size()));
+  } catch (const nlohmann::json::exception&) {
+    return failure(500, "InternalError", exam_file() + " is damaged; `kubeloop exam start` begins a new exam");
+  }
+}
+
+std::int64_t seconds_now(const LabCall& call) {
+  return call.host.env.clock.wall().time_since_epoch() / 1s;
+}
+
+std::string time_left(const LabCall& call, const Exam& exam) {
+  const auto left = exam.ends - seconds_now(call);
+  return left > 0 ? fmt::format("{}:{:02} minutes are left.", left / 60, left % 60) : "The time is up.";
+}
+
+std::string cluster_of_task(int number) {
+  return fmt::format("exam-{}", number);
+}
+
+awaitable<Result<void>> end_exam_clusters(LabCall& call) {
+  for (const auto& cluster : lab::attempt_names()) {
+    if (!cluster.starts_with("exam-")) continue;
+    const auto ended = co_await lab::end_attempt(call.host, cluster);
+    if (!ended) co_return ended;
+  }
+  co_return Result<void>();
+}
+
+// A task that cannot be graded gets no points and says why, so that the exam can still end.
+awaitable<lab::TaskResult> grade_exam_task(LabCall& call, ExamTask task, int number) {
+  lab::TaskResult result{.id = task.id, .title = task.title, .domain = task.domain, .max_points = task.points};
+  const auto attempt = lab::load_attempt(cluster_of_task(number));
+  if (!attempt && attempt.error().code == 404) co_return result;
+  Result<lab::TaskResult> graded = failure(attempt ? Status() : attempt.error());
+  if (attempt) graded = co_await lab::grade(call.host, *attempt);
+  if (graded) {
+    result.points = graded->points;
+    result.checks = graded->checks;
+  } else {
+    result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message});
+  }
+  co_return result;
+}
+
+}  // namespace
+
+awaitable<Result<int>> exam_start(LabCall& call) {
+  const LabCommand& command = call.command;
+  if (load_exam())
+    co_return failure(409, "Conflict",
+                      "an exam is running: `kubeloop exam status` shows it, `kubeloop exam finish` ends it");
+  const auto catalogue = catalogue_of(command);
+  if (!catalogue) co_return failure(catalogue.error());
+  if (command.track.empty()) co_return failure(400, "BadRequest", "--track names no exam");
+  const lab::Track& track = catalogue->tracks.at(command.track);
+  const auto now = seconds_now(call);
+  Exam exam{command.track, track.title, track.pass_percent, seed_of(command), now, now + command.minutes * 60};
+  for (const auto& id : lab::draw_tasks(*catalogue, exam.track, command.tasks, Rng(exam.seed))) {
+    const auto& one = catalogue->labs.at(id);
+    exam.tasks.push_back({id, one.title, track.domains.at(domain_in(one, exam.track)).title,
+                          std::filesystem::absolute(one.folder).string(), one.points});
+  }
+  if (exam.tasks.empty()) co_return failure(404, "NotFound", "there is no lab for " + exam.track + " yet");
+  auto begun = co_await end_exam_clusters(call);
+  if (begun) begun = save_exam(exam);
+  if (!begun) co_return failure(begun.error());
+  fmt::print("Practice exam: {} (seed {}). You pass with {} % of the points.\n", exam.title, exam.seed,
+             exam.pass_percent);
+  if (std::ssize(exam.tasks) < command.tasks) fmt::print("There are only {} labs for it.\n", exam.tasks.size());
+  for (const auto& [name, domain] : track.domains) {
+    const bool has_lab = std::ranges::any_of(
+        catalogue->labs, [&](const auto& one) { return domain_in(one.second, exam.track) == name; });
+    if (!has_lab)
+      fmt::print("Not covered, because it has no labs yet: {} ({} % of the real exam).\n", domain.title, domain.weight);
+  }
+  fmt::print("\n");
+  co_return co_await exam_status(call);
+}
+
+awaitable<Result<int>> exam_status(LabCall& call) {
+  const auto exam = load_exam();
+  if (!exam) co_return failure(exam.error());
+  const auto opened = lab::attempt_names();
+  lab::Table table = {{"TASK", "POINTS", "TITLE", "DOMAIN", "STATE"}};
+  for (int number = 0; const auto& task : exam->tasks) {
+    const std::string state = std::ranges::count(opened, cluster_of_task(++number)) > 0 ? "opened" : "new";
+    table.push_back({std::to_string(number), std::to_string(task.points), task.title, task.domain,
+                     state + (task.is_flagged ? ", flagged" : "")});
+  }
+  fmt::print("{}\n{} `kubeloop exam task N` opens a task, `flag N` marks it, `finish` grades all.\n",
+             lab::to_text(table), time_left(call, *exam));
+  co_return 0;
+}
+
+awaitable<Result<int>> exam_task(LabCall& call) {
+  const int number = call.command.number;
+  const auto exam = load_exam(number);
+  if (!exam) co_return failure(exam.error());
+  if (seconds_now(call) >= exam->ends)
+    co_return failure(403, "Forbidden", "the time is up; `kubeloop exam finish` grades your work");
+  auto attempt = lab::load_attempt(cluster_of_task(number));
+  const bool is_new = !attempt && attempt.error().code == 404;
+  if (is_new)
+    attempt = lab::plan_attempt(cluster_of_task(number), exam->tasks[static_cast<std::size_t>(number - 1)].folder,
+                                exam->seed + static_cast<std::uint64_t>(number));
+  if (!attempt) co_return failure(attempt.error());
+  if (is_new) {
+    const auto begun = co_await lab::begin_attempt(call.host, *attempt);
+    if (!begun) co_return failure(begun.error());
+  }
+  fmt::print("Task {} of {}\n", number, exam->tasks.size());
+  print_task(*attempt);
+  const std::string next = number < std::ssize(exam->tasks) ? fmt::format("task {}", number + 1) : "finish";
+  co_return enter(
+      call, *attempt,
+      fmt::format("{} Each task has its own cluster. Next: kubeloop exam {}", time_left(call, *exam), next));
+}
+
+awaitable<Result<int>> exam_flag(LabCall& call) {
+  auto exam = load_exam(call.command.number);
+  if (!exam) co_return failure(exam.error());
+  bool& is_flagged = exam->tasks[static_cast<std::size_t>(call.command.number - 1)].is_flagged;
+  is_flagged = !is_flagged;
+  if (auto saved = save_exam(*exam); !saved) co_return failure(saved.error());
+  fmt::print("Task {} is {}flagged.\n", call.command.number, is_flagged ? "" : "no longer ");
+  co_return 0;
+}
+
+awaitable<Result<int>> exam_finish(LabCall& call) {
+  const auto exam = load_exam();
+  if (!exam) co_return failure(exam.error());
+  const auto late = seconds_now(call) - exam->ends;
+  lab::Outcome outcome{.id = "exam-" + exam->track,
+                       .title = "Practice exam: " + exam->title,
+                       .seed = exam->seed,
+                       .seconds_late = late > kSecondsToHandIn ? late : 0,
+                       .pass_percent = exam->pass_percent};
+  for (int number = 0; const auto& task : exam->tasks) {
+    auto result = co_await grade_exam_task(call, task, ++number);
+    outcome.tasks.push_back(std::move(result));
+  }
+  if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
+  fmt::print("{}Practise a task with `kubeloop lab start ID`. To use your own clusters again: unset KUBECONFIG; cd\n",
+             lab::to_text(outcome, call.has_color));
+  const auto ended = co_await end_exam_clusters(call);
+  if (!ended) co_return failure(ended.error());
+  std::filesystem::remove(exam_file());
+  co_return outcome.is_passed() ? 0 : kNotPassed;
+}
+
+}  // namespace kubeloop::cli

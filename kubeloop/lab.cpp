@@ -1,0 +1,374 @@
+// `kubeloop lab` for learners: list, start, task, hint, answer, play, check, reset, solution and stop.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "kubeloop/lab_commands.hpp"
+#include "lab-runner/handover.hpp"
+#include "lab-runner/judge.hpp"
+#include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
+#include "simulator/report/formats.hpp"
+#include "simulator/scenario/did_you_mean.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using lab::Attempt;
+
+std::string environment_value(const char* name, const std::string& otherwise) {
+  const char* value = std::getenv(name);
+  return value && *value ? value : otherwise;
+}
+
+std::string best_result_file(const std::string& id) {
+  return simulator::ClusterDirectory::of("best-results")->file(id + ".json");
+}
+
+std::optional<int> best_percent(const std::string& id) {
+  const auto best = lab::parse_outcome(simulator::read_file(best_result_file(id)).value_or(""));
+  return best ? std::optional(best->percent()) : std::nullopt;
+}
+
+std::vector<std::string> running_labs() {
+  auto names = lab::attempt_names();
+  std::erase_if(names, [](const std::string& name) { return !name.starts_with("lab-"); });
+  return names;
+}
+
+std::string for_shell(const std::string& path) {
+  std::string word;
+  for (char c : path)
+    word += (c > 0 && !std::isalnum(c) && !std::string_view("/.-_").contains(c) ? "\\" : "") + std::string(1, c);
+  return word;
+}
+
+bool has_kubectl() {
+  const std::string path = environment_value("PATH", "");
+  return std::ranges::any_of(split(path, ':'),
+                             [](auto folder) { return access((std::string(folder) + "/kubectl").c_str(), X_OK) == 0; });
+}
+
+std::string paragraph(std::string text) {
+  while (!text.empty() && is_space(text.back())) text.pop_back();
+  return text.erase(0, text.find_first_not_of('\n')) + "\n";
+}
+
+std::string points_text(int points) {
+  return fmt::format("{} point{}", points, points == 1 ? "" : "s");
+}
+
+std::string next_steps(const Attempt& attempt) {
+  if (attempt.is_in_exam()) return "`kubeloop exam status` shows all tasks and the time.";
+  const auto& hints = attempt.lab.hints;
+  const auto next = static_cast<std::size_t>(attempt.progress.hints);
+  const std::string hint = next < hints.size() ? "`kubeloop lab hint` costs " + points_text(hints[next].cost)
+                                               : "`kubeloop lab solution` shows a way";
+  return fmt::format("{} {}.",
+                     attempt.lab.play.empty() ? "`kubeloop lab check` grades your work, as often as you like;"
+                                              : "When you have answered, `kubeloop lab play` shows what happens;",
+                     hint);
+}
+
+void print_debrief(const Attempt& attempt) {
+  fmt::print("\n{}\n", paragraph(attempt.lab.debrief));
+  auto catalogue = lab::load_catalogue({own_labs_folder(), attempt.lab.folder + "/.."}).value_or(lab::Catalogue());
+  for (const auto& [exam, name, objective] : attempt.lab.objectives) {
+    auto& domain = catalogue.tracks[exam].domains[name];
+    if (domain.objectives.contains(objective))
+      fmt::print("Trains for {}, {}: {}\n", exam, domain.title, domain.objectives[objective]);
+  }
+}
+
+std::unexpected<Status> unknown_name(const std::string& what, const std::string& name,
+                                     const std::set<std::string>& known) {
+  return failure(400, "BadRequest",
+                 fmt::format("there is no {} \"{}\"; choose one of: {}", what, name, fmt::join(known, ", ")));
+}
+
+template <class T>
+std::set<std::string> names_of_entries(const std::map<std::string, T>& entries) {
+  std::set<std::string> names;
+  for (const auto& [name, entry] : entries) names.insert(name);
+  return names;
+}
+
+}  // namespace
+
+std::string own_labs_folder() {
+  return environment_value("KUBELOOP_LABS",
+                           std::filesystem::path(program_folder() + "/../../labs").lexically_normal().string());
+}
+
+Result<lab::Catalogue> catalogue_of(const LabCommand& command) {
+  std::vector<std::string> folders = command.labs;
+  folders.insert(folders.begin(), own_labs_folder());
+  auto catalogue = lab::load_catalogue(folders);
+  if (!catalogue || command.track.empty() || catalogue->tracks.contains(command.track)) return catalogue;
+  return unknown_name("track", command.track, names_of_entries(catalogue->tracks));
+}
+
+std::uint64_t seed_of(const LabCommand& command) {
+  return command.seed.value_or(random_seed() % 10'000);
+}
+
+Result<std::string> present_attempt(const LabCommand& command) {
+  if (!command.id.empty()) return "lab-" + command.id;
+  if (auto cluster = lab::attempt_in_environment(); !cluster.empty()) return cluster;
+  auto names = running_labs();
+  if (names.size() == 1) return names[0];
+  if (names.empty() && !lab::attempt_names().empty())
+    return failure(404, "NotFound", "first paste the line that `kubeloop exam task N` prints");
+  if (names.empty())
+    return failure(404, "NotFound",
+                   "no lab is running; choose one from `kubeloop lab list`, then `kubeloop lab start ID`");
+  for (auto& name : names) name.erase(0, 4);
+  return failure(400, "BadRequest",
+                 fmt::format("several labs are running; add the one you mean: {}", fmt::join(names, ", ")));
+}
+
+void print_task(const Attempt& attempt) {
+  const lab::Lab& lab = attempt.lab;
+  fmt::print("\n# {} ({}, about {} minutes)\n\n{}", lab.title, points_text(lab.points), lab.minutes,
+             paragraph(lab.task));
+  for (const auto* question : lab.questions()) {
+    fmt::print("\nQuestion {}: {}", question->number, paragraph(question->ask));
+    const auto given = attempt.progress.answers.find(std::to_string(question->number));
+    for (char letter = 'a'; const auto& choice : question->choices) {
+      fmt::print("  {}) {}{}\n", letter++, choice,
+                 given != attempt.progress.answers.end() && given->second == choice ? "   <- your answer" : "");
+    }
+  }
+  if (!lab.questions().empty()) fmt::print("\nAnswer with `kubeloop lab answer NUMBER LETTER`.\n");
+}
+
+Result<int> enter(LabCall& call, const Attempt& attempt, const std::string& next) {
+  if (!has_kubectl())
+    call.terminal.line(
+        "\nkubectl is not in your PATH; https://kubernetes.io/docs/tasks/tools/ says how to install it.");
+  if (!call.command.opens_shell) {
+    fmt::print(
+        "\nPaste this into your shell, to use the cluster and the work folder of this task:\n\n  export KUBECONFIG={}; "
+        "cd {}\n\n{}\n",
+        for_shell(attempt.kubeconfig()), for_shell(attempt.work_folder()), next);
+    return 0;
+  }
+  fmt::print("\nThis shell uses the cluster and the work folder of this task; `exit` leaves it.\n{}\n", next);
+  std::fflush(stdout);
+  const std::string shell = environment_value("SHELL", "/bin/sh");
+  setenv("KUBECONFIG", attempt.kubeconfig().c_str(), 1);
+  setenv("PATH", (call.host.bin_dir + ":" + environment_value("PATH", "")).c_str(), 1);
+  std::signal(SIGPIPE, SIG_DFL);
+  if (chdir(attempt.work_folder().c_str()) == 0) execlp(shell.c_str(), shell.c_str(), nullptr);
+  return failure(500, "InternalError", "cannot start " + shell + ": " + std::strerror(errno));
+}
+
+Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started) {
+  const WallTime now = call.host.env.clock.wall();
+  outcome.learner = call.command.learner.empty() ? environment_value("USER", "anonymous") : call.command.learner;
+  outcome.finished = api::format_time(now);
+  outcome.seconds = now.time_since_epoch() / 1s - started;
+  for (const auto& report : call.command.reports) {
+    std::error_code ignored;
+    std::filesystem::path path =
+        std::filesystem::weakly_canonical(std::filesystem::absolute(report.substr(5), ignored), ignored);
+    // A work folder is removed with its lab, and most learners stand in one.
+    const auto state = std::filesystem::weakly_canonical(best_result_file(""), ignored).parent_path().parent_path();
+    if (path.empty() || (path.parent_path().filename() == "work" && path.string().starts_with(state.string()))) {
+      path = environment_value("HOME", state.string()) / std::filesystem::path(report.substr(5)).filename();
+    }
+    std::ofstream file(path);
+    file << (report.starts_with("json") ? to_json_text(outcome) : to_html(outcome)) << std::flush;
+    if (!file) return failure(500, "InternalError", "cannot write " + path.string() + ": " + std::strerror(errno));
+    call.terminal.line("The result is in " + path.string());
+  }
+  if (outcome.saw_solution() || outcome.percent() <= best_percent(outcome.id).value_or(-1)) return {};
+  std::error_code ignored;
+  std::filesystem::create_directories(std::filesystem::path(best_result_file(outcome.id)).parent_path(), ignored);
+  return simulator::write_file(best_result_file(outcome.id), to_json_text(outcome));
+}
+
+awaitable<Result<int>> lab_list(LabCall& call) {
+  const LabCommand& command = call.command;
+  const auto catalogue = catalogue_of(command);
+  if (!catalogue) co_return failure(catalogue.error());
+  std::set<std::string> domains;
+  for (const auto& [exam, track] : catalogue->tracks) {
+    if (command.track.empty() || command.track == exam) domains.merge(names_of_entries(track.domains));
+  }
+  if (!command.domain.empty() && !domains.contains(command.domain))
+    co_return unknown_name("domain", command.domain, domains);
+  const auto running = running_labs();
+  lab::Table table = {{"ID", "TITLE", "DOMAIN", "MINUTES", "LEVEL", "BEST"}};
+  for (const char* level : {"beginner", "intermediate", "advanced"}) {
+    for (const auto& [id, one] : catalogue->labs) {
+      const auto objective = std::ranges::find_if(one.objectives, [&](const lab::Objective& each) {
+        return (command.track.empty() || each.exam == command.track) &&
+               (command.domain.empty() || each.domain == command.domain);
+      });
+      if (one.level != level || objective == one.objectives.end()) continue;
+      const auto best = best_percent(id);
+      table.push_back({id, one.title, objective->domain, std::to_string(one.minutes), one.level,
+                       (best ? fmt::format("{}%", *best) : "-") +
+                           (std::ranges::count(running, "lab-" + id) > 0 ? " (running)" : "")});
+    }
+  }
+  fmt::print("{}", lab::to_text(table));
+  std::fflush(stdout);
+  for (const auto& [id, error] : catalogue->broken) call.terminal.error(error);
+  call.terminal.line(table.size() > 1 ? "\nStart one: kubeloop lab start " + table[1][0]
+                                      : "There are no such labs yet.");
+  co_return catalogue->broken.empty() ? 0 : 1;
+}
+
+awaitable<Result<int>> lab_start(LabCall& call) {
+  const std::string& id = call.command.id;
+  const auto catalogue = catalogue_of(call.command);
+  if (!catalogue) co_return failure(catalogue.error());
+  if (catalogue->broken.contains(id)) co_return failure(400, "BadRequest", catalogue->broken.at(id));
+  if (!catalogue->labs.contains(id)) {
+    const std::string meant = simulator::did_you_mean(id, names_of_entries(catalogue->labs));
+    co_return failure(404, "NotFound",
+                      fmt::format("there is no lab \"{}\"; {}", id,
+                                  meant.empty() ? "`kubeloop lab list` shows all" : "did you mean " + meant + "?"));
+  }
+  if (std::ranges::count(running_labs(), "lab-" + id) > 0) {
+    co_return failure(
+        409, "Conflict",
+        fmt::format(
+            "that lab is running already: `kubeloop lab task {}` goes on with it, `reset` begins anew, `stop` ends it",
+            id));
+  }
+  auto attempt = lab::plan_attempt("lab-" + id, catalogue->labs.at(id).folder, seed_of(call.command));
+  if (!attempt) co_return failure(attempt.error());
+  call.terminal.begin(fmt::format("Starting {} with seed {}", id, attempt->progress.seed));
+  const auto begun = co_await lab::begin_attempt(call.host, *attempt);
+  if (!begun) co_return failure(begun.error());
+  call.terminal.done();
+  co_return co_await lab_task(call, *attempt);
+}
+
+awaitable<Result<int>> lab_task(LabCall& call, Attempt& attempt) {
+  print_task(attempt);
+  co_return enter(call, attempt, next_steps(attempt));
+}
+
+awaitable<Result<int>> lab_hint(LabCall& /*call*/, Attempt& attempt) {
+  const auto& hints = attempt.lab.hints;
+  int& taken = attempt.progress.hints;
+  taken = std::clamp(taken + 1, 1, static_cast<int>(hints.size()));
+  if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
+  for (int number = 1; number <= taken; ++number) {
+    const auto& hint = hints[static_cast<std::size_t>(number - 1)];
+    fmt::print("Hint {} of {}: {} ({})\n{}\n", number, hints.size(), hint.title, points_text(hint.cost),
+               paragraph(hint.text));
+  }
+  fmt::print("{}\n", next_steps(attempt));
+  co_return 0;
+}
+
+awaitable<Result<int>> lab_answer(LabCall& call, Attempt& attempt) {
+  const auto questions = attempt.lab.questions();
+  const int number = call.command.number;
+  if (number < 1 || number > std::ssize(questions)) {
+    co_return failure(400, "BadRequest", fmt::format("the lab {} has no question {}", attempt.lab.id, number));
+  }
+  if (attempt.progress.saw_play)
+    co_return failure(409, "Conflict",
+                      "you have seen what happens, so your answers are final; `kubeloop lab reset` begins anew");
+  const auto choice = lab::find_choice(*questions[static_cast<std::size_t>(number - 1)], call.command.choice);
+  if (!choice) co_return failure(choice.error());
+  attempt.progress.answers[std::to_string(number)] = *choice;
+  if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
+  fmt::print("Your answer to question {} of {}: {}\n", number, questions.size(), *choice);
+  co_return 0;
+}
+
+awaitable<Result<int>> lab_play(LabCall& /*call*/, Attempt& attempt) {
+  if (attempt.lab.play.empty()) co_return failure(400, "BadRequest", "this lab has no story to play");
+  for (const auto* question : attempt.lab.questions()) {
+    if (attempt.progress.answers.contains(std::to_string(question->number))) continue;
+    co_return failure(409, "Conflict", fmt::format("first predict: kubeloop lab answer {} LETTER", question->number));
+  }
+  const auto report = lab::run_play(attempt.lab, attempt.progress.seed);
+  if (!report) co_return failure(report.error());
+  attempt.progress.saw_play = true;
+  const std::string page = attempt.work_folder() + "/story.html";
+  auto written = attempt.save();
+  if (written) written = simulator::write_file(page, simulator::to_html({*report}), 0644);
+  if (!written) co_return failure(written.error());
+  fmt::print("{}\nThe same in pictures: {}\n`kubeloop lab check` grades your predictions.\n",
+             simulator::to_text(*report), page);
+  co_return 0;
+}
+
+awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
+  std::string shown;
+  auto show = [&](const lab::TaskResult& task) {
+    const std::string text = lab::to_text(task, call.has_color);
+    const bool redraws = call.command.is_watching && call.has_color;
+    if (text != shown)
+      fmt::print("{}{}",
+                 redraws         ? "\x1b[H\x1b[J" + task.title + " (Ctrl-C ends watching)\n\n"
+                 : shown.empty() ? ""
+                                 : "\n",
+                 text);
+    std::fflush(stdout);
+    shown = text;
+    return !task.is_solved();
+  };
+  std::function<bool(const lab::TaskResult&)> goes_on;
+  if (call.command.is_watching) goes_on = show;
+  const auto task = co_await lab::grade(call.host, attempt, goes_on);
+  if (!task) co_return failure(task.error());
+  show(*task);
+  if (task->is_void()) fmt::print("Undo that if you can; `kubeloop lab reset` begins anew.\n");
+  if (task->is_solved() || attempt.progress.saw_play) {
+    print_debrief(attempt);
+    fmt::print("\n{}`kubeloop lab stop` ends the lab.\n", task->is_solved() ? "Solved! " : "");
+  }
+  std::fflush(stdout);
+  lab::Outcome outcome{.id = task->id, .title = task->title, .seed = attempt.progress.seed, .tasks = {*task}};
+  if (auto kept = hand_in(call, outcome, attempt.progress.started); !kept) co_return failure(kept.error());
+  co_return task->is_solved() ? 0 : kNotPassed;
+}
+
+awaitable<Result<int>> lab_reset(LabCall& call, Attempt& attempt) {
+  call.terminal.begin("Bringing " + attempt.lab.id + " back to its start");
+  const auto begun = co_await lab::begin_attempt(call.host, attempt);
+  if (!begun) co_return failure(begun.error());
+  call.terminal.done();
+  co_return 0;
+}
+
+awaitable<Result<int>> lab_solution(LabCall& /*call*/, Attempt& attempt) {
+  attempt.progress.saw_solution = true;
+  if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
+  fmt::print("{}", paragraph(attempt.lab.solution));  // nothing else, so that it can be piped into bash
+  co_return 0;
+}
+
+awaitable<Result<int>> lab_stop(LabCall& call) {
+  auto clusters = running_labs();
+  if (!call.command.is_for_all) {
+    const auto cluster = present_attempt(call.command);
+    if (!cluster) co_return failure(cluster.error());
+    if (cluster->starts_with("exam-"))
+      co_return failure(403, "Forbidden", "this is a task of an exam; `kubeloop exam finish` ends that");
+    if (std::ranges::count(clusters, *cluster) == 0) co_return failure(404, "NotFound", "that lab is not running");
+    clusters = {*cluster};
+  }
+  const bool was_in_use = std::ranges::count(clusters, lab::attempt_in_environment()) > 0;
+  for (const auto& cluster : clusters) {
+    call.terminal.begin("Stopping " + cluster.substr(4));
+    const auto ended = co_await lab::end_attempt(call.host, cluster);
+    if (!ended) co_return failure(ended.error());
+    call.terminal.done();
+  }
+  if (was_in_use) call.terminal.line("To use your own clusters again: unset KUBECONFIG; cd");
+  co_return 0;
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,96 @@
+// `kubeloop lab` for teachers: new, lint and results.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "kubeloop/lab_commands.hpp"
+#include "simulator/scenario/input_files.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+awaitable<Result<void>> lint_one_lab(LabCall& call, std::string folder) {
+  LabCommand beside = call.command;
+  beside.labs.push_back(
+      std::filesystem::path(folder + "/..").lexically_normal().string());  // it may have a tracks.yaml
+  const auto catalogue = catalogue_of(beside);
+  if (!catalogue) co_return failure(catalogue.error());
+  auto attempt =
+      lab::plan_attempt(fmt::format("lint-{}", getpid()), folder, call.command.seed.value_or(1), &catalogue->tracks);
+  if (!attempt) co_return failure(attempt.error());
+  if (auto linted = lab::lint_scenarios(attempt->lab); !linted) co_return linted;
+  for (const auto& check : attempt->lab.checks) {
+    if (check.weight > 0 || !check.broken_by.empty()) continue;
+    call.terminal.line(
+        fmt::format("{}/checks.yaml:{}: warning: without \"brokenBy\", nothing proves that this constraint can fail",
+                    attempt->lab.folder, check.line));
+  }
+  if (call.command.is_static) co_return Result<void>();
+  auto note = [&](const std::string& sentence) {
+    if (call.command.is_verbose) fmt::print("   says: {}\n", sentence);
+  };
+  co_return co_await lab::try_lab(call.host, std::move(*attempt), note);
+}
+
+}  // namespace
+
+awaitable<Result<int>> lab_new(LabCall& call) {
+  namespace fs = std::filesystem;
+  const fs::path folder = (fs::path(call.command.folder) / "").parent_path();
+  if (auto valid = lab::check_lab_id(folder.filename()); !valid) co_return failure(valid.error());
+  std::error_code error;
+  if (fs::exists(folder, error)) co_return failure(409, "Conflict", folder.string() + " exists already");
+  fs::create_directories(folder, error);
+  if (!error) fs::copy(own_labs_folder() + "/_template", folder, fs::copy_options::recursive, error);
+  if (error) co_return failure(500, "InternalError", folder.string() + ": " + error.message());
+  fmt::print(
+      "{0} is a small lab that works; docs/labs.md explains its files. Next:\n  kubeloop lab lint {0}\n  kubeloop lab "
+      "start {1} --labs {2}\n",
+      folder.string(), folder.filename().string(), folder.has_parent_path() ? folder.parent_path().string() : ".");
+  co_return 0;
+}
+
+awaitable<Result<int>> lab_lint(LabCall& call) {
+  const auto folders = lab::lab_folders(call.command.folder);
+  if (folders.empty())
+    co_return failure(404, "NotFound", call.command.folder + ": there is no lab.yaml in it, or in a folder in it");
+  int code = 0;
+  for (const auto& folder : folders) {
+    const Instant began = call.host.env.clock.now();
+    const auto linted = co_await lint_one_lab(call, folder);
+    if (!linted) code = 1;
+    const std::string proven =
+        fmt::format("0 % before its solution, 100 % after it ({:.1f} s)", (call.host.env.clock.now() - began) / 1.0s);
+    fmt::print("{}\n", !linted ? linted.error().message
+                               : folder + ": ok, " + (call.command.is_static ? "its files can be read" : proven));
+    std::fflush(stdout);
+  }
+  co_return code;
+}
+
+awaitable<Result<int>> lab_results(LabCall& call) {
+  namespace fs = std::filesystem;
+  std::set<std::string> paths;
+  std::error_code ignored;
+  for (const auto& entry :
+       fs::recursive_directory_iterator(call.command.folder, fs::directory_options::skip_permission_denied, ignored)) {
+    if (entry.path().extension() == ".json") paths.insert(entry.path().string());
+  }
+  if (paths.empty())
+    co_return failure(
+        404, "NotFound",
+        call.command.folder +
+            ": there is no result in it; learners write one with `kubeloop lab check --report json=FILE`");
+  std::vector<lab::Outcome> outcomes;
+  for (const auto& path : paths) {
+    auto outcome = lab::parse_outcome(simulator::read_input_file(path).value_or(""));
+    outcome ? outcomes.push_back(std::move(*outcome))
+            : call.terminal.error(path + " is left out: " + outcome.error().message);
+  }
+  const auto table = lab::class_table(outcomes);
+  fmt::print("{}", call.command.output == "csv" ? lab::to_csv(table) : lab::to_text(table));
+  co_return outcomes.size() == paths.size() ? 0 : 1;
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,45 @@
+// `kubeloop lab` and `kubeloop exam`: their options, and a function for each of their verbs, which returns the exit
+// code. lab_options.cpp lists them; lab.cpp has those for learners, lab_authoring.cpp those for teachers, exam.cpp the
+// exam.
+#pragma once
+#include "kubeloop/command_runtime.hpp"
+#include "kubeloop/commands.hpp"
+#include "lab-runner/attempt.hpp"
+
+namespace kubeloop::cli {
+
+inline constexpr int kNotPassed = 4;
+
+struct LabCall {
+  lab::Host host;
+  const LabCommand& command;
+  Terminal terminal;
+  bool has_color = false;  // stdout is a terminal, and NO_COLOR is not set
+};
+
+using LabVerb = awaitable<Result<int>>(LabCall& call);
+LabVerb lab_list, lab_start, lab_stop;
+LabVerb lab_new, lab_lint, lab_results;
+LabVerb exam_start, exam_task, exam_flag, exam_status, exam_finish;
+
+// These act on the learner's present attempt.
+using AttemptVerb = awaitable<Result<int>>(LabCall& call, lab::Attempt& attempt);
+AttemptVerb lab_task, lab_hint, lab_answer, lab_play, lab_check, lab_reset, lab_solution;
+// The cluster of the lab that the command names, else of that in $KUBECONFIG, else of the only one that runs.
+Result<std::string> present_attempt(const LabCommand& command);
+
+// $KUBELOOP_LABS, else labs/ of the checkout in which the program was built.
+std::string own_labs_folder();
+// Ours, and those of --labs. 400 when --track names no exam.
+Result<lab::Catalogue> catalogue_of(const LabCommand& command);
+// That of --seed, else a short random one, which people can type again.
+std::uint64_t seed_of(const LabCommand& command);
+
+// Prints the task with its questions.
+void print_task(const lab::Attempt& attempt);
+// Prints how to use the attempt's cluster, and then `next`. With --shell, this process becomes a shell that uses it.
+Result<int> enter(LabCall& call, const lab::Attempt& attempt, const std::string& next);
+// Adds learner and time, writes the files of --report, and keeps the result if it is the best so far.
+Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started);
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,171 @@
+// Begins, finds and ends attempts at labs: their files and their processes.
+#include "lab-runner/attempt.hpp"
+
+#include <csignal>
+#include <filesystem>
+
+#include "lab-runner/handover.hpp"
+#include "libs/client/api_client.hpp"
+#include "simulator/launcher/credentials.hpp"
+
+namespace kubeloop::lab {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Progress, folder, seed, started, hints, saw_solution, saw_play, answers)
+
+namespace {
+
+namespace fs = std::filesystem;
+using simulator::ClusterDirectory;
+
+constexpr Duration kProcessTimeout = 10s;
+
+bool is_attempt(const std::string& cluster) {
+  const auto directory = ClusterDirectory::of(cluster);
+  std::error_code ignored;
+  return directory && directory->exists() && fs::exists(directory->file("attempt.json"), ignored);
+}
+
+// Their data is thrown away, so they need no time to stop.
+awaitable<void> kill_daemons(const Env& env, simulator::ClusterRecord record) {
+  for (const auto& [name, daemon] : record.daemons) simulator::send_signal(daemon.process, SIGKILL);
+  for (const auto& [name, daemon] : record.daemons) {
+    co_await simulator::wait_until_gone(env, daemon.process, kProcessTimeout);
+    simulator::exit_code_of(daemon.process);
+  }
+}
+
+// The folder itself stays, since a shell may be in it.
+void make_empty(const std::string& folder) {
+  std::error_code ignored;
+  fs::create_directories(folder, ignored);
+  for (const auto& entry : fs::directory_iterator(folder, ignored)) fs::remove_all(entry.path(), ignored);
+}
+
+Result<void> write_situation(const Attempt& attempt, const Situation& situation) {
+  const ClusterDirectory& directory = attempt.directory;
+  std::error_code ignored;
+  fs::remove(directory.file("cluster.json"), ignored);
+  for (const char* folder : {"data", "logs", "work"}) make_empty(directory.file(folder));
+  std::map<std::string, std::string> files = {{"start.json", start_text(situation)}};
+  if (!situation.containers.empty()) files["data/containers"] = situation.containers;
+  for (const auto& [name, text] : attempt.lab.files) files["work/" + name] = text;
+  for (const auto& [name, text] : files) {
+    if (auto written = simulator::write_file(directory.file(name), text); !written) return written;
+  }
+  if (auto saved = attempt.save(); !saved) return saved;
+  return write_database(situation, directory.file("data"));
+}
+
+// The nodes are Ready from the start, but logs and exec work only when their kubelets have reported.
+awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int silent_nodes) {
+  auto hub = simulator::connect_to_cluster(host.env, host.context, cluster);
+  if (!hub) co_return failure(hub.error());
+  client::ApiClient client(**hub, client::ClientIdentity{"kubeloop"});
+  const std::string mark = '"' + std::string(kNoKubelet) + '"';
+  for (const Instant deadline = host.env.clock.now() + kProcessTimeout; host.env.clock.now() < deadline;) {
+    const auto nodes = co_await client.list(api::kNodes, client::ListOptions());
+    if (!nodes) co_return failure(nodes.error());
+    int left = 0;
+    for (auto at = nodes->find(mark); at != std::string::npos; at = nodes->find(mark, at + 1)) ++left;
+    if (left <= silent_nodes) co_return Result<void>();
+    co_await sleep_for(host.env, 10ms);
+  }
+  co_return failure(504, "Timeout", "the kubelets of the lab do not report");
+}
+
+}  // namespace
+
+Result<void> Attempt::save() const {
+  return simulator::write_file(directory.file("attempt.json"), nlohmann::json(progress).dump(2) + "\n");
+}
+
+Result<Attempt> plan_attempt(const std::string& cluster, const std::string& folder, std::uint64_t seed,
+                             const Tracks* tracks) {
+  auto lab = load_lab(folder, seed, tracks);
+  if (!lab) return failure(lab.error());
+  auto directory = ClusterDirectory::of(cluster);
+  if (!directory) return failure(directory.error());
+  if (directory->exists() && !is_attempt(cluster)) {
+    return failure(409, "Conflict",
+                   "the lab needs the name of your cluster \"" + cluster + "\"; `kubeloop down --name " + cluster +
+                       "` removes that");
+  }
+  return Attempt{*directory, std::move(*lab), Progress{fs::absolute(folder).string(), seed}};
+}
+
+Result<Attempt> load_attempt(const std::string& cluster) {
+  if (!is_attempt(cluster))
+    return failure(404, "NotFound", "that lab is not running; `kubeloop lab list` shows which are");
+  const std::string path = ClusterDirectory::of(cluster)->file("attempt.json");
+  Progress progress;
+  try {
+    progress = nlohmann::json::parse(simulator::read_file(path).value_or(""));
+  } catch (const nlohmann::json::exception&) {
+    return failure(500, "InternalError", path + " is damaged; run `kubeloop lab stop`, and start the lab again");
+  }
+  auto attempt = plan_attempt(cluster, progress.folder, progress.seed);
+  if (attempt) attempt->progress = std::move(progress);
+  return attempt;
+}
+
+std::vector<std::string> attempt_names() {
+  auto names = simulator::cluster_names();
+  std::erase_if(names, std::not_fn(is_attempt));
+  return names;
+}
+
+std::string attempt_in_environment() {
+  const char* path = std::getenv("KUBECONFIG");
+  const std::string cluster = path ? fs::path(path).parent_path().filename().string() : "";
+  std::error_code ignored;
+  return is_attempt(cluster) && fs::equivalent(path, ClusterDirectory::of(cluster)->file("kubeconfig"), ignored)
+             ? cluster
+             : "";
+}
+
+awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
+  const ClusterDirectory& directory = attempt.directory;
+  auto situation = run_setup(attempt.lab, attempt.progress.seed, host.env.clock.wall());
+  if (!situation) co_return failure(situation.error());
+  if (auto made = directory.create(); !made) co_return made;
+  const auto lock = simulator::DirectoryLock::acquire(directory);
+  if (!lock) co_return failure(lock.error());
+  const auto before = directory.read();
+  if (before) co_await kill_daemons(host.env, *before);
+  Progress& progress = attempt.progress;
+  if (progress.started == 0) progress.started = host.env.clock.wall().time_since_epoch() / 1s;
+  progress.answers.clear();
+  progress.saw_play = false;
+  if (auto written = write_situation(attempt, *situation); !written) co_return written;
+
+  simulator::UpOptions options = situation->cluster;
+  options.preferred_port = before ? before->port : simulator::find_free_port();
+  options.bin_dir = host.bin_dir;
+  options.dies_with_parent = attempt.is_trial();
+  options.components["kubelet-sim"].flags.push_back({"resume", directory.file("data/containers")});
+  options.components["apiserver"].flags.push_back({"etcd-compaction-interval", "24h"});  // the checks read the history
+  const simulator::Progress quiet = [](const std::string&) {};
+  auto record = co_await simulator::start_cluster(host.env, host.context, directory, options, quiet);
+  if (!record) co_return failure(record.error());
+  record->off.clear();  // to the learner they are dead, and `kubeloop up` starts them
+  if (auto written = directory.write(*record); !written) co_return written;
+  const auto config = simulator::admin_kubeconfig(directory, simulator::server_url(*record), false);
+  if (!config) co_return failure(config.error());
+  if (auto written = simulator::write_file(attempt.kubeconfig(), *config); !written) co_return written;
+  co_return co_await wait_for_kubelets(host, directory.name(), situation->silent_nodes);
+}
+
+awaitable<Result<void>> end_attempt(Host host, std::string cluster) {
+  if (!is_attempt(cluster)) co_return Result<void>();
+  const ClusterDirectory directory = *ClusterDirectory::of(cluster);
+  const auto lock = simulator::DirectoryLock::acquire(directory);
+  if (!lock) co_return failure(lock.error());
+  const auto record = directory.read();
+  if (record) co_await kill_daemons(host.env, *record);
+  std::error_code error;
+  fs::remove_all(directory.path(), error);
+  if (error) co_return failure(500, "InternalError", directory.path() + ": " + error.message());
+  co_return Result<void>();
+}
+
+}  // namespace kubeloop::lab

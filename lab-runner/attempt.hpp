@@ -1,0 +1,75 @@
+// One attempt of a learner at a lab: a cluster of real processes, a work folder, and what they have asked for so far.
+// All of it lies in the directory of the cluster, so several attempts run side by side, and no other kubeconfig is
+// touched.
+#pragma once
+#include <boost/asio/io_context.hpp>
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "lab-runner/lab.hpp"
+#include "lab-runner/results.hpp"
+#include "libs/base/env.hpp"
+#include "simulator/launcher/cluster_directory.hpp"
+
+namespace kubeloop::lab {
+
+// What the functions here need of the running program.
+struct Host {
+  const Env& env;
+  boost::asio::io_context& context;
+  std::string bin_dir;  // the folder of the programs
+};
+
+// The contents of attempt.json.
+struct Progress {
+  std::string folder;  // of the lab, absolute
+  std::uint64_t seed = 0;
+  std::int64_t started = 0;  // seconds since 1970
+  int hints = 0;
+  bool saw_solution = false, saw_play = false;
+  std::map<std::string, std::string> answers;  // by the number of the question
+};
+
+struct Attempt {
+  simulator::ClusterDirectory directory;  // "lab-ID", "exam-NUMBER" or "lint-PID"
+  Lab lab;
+  Progress progress;
+
+  bool is_in_exam() const { return directory.name().starts_with("exam-"); }
+  bool is_trial() const { return directory.name().starts_with("lint-"); }
+  std::string kubeconfig() const { return directory.file("kubeconfig"); }
+  std::string work_folder() const { return directory.file("work"); }
+  Result<void> save() const;
+};
+
+// An attempt that has not begun. Errors: those of load_lab.
+Result<Attempt> plan_attempt(const std::string& cluster, const std::string& folder, std::uint64_t seed,
+                             const Tracks* tracks = nullptr);
+// 404 when that cluster is no attempt.
+Result<Attempt> load_attempt(const std::string& cluster);
+// The clusters of all attempts, sorted.
+std::vector<std::string> attempt_names();
+// The attempt whose kubeconfig $KUBECONFIG names; "" if there is none.
+std::string attempt_in_environment();
+
+// Runs the setup and starts the cluster. If that exists, it begins anew with the same port and credentials; the work
+// folder and the answers are cleared, the hints stay taken. `attempt` must outlive the call.
+awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt);
+// Ends the cluster and removes its directory, with the work folder.
+awaitable<Result<void>> end_attempt(Host host, std::string cluster);
+
+// Judges the checks (grader.cpp). With `goes_on`, which gets each result, it judges again after each change of the
+// cluster and twice a second, until that returns false. 503 when the cluster does not answer.
+awaitable<Result<TaskResult>> grade(Host host, Attempt attempt,
+                                    std::function<bool(const TaskResult&)> goes_on = nullptr);
+
+// Both are for `lab lint` (trial.cpp); an error names the file and the line. This one finds errors in the scenarios.
+Result<void> lint_scenarios(const Lab& lab);
+// Takes the lab as a learner would, with its solution, and then breaks each constraint. `note` gets the sentence of
+// each check when that fails for the first time.
+awaitable<Result<void>> try_lab(Host host, Attempt attempt, std::function<void(const std::string&)> note);
+
+}  // namespace kubeloop::lab

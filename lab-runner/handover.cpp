@@ -1,0 +1,166 @@
+// Runs the setup of a lab in virtual time, and takes from the virtual cluster what real processes need to go on.
+#include "lab-runner/handover.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "apiserver/storage/sqlite_disk.hpp"
+#include "simulator/checks/object_state.hpp"
+#include "simulator/cluster/component_options.hpp"
+#include "simulator/cluster/virtual_cluster.hpp"
+#include "simulator/run/run_scenario.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+using apiserver::Change;
+
+constexpr Duration kTimeForWaits = 1min;  // a guess; if the steps take longer, the setup runs a second time
+
+// The latest change of each object that exists.
+struct LatestChanges final : simulator::Observer {
+  void committed(const Change& change, Instant /*at*/) override {
+    change.kind == Change::Kind::kPut ? void(by_key[change.key] = change) : void(by_key.erase(change.key));
+  }
+  std::map<std::string, Change> by_key;
+};
+
+Duration expected_length(const simulator::Scenario& scenario) {
+  Duration length{};
+  for (const auto& step : scenario.steps) {
+    length = std::max(length, step.at.value_or(Duration(0)));
+    if (const auto* sleep = std::get_if<simulator::SleepStep>(&step.action)) length += sleep->duration;
+  }
+  return length + kTimeForWaits;
+}
+
+// New leaders must not wait for the leases of the virtual ones. That of a dead component stays as a clue.
+bool is_lease_of_living(const apiserver::Header& header, const simulator::UpOptions& cluster) {
+  if (!header.resource.starts_with("leases") || header.namespace_ != "kube-system") return false;
+  return std::ranges::none_of(cluster.components,
+                              [&](const auto& one) { return one.second.is_off && header.name == "kube-" + one.first; });
+}
+
+Situation take_situation(const simulator::Scenario& scenario, simulator::VirtualCluster& cluster,
+                         const LatestChanges& latest) {
+  Situation situation;
+  situation.cluster.components = scenario.components;
+  for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"})
+    situation.cluster.components[name].is_off = !cluster.is_alive(name);
+  auto machines = simulator::machines_of(scenario);
+  const auto* kubelets = cluster.kubelet_sim();
+  for (const auto& name : kubelets ? kubelets->node_names() : std::vector<std::string>()) {
+    if (std::ranges::count(machines.nodes, name, &kubelet_sim::NodeProfile::name) == 0)
+      machines.nodes.emplace_back().name = name;
+  }
+  if (kubelets) situation.containers = kubelets->snapshot();
+  situation.cluster.machines = kubelet_sim::config_text(machines);
+  for (const auto& [key, change] : latest.by_key) {
+    if (!is_lease_of_living(*change.header, situation.cluster)) situation.objects.push_back(change);
+  }
+  std::ranges::sort(situation.objects, {}, &Change::revision);
+  apiserver::Revision revision = 0;
+  int ready = 0;
+  for (auto& change : situation.objects) {
+    auto document = change.object->copy_document();
+    if (change.header->resource == "nodes") {
+      document["metadata"]["annotations"]["kubeloop.dev/served-at"] = kNoKubelet;
+      const bool is_running = kubelets && kubelets->is_node_running(change.header->name);
+      ready += is_running && simulator::condition_problem(document, "Ready").empty();
+      situation.silent_nodes += !is_running;
+    }
+    auto object = std::make_shared<api::Object>(std::move(document));
+    object->set_revision(change.revision = change.create_revision = ++revision);
+    change.previous = 0;
+    change.object = std::move(object);
+  }
+  situation.cluster.nodes = ready;
+  return situation;
+}
+
+// The first failure of a run of the scenario in that file, with its line.
+Result<void> check_report(const std::string& path, const simulator::RunReport& report) {
+  if (report.verdict == simulator::Verdict::kPassed) return {};
+  auto fail = [&](int line, const std::string& text) {
+    return failure(400, "BadRequest", fmt::format("{}:{}: {}", path, line, text));
+  };
+  for (const auto& step : report.steps) {
+    if (step.verdict != simulator::Verdict::kPassed) return fail(step.line, "this step fails: " + step.message);
+  }
+  for (const auto& check : report.checks) {
+    if (!check.is_passed()) return fail(check.line, "this check fails: " + check.problem);
+  }
+  return fail(1, report.message);
+}
+
+}  // namespace
+
+Result<simulator::RunReport> run_play(const Lab& lab, std::uint64_t seed) {
+  const std::string path = lab.folder + "/play.yaml";
+  const auto scenario = simulator::parse_scenario(path, lab.play);
+  if (!scenario) return failure(scenario.error());
+  auto report = simulator::run_in_virtual_time(
+      *scenario, {.seed = seed, .has_checkers = false, .detail = simulator::Detail::kObjects});
+  if (auto passed = check_report(path, report); !passed) return failure(passed.error());
+  return report;
+}
+
+Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
+  const std::string path = lab.folder + "/setup.yaml";
+  const auto scenario = simulator::parse_scenario(path, lab.setup);
+  if (!scenario) return failure(scenario.error());
+  simulator::VirtualRunOptions options;
+  options.seed = seed;
+  options.has_checkers = false;
+  options.detail = simulator::Detail::kSteps;
+  // Whole seconds, because the times in objects have no more, and a run must not depend on when it begins.
+  options.lasts = std::chrono::ceil<std::chrono::seconds>(expected_length(*scenario));
+  for (;;) {
+    LatestChanges latest;
+    Situation situation;
+    options.observer = &latest;
+    options.begins_at = std::chrono::floor<std::chrono::seconds>(now) - options.lasts;
+    const auto report =
+        simulator::run_in_virtual_time(*scenario, options, [&](simulator::VirtualCluster& cluster, const auto&) {
+          situation = take_situation(*scenario, cluster, latest);
+        });
+    if (auto passed = check_report(path, report); !passed) return failure(passed.error());
+    const Duration took = report.steps.empty() ? Duration(0) : report.steps.back().ended - *options.begins_at;
+    if (took + 1s <= options.lasts) return situation;
+    options.lasts = std::chrono::ceil<std::chrono::seconds>(took) + 5s;
+  }
+}
+
+Result<void> write_database(const Situation& situation, const std::string& folder) {
+  apiserver::DiskContents contents;
+  const auto disk = apiserver::SqliteDisk::open(folder, apiserver::SqliteDiskOptions(), contents);
+  if (!disk) return failure(disk.error());
+  if (auto written = (*disk)->append(situation.objects); !written) return failure(written.error());
+  return {};
+}
+
+std::string start_text(const Situation& situation) {
+  std::string text;
+  for (const auto& change : situation.objects) {
+    const std::string& resource = change.header->resource;
+    text += fmt::format("{}[\"{}\",{}]", text.empty() ? "" : ",\n", resource.substr(0, resource.find('.')),
+                        change.object->text());
+  }
+  return "[" + text + "]\n";
+}
+
+Result<simulator::ClusterView> parse_start(const std::string& text) {
+  simulator::ClusterView view;
+  try {
+    for (auto& entry : nlohmann::json::parse(text)) {
+      view.put(entry.at(0).get<std::string>(), std::move(entry.at(1)));
+      ++view.revision;
+    }
+  } catch (const nlohmann::json::exception&) {
+    return failure(500, "InternalError", "the record of the lab's start is damaged; `kubeloop lab reset` begins anew");
+  }
+  return view;
+}
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,43 @@
+// Gives a lab its past. The setup runs in virtual time and ends at the present; its objects become the database of a
+// real API server, and a real kubelet-sim resumes its containers.
+#pragma once
+#include <set>
+#include <string>
+#include <vector>
+
+#include "apiserver/storage/store.hpp"
+#include "lab-runner/lab.hpp"
+#include "simulator/checks/cluster_view.hpp"
+#include "simulator/launcher/cluster_up.hpp"
+#include "simulator/report/run_report.hpp"
+
+namespace kubeloop::lab {
+
+// Until its kubelet says where it answers, the API server is sent to a port on which nobody listens.
+inline constexpr const char* kNoKubelet = "127.0.0.1:1";
+
+// A cluster at the end of a setup.
+struct Situation {
+  std::vector<apiserver::Change> objects;  // with the revisions 1, 2, ...
+  std::string containers;                  // a snapshot for kubelet-sim's --resume
+  // Nodes, behaviours and flags. Dead components are off, and `nodes` counts those that are Ready.
+  simulator::UpOptions cluster;
+  int silent_nodes = 0;
+};
+
+// Runs the setup so that it ends at `now`. The same seed gives the same situation, apart from the dates. An error names
+// the line of setup.yaml.
+Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now);
+
+// Runs play.yaml, for its story.
+Result<simulator::RunReport> run_play(const Lab& lab, std::uint64_t seed);
+
+// Writes the objects as a new database into the empty folder.
+Result<void> write_database(const Situation& situation, const std::string& folder);
+
+// The objects as text, which the checks later compare with the cluster.
+std::string start_text(const Situation& situation);
+// 500 when the text is damaged.
+Result<simulator::ClusterView> parse_start(const std::string& text);
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,225 @@
+// Compares a learner's answers and cluster with what a lab expects, adds up the points, and draws the tasks of an exam.
+#include "lab-runner/judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "kubelet-sim/shell/patterns.hpp"
+#include "libs/base/text.hpp"
+#include "simulator/checks/object_state.hpp"
+#include "simulator/checks/track.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+using nlohmann::json;
+using simulator::ClusterView;
+
+// Without empty lines, and without space around the others.
+std::string trimmed_lines(std::string_view text) {
+  std::string result;
+  for (auto line : split(text, '\n')) {
+    while (!line.empty() && is_space(line.front())) line.remove_prefix(1);
+    while (!line.empty() && is_space(line.back())) line.remove_suffix(1);
+    if (!line.empty()) result.append(result.empty() ? "" : "\n").append(line);
+  }
+  return result;
+}
+
+std::set<std::string> word_set(std::string text) {
+  std::ranges::replace_if(text, [](char c) { return is_space(c) || c == ','; }, ' ');
+  std::set<std::string> words;
+  for (auto word : split(text, ' ')) words.emplace(word);
+  words.erase("");
+  return words;
+}
+
+// Each value of the document by its path: "spec.containers.0.image".
+void add_leaves(const json& value, const std::string& path, std::map<std::string, json>& leaves) {
+  if (value.is_primitive()) {
+    if (!value.is_null()) leaves[path] = value;
+    return;
+  }
+  for (const auto& entry : value.items())
+    add_leaves(entry.value(), (path.empty() ? "" : path + ".") + entry.key(), leaves);
+}
+
+// What people set, apart from the allowed fields.
+std::map<std::string, json> settings_of(const json& object, const std::vector<std::string>& allowed) {
+  json own = object;
+  for (const char* key : {"apiVersion", "kind", "status", "metadata"}) own.erase(key);
+  if (const auto* labels = simulator::at(object, {"metadata", "labels"})) own["metadata"]["labels"] = *labels;
+  std::map<std::string, json> leaves;
+  add_leaves(own, "", leaves);
+  std::erase_if(leaves, [&](const auto& leaf) {
+    return leaf.first.ends_with("kubectl.kubernetes.io/restartedAt") ||
+           std::ranges::any_of(allowed, [&](const auto& path) { return (leaf.first + ".").starts_with(path + "."); });
+  });
+  return leaves;
+}
+
+std::vector<const json*> chosen_objects(const ObjectChoice& choice, const ClusterView& view) {
+  const auto resource = simulator::find_resource(choice.path.kind);
+  const auto selector = simulator::selector_of(choice.selector);
+  std::vector<const json*> chosen;
+  for (const auto& [key, object] : view.objects(resource->plural)) {
+    const std::string name = simulator::text_at(object, {"metadata", "name"});
+    const bool is_named =
+        (choice.path.name.empty() || choice.path.name == name) && std::ranges::count(choice.except, name) == 0;
+    if (is_named &&
+        simulator::is_selected(object, simulator::namespace_or_default(*resource, choice.path.namespace_), selector))
+      chosen.push_back(&object);
+  }
+  return chosen;
+}
+
+// The first problem that `compare` finds between a chosen object at the start and now, after the object's name.
+std::string compare_objects(const ObjectChoice& choice, const ClusterView& start, const ClusterView& now,
+                            const std::function<std::string(const json&, const json&)>& compare) {
+  const auto resource = simulator::find_resource(choice.path.kind);
+  const auto chosen = chosen_objects(choice, start);
+  if (chosen.empty()) return "the setup of the lab makes no such " + std::string(resource->kind);
+  for (const json* before : chosen) {
+    const json* after = now.find(resource->plural, simulator::key_of(*before));
+    const bool is_deleted = !after || simulator::is_terminating(*after) != simulator::is_terminating(*before);
+    const std::string problem = is_deleted ? "was deleted" : compare(*before, *after);
+    if (!problem.empty()) return fmt::format("{} {} {}", resource->kind, simulator::key_of(*before), problem);
+  }
+  return "";
+}
+
+std::string set_problem(const AnswerCheck& check, const std::string& text, const ClusterView& start) {
+  json values = check.kind == AnswerCheck::Kind::kSet ? check.expected : json::array();
+  for (const json* object : values.empty() ? chosen_objects(check.objects, start) : std::vector<const json*>()) {
+    std::map<std::string, json> leaves;
+    add_leaves(*object, "", leaves);
+    if (auto found = leaves.find(check.expected); found != leaves.end()) values.push_back(found->second);
+  }
+  std::set<std::string> missing;
+  for (const auto& value : values) missing.merge(word_set(value.is_string() ? value.get<std::string>() : value.dump()));
+  for (const auto& word : word_set(text)) {
+    if (missing.erase(word) == 0)
+      return fmt::format("{} does not belong in {}", simulator::quoted_end(word), check.file);
+  }
+  return missing.empty() ? "" : fmt::format("{} lacks {} of the entries", check.file, missing.size());
+}
+
+}  // namespace
+
+std::string answer_problem(const AnswerCheck& check, std::string text, const ClusterView& start) {
+  using enum AnswerCheck::Kind;
+  text = trimmed_lines(std::string_view(text).substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0));
+  if (text.empty()) return check.file + " is empty";
+  if (check.kind == kSet || check.kind == kValues) return set_problem(check, text, start);
+  const std::string found = check.file + " says " + simulator::quoted_end(text);
+  if (check.kind == kEquals) return text == trimmed_lines(check.expected.get<std::string>()) ? "" : found;
+  if (check.kind == kMatches)
+    return kubelet_sim::RegularExpression::parse(check.expected, true, false)->matches(text) ? "" : found;
+  const json parsed = json::parse(text, nullptr, false);
+  return parsed.is_discarded() ? check.file + " is not JSON" : parsed == check.expected ? "" : found;
+}
+
+Result<std::string> find_choice(const Question& question, const std::string& said) {
+  const std::string lower = to_lower(said);
+  const auto& all = question.choices;
+  std::vector<std::string> found;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (lower == std::string(1, static_cast<char>('a' + i)) || lower == to_lower(all[i])) return all[i];
+    if (lower.size() > 1 && to_lower(all[i]).contains(lower)) found.push_back(all[i]);
+  }
+  if (found.size() == 1) return found[0];
+  return failure(400, "BadRequest",
+                 fmt::format("\"{}\" fits {} choices of question {}: give a letter from a to {}", said, found.size(),
+                             question.number, static_cast<char>('a' + all.size() - 1)));
+}
+
+std::string untouched_problem(const UntouchedCheck& check, const ClusterView& start, const ClusterView& now) {
+  return compare_objects(check.objects, start, now, [&](const json& before, const json& after) -> std::string {
+    const auto old = settings_of(before, check.allowed), present = settings_of(after, check.allowed);
+    const auto [left, right] = std::ranges::mismatch(old, present);
+    if (left == old.end() && right == present.end()) return "";
+    return "has changed at " +
+           (right == present.end() || (left != old.end() && left->first < right->first) ? left : right)->first;
+  });
+}
+
+std::string kept_problem(const KeptCheck& check, const ClusterView& start, const ClusterView& now) {
+  return compare_objects(check.object, start, now, [](const json& before, const json& after) {
+    return simulator::text_at(before, {"metadata", "uid"}) == simulator::text_at(after, {"metadata", "uid"})
+               ? ""
+               : "was deleted and created again";
+  });
+}
+
+std::string history_problem(const HistoryCheck& check, ClusterView view, std::vector<PastChange> changes) {
+  std::ranges::sort(changes, {}, &PastChange::revision);
+  const auto tracker = simulator::track(check.check);
+  tracker->begin(view);
+  for (auto next = changes.begin();; ++next) {
+    const std::string problem = tracker->problem(view);
+    if (problem.empty() != check.must_hold) return "at one moment, " + (problem.empty() ? check.check.text : problem);
+    if (next == changes.end()) return "";
+    const std::string key = simulator::key_of(next->object);
+    const auto before = view.remove(next->plural, key);
+    if (!next->is_deletion) view.put(next->plural, std::move(next->object));
+    view.revision = next->revision;
+    const json* after = view.find(next->plural, key);
+    if (before || after) tracker->apply(view, {next->plural, key, before ? &*before : nullptr, after, next->revision});
+  }
+}
+
+TaskResult score(const Lab& lab, const std::vector<std::string>& problems, int hints_taken) {
+  TaskResult result{.id = lab.id, .title = lab.title, .max_points = lab.points, .hints = hints_taken};
+  double all = 0, earned = 0;
+  for (std::size_t i = 0; i < lab.checks.size(); ++i) {
+    const LabCheck& check = lab.checks[i];
+    const bool holds = problems[i].empty();
+    result.checks.push_back(
+        {check.name, holds, check.weight == 0, holds ? "" : check.say, check.explains ? problems[i] : ""});
+    all += check.weight;
+    earned += holds ? check.weight : 0;
+  }
+  for (int i = 0; i < hints_taken && i < std::ssize(lab.hints); ++i)
+    result.hint_cost += lab.hints[static_cast<std::size_t>(i)].cost;
+  const double tenths = std::floor(earned * lab.points * 10 / all) - result.hint_cost * 10;
+  result.points = result.is_void() ? 0 : std::max(tenths, 0.0) / 10;
+  return result;
+}
+
+std::string domain_in(const LabInfo& lab, const std::string& exam) {
+  const auto found = std::ranges::find(lab.objectives, exam, &Objective::exam);
+  return found == lab.objectives.end() ? "" : found->domain;
+}
+
+std::vector<std::string> draw_tasks(const Catalogue& catalogue, const std::string& exam, int count, Rng rng) {
+  struct Pool {
+    int weight = 0, drawn = 0;
+    std::vector<std::string> labs;
+    // The method of Sainte-Laguë, by which parliaments share their seats.
+    double claim() const { return labs.empty() ? 0 : weight / (2.0 * drawn + 1); }
+  };
+  std::vector<Pool> pools;
+  for (const auto& [name, domain] : catalogue.tracks.at(exam).domains) {
+    // Chance decides between equal claims.
+    Pool& pool =
+        *pools.insert(pools.begin() + static_cast<std::ptrdiff_t>(rng.below(pools.size() + 1)), Pool{domain.weight});
+    for (const auto& [id, lab] : catalogue.labs) {
+      if (domain_in(lab, exam) == name) pool.labs.push_back(id);
+    }
+  }
+  std::vector<std::string> tasks;
+  while (std::ssize(tasks) < count && !pools.empty()) {
+    Pool& pool = *std::ranges::max_element(pools, {}, &Pool::claim);
+    if (pool.labs.empty()) break;
+    std::swap(pool.labs[rng.below(pool.labs.size())], pool.labs.back());
+    tasks.push_back(pool.labs.back());
+    pool.labs.pop_back();
+    ++pool.drawn;
+  }
+  return tasks;
+}
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,44 @@
+// Decides the checks that only labs have, and the points of a task. Pure functions. Those that return a text return ""
+// when the check holds, and otherwise what is wrong, without giving the answer away.
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "lab-runner/lab.hpp"
+#include "lab-runner/results.hpp"
+#include "simulator/checks/cluster_view.hpp"
+
+namespace kubeloop::lab {
+
+// `text`: what the learner's file contains. `start`: the objects when the lab began.
+std::string answer_problem(const AnswerCheck& check, std::string text, const simulator::ClusterView& start);
+
+// The choice that the learner means by its letter, or by a part of its text. 400 unless there is exactly one.
+Result<std::string> find_choice(const Question& question, const std::string& said);
+
+std::string untouched_problem(const UntouchedCheck& check, const simulator::ClusterView& start,
+                              const simulator::ClusterView& now);
+std::string kept_problem(const KeptCheck& check, const simulator::ClusterView& start,
+                         const simulator::ClusterView& now);
+
+// One write since the lab began.
+struct PastChange {
+  std::uint64_t revision = 0;
+  std::string plural;
+  nlohmann::json object;
+  bool is_deletion = false;
+};
+// `changes`: all of the kinds that the check looks at, in any order.
+std::string history_problem(const HistoryCheck& check, simulator::ClusterView start, std::vector<PastChange> changes);
+
+// `problems` has one entry for each check of the lab. A broken constraint voids all points; hints are subtracted.
+TaskResult score(const Lab& lab, const std::vector<std::string>& problems, int hints_taken);
+
+// Draws the ids of `count` different labs for an exam, fewer if there are no more. The domains that have labs share the
+// tasks by their weights.
+std::vector<std::string> draw_tasks(const Catalogue& catalogue, const std::string& exam, int count, Rng rng);
+// The domain of that exam which the lab trains; "" if there is none.
+std::string domain_in(const LabInfo& lab, const std::string& exam);
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,288 @@
+// Reads the folders of labs: tracks.yaml, lab.yaml, the texts with their variables, and the hints.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+
+#include "lab-runner/lab.hpp"
+#include "libs/base/text.hpp"
+#include "simulator/scenario/input_files.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+using simulator::Fields;
+using simulator::Source;
+
+constexpr std::size_t kMaxIdLength = 40, kMaxWorkFiles = 100;
+
+std::unexpected<Status> file_error(const std::string& path, std::size_t line, const std::string& message) {
+  return failure(400, "BadRequest", fmt::format("{}:{}: {}", path, line, message));
+}
+
+// Also accepts the text as editors on Windows save it.
+Result<std::string> read_lab_file(const std::string& path) {
+  auto text = simulator::read_input_file(path);
+  if (!text) return text;
+  if (text->starts_with("\xEF\xBB\xBF")) text->erase(0, 3);
+  if (text->contains('\0')) return file_error(path, 1, "this is not text; save it as UTF-8");
+  std::erase(*text, '\r');
+  return text;
+}
+
+Result<void> parse_yaml_file(const std::string& path, const Result<std::string>& text,
+                             const std::function<void(Source&)>& parse) {
+  if (!text) return failure(text.error());
+  if (text->find_first_not_of(" \n") == std::string::npos) return file_error(path, 1, "the file is empty");
+  const auto document = simulator::read_scenario_document(path, *text);
+  if (!document) return failure(400, "BadRequest", simulator::to_line(document.error()));
+  Source source(path, *document);
+  parse(source);
+  if (auto error = source.first_error()) return failure(*error);
+  return {};
+}
+
+int required_number(Fields& fields, const std::string& key, int least, int most) {
+  fields.require(key);
+  return static_cast<int>(fields.integer(key, least, most).value_or(least));
+}
+
+// Calls `read` with each name of the mapping under `key`, and that mapping.
+void for_each_name(Source& source, Fields& outer, const std::string& key,
+                   const std::function<void(const std::string&, Fields&)>& read) {
+  const json* mapping = outer.get(key);
+  if (!mapping) return;
+  Fields fields(source, *mapping, outer.pointer(key), "\"" + key + "\"");
+  if (!mapping->is_object()) return;
+  for (const auto& entry : mapping->items()) {
+    if (fields.get(entry.key())) read(entry.key(), fields);
+  }
+}
+
+void parse_tracks(Source& source, Tracks& tracks) {
+  Fields root(source, source.document.value, "", "tracks.yaml");
+  root.require("exams");
+  for_each_name(source, root, "exams", [&](const std::string& exam, Fields& exams) {
+    Fields fields(source, *exams.get(exam), exams.pointer(exam), "an exam");
+    Track& track = tracks[exam] = Track{fields.required_text("title"), required_number(fields, "pass", 1, 100)};
+    for_each_name(source, fields, "domains", [&](const std::string& name, Fields& domains) {
+      Fields one(source, *domains.get(name), domains.pointer(name), "a domain");
+      Domain& domain = track.domains[name] = Domain{one.required_text("title"), required_number(one, "weight", 1, 100)};
+      for_each_name(source, one, "objectives",
+                    [&](const std::string& id, Fields& all) { domain.objectives[id] = all.text(id); });
+      one.finish();
+    });
+    fields.finish();
+  });
+  root.finish();
+}
+
+// Reads a key whose value must be a name in `known`, unless that is null. Returns the entry, or null.
+template <class T>
+const T* read_known(Fields& fields, const std::string& key, const std::map<std::string, T>* known, std::string& value) {
+  value = fields.required_text(key);
+  if (!known) return nullptr;
+  std::vector<std::string> names;
+  for (const auto& [name, entry] : *known) names.push_back(name);
+  fields.one_of(key, names);
+  return known->contains(value) ? &known->at(value) : nullptr;
+}
+
+std::string draw_variable(Source& source, Fields& variables, const std::string& name, Rng rng) {
+  if (!variables.get(name)->is_object()) {
+    const auto choices = parse_words(source, variables, name);
+    return choices.empty() ? "" : choices[rng.below(choices.size())];
+  }
+  constexpr int kLargest = 1'000'000'000;
+  Fields range(source, *variables.get(name), variables.pointer(name), "a range");
+  const int from = required_number(range, "from", 0, kLargest), to = required_number(range, "to", from, kLargest);
+  range.finish();
+  return std::to_string(from + static_cast<int>(rng.below(static_cast<std::uint64_t>(std::max(to - from, 0)) + 1)));
+}
+
+void parse_info(Source& source, LabInfo& info, const Rng& rng, const Tracks* tracks) {
+  Fields root(source, source.document.value, "", "lab.yaml");
+  info.title = root.required_text("title");
+  root.require("level");
+  info.level = root.one_of("level", {"beginner", "intermediate", "advanced"});
+  info.minutes = required_number(root, "minutes", 1, 600);
+  info.points = required_number(root, "points", 1, 1000);
+  root.require("tracks");
+  const json* list = root.get("tracks");
+  if (list && (!list->is_array() || list->empty()))
+    source.fail("/tracks", "\"tracks\" must be a list of {exam, domain, objective}");
+  for (std::size_t i = 0; list && list->is_array() && i < list->size(); ++i) {
+    Fields fields(source, (*list)[i], fmt::format("/tracks/{}", i), "a track");
+    auto& one = info.objectives.emplace_back();
+    const Track* track = read_known(fields, "exam", tracks, one.exam);
+    const Domain* domain = read_known(fields, "domain", track ? &track->domains : nullptr, one.domain);
+    read_known(fields, "objective", domain ? &domain->objectives : nullptr, one.objective);
+    fields.finish();
+  }
+  for_each_name(source, root, "variables", [&](const std::string& name, Fields& variables) {
+    info.variables[name] = draw_variable(source, variables, name, rng.fork(name));
+  });
+  root.finish();
+}
+
+Result<LabInfo> load_info(const std::string& folder, std::uint64_t seed, const Tracks* tracks) {
+  LabInfo info;
+  std::error_code ignored;
+  info.folder = (fs::path(folder) / "").parent_path().string();
+  info.id = fs::weakly_canonical(info.folder, ignored).filename().string();
+  const std::string path = info.folder + "/lab.yaml";
+  const auto parsed =
+      parse_yaml_file(path, read_lab_file(path), [&](Source& source) { parse_info(source, info, Rng(seed), tracks); });
+  if (!parsed) return failure(parsed.error());
+  if (auto valid = check_lab_id(info.id); !valid)
+    return failure(400, "BadRequest", info.folder + ": " + valid.error().message);
+  return info;
+}
+
+// Replaces each {{name}}. What belongs to Go templates, such as {{.status}} and {{end}}, stays.
+Result<std::string> read_with_variables(const LabInfo& info, const std::string& file) {
+  const std::string path = info.folder + "/" + file;
+  auto read = read_lab_file(path);
+  if (!read) return read;
+  const std::string_view text = *read;
+  std::string result;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    std::size_t end = at + 2;
+    const bool is_open = text.substr(at, 2) == "{{";
+    while (is_open && end < text.size() && (std::isalnum(static_cast<unsigned char>(text[end])) || text[end] == '_'))
+      ++end;
+    const std::string name(is_open && text.substr(end, 2) == "}}" ? text.substr(at + 2, end - at - 2) : "");
+    if (name.empty() || name == "end" || name == "else") {
+      result += text[at];
+    } else if (auto value = info.variables.find(name); value != info.variables.end()) {
+      result += value->second;
+      at = end + 1;
+    } else {
+      return file_error(path, split(text.substr(0, at), '\n').size(), "lab.yaml has no variable \"" + name + "\"");
+    }
+  }
+  return result;
+}
+
+Result<std::vector<Hint>> parse_hints(const std::string& path, std::string_view text, int points) {
+  std::vector<Hint> hints;
+  std::size_t number = 0;
+  for (auto line : split(text, '\n')) {
+    ++number;
+    if (!line.starts_with("## ")) {
+      if (!hints.empty()) hints.back().text.append(line).append("\n");
+      continue;
+    }
+    const auto open = std::min(line.rfind('('), line.size() - 1);
+    Hint hint;
+    const auto read = std::from_chars(line.data() + open + 1, line.data() + line.size(), hint.cost);
+    if (read.ec != std::errc() || hint.cost < 1 || open < 4)
+      return file_error(path, number, "a hint says what it costs: \"## Where to look (1 point)\"");
+    if ((points -= hint.cost) < 0) return file_error(path, number, "the hints cost more points than the lab has");
+    hint.title = line.substr(3, open - 4);
+    hints.push_back(std::move(hint));
+  }
+  if (hints.empty())
+    return file_error(path, 1, "there is no hint; each begins with a line like \"## Where to look (1 point)\"");
+  return hints;
+}
+
+Result<void> read_texts(Lab& lab, std::string& hints) {
+  std::vector<std::pair<std::string, std::string*>> wanted = {{"setup.yaml", &lab.setup},
+                                                              {"task.md", &lab.task},
+                                                              {"hints.md", &hints},
+                                                              {"solution.sh", &lab.solution},
+                                                              {"debrief.md", &lab.debrief}};
+  std::error_code ignored;
+  if (fs::exists(lab.folder + "/play.yaml", ignored)) wanted.emplace_back("play.yaml", &lab.play);
+  for (const auto& entry : fs::directory_iterator(lab.folder + "/files", ignored)) {
+    const std::string name = entry.path().filename().string();
+    if (lab.files.size() == kMaxWorkFiles) return failure(400, "BadRequest", lab.folder + "/files: too many files");
+    wanted.emplace_back("files/" + name, &lab.files[name]);
+  }
+  for (const auto& [file, target] : wanted) {
+    auto text = read_with_variables(lab, file);
+    if (!text) return failure(text.error());
+    if (std::ranges::all_of(*text, is_space) && !file.contains('/'))
+      return file_error(lab.folder + "/" + file, 1, "the file is empty");
+    *target = std::move(*text);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> check_lab_id(const std::string& id) {
+  const bool is_valid = !id.empty() && id.size() <= kMaxIdLength && !id.starts_with('-') && !id.ends_with('-') &&
+                        id.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos;
+  if (is_valid) return {};
+  return failure(400, "BadRequest",
+                 fmt::format("\"{}\" cannot be the id of a lab: use at most {} lower-case letters, digits and '-'", id,
+                             kMaxIdLength));
+}
+
+std::vector<const Question*> Lab::questions() const {
+  std::vector<const Question*> all;
+  for (const auto& check : checks) {
+    if (const auto* question = std::get_if<Question>(&check.what)) all.push_back(question);
+  }
+  return all;
+}
+
+Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks* tracks) {
+  auto info = load_info(folder, seed, tracks);
+  if (!info) return failure(info.error());
+  Lab lab{std::move(*info)};
+  std::string hint_text;
+  if (auto read = read_texts(lab, hint_text); !read) return failure(read.error());
+  auto hints = parse_hints(lab.folder + "/hints.md", hint_text, lab.points);
+  if (!hints) return failure(hints.error());
+  lab.hints = std::move(*hints);
+  const auto parsed =
+      parse_yaml_file(lab.folder + "/checks.yaml", read_with_variables(lab, "checks.yaml"),
+                      [&](Source& source) { lab.checks = parse_lab_checks(source, Rng(seed).fork(lab.id)); });
+  if (!parsed) return failure(parsed.error());
+  return lab;
+}
+
+std::vector<std::string> lab_folders(const std::string& folder) {
+  std::error_code ignored;
+  auto is_lab = [&](const fs::path& path) {
+    return fs::exists(path / "lab.yaml", ignored) || fs::exists(path / "task.md", ignored);
+  };
+  if (is_lab(folder)) return {folder};
+  std::vector<std::string> found;
+  for (const auto& entry : fs::directory_iterator(folder, ignored)) {
+    if (is_lab(entry.path()) && !entry.path().filename().string().starts_with('_'))
+      found.push_back(entry.path().string());
+  }
+  std::ranges::sort(found);
+  return found;
+}
+
+Result<Catalogue> load_catalogue(const std::vector<std::string>& folders) {
+  Catalogue catalogue;
+  std::error_code ignored;
+  for (const auto& folder : folders) {
+    if (!fs::is_directory(folder, ignored))
+      return failure(404, "NotFound", folder + ": there is no such folder of labs");
+    if (const std::string path = folder + "/tracks.yaml"; fs::exists(path, ignored)) {
+      const auto parsed =
+          parse_yaml_file(path, read_lab_file(path), [&](Source& source) { parse_tracks(source, catalogue.tracks); });
+      if (!parsed) return failure(parsed.error());
+    }
+    for (const auto& one : lab_folders(folder)) {
+      if (auto info = load_info(one, 1, &catalogue.tracks)) {
+        catalogue.labs[info->id] = *info;
+      } else {
+        catalogue.broken[fs::path(one).filename().string()] = info.error().message;
+      }
+    }
+  }
+  return catalogue;
+}
+
+}  // namespace kubeloop::lab

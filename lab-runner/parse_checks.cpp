@@ -1,0 +1,167 @@
+// Reads checks.yaml of a lab: the checks of scenarios, and answer, question, untouched and history.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/shell/patterns.hpp"
+#include "lab-runner/lab.hpp"
+#include "simulator/checks/parse_check.hpp"
+#include "simulator/checks/track.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+using nlohmann::json;
+using simulator::Fields;
+using simulator::Source;
+
+constexpr std::size_t kMaxLabChecks = 100, kMaxChoices = 10;
+
+std::string scalar_text(const json& value) {
+  return value.is_string() ? value.get<std::string>() : value.dump();
+}
+
+// Returns the one key of these that the mapping has; "" after reporting that it has none or several.
+std::string only_key(Source& source, Fields& fields, const std::string& pointer, std::vector<std::string> keys) {
+  const std::string all = fmt::format("{}", fmt::join(keys, ", "));
+  std::erase_if(keys, [&](const std::string& key) { return !fields.get(key); });
+  if (keys.size() == 1) return keys[0];
+  source.fail("KL107", pointer, "exactly one of these keys is needed: " + all);
+  return "";
+}
+
+void check_kind(Source& source, const std::string& pointer, const std::string& kind) {
+  if (!simulator::find_resource(kind)) source.fail("KL202", pointer, "the server has no kind \"" + kind + "\"");
+}
+
+ObjectChoice parse_one_object(Source& source, Fields& fields, const std::string& key) {
+  const auto path = fields.object(key);
+  if (path) check_kind(source, fields.pointer(key), path->kind);
+  return {path.value_or(simulator::ObjectPath())};
+}
+
+ObjectChoice parse_choice(Source& source, Fields& fields, const std::string& pointer) {
+  if (only_key(source, fields, pointer, {"object", "objects"}) != "objects")
+    return parse_one_object(source, fields, "object");
+  ObjectChoice choice{{fields.text("objects"), fields.text("namespace"), ""},
+                      simulator::parse_selector(source, fields, "selector"),
+                      parse_words(source, fields, "except")};
+  check_kind(source, fields.pointer("objects"), choice.path.kind);
+  return choice;
+}
+
+AnswerCheck parse_answer(Source& source, Fields& fields, const std::string& pointer) {
+  using enum AnswerCheck::Kind;
+  const std::string file = fields.required_text("file");
+  if (file.starts_with('/') || file.contains(".."))
+    source.fail(fields.pointer("file"), "the file must lie in the work folder");
+  const std::string key = only_key(source, fields, pointer, {"equals", "matches", "set", "json", "values"});
+  if (key.empty()) return {};
+  if (key == "equals") return {file, kEquals, scalar_text(*fields.get(key))};
+  if (key == "set") return {file, kSet, parse_words(source, fields, key)};
+  if (key == "json") return {file, kJson, *fields.get(key)};
+  if (key == "matches") {
+    if (!kubelet_sim::RegularExpression::parse(fields.text(key), true, false))
+      source.fail(fields.pointer(key), "this is no valid regular expression");
+    return {file, kMatches, fields.text(key)};
+  }
+  Fields values(source, *fields.get(key), fields.pointer(key), "\"values\"");
+  AnswerCheck answer{file, kValues, values.required_text("field"), parse_choice(source, values, fields.pointer(key))};
+  values.finish();
+  return answer;
+}
+
+Question parse_question(Source& source, Fields& fields, Rng& rng) {
+  fields.require("wrong");
+  Question question{0, fields.required_text("ask"), fields.required_text("right"),
+                    parse_words(source, fields, "wrong")};
+  auto& choices = question.choices;
+  if (choices.size() >= kMaxChoices || std::ranges::count(choices, question.right) > 0) {
+    source.fail(fields.pointer("wrong"),
+                fmt::format("\"wrong\" lists fewer than {} choices, without the right one", kMaxChoices));
+  }
+  choices.push_back(question.right);
+  for (std::size_t i = choices.size(); i > 1; --i) std::swap(choices[i - 1], choices[rng.below(i)]);
+  return question;
+}
+
+decltype(LabCheck::what) parse_history(Source& source, Fields& fields, const std::string& pointer) {
+  const std::string key = only_key(source, fields, pointer, {"kept", "always", "never"});
+  if (key.empty() || key == "kept") return KeptCheck{parse_one_object(source, fields, "kept")};
+  Fields inner(source, *fields.get(key), fields.pointer(key), "a check");
+  HistoryCheck history{simulator::parse_check(source, inner, fields.pointer(key), simulator::CheckTime::kSpan),
+                       key == "always"};
+  inner.finish();
+  if (history.check.is_sampled() || simulator::needs_history(history.check)) {
+    source.fail(fields.pointer(key), "the history has only the states of objects, which do not answer this check");
+  }
+  return history;
+}
+
+LabCheck parse_lab_check(Source& source, const json& value, const std::string& pointer, Rng& rng) {
+  Fields fields(source, value, pointer, "a check");
+  LabCheck check{fields.required_text("name"), fields.required_text("say"), source.line(pointer)};
+  std::string key;
+  for (const char* own : {"answer", "question", "untouched", "history"}) {
+    if (key.empty() && fields.get(own)) key = own;
+  }
+  if (key == "untouched" || key == "history") {
+    check.broken_by = fields.text("brokenBy");
+  } else {
+    check.weight = static_cast<double>(fields.integer("points", 1, 1000).value_or(1));
+  }
+  check.explains = fields.boolean("explain") || !key.empty();
+  if (key.empty()) {
+    auto usual = simulator::parse_check(source, fields, pointer);
+    usual.say.clear();
+    check.what = std::move(usual);
+  } else {
+    const std::string at = fields.pointer(key);
+    Fields inner(source, *fields.get(key), at, "\"" + key + "\"");
+    if (key == "answer") check.what = parse_answer(source, inner, at);
+    if (key == "question") check.what = parse_question(source, inner, rng);
+    if (key == "untouched")
+      check.what = UntouchedCheck{parse_choice(source, inner, at), parse_words(source, inner, "allow")};
+    if (key == "history") check.what = parse_history(source, inner, at);
+    inner.finish();
+  }
+  fields.finish();
+  return check;
+}
+
+}  // namespace
+
+std::vector<std::string> parse_words(Source& source, Fields& fields, const std::string& key) {
+  const json* list = fields.get(key);
+  std::vector<std::string> words;
+  if (!list) return words;
+  if (list->is_array() && !list->empty() && std::ranges::all_of(*list, &json::is_primitive)) {
+    for (const auto& word : *list) words.push_back(scalar_text(word));
+  } else {
+    source.fail("KL103", fields.pointer(key),
+                "\"" + key + "\" must be a list of texts or numbers; put a text with \": \" in quotes");
+  }
+  return words;
+}
+
+std::vector<LabCheck> parse_lab_checks(Source& source, Rng rng) {
+  Fields root(source, source.document.value, "", "checks.yaml");
+  const json* list = root.get("checks");
+  root.finish();
+  std::vector<LabCheck> checks;
+  if (!list || !list->is_array() || list->empty() || list->size() > kMaxLabChecks) {
+    source.fail("KL103", "/checks", fmt::format("\"checks\" must be a list of 1 to {} checks", kMaxLabChecks));
+    return checks;
+  }
+  int questions = 0;
+  for (const auto& value : *list) {
+    checks.push_back(parse_lab_check(source, value, fmt::format("/checks/{}", checks.size()), rng));
+    if (auto* question = std::get_if<Question>(&checks.back().what)) question->number = ++questions;
+  }
+  if (std::ranges::all_of(checks, [](const LabCheck& check) { return check.weight == 0; })) {
+    source.fail("KL310", "/checks", "no check gives points: untouched and history only void them");
+  }
+  return checks;
+}
+
+}  // namespace kubeloop::lab

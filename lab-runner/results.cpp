@@ -1,0 +1,226 @@
+// Writes the results of labs and exams for people and for programs, and reads them back for the table of a class.
+#include "lab-runner/results.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "libs/base/crypto/encoding.hpp"
+
+namespace kubeloop::lab {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(CheckResult, name, holds, is_constraint, sentence, detail)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskResult, id, title, domain, points, max_points, hints, hint_cost, saw_solution,
+                                   checks)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, id, title, learner, finished, seed, seconds, seconds_late, pass_percent,
+                                   tasks)
+
+namespace {
+
+constexpr std::string_view kResultStyle = R"(
+:root { color-scheme: light dark; --good: #1f9254; --bad: #d9423a; --quiet: #7b8190 }
+body { font: 16px/1.5 system-ui, sans-serif; max-width: 48rem; margin: 2rem auto; padding: 0 1rem }
+h1 { margin-bottom: 0 } h2 { font-size: 1.1rem; margin: 0 } small { color: var(--quiet); display: block }
+section { border: 1px solid #8884; border-radius: 8px; padding: 1rem; margin: 1rem 0; overflow-wrap: anywhere }
+progress { width: 100%; height: 1.5rem; accent-color: var(--good) } ul { padding-left: 1.4rem; margin: .5rem 0 }
+.holds::marker { content: "✓  "; color: var(--good) } .fails::marker { content: "✗  "; color: var(--bad) }
+)";
+
+std::string dump_safely(const nlohmann::json& value, int indent) {
+  return value.dump(indent, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+nlohmann::json with_checksum(const Outcome& outcome) {
+  nlohmann::json document = outcome;
+  document["format"] = 1;
+  document["percent"] = outcome.percent();
+  const std::string sum = crypto::sha256_hex(dump_safely(document, -1));
+  document["checksum"] = "sha256:" + sum;
+  return document;
+}
+
+std::string painted(std::string_view text, int color, bool has_color) {
+  return has_color ? fmt::format("\x1b[{}m{}\x1b[0m", color, text) : std::string(text);
+}
+
+std::string html_text(std::string_view text) {
+  std::string out;
+  for (char c : text) out += c == '<' ? "&lt;" : c == '&' ? "&amp;" : std::string(1, c);
+  return out;
+}
+
+std::string check_line(const CheckResult& check) {
+  return (check.is_constraint ? "Constraint: " : "") + (check.holds ? check.name : check.sentence);
+}
+
+std::string points_line(const TaskResult& task) {
+  std::string line = fmt::format("{:g} of {} points", task.points, task.max_points);
+  if (task.checks.empty()) return line + ": the task was not opened";
+  if (task.is_void()) return line + ": a broken constraint voids them";
+  if (task.hints > 0) line += fmt::format(", after {} for {}", task.hint_cost, task.hints == 1 ? "a hint" : "hints");
+  return line + (task.saw_solution ? "; the solution was shown" : "");
+}
+
+std::string verdict_line(const Outcome& outcome) {
+  const std::string line =
+      fmt::format("{} % in {}:{:02} minutes", outcome.percent(), outcome.seconds / 60, outcome.seconds % 60);
+  if (outcome.pass_percent == 0) return line;
+  if (outcome.seconds_late > 0)
+    return fmt::format("{}: not passed, handed in {} min late", line, outcome.seconds_late / 60);
+  return fmt::format("{}: {}passed ({} % are needed)", line, outcome.is_passed() ? "" : "not ", outcome.pass_percent);
+}
+
+std::size_t columns_of(std::string_view text) {
+  return static_cast<std::size_t>(std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
+}
+
+}  // namespace
+
+bool TaskResult::is_solved() const {
+  return !checks.empty() && std::ranges::all_of(checks, &CheckResult::holds);
+}
+
+bool TaskResult::is_void() const {
+  return std::ranges::any_of(checks, [](const CheckResult& check) { return check.is_constraint && !check.holds; });
+}
+
+int Outcome::percent() const {
+  double tenths = 0, all = 0;
+  for (const auto& task : tasks) {
+    tenths += std::round(task.points * 10);
+    all += task.max_points;
+  }
+  return all > 0 ? static_cast<int>(std::clamp(tenths * 10 / all, 0.0, 100.0)) : 0;
+}
+
+bool Outcome::is_passed() const {
+  return pass_percent == 0 ? std::ranges::all_of(tasks, &TaskResult::is_solved)
+                           : seconds_late == 0 && percent() >= pass_percent;
+}
+
+bool Outcome::saw_solution() const {
+  return std::ranges::any_of(tasks, &TaskResult::saw_solution);
+}
+
+std::string to_text(const TaskResult& task, bool has_color) {
+  constexpr int kGreen = 32, kRed = 31, kDim = 2;
+  std::string text;
+  for (const auto& check : task.checks) {
+    text += painted((check.holds ? " ✓ " : " ✗ ") + check_line(check), check.holds ? kGreen : kRed, has_color) + "\n";
+    if (!check.detail.empty()) text += painted("   (" + check.detail + ")", kDim, has_color) + "\n";
+  }
+  return text + points_line(task) + "\n";
+}
+
+std::string to_text(const Outcome& outcome, bool has_color) {
+  if (outcome.pass_percent == 0) return to_text(outcome.tasks.at(0), has_color);
+  std::string text;
+  std::map<std::string, Outcome> by_domain;
+  int number = 0;
+  for (const auto& task : outcome.tasks) {
+    text += fmt::format("Task {}: {} ({})\n{}\n", ++number, task.title, task.id, to_text(task, has_color));
+    by_domain[task.domain].tasks.push_back(task);
+  }
+  Table table = {{"DOMAIN", "TASKS", "RESULT"}};
+  for (const auto& [domain, part] : by_domain)
+    table.push_back({domain, std::to_string(part.tasks.size()), fmt::format("{} %", part.percent())});
+  return text + to_text(table) + "\n" + verdict_line(outcome) + "\n";
+}
+
+std::string to_html(const Outcome& outcome) {
+  std::string page = fmt::format(
+      "<!DOCTYPE html>\n<html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"viewport\" "
+      "content=\"width=device-width\">\n"
+      "<title>{0}</title><style>{1}</style>\n<h1>{0}</h1><small>{2}, {3}, seed {4}</small>\n<p><b>{5}</b><progress "
+      "max=\"100\" value=\"{6}\"></progress></p>\n",
+      html_text(outcome.title), kResultStyle, html_text(outcome.learner), html_text(outcome.finished), outcome.seed,
+      verdict_line(outcome), outcome.percent());
+  for (const auto& task : outcome.tasks) {
+    page += fmt::format("<section><h2>{}</h2><small>{}{}</small><ul>\n", html_text(task.title), html_text(task.id),
+                        task.domain.empty() ? "" : ", " + html_text(task.domain));
+    for (const auto& check : task.checks) {
+      page += fmt::format("<li class=\"{}\">{}<small>{}</small></li>\n", check.holds ? "holds" : "fails",
+                          html_text(check_line(check)), html_text(check.detail));
+    }
+    page += "</ul><b>" + points_line(task) + "</b></section>\n";
+  }
+  return page + "</html>\n";
+}
+
+std::string to_json_text(const Outcome& outcome) {
+  return dump_safely(with_checksum(outcome), 2) + "\n";
+}
+
+Result<Outcome> parse_outcome(const std::string& text) {
+  try {
+    const auto document = nlohmann::json::parse(text);
+    auto outcome = document.get<Outcome>();
+    if (with_checksum(outcome) == document) return outcome;
+    return failure(400, "BadRequest", "its checksum is wrong: the file was changed");
+  } catch (const nlohmann::json::exception&) {
+    return failure(400, "BadRequest", "this is not the result of a lab or an exam");
+  }
+}
+
+Table class_table(const std::vector<Outcome>& outcomes) {
+  std::map<std::string, std::map<std::string, const Outcome*>> best;  // by learner and id
+  std::map<std::string, std::pair<int, int>> sums;                    // by id: percentages, and their number
+  auto rank = [](const Outcome& one) { return std::pair(!one.saw_solution() && one.seconds_late == 0, one.percent()); };
+  for (const auto& outcome : outcomes) {
+    auto& known = best[outcome.learner][outcome.id];
+    if (!known || rank(outcome) > rank(*known)) known = &outcome;
+    sums[outcome.id];
+  }
+  Table table = {{"LEARNER"}};
+  for (auto& [learner, own] : best) {
+    auto& row = table.emplace_back(1, learner);
+    for (auto& [id, sum] : sums) {
+      const Outcome* one = own[id];
+      row.push_back(!one ? "-"
+                         : fmt::format("{}%{}", one->percent(),
+                                       one->saw_solution()     ? " (saw solution)"
+                                       : one->seconds_late > 0 ? " (late)"
+                                                               : ""));
+      if (one) sum = {sum.first + one->percent(), sum.second + 1};
+    }
+  }
+  table.push_back({"(mean)"});
+  for (const auto& [id, sum] : sums) {
+    table.front().push_back(id);
+    table.back().push_back(fmt::format("{}%", sum.first / sum.second));
+  }
+  return table;
+}
+
+std::string to_text(const Table& table) {
+  std::map<std::size_t, std::size_t> widths;
+  for (const auto& row : table) {
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], columns_of(row[i]));
+  }
+  std::string text;
+  for (const auto& row : table) {
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      for (char c : row[i]) text += static_cast<unsigned char>(c) < ' ' ? '?' : c;  // learners choose their names
+      text += i + 1 < row.size() ? std::string(widths[i] - columns_of(row[i]) + 2, ' ') : "\n";
+    }
+  }
+  return text;
+}
+
+std::string to_csv(const Table& table) {
+  std::string text;
+  for (const auto& row : table) {
+    for (const auto& cell : row) {
+      text += cell.size() > 1 && std::string_view("=+-@").contains(cell[0]) ? "\"'" : "\"";  // not a formula
+      for (char c : cell) text.append(c == '"' ? 2 : 1, c);
+      text += "\",";
+    }
+    text.back() = '\n';
+  }
+  return text;
+}
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,58 @@
+// The result of a lab or an exam, and its forms: text for the terminal, HTML, JSON with a checksum, and the table of a
+// class. Pure functions.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "libs/base/result.hpp"
+
+namespace kubeloop::lab {
+
+struct CheckResult {
+  std::string name;
+  bool holds = false, is_constraint = false;
+  std::string sentence, detail;  // what is wrong, and what was found; `detail` may be empty
+  bool operator==(const CheckResult&) const = default;
+};
+
+struct TaskResult {
+  std::string id, title, domain;  // `domain`: only in an exam
+  double points = 0;
+  int max_points = 0, hints = 0, hint_cost = 0;
+  bool saw_solution = false;
+  std::vector<CheckResult> checks;  // none: the task was never opened
+
+  bool is_solved() const;
+  bool is_void() const;  // a constraint is broken
+};
+
+struct Outcome {
+  std::string id, title;  // of the lab, or "exam-ckad"
+  std::string learner, finished;
+  std::uint64_t seed = 0;
+  std::int64_t seconds = 0, seconds_late = 0;
+  int pass_percent = 0;  // 0: this is a lab
+  std::vector<TaskResult> tasks;
+
+  int percent() const;
+  bool is_passed() const;
+  bool saw_solution() const;
+};
+
+// A line for each check, and one with the points.
+std::string to_text(const TaskResult& task, bool has_color);
+std::string to_text(const Outcome& outcome, bool has_color);
+// A self-contained page.
+std::string to_html(const Outcome& outcome);
+std::string to_json_text(const Outcome& outcome);
+// 400 when the text is no result, or its checksum is wrong.
+Result<Outcome> parse_outcome(const std::string& text);
+
+using Table = std::vector<std::vector<std::string>>;  // the first row has the headings
+// The best result of each learner in each lab or exam, and the mean of each column.
+Table class_table(const std::vector<Outcome>& outcomes);
+std::string to_text(const Table& table);
+std::string to_csv(const Table& table);
+
+}  // namespace kubeloop::lab
