@@ -73,6 +73,7 @@ kubeloop_test(controller-manager kubeloop_controller_manager kubeloop_apiserver 
 kubeloop_test(kubelet-sim kubeloop_kubelet_sim kubeloop_apiserver kubeloop_sim_loop)
 kubeloop_test(contract kubeloop_client kubeloop_apiserver kubeloop_power_loss kubeloop_sim_loop)
 kubeloop_long_test(simulator kubeloop_simulator)
+kubeloop_test(lab-runner kubeloop_lab_runner)
 kubeloop_test(kubeloop kubeloop_cli)
 kubeloop_long_test(simulation kubeloop_simulator kubeloop_malloc)
 kubeloop_link_with_mistakes(test_simulation)

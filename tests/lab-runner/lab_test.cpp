@@ -1,0 +1,209 @@
+// Tests labs without a cluster: the errors in their files, the checks that only labs have, points, results, and how an
+// exam draws its tasks.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "lab-runner/attempt.hpp"
+#include "lab-runner/handover.hpp"
+#include "lab-runner/judge.hpp"
+#include "libs/api/time.hpp"
+#include "tests/support/command.hpp"
+#include "tests/support/effort.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+using nlohmann::json;
+using Files = std::map<std::string, std::string>;
+
+std::string setup_with(const std::string& steps) {
+  return "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: s}\nspec:\n  steps:\n" + steps;
+}
+
+// A small lab, with some of its files replaced.
+Result<Lab> lab_with(Files files, std::uint64_t seed = 1) {
+  files.insert({{"lab.yaml",
+                 "title: T\nlevel: beginner\nminutes: 1\npoints: 10\ntracks: [{exam: cka, domain: troubleshooting, "
+                 "objective: services}]\nvariables: {port: {from: 1000, to: 9999}}\n"},
+                {"setup.yaml", setup_with("  - sleep: 1s\n")},
+                {"task.md", "Use {{port}}, not {{.port}}{{end}}.\n"},
+                {"checks.yaml", "checks:\n- {name: a, say: b, object: pod/web}\n"},
+                {"hints.md", "## One (1 point)\nLook.\n## Two (2 points)\nLook again.\n"},
+                {"solution.sh", "true\n"},
+                {"debrief.md", "So it was.\n"}});
+  const tests::TemporaryFolder folder;
+  std::filesystem::create_directory(folder.path() + "/small");
+  for (const auto& [name, text] : files) {
+    if (text != "missing") std::ofstream(folder.path() + "/small/" + name) << text;
+  }
+  static const auto kCatalogue = load_catalogue({tests::source_folder() + "/labs"}).value();
+  return load_lab(folder.path() + "/small", seed, &kCatalogue.tracks);
+}
+
+template <class T>
+T check_of(const std::string& text) {
+  const auto lab =
+      lab_with({{"checks.yaml", "checks:\n- {name: a, say: b, " + text + "}\n- {name: c, say: d, object: pod/web}\n"}});
+  REQUIRE_MESSAGE(lab.has_value(), lab.error().message);
+  return std::get<T>(lab->checks[0].what);
+}
+
+json web_pod(const std::string& patch = "{}") {
+  json pod = R"({"metadata": {"name": "web", "namespace": "default", "uid": "1", "labels": {"a": "b"}},
+    "spec": {"containers": [{"image": "x"}]}, "status": {"podIP": "10.0.0.2"}})"_json;
+  pod.merge_patch(json::parse(patch));
+  return pod;
+}
+
+simulator::ClusterView view_with(const json& pod) {
+  simulator::ClusterView view;
+  view.put("pods", pod);
+  return view;
+}
+
+}  // namespace
+
+TEST_CASE("a broken lab gives one line with the file and the place") {
+  const std::array<std::string, 3> cases[] = {
+      {"checks.yaml", "checks:\n- {name: a, say: b, objct: pod/web}\n", "checks.yaml:2:"},
+      {"checks.yaml", "checks:\n- {name: a, object: pod/web}\n", "\"say\""},
+      {"checks.yaml", "checks: []\n", "checks.yaml:1:"},
+      {"checks.yaml", "checks: [\n", "checks.yaml:2"},
+      {"checks.yaml", "checks:\n- {name: a, say: b, untouched: {objects: nodes}}\n", "no check gives points"},
+      {"checks.yaml", "checks:\n- {name: a, say: b, answer: {file: ../x, equals: z}}\n", "must lie in the work folder"},
+      {"checks.yaml", "checks:\n- {name: a, say: b, answer: 5}\n- {name: c, say: d, history: {always: 1}}\n",
+       "checks.yaml:2:"},
+      {"lab.yaml", "title: T\nlevel: beginner\nminutes: 1\npoints: 9\ntracks: [{exam: cka, domain: x, objective: z}]\n",
+       "lab.yaml:5:"},
+      {"lab.yaml", "- 1\n", "lab.yaml:1:"},
+      {"task.md", "One\n{{prot}}\n", "task.md:2: lab.yaml has no variable \"prot\""},
+      {"hints.md", "\n## Free\n", "hints.md:2: a hint says what it costs"},
+      {"debrief.md", " \n", "debrief.md:1: the file is empty"},
+      {"solution.sh", "missing", "solution.sh"}};
+  for (const auto& [file, text, expected] : cases) {
+    const auto lab = lab_with({{file, text}});
+    REQUIRE_MESSAGE(!lab, text);
+    CHECK_MESSAGE(lab.error().message.contains(expected), lab.error().message);
+    CHECK_FALSE(lab.error().message.contains('\n'));
+  }
+  const auto failing = lab_with({{"setup.yaml", setup_with("  - sleep: 1s\n  - assert: {object: pod/web}\n")}});
+  CHECK(run_setup(*failing, 1, WallTime(500'000h)).error().message.contains("setup.yaml:7: this step fails"));
+}
+
+TEST_CASE("the seed draws the variables, and files may come from Windows") {
+  CHECK(lab_with({}, 1)->task == lab_with({}, 1)->task);
+  CHECK(lab_with({}, 1)->task != lab_with({}, 2)->task);
+  CHECK(lab_with({})->task.ends_with(", not {{.port}}{{end}}.\n"));
+  CHECK(lab_with({{"hints.md", "\xEF\xBB\xBF## One (3 points)\r\nLook.\r\n"}})->hints.at(0).cost == 3);
+}
+
+TEST_CASE("a setup ends at the present, also when it waits longer than it says") {
+  const WallTime now(500'000h);
+  const auto lab = lab_with(
+      {{"setup.yaml", setup_with("  - sleep: 10s\n  - sustained: {object: node/node-1, for: 3m, within: 9m}\n")}});
+  const auto view = parse_start(start_text(run_setup(*lab, 1, now).value())).value();
+  const auto renewed =
+      api::parse_time(simulator::text_at(*view.find("leases", "kube-node-lease/node-1"), {"spec", "renewTime"}));
+  CHECK(*renewed <= now);
+  CHECK(*renewed > now - 15s);
+  CHECK_FALSE(view.find("leases", "kube-system/kube-scheduler"));
+}
+
+TEST_CASE("answers are compared as people write them") {
+  const std::array<std::string, 3> cases[] = {{"equals: 8080", " 8080\r\n\n", ""},
+                                              {"equals: 8080", "80", "f says \"80\""},
+                                              {"equals: 8080", "\n", "f is empty"},
+                                              {"matches: 'disk .* full'", "error: disk a is full", ""},
+                                              {"set: [a, b]", "b, a\na", ""},
+                                              {"set: [a, b]", "a", "f lacks 1 of the entries"},
+                                              {"set: [a, b]", "a b c", "\"c\" does not belong in f"},
+                                              {"json: {a: 1, b: [2]}", "{\"b\": [2],\n \"a\": 1}", ""},
+                                              {"json: {a: 1}", "a: 1", "f is not JSON"},
+                                              {"values: {objects: pods, field: status.podIP}", "10.0.0.2", ""}};
+  for (const auto& [rule, text, problem] : cases) {
+    CHECK(answer_problem(check_of<AnswerCheck>("answer: {file: f, " + rule + "}"), text, view_with(web_pod())) ==
+          problem);
+  }
+  const auto question = check_of<Question>("question: {ask: Why, right: No CPU, wrong: [No image, A taint]}");
+  CHECK(find_choice(question, "B").value() == question.choices[1]);
+  CHECK(find_choice(question, "cpu").value() == "No CPU");
+  CHECK_FALSE(find_choice(question, "no"));
+  CHECK_FALSE(find_choice(question, "d"));
+}
+
+TEST_CASE("constraints see what was changed, replaced, or wrong for a moment") {
+  const auto start = view_with(web_pod());
+  const auto untouched = check_of<UntouchedCheck>("untouched: {objects: pods, allow: [spec.containers.0.image]}");
+  auto after = [&](const std::string& patch) { return untouched_problem(untouched, start, view_with(web_pod(patch))); };
+  CHECK(after(R"({"status": {"podIP": "z"}, "spec": {"containers": [{"image": "z"}]}})") == "");
+  CHECK(after(R"({"metadata": {"labels": null}})") == "Pod default/web has changed at metadata.labels.a");
+  CHECK(after(R"({"spec": {"nodeName": "n"}})") == "Pod default/web has changed at spec.nodeName");
+  CHECK(untouched_problem(untouched, start, {}) == "Pod default/web was deleted");
+  CHECK(kept_problem(check_of<KeptCheck>("history: {kept: pod/web}"), start,
+                     view_with(web_pod(R"({"metadata": {"uid": "2"}})"))) ==
+        "Pod default/web was deleted and created again");
+  const auto always = check_of<HistoryCheck>("history: {always: {object: pod/web}}");
+  CHECK(history_problem(always, start, {{5, "pods", web_pod(), false}}) == "");
+  CHECK(history_problem(always, start, {{6, "pods", web_pod(), false}, {5, "pods", web_pod(), true}}) != "");
+}
+
+TEST_CASE("weights give points, hints cost some, a broken constraint voids all, and a changed result is noticed") {
+  const auto lab = lab_with({{"checks.yaml",
+                              "checks:\n- {name: <a>, say: b, points: 2, object: pod/a}\n- {name: c, say: d, object: "
+                              "pod/b}\n- {name: e, say: f, untouched: {objects: nodes}}\n"}})
+                       .value();
+  CHECK(score(lab, {"", "x", ""}, 0).points == 6.6);
+  CHECK(score(lab, {"", "x", ""}, 0).checks[1].detail == "");
+  CHECK(score(lab, {"", "", ""}, 2).points == 7);
+  CHECK(score(lab, {"x", "x", ""}, 1).points == 0);
+  CHECK(score(lab, {"", "", "x"}, 0).points == 0);
+  const Outcome half{.id = "small", .learner = "=ada", .tasks = {score(lab, {"", "x", ""}, 0)}};
+  Outcome whole{.id = "small", .learner = "bob", .tasks = {score(lab, {"", "", ""}, 0)}};
+  CHECK(to_csv(class_table({half, whole})) ==
+        "\"LEARNER\",\"small\"\n\"'=ada\",\"66%\"\n\"bob\",\"100%\"\n\"(mean)\",\"83%\"\n");
+  CHECK(to_html(half).contains("&lt;a>"));
+  std::string text = to_json_text(half);
+  CHECK(parse_outcome(text)->percent() == 66);
+  CHECK_FALSE(parse_outcome(text.replace(text.find("6.6"), 3, "9.9")));
+  whole.pass_percent = 66;
+  CHECK(whole.is_passed());
+  whole.seconds_late = 100;
+  CHECK_FALSE(whole.is_passed());
+}
+
+TEST_CASE("an exam shares its tasks by the weights of the domains that have labs") {
+  Catalogue catalogue;
+  catalogue.tracks["x"].domains = {{"a", {"", 30}}, {"b", {"", 10}}, {"empty", {"", 60}}};
+  for (const std::string id : {"a1", "a2", "a3", "a4", "b1", "b2", "b3"})
+    catalogue.labs[id].objectives = {{"x", id.substr(0, 1)}};
+  std::set<std::string> seen;
+  for (std::uint64_t seed = 0; seed < 20; ++seed) {
+    const auto tasks = draw_tasks(catalogue, "x", 4, Rng(seed));
+    CHECK(std::set(tasks.begin(), tasks.end()).size() == 4);
+    CHECK(std::ranges::count(tasks, 'a', [](const std::string& id) { return id[0]; }) == 3);
+    seen.insert(tasks.begin(), tasks.end());
+  }
+  CHECK(seen.size() == 7);
+  CHECK(draw_tasks(catalogue, "x", 50, Rng(1)).size() == 7);
+}
+
+TEST_CASE("all our labs start with other seeds too, and each constraint says how to break it") {
+  const auto catalogue = load_catalogue({tests::source_folder() + "/labs"}).value();
+  CHECK(catalogue.broken.empty());
+  CHECK(catalogue.labs.size() >= 25);
+  for (const auto& [id, info] : catalogue.labs) {
+    for (std::uint64_t seed = 2; seed < (tests::is_thorough() ? 32 : 3); ++seed) {
+      const auto lab = load_lab(info.folder, seed);
+      REQUIRE_MESSAGE(lab.has_value(), lab.error().message);
+      for (const auto& check : lab->checks) CHECK_MESSAGE((check.weight > 0 || !check.broken_by.empty()), lab->id);
+      const auto situation = run_setup(*lab, seed, WallTime(500'000h));
+      if (!situation) FAIL_CHECK("seed ", seed, ": ", situation.error().message);
+      if (lab->play.empty()) continue;
+      if (const auto played = run_play(*lab, seed); !played) FAIL_CHECK("seed ", seed, ": ", played.error().message);
+    }
+  }
+}
+
+}  // namespace kubeloop::lab
