@@ -26,7 +26,7 @@ class Machine;
 
 struct Options {
   std::vector<NodeProfile> nodes;
-  std::string served_at;         // where the API server reaches this process: "127.0.0.1:PORT"; "" = nowhere
+  std::string served_at;         // where the API server reaches this process: "127.0.0.1:PORT/KEY"; "" = nowhere
   int ingress_port = 0;          // on 127.0.0.1, where node ports are served too; 0 = no such sockets
   std::set<std::string> silent;  // nodes that are not started until start_node()
   std::string snapshot;          // of another process, whose containers and silent nodes this one resumes
@@ -90,7 +90,11 @@ class KubeletSim {
 // Handles POST /kubeloop/v1/nodes/NAME/stop and .../start (which adds an unknown node), GET /kubeloop/v1/nodes (names,
 // and whether they run), and what is asked of containers (serve_log, serve_command, ...). Any other path is answered
 // 404. `sim` must outlive the handler and its responses.
-http::Handler node_control_handler(KubeletSim& sim);
+// With a `key`, all but the list, stop and start of nodes must begin with "/KEY", or the answer is 401.
+http::Handler node_control_handler(KubeletSim& sim, std::string key = "");
+// Any local user can connect to the port of kubelet-sim, and containers hold Secrets. So it wants a key, which only
+// those know who can read its kubeconfig, or a Node.
+std::string access_key(const std::string& kubeconfig_path);
 // GET /containerLogs/NAMESPACE/POD/CONTAINER, with the query parameters of the kubelet. `may_follow`: the answer to
 // `follow=true` may be a stream, which `sim` must outlive.
 http::Response serve_log(const KubeletSim& sim, const http::Request& request, bool may_follow = true);

@@ -55,14 +55,15 @@ int main(int argc, char** argv) {
     chosen.snapshot = read_text_file(snapshot_path).value_or("");
     if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());
     chosen.ingress_port = ingress_port;
-    if (options.secure_port > 0) chosen.served_at = fmt::format("127.0.0.1:{}", options.secure_port);
+    const std::string key = kubelet_sim::access_key(options.kubeconfig);
+    if (options.secure_port > 0) chosen.served_at = fmt::format("127.0.0.1:{}/{}", options.secure_port, key);
     auto sim = std::make_shared<kubelet_sim::KubeletSim>(std::move(env), hub, std::move(chosen));
     client::Component component;
     component.run = [sim] { return sim->run(); };
     component.stop = [sim] { return sim->stop(); };
     component.is_ready = [sim] { return sim->is_synced(); };
     component.metrics = [sim] { return sim->metrics(); };
-    component.handler = kubelet_sim::node_control_handler(*sim);
+    component.handler = kubelet_sim::node_control_handler(*sim, key);
     component.owner = sim;
     return component;
   });

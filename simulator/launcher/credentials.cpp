@@ -4,9 +4,11 @@
 #include <filesystem>
 #include <vector>
 
+#include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/signing.hpp"
 #include "libs/client/kubeconfig.hpp"
+#include "libs/http/url.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
 
 namespace kubeloop::simulator {
@@ -138,6 +140,11 @@ Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost
   client::KubeConfig config;
   config.server = "http://127.0.0.1:" + std::to_string(port);
   return client::connect_hub(context, env.child("transport"), config);
+}
+
+std::string node_control_path(const ClusterDirectory& directory, const std::string& node) {
+  const std::string key = kubelet_sim::access_key(directory.file("credentials/kubelet-sim.conf"));
+  return "/" + key + "/kubeloop/v1/nodes/" + http::url_encode(node);
 }
 
 }  // namespace kubeloop::simulator

@@ -35,4 +35,7 @@ Result<std::unique_ptr<http::Transport>> connect_to_cluster(const Env& env, boos
 // Connects to a daemon's own health and control server, by plain HTTP on 127.0.0.1:`port`.
 Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost::asio::io_context& context, int port);
 
+// The path at which the cluster's kubelet-sim controls that node, with the key that it wants.
+std::string node_control_path(const ClusterDirectory& directory, const std::string& node);
+
 }  // namespace kubeloop::simulator

@@ -29,6 +29,9 @@ TEST_CASE("kubectl works with the inside of containers, over SPDY and WebSockets
     const std::string script = source_folder() + "/tests/e2e/inside_containers";
     const auto result = run_command({script, kubectl.path, is_thorough() ? "1024" : "256"}, environment, "", 500);
     CHECK_MESSAGE(result.code == 0, kubectl.version, "\n", result.all());
+    const auto port = cluster.home.record()["daemons"]["kubelet-sim"]["port"].dump();
+    const auto stranger = run_command({"curl", "-s", "--noproxy", "*", "127.0.0.1:" + port + "/containerLogs/a/b/c"});
+    CHECK(stranger.out.contains("Unauthorized"));
     for (const std::string daemon : {"apiserver", "kubelet-sim"}) {
       const long peak = peak_megabytes(cluster.home.pid_of(daemon));
       MESSAGE(kubectl.version, ": ", daemon, " took at most ", peak, " MB");
