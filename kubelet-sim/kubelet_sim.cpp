@@ -126,7 +126,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     node.agent = std::make_shared<NodeAgent>(env.child(name), node.profile, timings, runtime, objects.objects(), client,
                                              node.last_seen);
     node.agent->report_to(tasks);
-    node.agent->start();
+    node.agent->start(runtime.has_snapshot() && !is_synced);
     if (is_synced) start_pods(node);
   }
   void start_pods(Node& node) {

@@ -108,7 +108,7 @@ struct ReachCommand {
 int run_reach(const ReachCommand& command);
 
 struct SshCommand {
-  std::string name = "kubeloop";
+  std::string name = default_cluster();
   std::string node;
   std::vector<std::string> words;  // of the command; empty: a shell
 };

@@ -21,9 +21,9 @@ NodeAgent::NodeAgent(Env env, const NodeProfile& profile, const Timings& timings
       evictions_(context_, pods_),
       static_pods_(context_, pods_) {}
 
-void NodeAgent::start() {
+void NodeAgent::start(bool is_resumed) {
   started_at_ = context_.env.clock.now();
-  context_.tasks.spawn("node " + context_.profile.name, run());
+  context_.tasks.spawn("node " + context_.profile.name, run(is_resumed));
   static_pods_.start();
 }
 
@@ -52,13 +52,15 @@ void NodeAgent::update_node(const std::string& body) {
   if (view) on_node(std::make_shared<const api::Node>(std::move(*view)));
 }
 
-awaitable<void> NodeAgent::run() {
+awaitable<void> NodeAgent::run(bool is_resumed) {
   co_await register_node();
-  event("Starting", "Starting kubelet.");
-  for (const char* reason : {"NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID"}) {
-    event(reason, "Node " + context_.profile.name + " status is now: " + reason);
+  if (!is_resumed) {
+    event("Starting", "Starting kubelet.");
+    for (const char* reason : {"NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID"}) {
+      event(reason, "Node " + context_.profile.name + " status is now: " + reason);
+    }
+    event("NodeAllocatableEnforced", "Updated Node Allocatable limit across pods");
   }
-  event("NodeAllocatableEnforced", "Updated Node Allocatable limit across pods");
   context_.tasks.spawn("lease " + context_.profile.name, keep_lease());
   co_await keep_status();
 }

@@ -21,7 +21,8 @@ class NodeAgent {
             const ReferencedObjects& objects, const client::ApiClient& process_client, NodePods::LastSeen& last_seen);
 
   // Starts registration, lease and status. Pods follow with pods().start().
-  void start();
+  // `is_resumed`: it takes over from a kubelet in virtual time, so no event says that it starts.
+  void start(bool is_resumed);
   void stop() { context_.tasks.stop(); }
   // If one of its tasks fails, `parent` fails too.
   void report_to(const TaskGroup& parent) { context_.tasks.report_to(parent); }
@@ -39,7 +40,7 @@ class NodeAgent {
   const NodePtr& node() const { return node_; }
 
  private:
-  awaitable<void> run();
+  awaitable<void> run(bool is_resumed);
   awaitable<void> register_node();
   awaitable<bool> try_register();
   awaitable<void> keep_status();

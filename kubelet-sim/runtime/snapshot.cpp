@@ -53,9 +53,14 @@ json saved_container(const Container& inside) {
 
 void restore_container(Container& inside, const json& saved) {
   for (const auto& [id, process] : inside.processes->by_id) process->lag = Duration(0);
+  const std::string repeated = inside.log.text();
   inside.log.clear();
   for (const auto& piece : saved.at("log")) {
     inside.log.append(piece.at(2).get<std::string>(), piece.at(1), WallTime(Duration(piece.at(0).get<std::int64_t>())));
+  }
+  // What it has printed since the snapshot stays, if that can be told apart.
+  if (const std::string before = inside.log.text(); repeated.starts_with(before)) {
+    inside.log.append(std::string_view(repeated).substr(before.size()), false, inside.kernel.clock.wall());
   }
   if (inside.files && !saved.at("files").is_null()) restore_file(*inside.files->find("/"), saved.at("files"));
 }
