@@ -292,15 +292,18 @@ awaitable<Result<int>> lab_play(LabCall& /*call*/, Attempt& attempt) {
     if (attempt.progress.answers.contains(std::to_string(question->number))) continue;
     co_return failure(409, "Conflict", fmt::format("first predict: kubeloop lab answer {} LETTER", question->number));
   }
-  const auto report = lab::run_play(attempt.lab, attempt.progress.seed);
-  if (!report) co_return failure(report.error());
+  const auto play = lab::run_play(attempt.lab, attempt.progress.seed);
+  if (!play) co_return failure(play.error());
   attempt.progress.saw_play = true;
-  const std::string page = attempt.work_folder() + "/story.html";
+  const std::string story = attempt.work_folder() + "/story";
   auto written = attempt.save();
-  if (written) written = simulator::write_file(page, simulator::to_html({*report}), 0644);
+  if (written) written = simulator::write_file(story + ".txt", simulator::to_text(play->report), 0644);
+  if (written) written = simulator::write_file(story + ".html", simulator::to_html({play->report}), 0644);
   if (!written) co_return failure(written.error());
-  fmt::print("{}\nThe same in pictures: {}\n`kubeloop lab check` grades your predictions.\n",
-             simulator::to_text(*report), page);
+  fmt::print(
+      "This is what happened, in simulated time:\n\n{0}\nWho did what, and why: {1}.txt\nThe same in pictures:   "
+      "{1}.html\n`kubeloop lab check` grades your predictions.\n",
+      play->summary, story);
   co_return 0;
 }
 

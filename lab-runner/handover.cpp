@@ -18,6 +18,12 @@ using apiserver::Change;
 
 constexpr Duration kTimeForWaits = 1min;  // a guess; if the steps take longer, the setup runs a second time
 
+// Comes before each setup: a failed request in a container must not tell the learner more than a real one does.
+constexpr const char* kFirstSteps =
+    R"({apiVersion: kubeloop.dev/v1, kind: Scenario, metadata: {name: lab}, spec: {steps: [
+  {wait: {object: namespace/kube-system, within: 1m}},
+  {patch: {object: namespace/kube-system, with: {metadata: {annotations: {kubeloop.dev/hide-rules: "true"}}}}}]}})";
+
 // The latest change of each object that exists.
 struct LatestChanges final : simulator::Observer {
   void committed(const Change& change, Instant /*at*/) override {
@@ -96,20 +102,27 @@ Result<void> check_report(const std::string& path, const simulator::RunReport& r
 
 }  // namespace
 
-Result<simulator::RunReport> run_play(const Lab& lab, std::uint64_t seed) {
+Result<Play> run_play(const Lab& lab, std::uint64_t seed) {
   const std::string path = lab.folder + "/play.yaml";
   const auto scenario = simulator::parse_scenario(path, lab.play);
   if (!scenario) return failure(scenario.error());
   auto report = simulator::run_in_virtual_time(
       *scenario, {.seed = seed, .has_checkers = false, .detail = simulator::Detail::kObjects});
   if (auto passed = check_report(path, report); !passed) return failure(passed.error());
-  return report;
+  std::string summary;
+  for (std::size_t i = 0; i < scenario->steps.size() && i < report.steps.size(); ++i) {
+    const std::string& name = scenario->steps[i].name;
+    if (!name.empty()) summary += fmt::format("{:7.1f} s  {}\n", (report.steps[i].ended - report.began) / 1.0s, name);
+  }
+  return Play{summary, std::move(report)};
 }
 
 Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
   const std::string path = lab.folder + "/setup.yaml";
-  const auto scenario = simulator::parse_scenario(path, lab.setup);
+  auto scenario = simulator::parse_scenario(path, lab.setup);
   if (!scenario) return failure(scenario.error());
+  const auto first = simulator::parse_scenario(path, kFirstSteps).value().steps;
+  scenario->steps.insert(scenario->steps.begin(), first.begin(), first.end());
   simulator::VirtualRunOptions options;
   options.seed = seed;
   options.has_checkers = false;

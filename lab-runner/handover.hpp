@@ -29,8 +29,12 @@ struct Situation {
 // the line of setup.yaml.
 Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now);
 
-// Runs play.yaml, for its story.
-Result<simulator::RunReport> run_play(const Lab& lab, std::uint64_t seed);
+// A run of play.yaml.
+struct Play {
+  std::string summary;  // the steps that have names, each with the time at which it ended
+  simulator::RunReport report;
+};
+Result<Play> run_play(const Lab& lab, std::uint64_t seed);
 
 // Writes the objects as a new database into the empty folder.
 Result<void> write_database(const Situation& situation, const std::string& folder);

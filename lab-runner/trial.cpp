@@ -66,7 +66,7 @@ class Trial {
   awaitable<Result<void>> run_command(std::string_view file, int line, std::string command) {
     const char* path = std::getenv("PATH");
     simulator::ProgramCall call;
-    call.command = {"bash", "-aec", "touch \"$0\"; . \"$0\"\n" + command + "\n(exit $?); export -p >\"$0\"",
+    call.command = {"bash", "-ec", "set -a; touch \"$0\"; . \"$0\"\n" + command + "\n(exit $?); export -p >\"$0\"",
                     attempt_.directory.file("variables")};
     call.environment = {{"KUBECONFIG", attempt_.kubeconfig()},
                         {"KUBECACHEDIR", attempt_.directory.file("cache")},

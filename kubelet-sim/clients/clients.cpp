@@ -86,7 +86,10 @@ traffic::ClusterNetwork* cluster_network(const Shell& shell) {
 
 int fail_by_rule(Shell& shell, const std::string& error, const std::string& rule, int code) {
   if (!error.empty()) shell.fail(error);
-  return rule.empty() ? code : shell.fail("kubeloop: refused: " + rule, code);
+  const auto* network = cluster_network(shell);
+  const auto* system = network ? network->cluster().namespaces.find("kube-system") : nullptr;
+  const bool is_hidden = system && system->metadata.annotations.contains("kubeloop.dev/hide-rules");
+  return rule.empty() || is_hidden ? code : shell.fail("kubeloop: refused: " + rule, code);
 }
 
 std::string_view Dialed::error_text() const {

@@ -38,7 +38,7 @@ Result<Lab> lab_with(Files files, std::uint64_t seed = 1) {
   for (const auto& [name, text] : files) {
     if (text != "missing") std::ofstream(folder.path() + "/small/" + name) << text;
   }
-  static const auto kCatalogue = load_catalogue({tests::source_folder() + "/labs"}).value();
+  static const auto kCatalogue = load_catalogue({source_folder() + "/labs"}).value();
   return load_lab(folder.path() + "/small", seed, &kCatalogue.tracks);
 }
 
@@ -190,11 +190,11 @@ TEST_CASE("an exam shares its tasks by the weights of the domains that have labs
 }
 
 TEST_CASE("all our labs start with other seeds too, and each constraint says how to break it") {
-  const auto catalogue = load_catalogue({tests::source_folder() + "/labs"}).value();
+  const auto catalogue = load_catalogue({source_folder() + "/labs"}).value();
   CHECK(catalogue.broken.empty());
   CHECK(catalogue.labs.size() >= 25);
   for (const auto& [id, info] : catalogue.labs) {
-    for (std::uint64_t seed = 2; seed < (tests::is_thorough() ? 32 : 3); ++seed) {
+    for (std::uint64_t seed = 2; seed < (is_thorough() ? 32 : 3); ++seed) {
       const auto lab = load_lab(info.folder, seed);
       REQUIRE_MESSAGE(lab.has_value(), lab.error().message);
       for (const auto& check : lab->checks) CHECK_MESSAGE((check.weight > 0 || !check.broken_by.empty()), lab->id);
