@@ -22,7 +22,7 @@ api::Quantity used_by(const json& user, const char* resource) {
 }
 
 // A node has a usage of its own; that of a pod is the sum over its containers.
-TableRow print_usage(const json& object, WallTime) {
+TableRow print_resource_usage(const json& object, WallTime) {
   json row = json::array({cells::name(object)});
   for (const char* resource : {"cpu", "memory"}) {
     api::Quantity sum = used_by(object, resource);
@@ -35,6 +35,6 @@ TableRow print_usage(const json& object, WallTime) {
 
 }  // namespace
 
-const TablePrinter kUsagePrinter{kUsageColumns, &print_usage};
+const TablePrinter kUsagePrinter{kUsageColumns, &print_resource_usage};
 
 }  // namespace kubeloop::apiserver

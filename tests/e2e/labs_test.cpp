@@ -61,7 +61,8 @@ TEST_CASE("three labs run side by side, and the user's kubeconfig stays as it is
   const Learner learner;
   if (!learner.has_kubectl()) return;
   learner.expect(R"(mkdir .kube mine; echo untouched > .kube/config
-    for id in a b c; do cp -r $MORE/handover mine/$id; (MORE=mine; enter $id; kubectl create configmap of-$id) & done; wait
+    for id in a b c; do cp -r $MORE/handover mine/$id; (MORE=mine; enter $id; kubectl create configmap of-$id) &
+    done; wait
     kubeloop lab check)",
                  "several labs are running; add the one you mean: a, b, c");
   const std::string in_b = "eval $(kubeloop lab task b | grep export); ";
