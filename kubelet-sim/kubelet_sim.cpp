@@ -78,6 +78,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   struct Node {
     NodeProfile profile;
     NodePods::LastSeen last_seen;
+    WallTime stopped_at{};
     std::shared_ptr<NodeAgent> agent;  // null while stopped
     std::shared_ptr<Machine> machine;  // null until somebody needs the files of the node
     int lives = 0;                     // how often it was started
@@ -97,12 +98,16 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
-    if (!o.snapshot.empty()) {
-      auto saved = nlohmann::json::from_cbor(o.snapshot);
-      silent = saved.at("silent").get<std::set<std::string>>();
-      runtime.resume_from(std::move(saved));
-    }
     for (auto& profile : o.nodes) add_profile(std::move(profile));
+    if (!o.snapshot.empty()) resume_from(nlohmann::json::from_cbor(o.snapshot));
+  }
+  void resume_from(nlohmann::json saved) {
+    began = WallTime(Duration(saved.at("began").get<std::int64_t>()));
+    for (const auto& [name, since] : saved["silent"].items()) {
+      silent.insert(name);
+      if (auto* node = find(name)) node->stopped_at = WallTime(Duration(since.get<std::int64_t>()));
+    }
+    runtime.resume_from(std::move(saved));
   }
 
   Node& add_profile(NodeProfile profile) {
@@ -126,7 +131,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     node.agent = std::make_shared<NodeAgent>(env.child(name), node.profile, timings, runtime, objects.objects(), client,
                                              node.last_seen);
     node.agent->report_to(tasks);
-    node.agent->start(runtime.has_snapshot() && !is_synced);
+    node.agent->start(runtime.has_snapshot());
     if (is_synced) start_pods(node);
   }
   void start_pods(Node& node) {
@@ -137,8 +142,6 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       if (pod->spec.nodeName == node.profile.name) bound.push_back(pod);
     }
     node.agent->pods().start(std::move(bound), node.agent->node());
-    if (runtime.has_snapshot() && !std::exchange(is_restoring, true))
-      tasks.spawn("restore", restore(shared_from_this()));
     for (const auto& [key, pod] : pods.objects()) {
       if (pod->spec.nodeName == node.profile.name && is_mirror(*pod)) node.agent->on_pod(nullptr, pod, 0);
     }
@@ -158,24 +161,32 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       start(node);
       pass_manifests(node);
     });
-    node.machine->boot(began, node.agent != nullptr);
+    node.machine->boot(began, node.agent ? std::nullopt : std::optional(std::max(node.stopped_at, began)));
     node.machine->copy_manifests(objects.manifests(node.profile.name));
   }
   void stop(Node& node) {
     if (!node.agent) return;
+    node.stopped_at = env.clock.wall();
     node.agent->stop();
     stopping.push_back(node.agent);
     node.agent = nullptr;
     tasks.spawn("leaving " + node.profile.name, wait_until_stopped(shared_from_this(), stopping.back()));
   }
-  // Restores the snapshot when the adopted commands have caught up, or have had enough time for it.
+  // Adopts all pods, those of silent nodes too. Restores the snapshot when their commands have caught up, or have had
+  // enough time for it.
   static awaitable<void> restore(std::shared_ptr<State> state) {
+    state->runtime.restore_claims();
+    for (const auto& [key, pod] : state->pods.objects()) {
+      auto* node = state->find(pod->spec.nodeName);
+      if (!node || pod->status.startTime.empty()) continue;
+      state->runtime.adopt(node->profile.name, *pod, state->env.clock.now(), state->env.clock.wall());
+      node->last_seen[identity_of(*pod)] = pod;
+    }
     const Instant deadline = state->env.clock.now() + 300ms;
     const auto& steps = state->runtime.kernel().catch_up_steps;
     for (auto seen = steps - 1; std::exchange(seen, steps) != steps && state->env.clock.now() < deadline;)
       co_await sleep_for(state->env, 5ms);
     state->runtime.restore_adopted();
-    state->is_restoring = false;
   }
   static awaitable<void> wait_until_stopped(std::shared_ptr<State> state, std::shared_ptr<NodeAgent> agent) {
     co_await agent->join();
@@ -234,6 +245,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     co_await state->pods.wait_until_synced();
     co_await state->objects.wait_until_synced();
     co_await state->traffic.wait_until_synced();
+    if (state->runtime.has_snapshot()) co_await restore(state);
     state->is_synced = true;
     for (auto& [name, node] : state->all_nodes) {
       if (node->agent) state->start_pods(*node);
@@ -258,7 +270,6 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   WallTime began = env.clock.wall();
   bool is_running = false;
   bool is_synced = false;
-  bool is_restoring = false;
 };
 
 KubeletSim::KubeletSim(Env env, http::Transport& transport, Options options)
@@ -355,16 +366,17 @@ const Runtime& KubeletSim::runtime() const {
 
 std::string KubeletSim::snapshot() const {
   auto saved = state_->runtime.snapshot();
-  auto silent = node_names();
-  std::erase_if(silent, [this](const std::string& name) { return is_node_running(name); });
-  saved["silent"] = silent;
+  saved["began"] = state_->began.time_since_epoch().count();
+  for (const auto& [name, node] : state_->all_nodes) {
+    if (!node->agent) saved["silent"][name] = node->stopped_at.time_since_epoch().count();
+  }
   std::string bytes;
   nlohmann::json::to_cbor(saved, bytes);
   return bytes;
 }
 
 bool KubeletSim::is_synced() const {
-  return state_->is_synced && !state_->is_restoring;
+  return state_->is_synced;
 }
 
 std::string KubeletSim::metrics() const {

@@ -29,12 +29,12 @@ struct Exam {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Exam, track, title, pass_percent, seed, started, ends, tasks)
 
 std::string exam_file() {
-  return simulator::ClusterDirectory::of("exam")->path() + ".json";
+  return lab::state_folder() + "/exam.json";
 }
 
 Result<void> save_exam(const Exam& exam) {
   std::error_code ignored;
-  std::filesystem::create_directories(std::filesystem::path(exam_file()).parent_path(), ignored);
+  std::filesystem::create_directories(lab::state_folder(), ignored);
   return simulator::write_file(exam_file(), nlohmann::json(exam).dump(2) + "\n");
 }
 
@@ -76,9 +76,10 @@ awaitable<Result<void>> end_exam_clusters(LabCall& call) {
 // A task that cannot be graded gets no points and says why, so that the exam can still end.
 awaitable<lab::TaskResult> grade_exam_task(LabCall& call, ExamTask task, int number) {
   lab::TaskResult result{.id = task.id, .title = task.title, .domain = task.domain, .max_points = task.points};
-  const auto attempt = lab::load_attempt(cluster_of_task(number));
+  auto attempt = lab::load_attempt(cluster_of_task(number));
   if (!attempt && attempt.error().code == 404) co_return result;
   Result<lab::TaskResult> graded = failure(attempt ? Status() : attempt.error());
+  if (attempt) co_await lab::revive_attempt(call.host, *attempt);  // if that fails, so does the grading
   if (attempt) graded = co_await lab::grade(call.host, *attempt);
   if (graded) {
     result.points = graded->points;
@@ -151,10 +152,8 @@ awaitable<Result<int>> exam_task(LabCall& call) {
     attempt = lab::plan_attempt(cluster_of_task(number), exam->tasks[static_cast<std::size_t>(number - 1)].folder,
                                 exam->seed + static_cast<std::uint64_t>(number));
   if (!attempt) co_return failure(attempt.error());
-  if (is_new) {
-    const auto begun = co_await lab::begin_attempt(call.host, *attempt);
-    if (!begun) co_return failure(begun.error());
-  }
+  const auto runs = co_await lab::revive_attempt(call.host, *attempt);
+  if (!runs) co_return failure(runs.error());
   fmt::print("Task {} of {}\n", number, exam->tasks.size());
   print_task(*attempt);
   const std::string next = number < std::ssize(exam->tasks) ? fmt::format("task {}", number + 1) : "finish";
@@ -187,8 +186,7 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
     outcome.tasks.push_back(std::move(result));
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
-  fmt::print("{}Practise a task with `kubeloop lab start ID`. To use your own clusters again: unset KUBECONFIG; cd\n",
-             lab::to_text(outcome, call.has_color));
+  fmt::print("Practise a task with `kubeloop lab start ID`. To use your own clusters again: unset KUBECONFIG; cd\n");
   const auto ended = co_await end_exam_clusters(call);
   if (!ended) co_return failure(ended.error());
   std::filesystem::remove(exam_file());

@@ -24,7 +24,7 @@ std::string environment_value(const char* name, const std::string& otherwise) {
 }
 
 std::string best_result_file(const std::string& id) {
-  return simulator::ClusterDirectory::of("best-results")->file(id + ".json");
+  return lab::state_folder() + "/best-results/" + id + ".json";
 }
 
 std::optional<int> best_percent(const std::string& id) {
@@ -36,6 +36,22 @@ std::vector<std::string> running_labs() {
   auto names = lab::attempt_names();
   std::erase_if(names, [](const std::string& name) { return !name.starts_with("lab-"); });
   return names;
+}
+
+// Most learners stand in a work folder, which is removed with its lab. A report for there goes into their home instead,
+// under a name that is free.
+std::filesystem::path report_path(const std::filesystem::path& given) {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  const fs::path whole = fs::weakly_canonical(fs::absolute(given, ignored), ignored);
+  const fs::path within = whole.lexically_relative(fs::weakly_canonical(lab::state_folder(), ignored));
+  const bool is_doomed = given.is_relative() && (within.empty() || lab::is_attempt(*within.begin()));
+  if (!is_doomed) return given;
+  fs::path path = environment_value("HOME", lab::state_folder()) / given.filename();
+  for (int number = 2; fs::exists(path, ignored); ++number) {
+    path.replace_filename(fmt::format("{}-{}{}", given.stem().string(), number, given.extension().string()));
+  }
+  return path;
 }
 
 std::string for_shell(const std::string& path) {
@@ -64,7 +80,7 @@ std::string next_steps(const Attempt& attempt) {
   if (attempt.is_in_exam()) return "`kubeloop exam status` shows all tasks and the time.";
   const auto& hints = attempt.lab.hints;
   const auto next = static_cast<std::size_t>(attempt.progress.hints);
-  const std::string hint = next < hints.size() ? "`kubeloop lab hint` costs " + points_text(hints[next].cost)
+  const std::string hint = next < hints.size() ? "the next `kubeloop lab hint` costs " + points_text(hints[next].cost)
                                                : "`kubeloop lab solution` shows a way";
   return fmt::format("{} {}.",
                      attempt.lab.play.empty() ? "`kubeloop lab check` grades your work, as often as you like;"
@@ -119,7 +135,8 @@ Result<std::string> present_attempt(const LabCommand& command) {
   if (auto cluster = lab::attempt_in_environment(); !cluster.empty()) return cluster;
   auto names = running_labs();
   if (names.size() == 1) return names[0];
-  if (names.empty() && !lab::attempt_names().empty())
+  if (names.empty() &&
+      std::ranges::any_of(lab::attempt_names(), [](const auto& name) { return name.starts_with("exam-"); }))
     return failure(404, "NotFound", "first paste the line that `kubeloop exam task N` prints");
   if (names.empty())
     return failure(404, "NotFound",
@@ -170,18 +187,13 @@ Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started)
   outcome.learner = call.command.learner.empty() ? environment_value("USER", "anonymous") : call.command.learner;
   outcome.finished = api::format_time(now);
   outcome.seconds = now.time_since_epoch() / 1s - started;
+  if (outcome.pass_percent > 0) fmt::print("{}", lab::to_text(outcome, call.has_color));
   for (const auto& report : call.command.reports) {
-    std::error_code ignored;
-    std::filesystem::path path =
-        std::filesystem::weakly_canonical(std::filesystem::absolute(report.substr(5), ignored), ignored);
-    // A work folder is removed with its lab, and most learners stand in one.
-    const auto state = std::filesystem::weakly_canonical(best_result_file(""), ignored).parent_path().parent_path();
-    if (path.empty() || (path.parent_path().filename() == "work" && path.string().starts_with(state.string()))) {
-      path = environment_value("HOME", state.string()) / std::filesystem::path(report.substr(5)).filename();
-    }
+    const auto path = report_path(report.substr(5));
     std::ofstream file(path);
     file << (report.starts_with("json") ? to_json_text(outcome) : to_html(outcome)) << std::flush;
     if (!file) return failure(500, "InternalError", "cannot write " + path.string() + ": " + std::strerror(errno));
+    std::fflush(stdout);
     call.terminal.line("The result is in " + path.string());
   }
   if (outcome.saw_solution() || outcome.percent() <= best_percent(outcome.id).value_or(-1)) return {};
@@ -234,7 +246,7 @@ awaitable<Result<int>> lab_start(LabCall& call) {
                       fmt::format("there is no lab \"{}\"; {}", id,
                                   meant.empty() ? "`kubeloop lab list` shows all" : "did you mean " + meant + "?"));
   }
-  if (std::ranges::count(running_labs(), "lab-" + id) > 0) {
+  if (const auto known = lab::load_attempt("lab-" + id); known && known->has_begun()) {
     co_return failure(
         409, "Conflict",
         fmt::format(
@@ -251,6 +263,8 @@ awaitable<Result<int>> lab_start(LabCall& call) {
 }
 
 awaitable<Result<int>> lab_task(LabCall& call, Attempt& attempt) {
+  const auto runs = co_await lab::revive_attempt(call.host, attempt);
+  if (!runs) co_return failure(runs.error());
   print_task(attempt);
   co_return enter(call, attempt, next_steps(attempt));
 }
@@ -308,6 +322,8 @@ awaitable<Result<int>> lab_play(LabCall& /*call*/, Attempt& attempt) {
 }
 
 awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
+  const auto runs = co_await lab::revive_attempt(call.host, attempt);
+  if (!runs) co_return failure(runs.error());
   std::string shown;
   auto show = [&](const lab::TaskResult& task) {
     const std::string text = lab::to_text(task, call.has_color);
@@ -328,6 +344,10 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   if (!task) co_return failure(task.error());
   show(*task);
   if (task->is_void()) fmt::print("Undo that if you can; `kubeloop lab reset` begins anew.\n");
+  const bool is_about_cluster = std::ranges::any_of(
+      attempt.lab.checks, [](const auto& one) { return std::holds_alternative<simulator::Check>(one.what); });
+  if (is_about_cluster && !task->is_solved() && !task->is_void())
+    call.terminal.line("A change may need some seconds to take effect; `kubeloop lab check --watch` waits for it.");
   if (task->is_solved() || attempt.progress.saw_play) {
     print_debrief(attempt);
     fmt::print("\n{}`kubeloop lab stop` ends the lab.\n", task->is_solved() ? "Solved! " : "");
@@ -360,7 +380,8 @@ awaitable<Result<int>> lab_stop(LabCall& call) {
     if (!cluster) co_return failure(cluster.error());
     if (cluster->starts_with("exam-"))
       co_return failure(403, "Forbidden", "this is a task of an exam; `kubeloop exam finish` ends that");
-    if (std::ranges::count(clusters, *cluster) == 0) co_return failure(404, "NotFound", "that lab is not running");
+    if (std::ranges::count(clusters, *cluster) == 0)
+      co_return failure(404, "NotFound", *cluster + " is not running; name the lab that you mean");
     clusters = {*cluster};
   }
   const bool was_in_use = std::ranges::count(clusters, lab::attempt_in_environment()) > 0;

@@ -39,7 +39,8 @@ std::uint64_t seed_of(const LabCommand& command);
 void print_task(const lab::Attempt& attempt);
 // Prints how to use the attempt's cluster, and then `next`. With --shell, this process becomes a shell that uses it.
 Result<int> enter(LabCall& call, const lab::Attempt& attempt, const std::string& next);
-// Adds learner and time, writes the files of --report, and keeps the result if it is the best so far.
+// Adds learner and time, prints the result of an exam, writes the files of --report, and keeps the result if it is the
+// best so far.
 Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started);
 
 }  // namespace kubeloop::cli

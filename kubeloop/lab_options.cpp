@@ -33,7 +33,8 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "play", "[ID]", "see what really happens, after you have predicted it", on_attempt<lab_play>},
     {"lab", "check", "[ID] --watch --report", "grade your work (exit code 4 unless all is right)",
      on_attempt<lab_check>},
-    {"lab", "reset", "[ID]", "bring the cluster and the work folder back to the start", on_attempt<lab_reset, true>},
+    {"lab", "reset", "[ID]", "bring the cluster and the work folder back to the start; hints stay taken",
+     on_attempt<lab_reset, true>},
     {"lab", "solution", "[ID]", "show the solution; then this attempt sets no record", on_attempt<lab_solution>},
     {"lab", "stop", "[ID] --all", "end the lab, and remove its cluster and its work folder", lab_stop},
     {"lab", "new", "FOLDER", "make the folder of a new lab", lab_new},
@@ -42,6 +43,7 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "results", "FOLDER --output", "make a table of the JSON results in a folder", lab_results},
     {"exam", "start", "--track! --minutes --seed --labs", "draw tasks, and start the clock", exam_start},
     {"exam", "task", "N --shell", "open a task, on a cluster of its own", exam_task},
+    {"exam", "answer", "N CHOICE", "answer question N of the open task", on_attempt<lab_answer, true>},
     {"exam", "flag", "N", "mark a task for later, or remove the mark", exam_flag},
     {"exam", "status", "", "show the tasks and the time that is left", exam_status},
     {"exam", "finish", "--report", "grade all tasks and end the exam (exit code 4 if not passed)", exam_finish},
@@ -52,11 +54,15 @@ std::string check_result_file(const std::string& text) {
                                                                                      : "write json=FILE or html=FILE";
 }
 
+std::string check_is_number(const std::string& text) {
+  return std::ranges::all_of(text, is_digit) ? "" : "first give the number of the question or task, such as 1";
+}
+
 void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   if (name == "ID") verb.add("ID", to.id, "as `kubeloop lab list` shows it").required();
   if (name == "[ID]") verb.add("ID", to.id, "which lab (default: that of $KUBECONFIG, or the only one that runs)");
   if (name == "FOLDER") verb.add("FOLDER", to.folder, "").required();
-  if (name == "N") verb.add("N", to.number, "its number").required();
+  if (name == "N") verb.add("N", to.number, "its number").checked(check_is_number).required();
   if (name == "CHOICE") verb.add("CHOICE", to.choice, "a letter, or a part of the choice's text").required();
   if (name == "--track") verb.add("--track", to.track, "only labs for this exam: cka, ckad or kcna");
   if (name == "--track!") verb.add("--track", to.track, "cka, ckad or kcna").required();
@@ -108,7 +114,7 @@ int run_lab_command(const CommandLine& line, const LabCommand& command) {
 
 std::string default_cluster() {
   const std::string attempt = lab::attempt_in_environment();
-  return attempt.empty() ? "kubeloop" : attempt;
+  return lab::is_attempt(attempt) ? attempt : "kubeloop";
 }
 
 std::vector<std::string> lab_ids() {

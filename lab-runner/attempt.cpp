@@ -18,12 +18,7 @@ namespace fs = std::filesystem;
 using simulator::ClusterDirectory;
 
 constexpr Duration kProcessTimeout = 10s;
-
-bool is_attempt(const std::string& cluster) {
-  const auto directory = ClusterDirectory::of(cluster);
-  std::error_code ignored;
-  return directory && directory->exists() && fs::exists(directory->file("attempt.json"), ignored);
-}
+const simulator::Progress kQuiet = [](const std::string&) {};
 
 // Their data is thrown away, so they need no time to stop.
 awaitable<void> kill_daemons(const Env& env, simulator::ClusterRecord record) {
@@ -44,10 +39,13 @@ void make_empty(const std::string& folder) {
 Result<void> write_situation(const Attempt& attempt, const Situation& situation) {
   const ClusterDirectory& directory = attempt.directory;
   std::error_code ignored;
-  fs::remove(directory.file("cluster.json"), ignored);
+  for (const char* file : {"cluster.json", "kubeconfig"}) fs::remove(directory.file(file), ignored);
   for (const char* folder : {"data", "logs", "work"}) make_empty(directory.file(folder));
   std::map<std::string, std::string> files = {{"start.json", start_text(situation)}};
   if (!situation.containers.empty()) files["data/containers"] = situation.containers;
+  for (const auto& [name, setup] : situation.cluster.components) {
+    if (setup.is_off) files["logs/" + name + ".log"] = "Killed\n";
+  }
   for (const auto& [name, text] : attempt.lab.files) files["work/" + name] = text;
   for (const auto& [name, text] : files) {
     if (auto written = simulator::write_file(directory.file(name), text); !written) return written;
@@ -75,6 +73,15 @@ awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int si
 
 }  // namespace
 
+std::string state_folder() {
+  return fs::path(ClusterDirectory::of("any")->path()).parent_path();
+}
+
+bool Attempt::has_begun() const {
+  std::error_code ignored;
+  return directory.exists() && fs::exists(kubeconfig(), ignored);
+}
+
 Result<void> Attempt::save() const {
   return simulator::write_file(directory.file("attempt.json"), nlohmann::json(progress).dump(2) + "\n");
 }
@@ -95,7 +102,8 @@ Result<Attempt> plan_attempt(const std::string& cluster, const std::string& fold
 
 Result<Attempt> load_attempt(const std::string& cluster) {
   if (!is_attempt(cluster))
-    return failure(404, "NotFound", "that lab is not running; `kubeloop lab list` shows which are");
+    return failure(404, "NotFound",
+                   cluster + " is not running; paste the export line of the lab that you mean, or add its id");
   const std::string path = ClusterDirectory::of(cluster)->file("attempt.json");
   Progress progress;
   try {
@@ -109,18 +117,28 @@ Result<Attempt> load_attempt(const std::string& cluster) {
 }
 
 std::vector<std::string> attempt_names() {
-  auto names = simulator::cluster_names();
-  std::erase_if(names, std::not_fn(is_attempt));
+  std::vector<std::string> names;
+  std::error_code ignored;
+  for (const auto& entry : fs::directory_iterator(state_folder(), ignored)) {
+    if (is_attempt(entry.path().filename())) names.push_back(entry.path().filename());
+  }
+  std::ranges::sort(names);
   return names;
 }
 
 std::string attempt_in_environment() {
-  const char* path = std::getenv("KUBECONFIG");
-  const std::string cluster = path ? fs::path(path).parent_path().filename().string() : "";
+  const char* variable = std::getenv("KUBECONFIG");
+  const fs::path path = variable ? variable : "";
   std::error_code ignored;
-  return is_attempt(cluster) && fs::equivalent(path, ClusterDirectory::of(cluster)->file("kubeconfig"), ignored)
-             ? cluster
-             : "";
+  const bool is_ours =
+      path.filename() == "kubeconfig" && fs::equivalent(path.parent_path().parent_path(), state_folder(), ignored);
+  return is_ours ? path.parent_path().filename().string() : "";
+}
+
+bool is_attempt(const std::string& cluster) {
+  const auto directory = ClusterDirectory::of(cluster);
+  std::error_code ignored;
+  return directory && fs::exists(directory->file("attempt.json"), ignored);
 }
 
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
@@ -135,7 +153,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   Progress& progress = attempt.progress;
   if (progress.started == 0) progress.started = host.env.clock.wall().time_since_epoch() / 1s;
   progress.answers.clear();
-  progress.saw_play = false;
+  progress.saw_solution |= std::exchange(progress.saw_play, false);
   if (auto written = write_situation(attempt, *situation); !written) co_return written;
 
   simulator::UpOptions options = situation->cluster;
@@ -144,8 +162,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   options.dies_with_parent = attempt.is_trial();
   options.components["kubelet-sim"].flags.push_back({"resume", directory.file("data/containers")});
   options.components["apiserver"].flags.push_back({"etcd-compaction-interval", "24h"});  // the checks read the history
-  const simulator::Progress quiet = [](const std::string&) {};
-  auto record = co_await simulator::start_cluster(host.env, host.context, directory, options, quiet);
+  auto record = co_await simulator::start_cluster(host.env, host.context, directory, options, kQuiet);
   if (!record) co_return failure(record.error());
   record->off.clear();  // to the learner they are dead, and `kubeloop up` starts them
   if (auto written = directory.write(*record); !written) co_return written;
@@ -153,6 +170,20 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   if (!config) co_return failure(config.error());
   if (auto written = simulator::write_file(attempt.kubeconfig(), *config); !written) co_return written;
   co_return co_await wait_for_kubelets(host, directory.name(), situation->silent_nodes);
+}
+
+awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {
+  if (!attempt.has_begun()) co_return co_await begin_attempt(host, attempt);
+  auto before = attempt.directory.read();
+  if (!before) co_return failure(before.error());
+  if (is_alive(before->daemons["apiserver"].process)) co_return Result<void>();
+  const auto lock = simulator::DirectoryLock::acquire(attempt.directory);
+  if (!lock) co_return failure(lock.error());
+  simulator::UpOptions options;
+  options.bin_dir = host.bin_dir;
+  const auto record = co_await simulator::start_cluster(host.env, host.context, attempt.directory, options, kQuiet);
+  if (!record) co_return failure(record.error());
+  co_return Result<void>();
 }
 
 awaitable<Result<void>> end_attempt(Host host, std::string cluster) {

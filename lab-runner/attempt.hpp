@@ -42,6 +42,7 @@ struct Attempt {
   bool is_trial() const { return directory.name().starts_with("lint-"); }
   std::string kubeconfig() const { return directory.file("kubeconfig"); }
   std::string work_folder() const { return directory.file("work"); }
+  bool has_begun() const;  // false after a start that was interrupted
   Result<void> save() const;
 };
 
@@ -52,12 +53,17 @@ Result<Attempt> plan_attempt(const std::string& cluster, const std::string& fold
 Result<Attempt> load_attempt(const std::string& cluster);
 // The clusters of all attempts, sorted.
 std::vector<std::string> attempt_names();
-// The attempt whose kubeconfig $KUBECONFIG names; "" if there is none.
+// The attempt whose kubeconfig $KUBECONFIG names, which may have ended; "" if there is none.
 std::string attempt_in_environment();
+bool is_attempt(const std::string& cluster);
+// Where the directories of all clusters lie.
+std::string state_folder();
 
 // Runs the setup and starts the cluster. If that exists, it begins anew with the same port and credentials; the work
 // folder and the answers are cleared, the hints stay taken. `attempt` must outlive the call.
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt);
+// Begins the attempt if it has not begun. Starts its daemons again, with their data, after a restart of the machine.
+awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt);
 // Ends the cluster and removes its directory, with the work folder.
 awaitable<Result<void>> end_attempt(Host host, std::string cluster);
 

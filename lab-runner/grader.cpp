@@ -62,8 +62,7 @@ class Grader {
     const std::string down = co_await simulator::ask_server(env_, hub_);
     if (!down.empty()) {
       co_return failure(503, "ServiceUnavailable",
-                        "the cluster of the lab does not answer; `kubeloop up` with its KUBECONFIG starts it again, "
-                        "and `kubeloop lab reset` begins anew");
+                        "the cluster of the lab does not answer (" + down + "); `kubeloop lab reset` begins anew");
     }
     if (auto fresh = load_attempt(attempt_.directory.name())) attempt_.progress = fresh->progress;
     std::vector<std::string> problems;
@@ -95,7 +94,9 @@ class Grader {
   awaitable<Result<std::string>> problem(const Question& question) {
     const std::string& given = attempt_.progress.answers[std::to_string(question.number)];
     if (given.empty()) co_return fmt::format("no answer yet: kubeloop lab answer {} LETTER", question.number);
-    co_return given == question.right ? "" : "you chose: " + given;
+    const bool is_prediction = !attempt_.lab.play.empty() && !attempt_.is_in_exam();
+    if (is_prediction && !attempt_.progress.saw_play) co_return "answered; it is graded after `kubeloop lab play`";
+    co_return given == question.right ? "" : "your answer is wrong: " + given;
   }
 
   awaitable<Result<std::string>> problem(const UntouchedCheck& check) {

@@ -39,7 +39,9 @@ std::set<std::string> word_set(std::string text) {
 
 // Each value of the document by its path: "spec.containers.0.image".
 void add_leaves(const json& value, const std::string& path, std::map<std::string, json>& leaves) {
-  if (value.is_primitive()) {
+  // An empty rule or selector means "all". Other empty objects come and go with the client.
+  if (value.is_primitive() ||
+      (value.empty() && !path.empty() && (is_digit(path.back()) || path.ends_with("Selector")))) {
     if (!value.is_null()) leaves[path] = value;
     return;
   }
@@ -123,7 +125,7 @@ std::string answer_problem(const AnswerCheck& check, std::string text, const Clu
 }
 
 Result<std::string> find_choice(const Question& question, const std::string& said) {
-  const std::string lower = to_lower(said);
+  const std::string lower = to_lower(said.size() == 2 && said[1] == ')' ? said.substr(0, 1) : said);
   const auto& all = question.choices;
   std::vector<std::string> found;
   for (std::size_t i = 0; i < all.size(); ++i) {

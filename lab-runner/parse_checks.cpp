@@ -156,7 +156,11 @@ std::vector<LabCheck> parse_lab_checks(Source& source, Rng rng) {
   int questions = 0;
   for (const auto& value : *list) {
     checks.push_back(parse_lab_check(source, value, fmt::format("/checks/{}", checks.size()), rng));
-    if (auto* question = std::get_if<Question>(&checks.back().what)) question->number = ++questions;
+    if (auto* question = std::get_if<Question>(&checks.back().what)) {
+      question->number = ++questions;
+      for (auto* text : {&checks.back().name, &checks.back().say})
+        text->insert(0, fmt::format("Question {}: ", questions));
+    }
   }
   if (std::ranges::all_of(checks, [](const LabCheck& check) { return check.weight == 0; })) {
     source.fail("KL310", "/checks", "no check gives points: untouched and history only void them");

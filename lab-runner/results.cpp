@@ -60,13 +60,14 @@ std::string points_line(const TaskResult& task) {
   std::string line = fmt::format("{:g} of {} points", task.points, task.max_points);
   if (task.checks.empty()) return line + ": the task was not opened";
   if (task.is_void()) return line + ": a broken constraint voids them";
-  if (task.hints > 0) line += fmt::format(", after {} for {}", task.hint_cost, task.hints == 1 ? "a hint" : "hints");
+  if (task.hints > 0)
+    line += fmt::format(" ({} deducted for {})", task.hint_cost, task.hints == 1 ? "a hint" : "hints");
   return line + (task.saw_solution ? "; the solution was shown" : "");
 }
 
 std::string verdict_line(const Outcome& outcome) {
   const std::string line =
-      fmt::format("{} % in {}:{:02} minutes", outcome.percent(), outcome.seconds / 60, outcome.seconds % 60);
+      fmt::format("{} % in {} min {} s", outcome.percent(), outcome.seconds / 60, outcome.seconds % 60);
   if (outcome.pass_percent == 0) return line;
   if (outcome.seconds_late > 0)
     return fmt::format("{}: not passed, handed in {} min late", line, outcome.seconds_late / 60);

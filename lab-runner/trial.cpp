@@ -2,6 +2,8 @@
 // step by step, and each of its constraints can be broken.
 #include <fmt/format.h>
 
+#include <csignal>
+
 #include "kubelet-sim/shell/syntax.hpp"
 #include "lab-runner/attempt.hpp"
 #include "lab-runner/handover.hpp"
@@ -162,6 +164,10 @@ Result<void> lint_scenarios(const Lab& lab) {
 awaitable<Result<void>> try_lab(Host host, Attempt attempt, std::function<void(const std::string&)> note) {
   if (!attempt.lab.play.empty()) {
     if (auto played = run_play(attempt.lab, attempt.progress.seed); !played) co_return failure(played.error());
+  }
+  for (const auto& name : attempt_names()) {
+    const bool is_left_over = name.starts_with("lint-") && kill(std::atoi(name.c_str() + 5), 0) != 0;  // by Ctrl-C
+    if (is_left_over) co_await end_attempt(host, name);
   }
   const std::string cluster = attempt.directory.name();
   Trial trial(host, std::move(attempt), std::move(note));

@@ -57,7 +57,7 @@ void Machine::power_off() {
   if (timer_) clock_.disarm(*std::exchange(timer_, std::nullopt));
 }
 
-void Machine::boot(WallTime at, bool does_kubelet_run) {
+void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at) {
   File& root = *runtime.machine(node.name);
   add_node_files(root, node, runtime);
   add_node_programs(root, *this);
@@ -68,7 +68,9 @@ void Machine::boot(WallTime at, bool does_kubelet_run) {
     activate(service);
     service.since = journal.back().at = at;
   }
-  if (!does_kubelet_run) stop(kubelet());
+  if (!kubelet_stopped_at) return;
+  stop(kubelet());
+  kubelet().since = journal.back().at = *kubelet_stopped_at;
 }
 
 bool Machine::does_kubelet_work() const {

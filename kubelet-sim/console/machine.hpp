@@ -46,7 +46,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   Machine(const NodeProfile& node, Runtime& runtime, std::function<void()> on_change);
   ~Machine() override;
   // Adds the node's files and programs, and starts the services as if that had happened at `at`.
-  void boot(WallTime at, bool does_kubelet_run);
+  void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at);
   // Ends all its processes and timers for good.
   void power_off();
 

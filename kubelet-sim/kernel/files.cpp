@@ -112,7 +112,9 @@ void FileSystem::add_mount_points() {
   for (auto mount = std::next(mounts_.begin()); mount != mounts_.end(); ++mount) {
     auto above = std::prev(mount);
     while (!is_within(mount->first, above->first)) --above;
-    above->second.root->add(mount->first.substr(above->first.size()), mount->second.root->kind);
+    const std::string inner = absolute_path("/", mount->first.substr(above->first.size()));
+    const auto hidden = FileSystem(above->second.root).look_up(inner, false);
+    if (!hidden || !hidden->file || hidden->path != inner) above->second.root->add(inner, mount->second.root->kind);
   }
 }
 

@@ -1,4 +1,4 @@
-// The kinds of streams that simulated processes read and write: the ends of pipes, files, texts and devices.
+// The kinds of streams that simulated processes read and write: the ends of pipes, files and devices.
 #include "kubelet-sim/kernel/streams.hpp"
 
 #include <algorithm>
@@ -81,15 +81,6 @@ class FileStream final : public Stream {
   std::size_t offset_;
 };
 
-class TextStream final : public Stream {
- public:
-  explicit TextStream(std::string text) : text_(std::move(text)) {}
-
- private:
-  std::optional<std::string> next_piece() override { return std::exchange(text_, ""); }
-  std::string text_;
-};
-
 class EndlessStream final : public Stream {
  public:
   explicit EndlessStream(std::optional<Rng> rng) : rng_(rng) {}
@@ -144,10 +135,6 @@ StreamPointer open_fifo(File& fifo, bool is_for_writing) {
 
 StreamPointer file_stream(FilePointer file, std::size_t offset) {
   return std::make_shared<FileStream>(std::move(file), offset);
-}
-
-StreamPointer text_stream(std::string text) {
-  return std::make_shared<TextStream>(std::move(text));
 }
 
 StreamPointer endless_stream(std::optional<Rng> rng) {

@@ -1,4 +1,4 @@
-// What the file descriptors of a simulated process lead to: pipes, files, fixed texts and devices.
+// What the file descriptors of a simulated process lead to: pipes, files and devices.
 #pragma once
 #include <array>
 #include <deque>
@@ -58,7 +58,6 @@ struct Pipe {
 StreamPointer open_fifo(File& fifo, bool is_for_writing);
 // Reads from `offset` on, also what is added later. Writes at the end.
 StreamPointer file_stream(std::shared_ptr<File> file, std::size_t offset = 0);
-StreamPointer text_stream(std::string text);
 // /dev/urandom; without `rng`, /dev/zero.
 StreamPointer endless_stream(std::optional<Rng> rng);
 

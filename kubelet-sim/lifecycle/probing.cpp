@@ -110,7 +110,11 @@ void Stepper::probe(const api::Container& container, ProbeKind kind, const api::
     memory.is_running = false;
     take_reply(container, kind, probe, *reply, memory);
     // A program that is not simulated always answers in the same way.
-    const bool is_steady = !probe.exec && record.inside->runs_unknown_program && reply->kind == ProbeReply::Kind::kOk;
+    const bool is_alone = std::ranges::all_of(record.inside->network->listeners, [&](const Listener& one) {
+      return one.owner == record.inside->main().get();
+    });
+    const bool is_steady =
+        !probe.exec && is_alone && record.inside->runs_unknown_program && reply->kind == ProbeReply::Kind::kOk;
     if (is_steady && memory.result == ProbeResult::kSuccess) memory.next_at = Instant::max();
   }
   if (memory.is_triggered) {

@@ -9,17 +9,22 @@
 #include "libs/base/time.hpp"
 
 namespace kubeloop::kubelet_sim {
+namespace {
+
+Duration grace_seconds(std::int64_t seconds) {
+  return std::chrono::seconds(std::min(seconds, kLongestRun / 1s));
+}
+
+}  // namespace
 
 Duration grace_of(const api::PodSpec& spec) {
-  constexpr Duration kDefault = 30s;
-  return spec.terminationGracePeriodSeconds ? Duration(std::chrono::seconds(*spec.terminationGracePeriodSeconds))
-                                            : kDefault;
+  return grace_seconds(spec.terminationGracePeriodSeconds.value_or(30));
 }
 
 // Once the containers are being stopped, a second deletion with another grace period changes nothing.
 Duration Stepper::termination_grace() const {
   if (observed_.is_gone) return Duration(0);
-  if (pod_.metadata.deletionGracePeriodSeconds) return std::chrono::seconds(*pod_.metadata.deletionGracePeriodSeconds);
+  if (pod_.metadata.deletionGracePeriodSeconds) return grace_seconds(*pod_.metadata.deletionGracePeriodSeconds);
   return observed_.eviction ? observed_.eviction->grace : grace_of(pod_.spec);
 }
 

@@ -119,7 +119,11 @@ awaitable<Result<void>> ForwardStream::write(std::string bytes) {
 }
 
 awaitable<Result<std::string>> ForwardStream::read() {
-  for (collect(); out_.empty() && !is_closed_; collect()) co_await reader_waiter_->signal.wait();
+  for (collect(); out_.empty() && !is_closed_; collect()) {
+    const bool is_woken = co_await reader_waiter_->signal.wait_until(env_, env_.clock.now() + 2s);
+    // While the client has to wait, only a write shows that it has vanished.
+    if (!is_woken && must_client_wait()) http::append_spdy_ping(spdy_, 2);
+  }
   writer_waiter_->wake();
   co_return std::exchange(out_, "");
 }

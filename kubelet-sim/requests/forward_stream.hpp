@@ -17,7 +17,8 @@ using PortOpener = std::function<std::optional<Connection>(int port)>;
 
 class ForwardStream final : public http::Duplex {
  public:
-  ForwardStream(PortOpener open, bool is_websocket) : open_(std::move(open)), is_websocket_(is_websocket) {}
+  ForwardStream(const Env& env, PortOpener open, bool is_websocket)
+      : env_(env.child("port-forward")), open_(std::move(open)), is_websocket_(is_websocket) {}
 
   awaitable<Result<std::string>> read() override;
   awaitable<Result<void>> write(std::string bytes) override;
@@ -37,6 +38,7 @@ class ForwardStream final : public http::Duplex {
   void collect();
   bool must_client_wait();
 
+  Env env_;
   PortOpener open_;
   bool is_websocket_;
   std::string frames_;  // of the WebSocket, not complete yet

@@ -36,7 +36,7 @@ http::Response serve_port_forward(KubeletSim& sim, const http::Request& request)
   auto open = [network = runtime ? runtime->network : nullptr, &clock = sim.env().clock](int port) {
     return network ? network->connect(port, "127.0.0.1", clock.now()) : std::nullopt;
   };
-  response.body = std::make_unique<ForwardStream>(std::move(open), is_websocket);
+  response.body = std::make_unique<ForwardStream>(sim.env(), std::move(open), is_websocket);
   return response;
 }
 

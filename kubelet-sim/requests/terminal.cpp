@@ -25,6 +25,7 @@ void erase(std::size_t columns, std::string& shown) {
 }  // namespace
 
 void Terminal::replace_line(const std::string& line, std::string& shown) {
+  if (shown.size() > 4 * kLongestLine) return;  // a flood of arrow keys
   erase(width_of(line_), shown);
   line_ = line;
   shown += line;

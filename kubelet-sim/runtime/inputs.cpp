@@ -13,6 +13,8 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
+constexpr std::size_t kMaxArgumentBytes = 2 << 20;  // with the variables, as in Linux
+
 // The object's data as text: that of a Secret is in base64.
 api::StringMap texts_of(const api::DataObject& object, ReferencedKind kind) {
   const bool is_secret = kind == ReferencedKind::kSecret;
@@ -26,17 +28,20 @@ class Collector {
  public:
   explicit Collector(const InputSources& from) : pod_(from.pod), from_(from) {}
 
-  void add_variables(const api::Container& container, Variables& all) const {
+  void add_variables(const api::Container& container, Variables& all) {
     for (const auto& source : container.envFrom) {
       for (auto [kind, ref] : {std::pair(ReferencedKind::kConfigMap, &source.configMapRef),
                                std::pair(ReferencedKind::kSecret, &source.secretRef)}) {
-        if (!*ref) continue;
-        for (auto& [key, value] : data(kind, (*ref)->name)) all[source.prefix + key] = value;
+        if (!*ref || bytes_ > kMaxProjectedBytes) continue;
+        for (auto& [key, value] : data(kind, (*ref)->name)) {
+          if (has_room(source.prefix + key, value)) all[source.prefix + key] = value;
+        }
       }
     }
     for (const auto& one : container.env) {
+      if (bytes_ > kMaxProjectedBytes) return;
       auto value = one.valueFrom ? value_from(*one.valueFrom, container.name) : with_variables(one.value, all);
-      if (value) all[one.name] = std::move(*value);
+      if (value && has_room(one.name, *value)) all[one.name] = std::move(*value);
     }
   }
 
@@ -59,6 +64,12 @@ class Collector {
   }
 
  private:
+  // A small pod can name a large object thousands of times.
+  static constexpr std::size_t kMaxProjectedBytes = 8 << 20;
+  bool has_room(const std::string& name, const std::string& value) {
+    return (bytes_ += name.size() + value.size()) <= kMaxProjectedBytes;
+  }
+
   api::StringMap data(ReferencedKind kind, const std::string& name) const {
     const auto* object = from_.objects ? from_.objects->find(kind, pod_.metadata.namespace_, name) : nullptr;
     return object ? texts_of(*object, kind) : api::StringMap();
@@ -116,18 +127,21 @@ class Collector {
   }
 
   void add_data(ReferencedKind kind, const std::string& name, const std::vector<api::KeyToPath>& items) {
+    if (bytes_ > kMaxProjectedBytes) return;
     const auto all = data(kind, name);
     for (const auto& [key, text] : all) {
-      if (items.empty()) files_[key] = {text, mode_};
+      if (items.empty() && has_room(key, text)) files_[key] = {text, mode_};
     }
     for (const auto& item : items) {
-      if (all.contains(item.key)) files_[item.path] = {all.at(item.key), static_cast<int>(item.mode.value_or(mode_))};
+      if (all.contains(item.key) && has_room(item.path, all.at(item.key)))
+        files_[item.path] = {all.at(item.key), static_cast<int>(item.mode.value_or(mode_))};
     }
   }
 
   void add_fields(const api::DownwardApiVolume& volume) {
     for (const auto& item : volume.items) {
-      if (item.fieldRef) files_[item.path] = {field(item.fieldRef->fieldPath), mode_};
+      if (item.fieldRef && bytes_ <= kMaxProjectedBytes && has_room(item.path, field(item.fieldRef->fieldPath)))
+        files_[item.path] = {field(item.fieldRef->fieldPath), mode_};
       if (item.resourceFieldRef) files_[item.path] = {resource(*item.resourceFieldRef, ""), mode_};
     }
   }
@@ -136,6 +150,7 @@ class Collector {
   const InputSources& from_;
   std::map<std::string, ProjectedFile> files_;
   int mode_ = 0644;
+  std::size_t bytes_ = 0;
 };
 
 // What the image puts before the container's arguments, or in their place.
@@ -188,10 +203,20 @@ std::string with_variables(std::string_view text, const Variables& variables) {
 
 Words command_of(const api::Container& container, const KnownImage* image, const Variables& variables) {
   Words line = container.command.empty() ? image_command(image, container.args) : Words();
+  std::size_t bytes = 0;
   for (const auto* words : {&container.command, &container.args}) {
-    for (const auto& word : *words) line.push_back(with_variables(word, variables));
+    for (const auto& word : *words) {
+      if (bytes <= kMaxArgumentBytes) bytes += line.emplace_back(with_variables(word, variables)).size();
+    }
   }
   return line;
+}
+
+bool is_too_long(const Words& line, const Variables& variables) {
+  std::size_t bytes = 0;
+  for (const auto& word : line) bytes += word.size();
+  for (const auto& [name, value] : variables) bytes += name.size() + value.size();
+  return bytes > kMaxArgumentBytes;
 }
 
 Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user) {

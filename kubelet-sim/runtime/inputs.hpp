@@ -26,6 +26,9 @@ std::string with_variables(std::string_view text, const Variables& variables);
 // The container's own command and arguments, else those of the image, which may be null.
 Words command_of(const api::Container& container, const KnownImage* image, const Variables& variables);
 
+// Whether Linux would refuse to start it. The functions above leave the rest out then.
+bool is_too_long(const Words& line, const Variables& variables);
+
 // The container's settings come before the pod's, and these before the image's.
 Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user);
 

@@ -106,6 +106,7 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
   Words line = command_of(container, inside.image, inside.variables);
   inside.variables.merge(usual_variables(inside));
   if (auto error = entry_for(behaviour.start_errors, record.attempt); !error.empty()) return error;
+  if (is_too_long(line, inside.variables)) return std::string(kCannotStart) + "exec: argument list too long";
   const bool is_described = !behaviour.runs.empty();
   if (is_described) {
     inside.has_every_program = inside.runs_unknown_program = true;

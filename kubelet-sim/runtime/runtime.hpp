@@ -66,6 +66,7 @@ class Runtime {
   nlohmann::json snapshot() const;
   void resume_from(nlohmann::json snapshot);
   bool has_snapshot() const { return saved_ != nullptr; }
+  void restore_claims();  // before the pods, whose commands may need what earlier pods have left
   void restore_adopted();
 
   Kernel& kernel() { return kernel_; }
@@ -123,7 +124,7 @@ class Runtime {
   RuntimeLinks links_;
   Kernel kernel_;
   Volumes volumes_;
-  std::shared_ptr<nlohmann::json> saved_;  // what is not restored yet
+  std::shared_ptr<nlohmann::json> saved_;  // until it is restored
   std::map<std::string, Node> nodes_;
   std::deque<StartEntry> starts_;
   std::uint64_t started_total_ = 0;

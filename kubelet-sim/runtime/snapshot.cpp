@@ -96,23 +96,25 @@ std::optional<Variables> Runtime::saved_variables(const std::string& id) const {
   return saved_->at("containers").at(id).at("variables").get<Variables>();
 }
 
+void Runtime::restore_claims() {
+  for (const auto& claim : saved_->at("claims")) restore_file(*volumes_.claimed(claim.at(0), claim.at(1)), claim.at(2));
+}
+
 void Runtime::restore_adopted() {
-  for (const auto& claim : std::exchange(saved_->at("claims"), json::array()))
-    restore_file(*volumes_.claimed(claim.at(0), claim.at(1)), claim.at(2));
+  restore_claims();
   json &volumes = saved_->at("volumes"), &containers = saved_->at("containers");
   for (auto& [name, entry] : nodes_) {
     for (auto& [uid, pod] : entry.pods) {
       if (!is_saved(uid)) continue;
       for (const auto& [volume, root] : pod.volumes) restore_file(*root, volumes[uid][volume]);
-      volumes.erase(uid);
       for (auto& [container, records] : pod.containers) {
         for (auto& record : records) {
           if (containers.contains(record.id)) restore_container(*record.inside, containers[record.id]);
-          containers.erase(record.id);
         }
       }
     }
   }
+  saved_ = nullptr;
 }
 
 }  // namespace kubeloop::kubelet_sim

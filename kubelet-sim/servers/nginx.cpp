@@ -14,6 +14,7 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
+constexpr std::size_t kMaxHeaderBytes = 1024;
 constexpr Duration kProxyTimeout = 60s;
 constexpr const char* kAccessLog = "/var/log/nginx/access.log";
 
@@ -146,8 +147,11 @@ http::Response nginx_response(const NginxDirective& http, const WebRequest& web)
   http::Response response = nginx_content(scope, web);
   response.headers.set("Server", server_text("nginx/{tag}", web.process, 0));
   for (const auto* block : scope.blocks) {
-    for (const auto* one : block->all("add_header"))
-      response.headers.set(one->argument(), with_nginx_variables(one->argument(1), web));
+    for (const auto* one : block->all("add_header")) {
+      std::string value = with_nginx_variables(one->argument(1), web);
+      web.process.work(kForkCost + kScanCost * std::ssize(value));
+      response.headers.set(one->argument(), value.substr(0, kMaxHeaderBytes));
+    }
   }
   if (const std::string path = scope.value("access_log", kAccessLog); path != "off") {
     const auto log = web.process.open(absolute_path("/etc/nginx", path), Process::Open::kAppend);

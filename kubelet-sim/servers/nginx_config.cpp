@@ -12,7 +12,8 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr std::size_t kMaxConfigBytes = 256 << 10;  // of all files together
-constexpr int kMaxConfigDepth = 20;                 // of blocks and includes
+constexpr const char* kTooLarge = "the configuration is too large for kubeloop";
+constexpr int kMaxConfigDepth = 20;  // of blocks and includes
 
 bool is_allowed_within(std::string_view name, std::string_view outer) {
   if (name == "server") return outer == "http" || outer == "upstream" || outer == "stream";
@@ -41,7 +42,7 @@ class NginxParser {
     if (!file || file->is_folder()) {
       error = fmt::format("open() \"{}\" failed (2: No such file or directory)", path);
     } else if ((bytes_ += file->text().size() + path.size()) > kMaxConfigBytes) {
-      error = "the configuration is too large for kubeloop";
+      error = kTooLarge;
     } else {
       const std::string text = file->text();
       Source source{path, text};
@@ -101,7 +102,12 @@ class NginxParser {
     if (path.ends_with("_params")) return;
     if (!has_wildcards(path)) return read_file(path, outer, depth);
     const auto found = files_.find(folder);
-    for (const auto& [name, file] : found ? found->entries() : File::Entries()) {
+    if (!found) return;
+    if ((bytes_ += found->entries().size()) > kMaxConfigBytes) {
+      error = kTooLarge;
+      return;
+    }
+    for (const auto& [name, file] : File::Entries(found->entries())) {
       if (error.empty() && matches_pattern(base_name(path), name)) read_file(absolute_path(folder, name), outer, depth);
     }
   }

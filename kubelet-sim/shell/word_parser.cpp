@@ -302,7 +302,7 @@ bool ScriptParser::enter() {
 
 void ScriptParser::fail(std::string unexpected, std::string_view expected) {
   if (has_failed()) return;
-  result_.is_unfinished = at_ >= text_.size();
+  result_.is_unfinished = at_ >= text_.size() || unexpected.starts_with("Unterminated");
   result_.unexpected = std::move(unexpected);
   result_.expected = expected;
   result_.error_line = line();

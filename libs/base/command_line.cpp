@@ -131,6 +131,16 @@ void CommandLine::set_version(const std::string& version) {
 }
 
 std::optional<int> CommandLine::parse(int argc, char** argv) {
+  // CLI11 would only say that a subcommand is required.
+  std::string known;
+  for (int i = 1; i < argc && argv[i][0] != '-' && !command_names(known).empty(); ++i) {
+    const auto names = command_names(known);
+    if (std::ranges::count(names, argv[i]) == 0) {
+      return refuse("unknown command \"" + std::string(argv[i]) +
+                    "\"; choose one of: " + CLI::detail::join(names, ", "));
+    }
+    known += (known.empty() ? "" : " ") + std::string(argv[i]);
+  }
   try {
     app_->parse(argc, argv);
   } catch (const CLI::ParseError& error) {

@@ -70,7 +70,7 @@ TEST_CASE("three labs run side by side, and the user's kubeconfig stays as it is
   learner.expect(in_b +
                      "kubeloop lab hint; kubeloop lab check --watch > seen & until [ -s seen ]; do sleep 0.1; done; "
                      "kubectl create configmap done; wait $!; echo code $?; cat seen",
-                 "code 0\n ✗ There is no ConfigMap done.[^]* ✓ It exists[^]*9 of 10 points, after 1 for a hint");
+                 "code 0\n ✗ There is no ConfigMap done.[^]* ✓ It exists[^]*9 of 10 points .1 deducted for a hint");
   learner.expect(in_b + "kubectl delete cm paint; kubectl create cm paint; kubeloop lab check",
                  "0 of 10 points: a broken constraint");
   learner.expect(in_b + "kubeloop lab reset; kubectl get cm done; kubeloop lab check", "NotFound[^]*✓ Constraint");
@@ -90,6 +90,7 @@ TEST_CASE("an exam names what it does not cover, gives no hints, and ends with a
       "eval $(kubeloop exam task 1 | grep export); kubeloop lab hint; kubectl create cm done; kubeloop exam flag 2; "
       "kubeloop exam status",
       "an exam has no checks[^]*opened\n.*new, flagged\n");
+  learner.run(R"(kill -9 $(grep -o '"pid": *[0-9]*' state/exam-1/cluster.json | tr -cd '0-9\n'))");  // a reboot
   learner.expect("mkdir class; kubeloop exam finish --learner ada --report json=class/ada.json; echo code $?; ls state",
                  "50 % in .*: not passed[^]*code 4\nbest-results\n$");
   learner.expect("sed s/ada/bob/ class/ada.json > class/bob.json; kubeloop lab results class",

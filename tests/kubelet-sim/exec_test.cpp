@@ -71,6 +71,7 @@ TEST_CASE("exec: a shell at a terminal remembers what somebody has typed, and su
   type("cat > f\rtext\r\x04");
   CHECK(type("cat f\r") == "cat f\r\ntext\r\n/ # ");
   CHECK(type("cat <<END\r$X\rEND\r").ends_with("> > 5\r\n/ # "));
+  CHECK(type("echo 'a\rb'\r").ends_with("> a\r\nb\r\n/ # "));
   type("exit 4\r");
   CHECK(session->final_status().value().contains("exit status 4"));
 }

@@ -140,6 +140,7 @@ TEST_CASE("constraints see what was changed, replaced, or wrong for a moment") {
   CHECK(after(R"({"status": {"podIP": "z"}, "spec": {"containers": [{"image": "z"}]}})") == "");
   CHECK(after(R"({"metadata": {"labels": null}})") == "Pod default/web has changed at metadata.labels.a");
   CHECK(after(R"({"spec": {"nodeName": "n"}})") == "Pod default/web has changed at spec.nodeName");
+  CHECK(after(R"({"spec": {"tolerations": [{}]}})") == "Pod default/web has changed at spec.tolerations.0");
   CHECK(untouched_problem(untouched, start, {}) == "Pod default/web was deleted");
   CHECK(kept_problem(check_of<KeptCheck>("history: {kept: pod/web}"), start,
                      view_with(web_pod(R"({"metadata": {"uid": "2"}})"))) ==
