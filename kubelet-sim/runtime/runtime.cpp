@@ -282,7 +282,8 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
   const Behaviour described = behaviour(spec, container);
   auto add_ended = [&](const api::ContainerStateTerminated& ended, int of) {
     auto record = record_of(ended.containerID, of);
-    set_start(record, ended.startedAt);
+    // The status of a container that could not start says 1970, which would look like a very long run.
+    set_start(record, ended.reason == "StartError" ? ended.finishedAt : ended.startedAt);
     auto finished = api::parse_time(ended.finishedAt).value_or(wall);
     record.exits_at = record.started_at + (finished - record.started_wall);
     record.exit_code = static_cast<int>(ended.exitCode);

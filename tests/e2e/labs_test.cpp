@@ -54,7 +54,8 @@ TEST_CASE("after the handover, pods have the ages, restarts, back-offs, logs, va
     kubectl logs crash --previous; kubectl exec counter -- sh -c 'cat /data/file /tmp/file; echo $COLOUR'
     kubectl logs counter | sed -n '1p;$p'; kubectl logs counter | uniq -d | wc -l)",
                  "counter +1/1 +Running +0 +1[789]m\ncrash +0/1 +CrashLoopBackOff +8 \\(\\S+ ago\\) +1[789]m\n"
-                 "typo +0/1 +ImagePullBackOff +0 +1[789]m\n1[789]m .*\ndying\none\ntwo\nteal\n1\n5\\d\\d\n0\n");
+                 "typo +0/1 +ImagePullBackOff +0 +1[789]m\nwrong +0/1 +CrashLoopBackOff +8 .*\n"
+                 "1[789]m .*\ndying\none\ntwo\nteal\n1\n5\\d\\d\n0\n");
 }
 
 TEST_CASE("three labs run side by side, and the user's kubeconfig stays as it is") {

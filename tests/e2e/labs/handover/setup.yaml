@@ -24,6 +24,7 @@ spec:
         metadata: {name: crash}
         spec: {containers: [{name: main, image: "busybox:1.36", command: [sh, -c, echo dying; exit 3]}]}
       - {apiVersion: v1, kind: Pod, metadata: {name: typo}, spec: {containers: [{name: main, image: ngnix}]}}
+      - {apiVersion: v1, kind: Pod, metadata: {name: wrong}, spec: {containers: [{name: main, image: nginx, command: [ngnix]}]}}
   - wait: {object: pod/counter, condition: Ready, within: 60s}
   - exec-in: {pod: counter, command: [sh, -c, echo one > /data/file; echo two > /tmp/file]}
   - patch: {object: configmap/paint, with: {data: {COLOUR: red}}}
