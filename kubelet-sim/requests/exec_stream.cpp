@@ -7,6 +7,9 @@ namespace {
 
 // While the client has to wait, nobody reads its connection. Only a write shows then that it has vanished.
 constexpr Duration kProbeInterval = 2s;
+// kubectl reads a WebSocket before it has set up its streams, and discards what comes in between ("Unknown stream id").
+// The protocol has no sign for that moment, so we take about as long as a real runtime takes to start a command.
+constexpr Duration kFirstOutputAfter = 100ms;
 
 class ExecStream final : public http::Duplex {
  public:
@@ -14,6 +17,7 @@ class ExecStream final : public http::Duplex {
       : env_(std::move(env)), channels_(std::move(channels)), session_(std::move(session)) {}
 
   awaitable<Result<std::string>> read() override {
+    while (session_ && env_.clock.now() < first_output_at_) co_await reader_->signal.wait_until(env_, first_output_at_);
     while (session_) {
       collect();
       if (!out_.empty() || !session_) break;
@@ -60,6 +64,7 @@ class ExecStream final : public http::Duplex {
   }
 
   Env env_;
+  Instant first_output_at_ = env_.clock.now() + kFirstOutputAfter;
   std::unique_ptr<Channels> channels_;
   std::unique_ptr<UserSession> session_;  // null: all is over
   std::string out_;
