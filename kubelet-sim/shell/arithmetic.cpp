@@ -5,6 +5,7 @@
 #include <array>
 #include <charconv>
 
+#include "kubelet-sim/shell/scanning.hpp"
 #include "kubelet-sim/shell/syntax.hpp"
 #include "libs/base/text.hpp"
 
@@ -137,10 +138,7 @@ class Expression {
   }
 
   std::int64_t operand() {
-    struct Level {
-      int& depth;
-      ~Level() { --depth; }
-    } level{++depth_};
+    const NestingLevel level(depth_);
     if (depth_ > kMaxNesting) fail("expression too deep");
     if (!error_.empty()) return 0;
     for (std::string_view step : {"++", "--"}) {
@@ -195,10 +193,8 @@ class Expression {
   std::int64_t number_in(const std::string& name) {
     std::string value = variables_.get(name);
     // Except in dash, a variable may hold the name of another one.
-    auto is_name = [&] {
-      return !value.empty() && !is_digit(value[0]) && std::ranges::all_of(value, is_name_character);
-    };
-    for (int i = 0; variables_.has_steps && i < kMaxNesting && is_name(); ++i) value = variables_.get(value);
+    for (int i = 0; variables_.has_steps && i < kMaxNesting && is_variable_name(value); ++i)
+      value = variables_.get(value);
     return value.empty() ? 0 : number(value);
   }
 
@@ -227,10 +223,8 @@ class Expression {
 
   std::string take_name() {
     skip_spaces();
-    std::size_t end = at_;
-    while (end < text_.size() && is_name_character(text_[end]) && (end > at_ || !is_digit(text_[end]))) ++end;
-    std::string name(text_.substr(at_, end - at_));
-    at_ = end;
+    std::string name(leading_name(text_.substr(at_)));
+    at_ += name.size();
     return name;
   }
 

@@ -7,6 +7,7 @@
 #include <unordered_map>
 
 #include "kubelet-sim/shell/commands/commands.hpp"
+#include "kubelet-sim/shell/scanning.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -174,7 +175,7 @@ struct Builtins {
       if (line[i].starts_with('-')) continue;
       auto equals = line[i].find('=');
       std::string name = line[i].substr(0, equals);
-      if (name.empty() || is_digit(name[0]) || !std::ranges::all_of(name, is_name_character)) {
+      if (!is_variable_name(name)) {
         shell.abort(fmt::format("{}: {}: bad variable name", line[0], name));
         return 2;
       }

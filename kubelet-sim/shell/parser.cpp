@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "kubelet-sim/shell/scanning.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -14,10 +15,6 @@ constexpr std::string_view kWordEnds = " \t\r\n;|&()<>";
 std::string literal_text(const ShellWord& word) {
   bool is_literal = word.size() == 1 && word[0].kind == WordPart::Kind::kText && !word[0].is_quoted;
   return is_literal ? word[0].text : "";
-}
-
-bool is_variable_name(std::string_view text) {
-  return !text.empty() && !is_digit(text[0]) && std::ranges::all_of(text, is_name_character);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/shell/commands/awk_syntax.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
+#include "kubelet-sim/shell/scanning.hpp"
 #include "kubelet-sim/shell/syntax.hpp"
 #include "libs/base/text.hpp"
 
@@ -59,10 +60,7 @@ class AwkParser {
   }
 
   Node statement() {
-    struct Level {
-      int& depth;
-      ~Level() { --depth; }
-    } level{++depth_};
+    const NestingLevel level(depth_);
     skip_lines();
     if (depth_ > kMaxNesting) fail("too deep");
     if (!error_.empty() || at_ >= text_.size()) return fail("unexpected end"), make(Kind::kBlock);
@@ -172,10 +170,7 @@ class AwkParser {
   }
 
   Node expression() {
-    struct Level {
-      int& depth;
-      ~Level() { --depth; }
-    } level{++depth_};
+    const NestingLevel level(depth_);
     if (depth_ > kMaxNesting) fail("too deep");
     if (!error_.empty()) return make(Kind::kNumber);
     Node left = binary(0);
@@ -248,10 +243,7 @@ class AwkParser {
   }
 
   Node unary() {
-    struct Level {
-      int& depth;
-      ~Level() { --depth; }
-    } level{++depth_};
+    const NestingLevel level(depth_);
     if (depth_ > kMaxNesting) fail("too deep");
     if (!error_.empty()) return make(Kind::kNumber);
     if (is_at("++") || is_at("--")) {
@@ -348,10 +340,8 @@ class AwkParser {
 
   std::string take_name() {
     skip_spaces();
-    std::size_t end = at_;
-    while (end < text_.size() && is_name_character(text_[end]) && (end > at_ || !is_digit(text_[end]))) ++end;
-    std::string name(text_.substr(at_, end - at_));
-    at_ = end;
+    std::string name(leading_name(text_.substr(at_)));
+    at_ += name.size();
     return name;
   }
 
