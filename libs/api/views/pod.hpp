@@ -1,5 +1,6 @@
 // The typed view of a Pod: the parts of spec and status that our components and the checkers read.
 #pragma once
+#include "libs/api/codec/view.hpp"
 #include "libs/api/views/container.hpp"
 #include "libs/api/views/meta.hpp"
 
@@ -40,10 +41,46 @@ struct NodeAffinity {
 BOOST_DESCRIBE_STRUCT(NodeAffinity, (),
                       (requiredDuringSchedulingIgnoredDuringExecution, preferredDuringSchedulingIgnoredDuringExecution))
 
+struct PodAffinityTerm {
+  std::optional<SelectorSpec> labelSelector, namespaceSelector;  // absent: matches nothing; empty: everything
+  std::vector<std::string> namespaces;
+  std::string topologyKey;
+};
+BOOST_DESCRIBE_STRUCT(PodAffinityTerm, (), (labelSelector, namespaceSelector, namespaces, topologyKey))
+
+struct WeightedPodAffinityTerm {
+  std::int64_t weight = 0;
+  PodAffinityTerm podAffinityTerm;
+};
+BOOST_DESCRIBE_STRUCT(WeightedPodAffinityTerm, (), (weight, podAffinityTerm))
+
+struct PodAffinity {
+  std::vector<PodAffinityTerm> requiredDuringSchedulingIgnoredDuringExecution;
+  std::vector<WeightedPodAffinityTerm> preferredDuringSchedulingIgnoredDuringExecution;
+};
+BOOST_DESCRIBE_STRUCT(PodAffinity, (),
+                      (requiredDuringSchedulingIgnoredDuringExecution, preferredDuringSchedulingIgnoredDuringExecution))
+
 struct Affinity {
   std::optional<NodeAffinity> nodeAffinity;
+  PodAffinity podAffinity, podAntiAffinity;
 };
-BOOST_DESCRIBE_STRUCT(Affinity, (), (nodeAffinity))
+BOOST_DESCRIBE_STRUCT(Affinity, (), (nodeAffinity, podAffinity, podAntiAffinity))
+
+struct TopologySpreadConstraint {
+  std::int64_t maxSkew = 0, minDomains = 1;
+  std::string topologyKey, whenUnsatisfiable, nodeAffinityPolicy, nodeTaintsPolicy;
+  std::optional<SelectorSpec> labelSelector;
+  std::vector<std::string> matchLabelKeys;
+};
+BOOST_DESCRIBE_STRUCT(TopologySpreadConstraint, (),
+                      (maxSkew, minDomains, topologyKey, whenUnsatisfiable, nodeAffinityPolicy, nodeTaintsPolicy,
+                       labelSelector, matchLabelKeys))
+
+struct PodResourceClaim {
+  std::string name;
+};
+BOOST_DESCRIBE_STRUCT(PodResourceClaim, (), (name))
 
 struct PodSchedulingGate {
   std::string name;
@@ -110,6 +147,10 @@ struct ProjectedVolume {
   std::optional<std::int64_t> defaultMode;
 };
 BOOST_DESCRIBE_STRUCT(ProjectedVolume, (), (sources, defaultMode))
+struct EphemeralVolume {
+  RawJson volumeClaimTemplate;
+};
+BOOST_DESCRIBE_STRUCT(EphemeralVolume, (), (volumeClaimTemplate))
 struct Volume {
   std::string name;
   std::optional<ConfigMapVolume> configMap;
@@ -118,8 +159,13 @@ struct Volume {
   std::optional<ProjectedVolume> projected;
   std::optional<HostPathVolume> hostPath;
   std::optional<DownwardApiVolume> downwardAPI;
+  std::optional<EphemeralVolume> ephemeral;
+  // Disks that the pod names directly. They are rare, so they stay text until the scheduler reads them.
+  RawJson gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi, rbd;
 };
-BOOST_DESCRIBE_STRUCT(Volume, (), (name, configMap, secret, persistentVolumeClaim, projected, hostPath, downwardAPI))
+BOOST_DESCRIBE_STRUCT(Volume, (),
+                      (name, configMap, secret, persistentVolumeClaim, projected, hostPath, downwardAPI, ephemeral,
+                       gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi, rbd))
 
 struct PodOS {
   std::string name;
@@ -159,13 +205,16 @@ struct PodSpec {
   std::optional<PodOS> os;
   std::vector<PodSchedulingGate> schedulingGates;
   std::vector<PodReadinessGate> readinessGates;
+  std::vector<TopologySpreadConstraint> topologySpreadConstraints;
+  std::vector<PodResourceClaim> resourceClaims;
 };
 BOOST_DESCRIBE_STRUCT(PodSpec, (),
                       (nodeName, schedulerName, serviceAccountName, restartPolicy, priorityClassName, preemptionPolicy,
                        hostname, subdomain, dnsPolicy, dnsConfig, hostAliases, hostNetwork, shareProcessNamespace,
                        enableServiceLinks, priority, terminationGracePeriodSeconds, activeDeadlineSeconds, containers,
                        initContainers, ephemeralContainers, volumes, tolerations, nodeSelector, overhead, resources,
-                       affinity, securityContext, os, schedulingGates, readinessGates))
+                       affinity, securityContext, os, schedulingGates, readinessGates, topologySpreadConstraints,
+                       resourceClaims))
 
 struct ContainerStateRunning {
   std::string startedAt;
