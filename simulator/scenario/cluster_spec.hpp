@@ -27,6 +27,7 @@ using Flag = std::pair<std::string, std::string>;
 struct ComponentSetup {
   bool is_off = false;  // not running until a step starts it
   std::vector<Flag> flags;
+  std::string config;  // scheduler only: the text of a valid KubeSchedulerConfiguration; "" = the defaults
 };
 
 }  // namespace kubeloop::simulator

@@ -113,6 +113,11 @@ struct LoadStep {
 };
 // Runs a program outside the cluster. Real time only.
 struct ExecStep : CommandCheck {};
+// Asks the scheduler about a pod, like `kubeloop explain`. The report shows the answer.
+struct ExplainStep {
+  std::string target;  // of the request to the scheduler
+  TextCheck expected;
+};
 // Injects a fault.
 struct FaultStep {
   Fault fault;
@@ -141,7 +146,7 @@ struct Step {
   std::optional<Refusal> refusal;        // passes only if the server refuses the request in this way
   std::variant<ApplyStep, WaitStep, AssertStep, InvariantStep, EventuallyStep, SustainedStep, NodeStep, ComponentStep,
                SleepStep, DeleteStep, BarrierStep, PatchStep, ScaleStep, UndoStep, DrainStep, CreateStep, LoadStep,
-               ExecStep, FaultStep, HealStep>
+               ExecStep, ExplainStep, FaultStep, HealStep>
       action;
 };
 
