@@ -2,7 +2,7 @@
 // select nodes by name restrict the search to these nodes.
 #include <algorithm>
 
-#include "scheduler/framework/node_matching.hpp"
+#include "libs/api/node_rules.hpp"
 #include "scheduler/framework/plugin.hpp"
 #include "scheduler/framework/profile.hpp"
 

@@ -1,6 +1,5 @@
 // NodeUnschedulable: keeps pods off cordoned nodes (spec.unschedulable) unless they tolerate the corresponding taint.
 #include "libs/api/node_rules.hpp"
-#include "scheduler/framework/node_matching.hpp"
 #include "scheduler/framework/profile.hpp"
 
 namespace kubeloop::scheduler {
@@ -32,7 +31,7 @@ class NodeUnschedulable final : public Plugin, public FilterPlugin, public Reque
  private:
   static bool tolerates(const PodInfo& pod) {
     api::Taint cordon;
-    cordon.key = kTaintNodeUnschedulable;
+    cordon.key = api::kTaintNodeUnschedulable;
     cordon.effect = "NoSchedule";
     return api::is_tolerated(cordon, pod.pod->spec.tolerations);
   }

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "libs/api/node_rules.hpp"
-#include "scheduler/framework/node_matching.hpp"
 #include "scheduler/framework/plugin.hpp"
 #include "scheduler/framework/profile.hpp"
 

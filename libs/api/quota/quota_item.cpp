@@ -8,6 +8,7 @@
 #include "libs/api/names.hpp"
 #include "libs/api/quota/amounts.hpp"
 #include "libs/api/time.hpp"
+#include "libs/api/volume_rules.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -85,11 +86,6 @@ bool is_in_scope(const Pod& pod, const ScopeRequirement& scope) {
   return scope.operator_ == "In" ? is_named : !is_named;
 }
 
-std::string storage_class_of(const PersistentVolumeClaim& claim) {
-  auto old_form = claim.metadata.annotations.find("volume.beta.kubernetes.io/storage-class");
-  return old_form == claim.metadata.annotations.end() ? claim.spec.storageClassName : old_form->second;
-}
-
 // In whole bytes. While a claim shrinks after a failed expansion, its volume may still have more than it requests.
 Quantity storage_of(const PersistentVolumeClaim& claim) {
   auto requested = read_amounts(claim.spec.resources.requests)["storage"];
@@ -121,7 +117,7 @@ QuotaItem quota_item_of_service(const Service& service) {
 QuotaItem quota_item_of_claim(const PersistentVolumeClaim& claim) {
   auto item = quota_item_of_object(std::string(kClaims));
   item.usage[std::string(kStorage)] = storage_of(claim);
-  if (auto prefix = storage_class_of(claim); !prefix.empty()) {
+  if (auto prefix = class_of(claim); !prefix.empty()) {
     prefix += kOfClass;
     item.usage[prefix + std::string(kClaims)] = one();
     item.usage[prefix + std::string(kStorage)] = storage_of(claim);

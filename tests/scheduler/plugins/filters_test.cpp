@@ -1,6 +1,6 @@
 // Tests the scheduler's filter plugins on single nodes: which pods they let pass, and the reasons they give. Also tests
 // SchedulingGates, DefaultBinder and the default profile. Rules and texts are those of kube-scheduler 1.35.
-#include "scheduler/framework/node_matching.hpp"
+#include "libs/api/node_rules.hpp"
 #include "tests/scheduler/cluster_builder.hpp"
 
 using namespace kubeloop;
