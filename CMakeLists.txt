@@ -36,6 +36,7 @@ find_package(yaml-cpp REQUIRED)
 
 include(cmake/compile.cmake)
 kubeloop_precompile(base libs/base/precompiled.hpp)
+kubeloop_precompile(client libs/client/precompiled.hpp)
 
 # These two files are separate libraries, because tests of other libraries use them without the rest of the simulator.
 set(virtual_time simulator/sim_loop.cpp)
@@ -69,7 +70,11 @@ function(kubeloop_objects name sources)
   add_library(${name} STATIC ${sources})
   target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC ${ARGN})
-  kubeloop_use_precompiled(${name} base)
+  if("${ARGN}" MATCHES "kubeloop_(client|scheduler|simulator|lab_runner)")
+    kubeloop_use_precompiled(${name} client)
+  else()
+    kubeloop_use_precompiled(${name} base)
+  endif()
 endfunction()
 
 # kubeloop_program(name library folder): the program with folder/main.cpp, linked with the library.

@@ -23,8 +23,6 @@ function(kubeloop_units variable name)
     get_filename_component(its_folder "${file}" DIRECTORY)
     if(count GREATER_EQUAL KUBELOOP_UNIT OR (count GREATER_EQUAL enough AND NOT its_folder STREQUAL folder)
        OR (count GREATER 0 AND file STREQUAL ""))
-      list(LENGTH units number)
-      set(unit ${CMAKE_BINARY_DIR}/units/${name}/${number}.cpp)
       file(CONFIGURE OUTPUT ${unit} CONTENT "${text}" @ONLY)
       list(APPEND units ${unit})
       set(text "")
@@ -35,6 +33,11 @@ function(kubeloop_units variable name)
     endif()
     # A path from the root: with an absolute path, the compiler cache would not work for another checkout.
     file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} "${file}")
+    if(count EQUAL 0)
+      # Named after its first file: with numbers, one more unit would rename all later ones, and miss the cache.
+      string(REPLACE "/" "." first ${path})
+      set(unit ${CMAKE_BINARY_DIR}/units/${name}/${first})
+    endif()
     string(APPEND text "#include \"${path}\"\n")
     math(EXPR count "${count} + 1")
     set(folder "${its_folder}")
@@ -62,7 +65,7 @@ function(kubeloop_precompile name header)
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/precompiled)
   add_custom_command(
     OUTPUT ${CMAKE_BINARY_DIR}/${out}
-    COMMAND ${compile} -Xclang -fno-pch-timestamp -o ${out} -MD -MT ${out} -MF ${out}.d
+    COMMAND ${compile} -fpch-instantiate-templates -Xclang -fno-pch-timestamp -o ${out} -MD -MT ${out} -MF ${out}.d
     COMMAND ${compile} -E -P -o ${out}.sum
     DEPENDS ${CMAKE_SOURCE_DIR}/${header}
     DEPFILE ${CMAKE_BINARY_DIR}/${out}.d

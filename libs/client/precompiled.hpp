@@ -1,0 +1,18 @@
+// The precompiled header of the components and of everything that is built on them. No file may rely on it: each file
+// includes what it uses.
+#pragma once
+#include "libs/api/views/node.hpp"
+#include "libs/api/views/pod.hpp"
+#include "libs/base/precompiled.hpp"
+#include "libs/base/task_group.hpp"
+#include "libs/client/informer.hpp"
+
+namespace kubeloop::precompiled {
+
+// Never called. The templates that it uses are instantiated once, here, instead of in every unit.
+inline void use_views(std::pair<api::Pod, api::Node> views) {
+  auto copy = views;
+  views = copy;
+}
+
+}  // namespace kubeloop::precompiled
