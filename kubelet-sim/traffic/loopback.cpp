@@ -34,7 +34,10 @@ class HostConnection final : public http::Duplex {
       co_return Result<void>();
     co_return failure(503, "", "the server has closed the connection");
   }
-  void close() override { connection_.out = nullptr; }
+  void close() override {
+    connection_.out = nullptr;
+    writer_->wake();
+  }
 
  private:
   const Env& env_;

@@ -8,13 +8,18 @@
 namespace kubeloop::http {
 namespace {
 
-awaitable<void> pass_input(ConnectionInput& input, Duplex& duplex) {
-  bool is_open = true;
-  while (is_open && (!input.bytes().empty() || co_await input.fill())) {
+// Closing a socket while its client still sends resets the connection, and the client may lose the last output. So the
+// client has this long to close first.
+constexpr Duration kTimeToClose = std::chrono::seconds(10);
+
+// Reads until the client closes. Input that `duplex` no longer takes is discarded; its output may still be on its way.
+awaitable<void> pass_input(ConnectionInput& input, Duplex& duplex, bool& takes_input) {
+  while (!input.bytes().empty() || co_await input.fill()) {
     std::string bytes(input.bytes());
     input.consume(bytes.size());
+    if (!takes_input) continue;
     auto written = co_await duplex.write(std::move(bytes));
-    is_open = written.has_value();
+    if (!written) takes_input = false;
   }
   duplex.close();
 }
@@ -30,11 +35,18 @@ awaitable<void> pass_output(Duplex& duplex, ByteStream& client) {
 }  // namespace
 
 awaitable<void> join_streams(const Env& env, ByteStream& client, ConnectionInput& input, Duplex& duplex) {
+  bool takes_input = true;
+  StreamDeadline deadline(env.clock, client);
   TaskGroup passing(env);
-  passing.spawn("input of an upgraded connection", pass_input(input, duplex));
+  passing.spawn("input of an upgraded connection", pass_input(input, duplex, takes_input));
   std::exception_ptr error;
   try {
     co_await pass_output(duplex, client);
+    takes_input = false;
+    duplex.close();
+    client.end_writing();
+    deadline.set(kTimeToClose);
+    co_await passing.join();
   } catch (...) {
     error = std::current_exception();
   }

@@ -8,7 +8,8 @@
 
 namespace kubeloop::http {
 
-// Returns when either side has ended. `input` has the bytes that the client has sent already.
+// Returns when both sides have ended, or some seconds after `duplex` has. `input` has the bytes that the client has
+// sent already.
 awaitable<void> join_streams(const Env& env, ByteStream& client, ConnectionInput& input, Duplex& duplex);
 
 }  // namespace kubeloop::http

@@ -218,6 +218,15 @@ TEST_CASE("session: an upgraded connection carries bytes in both directions unti
   CHECK(wire.take() == "LATE");
   CHECK_FALSE(wire.has_ended);
   wire.send(".");
+  CHECK(wire.has_end_of_stream);
+  wire.send("a closed socket would answer this with a reset");
+  CHECK_FALSE(wire.has_ended);
+  SUBCASE("the client closes") {
+    wire.close();
+  }
+  SUBCASE("the client never closes") {
+    wire.pass(std::chrono::minutes(1));
+  }
   CHECK(wire.has_ended);
 }
 
