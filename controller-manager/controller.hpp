@@ -11,10 +11,12 @@
 #include "controller-manager/object_index.hpp"
 #include "controller-manager/options.hpp"
 #include "controller-manager/owned_pods.hpp"
+#include "libs/api/views/apps.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/api/views/service.hpp"
+#include "libs/api/views/storage.hpp"
 #include "libs/api/views/workload.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/task_group.hpp"
@@ -23,7 +25,7 @@
 
 namespace kubeloop::controller_manager {
 
-// One list and watch per kind, shared by all controllers. The three indexes at the end are updated before any other
+// One list and watch per kind, shared by all controllers. The indexes at the end are updated before any other
 // handler runs, so handlers may rely on them.
 struct Informers {
   client::Informer<api::Node> nodes;
@@ -34,6 +36,12 @@ struct Informers {
   client::Informer<api::ConfigMap> root_ca_maps;
   client::Informer<api::ReplicaSet> replica_sets;
   client::Informer<api::Deployment> deployments;
+  client::Informer<api::StatefulSet> stateful_sets;
+  client::Informer<api::DaemonSet> daemon_sets;
+  client::Informer<api::ControllerRevision> revisions;
+  client::Informer<api::CronJob> cron_jobs;
+  client::Informer<api::ReplicationController> replication_controllers;
+  client::Informer<api::PersistentVolumeClaim> claims;
   client::Informer<api::Job> jobs;
   client::Informer<api::Service> services;
   client::Informer<api::EndpointSlice> endpoint_slices;
@@ -42,6 +50,7 @@ struct Informers {
   PodIndex pods_by_node;
   OwnedPods owned_pods;
   OwnedIndex<api::ReplicaSet> owned_replica_sets;
+  OwnedIndex<api::ControllerRevision> owned_revisions;
 
   Informers(const Env& env, const client::ApiClient& client);
   void start(TaskGroup& tasks);

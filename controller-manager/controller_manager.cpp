@@ -43,6 +43,12 @@ Informers::Informers(const Env& env, const client::ApiClient& client)
       root_ca_maps(env, client, api::kConfigMaps, only_named("kube-root-ca.crt")),
       replica_sets(env, client, api::kReplicaSets, client::ListOptions()),
       deployments(env, client, api::kDeployments, client::ListOptions()),
+      stateful_sets(env, client, api::kStatefulSets, client::ListOptions()),
+      daemon_sets(env, client, api::kDaemonSets, client::ListOptions()),
+      revisions(env, client, api::kControllerRevisions, client::ListOptions()),
+      cron_jobs(env, client, api::kCronJobs, client::ListOptions()),
+      replication_controllers(env, client, api::kReplicationControllers, client::ListOptions()),
+      claims(env, client, api::kPersistentVolumeClaims, client::ListOptions()),
       jobs(env, client, api::kJobs, client::ListOptions()),
       services(env, client, api::kServices, client::ListOptions()),
       endpoint_slices(env, client, api::kEndpointSlices, client::ListOptions()),
@@ -52,6 +58,8 @@ Informers::Informers(const Env& env, const client::ApiClient& client)
     pods_by_node.apply(before, after);
     owned_pods.apply(before, after);
   });
+  revisions.add_handler(
+      [this](const auto& before, const auto& after, std::uint64_t) { owned_revisions.apply(before, after); });
   replica_sets.add_handler(
       [this](const auto& before, const auto& after, std::uint64_t) { owned_replica_sets.apply(before, after); });
 }
@@ -65,6 +73,12 @@ void Informers::start(TaskGroup& tasks) {
   tasks.spawn("root ca maps", root_ca_maps.run());
   tasks.spawn("replica sets", replica_sets.run());
   tasks.spawn("deployments", deployments.run());
+  tasks.spawn("stateful sets", stateful_sets.run());
+  tasks.spawn("daemon sets", daemon_sets.run());
+  tasks.spawn("revisions", revisions.run());
+  tasks.spawn("cron jobs", cron_jobs.run());
+  tasks.spawn("replication controllers", replication_controllers.run());
+  tasks.spawn("claims", claims.run());
   tasks.spawn("jobs", jobs.run());
   tasks.spawn("services", services.run());
   tasks.spawn("endpoint slices", endpoint_slices.run());
@@ -75,8 +89,9 @@ void Informers::start(TaskGroup& tasks) {
 bool Informers::are_synced() const {
   return nodes.is_synced() && pods.is_synced() && node_leases.is_synced() && namespaces.is_synced() &&
          service_accounts.is_synced() && root_ca_maps.is_synced() && replica_sets.is_synced() &&
-         deployments.is_synced() && jobs.is_synced() && services.is_synced() && endpoint_slices.is_synced() &&
-         endpoints.is_synced() && disruption_budgets.is_synced();
+         deployments.is_synced() && stateful_sets.is_synced() && daemon_sets.is_synced() && revisions.is_synced() &&
+         cron_jobs.is_synced() && replication_controllers.is_synced() && claims.is_synced() && jobs.is_synced() &&
+         services.is_synced() && endpoint_slices.is_synced() && endpoints.is_synced() && disruption_budgets.is_synced();
 }
 
 struct ControllerManager::State {

@@ -37,6 +37,10 @@ struct Options {
 
   // How many objects of each kind are reconciled concurrently.
   int concurrent_replicaset_syncs = 5;
+  int concurrent_rc_syncs = 5;
+  int concurrent_statefulset_syncs = 5;
+  int concurrent_daemonset_syncs = 2;
+  int concurrent_cron_job_syncs = 5;
   int concurrent_deployment_syncs = 5;
   int concurrent_job_syncs = 5;
 

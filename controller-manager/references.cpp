@@ -21,6 +21,19 @@ json controller_reference(const api::Resource& owner_kind, const api::ObjectMeta
   return reference;
 }
 
+json owned_pod(json pod_template, const api::Resource& owner_kind, const api::ObjectMeta& owner) {
+  constexpr std::size_t kLongestName = 253;
+  json pod = {{"apiVersion", "v1"}, {"kind", "Pod"}};
+  pod["spec"] = std::move(pod_template["spec"]);
+  json& metadata = pod["metadata"];
+  metadata["generateName"] = owner.name.size() < kLongestName ? owner.name + "-" : owner.name;
+  for (const char* part : {"labels", "annotations", "finalizers"}) {
+    if (json& given = pod_template["metadata"][part]; !given.empty()) metadata[part] = std::move(given);
+  }
+  metadata["ownerReferences"].push_back(controller_reference(owner_kind, owner));
+  return pod;
+}
+
 const api::OwnerReference* controller_of_kind(const api::ObjectMeta& object, const api::Resource& owner_kind) {
   const auto* reference = api::controller_of(object);
   if (!reference || reference->kind != owner_kind.kind) return nullptr;

@@ -36,6 +36,10 @@ inline api::ObjectReference reference_to(const api::Node& node) {
 // The metadata.ownerReferences entry for an object that `owner` creates or adopts.
 nlohmann::json controller_reference(const api::Resource& owner_kind, const api::ObjectMeta& owner);
 
+// The pod that `owner` makes of its template; the hub appends five random letters to the owner's name. Source:
+// GetPodFromTemplate in Kubernetes' controller_utils.
+nlohmann::json owned_pod(nlohmann::json pod_template, const api::Resource& owner_kind, const api::ObjectMeta& owner);
+
 // The reference to the controller of `object` if that controller is an `owner_kind`; otherwise null.
 const api::OwnerReference* controller_of_kind(const api::ObjectMeta& object, const api::Resource& owner_kind);
 

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "controller-manager/controllers/cronjob/reconciler.hpp"
+#include "controller-manager/controllers/daemonset/reconciler.hpp"
 #include "controller-manager/controllers/deployment/reconciler.hpp"
 #include "controller-manager/controllers/disruption/reconciler.hpp"
 #include "controller-manager/controllers/endpoints/reconciler.hpp"
@@ -22,6 +24,7 @@
 #include "controller-manager/controllers/root-ca-publisher/reconciler.hpp"
 #include "controller-manager/controllers/serviceaccount-token/reconciler.hpp"
 #include "controller-manager/controllers/serviceaccount/reconciler.hpp"
+#include "controller-manager/controllers/statefulset/reconciler.hpp"
 #include "controller-manager/controllers/storage-protection/reconciler.hpp"
 #include "controller-manager/controllers/taint-eviction/reconciler.hpp"
 #include "controller-manager/controllers/ttl-after-finished/reconciler.hpp"
@@ -37,6 +40,8 @@ std::unique_ptr<Controller> make(ControllerContext context) {
 }
 
 constexpr Registration kRegistrations[] = {
+    {"cronjob-controller", "cronjob", "cronjob", &make<CronJobs>},
+    {"daemonset-controller", "daemonset", "daemonset", &make<DaemonSets>},
     {"deployment-controller", "deployment", "deployment", &make<Deployments>},
     {"disruption-controller", "disruption", "disruption", &make<DisruptionController>},
     {"endpoints-controller", "endpoint", "endpoints", &make<ServiceEndpoints>},
@@ -52,10 +57,13 @@ constexpr Registration kRegistrations[] = {
     {"persistentvolumeclaim-protection-controller", "pvc-protection", "pvc-protection", &make_claim_protection},
     {"pod-garbage-collector-controller", "podgc", "pod-garbage-collector", &make<PodGarbageCollector>},
     {"replicaset-controller", "replicaset", "replicaset", &make<ReplicaSets>},
+    {"replicationcontroller-controller", "replicationcontroller", "replicationcontroller",
+     &make<ReplicationControllers>},
     {"resourcequota-controller", "resourcequota", "resourcequota", &make<ResourceQuotas>},
     {"root-ca-certificate-publisher-controller", "root-ca-cert-publisher", "root-ca-publisher", &make<RootCaPublisher>},
     {"serviceaccount-controller", "serviceaccount", "serviceaccount", &make<DefaultServiceAccounts>},
     {"serviceaccount-token-controller", "serviceaccount-token", "serviceaccount-token", &make<AccountTokens>},
+    {"statefulset-controller", "statefulset", "statefulset", &make<StatefulSets>},
     {"taint-eviction-controller", "", "taint-eviction", &make<TaintEviction>},
     {"ttl-after-finished-controller", "ttl-after-finished", "ttl-after-finished", &make<TtlAfterFinished>},
     {"ttl-controller", "ttl", "ttl", &make<NodeTtls>},

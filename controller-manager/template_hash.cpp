@@ -258,6 +258,14 @@ class Printer {
   std::string text_;
 };
 
+std::string hash_letters(std::uint32_t sum) {
+  std::string result;
+  for (char digit : std::to_string(sum)) {
+    result += api::kSuffixAlphabet[static_cast<unsigned char>(digit) % api::kSuffixAlphabet.size()];
+  }
+  return result;
+}
+
 }  // namespace
 
 std::string template_hash(const std::string& pod_template, std::optional<std::int64_t> collision_count) {
@@ -267,11 +275,19 @@ std::string template_hash(const std::string& pod_template, std::optional<std::in
   }
   std::uint32_t sum = 2166136261u;  // FNV-1a
   for (char c : text) sum = (sum ^ static_cast<unsigned char>(c)) * 16777619u;
-  std::string result;
-  for (char digit : std::to_string(sum)) {
-    result += api::kSuffixAlphabet[static_cast<unsigned char>(digit) % api::kSuffixAlphabet.size()];
+  return hash_letters(sum);
+}
+
+std::string revision_hash(const std::string& data, std::int64_t collision_count) {
+  std::uint32_t sum = 2166136261u;  // FNV-1
+  for (char c : data + std::to_string(collision_count)) {
+    // Go's JSON encoder escapes these characters.
+    bool is_escaped = c == '<' || c == '>' || c == '&';
+    for (char byte : is_escaped ? fmt::format("\\u{:04x}", int(c)) : std::string(1, c)) {
+      sum = (sum * 16777619u) ^ static_cast<unsigned char>(byte);
+    }
   }
-  return result;
+  return hash_letters(sum);
 }
 
 }  // namespace kubeloop::controller_manager

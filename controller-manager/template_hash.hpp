@@ -11,4 +11,7 @@ namespace kubeloop::controller_manager {
 // is that of the owner's status; it leads to another hash when the name is taken.
 std::string template_hash(const std::string& pod_template, std::optional<std::int64_t> collision_count);
 
+// StatefulSets hash the `data` of the ControllerRevision instead: compact JSON with sorted keys.
+std::string revision_hash(const std::string& data, std::int64_t collision_count);
+
 }  // namespace kubeloop::controller_manager

@@ -42,6 +42,12 @@ Monitors::Monitors(const ControllerContext& context, Handler handler)
   use_shared(shared.service_accounts, api::kServiceAccounts);
   use_shared(shared.replica_sets, api::kReplicaSets);
   use_shared(shared.deployments, api::kDeployments);
+  use_shared(shared.stateful_sets, api::kStatefulSets);
+  use_shared(shared.daemon_sets, api::kDaemonSets);
+  use_shared(shared.revisions, api::kControllerRevisions);
+  use_shared(shared.cron_jobs, api::kCronJobs);
+  use_shared(shared.replication_controllers, api::kReplicationControllers);
+  use_shared(shared.claims, api::kPersistentVolumeClaims);
   use_shared(shared.jobs, api::kJobs);
   use_shared(shared.services, api::kServices);
   use_shared(shared.endpoint_slices, api::kEndpointSlices);

@@ -79,25 +79,14 @@ Result<std::string> job_pod_body(const Assessment& a, std::optional<std::int64_t
   const api::Job& job = *a.job;
   json pattern = json::parse(job.spec.template_.text, nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
-  json metadata = json::object();
+  json pod = owned_pod(std::move(pattern), api::kJobs, job.metadata);
+  json& metadata = pod["metadata"];
   metadata["generateName"] = name_prefix(job, index);
-  json from = pattern.value("metadata", json::object());
-  for (const char* part : {"labels", "annotations", "finalizers"}) {
-    if (from.is_object() && from.contains(part) && !from[part].empty()) metadata[part] = from[part];
-  }
   auto& finalizers = metadata["finalizers"];
   if (!finalizers.is_array()) finalizers = json::array();
   if (std::ranges::find(finalizers, json(kTrackingFinalizer)) == finalizers.end())
     finalizers.push_back(kTrackingFinalizer);
-  metadata["ownerReferences"] = json::array();
-  metadata["ownerReferences"].push_back(controller_reference(api::kJobs, job.metadata));
-  json spec = pattern.value("spec", json::object());
-  if (index) add_index(a, *index, metadata, spec);
-  json pod = json::object();
-  pod["apiVersion"] = "v1";
-  pod["kind"] = "Pod";
-  pod["metadata"] = std::move(metadata);
-  pod["spec"] = std::move(spec);
+  if (index) add_index(a, *index, metadata, pod["spec"]);
   return api::json_text(pod);
 }
 

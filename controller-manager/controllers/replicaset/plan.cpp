@@ -19,8 +19,6 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t kLongestPodName = 253;
-
 // The conditions with ReplicaFailure added or removed; no value if they do not change. An existing failure keeps its
 // message.
 std::optional<std::vector<api::Condition>> plan_replica_failure(const api::ReplicaSet& set, std::int64_t active,
@@ -105,34 +103,21 @@ std::int64_t plan_replicas(const api::ReplicaSet& set, std::int64_t active) {
   return std::clamp(set.spec.replicas.value_or(1) - active, -kBurstReplicas, kBurstReplicas);
 }
 
-Result<std::string> pod_from_template(const api::ReplicaSet& set) {
+Result<std::string> pod_from_template(const api::ReplicaSet& set, const api::Resource& kind) {
   json pattern = json::parse(set.spec.template_.text, nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
-  json metadata = json::object();
-  metadata["generateName"] = set.metadata.name.size() < kLongestPodName ? set.metadata.name + "-" : set.metadata.name;
-  json old_metadata = pattern.value("metadata", json::object());
-  for (const char* part : {"labels", "annotations", "finalizers"}) {
-    if (!old_metadata.is_object()) break;
-    auto it = old_metadata.find(part);
-    if (it != old_metadata.end() && !it->empty()) metadata[part] = *it;
-  }
-  metadata["ownerReferences"] = json::array();
-  metadata["ownerReferences"].push_back(controller_reference(api::kReplicaSets, set.metadata));
-  json pod = json::object();
-  pod["apiVersion"] = "v1";
-  pod["kind"] = "Pod";
-  pod["metadata"] = std::move(metadata);
-  pod["spec"] = pattern.value("spec", json::object());
-  return api::json_text(pod);
+  return api::json_text(owned_pod(std::move(pattern), kind, set.metadata));
 }
 
 std::optional<std::string> plan_status(const api::ReplicaSet& set, const ReplicaCounts& counts, const Status* error,
-                                       WallTime now) {
+                                       WallTime now, const api::Resource& kind) {
   const auto& old = set.status;
+  bool has_terminating = kind.kind == api::kReplicaSets.kind;
   auto conditions = plan_replica_failure(set, counts.active, error, now);
   if (!conditions && old.replicas == counts.active && old.fullyLabeledReplicas == counts.fully_labeled &&
       old.readyReplicas == counts.ready && old.availableReplicas == counts.available &&
-      old.terminatingReplicas == counts.terminating && old.observedGeneration == set.metadata.generation) {
+      (!has_terminating || old.terminatingReplicas == counts.terminating) &&
+      old.observedGeneration == set.metadata.generation) {
     return std::nullopt;
   }
   json status = json::object();
@@ -140,7 +125,7 @@ std::optional<std::string> plan_status(const api::ReplicaSet& set, const Replica
   status["fullyLabeledReplicas"] = null_if_zero(counts.fully_labeled);
   status["readyReplicas"] = null_if_zero(counts.ready);
   status["availableReplicas"] = null_if_zero(counts.available);
-  status["terminatingReplicas"] = counts.terminating;
+  if (has_terminating) status["terminatingReplicas"] = counts.terminating;
   status["observedGeneration"] = null_if_zero(set.metadata.generation);
   if (conditions) status["conditions"] = conditions_json(*conditions);
   json patch = json::object();

@@ -24,12 +24,12 @@ std::int64_t plan_replicas(const api::ReplicaSet& set, std::int64_t active);
 
 // The pod to create; the hub appends five random letters to its name. Fails with 400 if the template is not a JSON
 // object.
-Result<std::string> pod_from_template(const api::ReplicaSet& set);
+Result<std::string> pod_from_template(const api::ReplicaSet& set, const api::Resource& kind = api::kReplicaSets);
 
 // The JSON merge patch for the status; no value if it is up to date. `counts` are from the beginning of the sync;
 // `error` is why it could not create or delete pods, null if there was no error.
 std::optional<std::string> plan_status(const api::ReplicaSet& set, const ReplicaCounts& counts, const Status* error,
-                                       WallTime now);
+                                       WallTime now, const api::Resource& kind = api::kReplicaSets);
 
 // Selects `count` pods to delete, in the order of deletion; returns all pods in the given order if there are not
 // more than that. Pods without a node are deleted first. The next criteria are: phase (Pending, Unknown, Running), not

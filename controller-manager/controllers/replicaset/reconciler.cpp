@@ -10,40 +10,57 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-api::ObjectReference reference_to_replica_set(const api::ReplicaSet& set) {
-  return reference_to(api::kReplicaSets, set.metadata);
+std::shared_ptr<const api::ReplicaSet> as_replica_set(const std::shared_ptr<const api::ReplicationController>& from) {
+  return from ? std::make_shared<const api::ReplicaSet>(from->as_replica_set()) : nullptr;
 }
 
 }  // namespace
 
-ReplicaSets::ReplicaSets(ControllerContext context)
+ReplicaSets::ReplicaSets(ControllerContext context, api::Resource kind)
     : context_(std::move(context)),
-      events_(context_.env.child("events"), context_.tasks, context_.client, "replicaset-controller", ""),
+      kind_(kind),
+      events_(context_.env.child("events"), context_.tasks, context_.client,
+              has_replica_sets() ? "replicaset-controller" : "replication-controller", ""),
       queue_(context_.env.child("queue")) {
-  context_.informers.replica_sets.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-    on_set_change(before, after, revision);
-  });
+  if (has_replica_sets()) {
+    context_.informers.replica_sets.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      on_set_change(before, after, revision);
+    });
+  } else {
+    context_.informers.replication_controllers.add_handler(
+        [this](const auto& before, const auto& after, std::uint64_t revision) {
+          on_set_change(as_replica_set(before), as_replica_set(after), revision);
+        });
+  }
   context_.informers.pods.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
     on_pod_change(before, after, revision);
   });
 }
 
 std::vector<std::pair<std::string, const client::WorkQueue*>> ReplicaSets::queues() const {
-  return {{"replicaset", &queue_}};
+  return {{has_replica_sets() ? "replicaset" : "replicationmanager", &queue_}};
 }
 
 awaitable<void> ReplicaSets::run() {
-  co_await context_.informers.replica_sets.wait_until_synced();
+  if (has_replica_sets()) co_await context_.informers.replica_sets.wait_until_synced();
   co_await context_.informers.pods.wait_until_synced();
-  for (int i = 1; i < context_.options.concurrent_replicaset_syncs; ++i) {
+  int workers =
+      has_replica_sets() ? context_.options.concurrent_replicaset_syncs : context_.options.concurrent_rc_syncs;
+  for (int i = 1; i < workers; ++i) {
     context_.tasks.spawn("replicaset worker", client::run_reconciler(context_.env, queue_, *this));
   }
   co_await client::run_reconciler(context_.env, queue_, *this);
 }
 
+ReplicaSets::SetPtr ReplicaSets::find_set(const std::string& key) const {
+  auto it = sets_.find(key);
+  return it == sets_.end() ? nullptr : it->second;
+}
+
 void ReplicaSets::on_set_change(const SetPtr& before, const SetPtr& after, client::Cause cause) {
   if (before && !after) forget(*before);
   if (after) {
+    sets_[client::key_of(*after)] = after;
     auto it = known_.find(after->metadata.uid);
     if (it != known_.end() && !it->second.tally.fits(*after)) known_.erase(it);
   }
@@ -52,6 +69,7 @@ void ReplicaSets::on_set_change(const SetPtr& before, const SetPtr& after, clien
 
 void ReplicaSets::forget(const api::ReplicaSet& set) {
   const auto& uid = set.metadata.uid;
+  sets_.erase(client::key_of(set));
   known_.erase(uid);
   expectations_.forget(uid);
   status_writes_.forget(uid);
@@ -62,8 +80,8 @@ void ReplicaSets::forget(const api::ReplicaSet& set) {
 }
 
 void ReplicaSets::on_pod_change(const PodPtr& before, const PodPtr& after, client::Cause cause) {
-  const auto* old_owner = before ? controller_of_kind(before->metadata, api::kReplicaSets) : nullptr;
-  const auto* owner = after ? controller_of_kind(after->metadata, api::kReplicaSets) : nullptr;
+  const auto* old_owner = before ? controller_of_kind(before->metadata, kind_) : nullptr;
+  const auto* owner = after ? controller_of_kind(after->metadata, kind_) : nullptr;
   if (owner && !after->metadata.deletionTimestamp.empty()) {
     expectations_.deletion_observed(owner->uid, after->metadata.uid);
   } else if (owner && !before) {
@@ -88,7 +106,7 @@ void ReplicaSets::on_owned_pod_change(const api::OwnerReference& owner, const Po
   if (it == known_.end()) {
     // Not counted yet: the set's first sync will do that.
     auto key = (after ? after : before)->metadata.namespace_ + "/" + owner.name;
-    auto set = context_.informers.replica_sets.find(key);
+    auto set = find_set(key);
     if (set && set->metadata.uid == owner.uid) queue_.add(key, cause);
     return;
   }
@@ -121,10 +139,10 @@ PodTally* ReplicaSets::tally_of(const api::ReplicaSet& set) {
 }
 
 awaitable<Result<client::ReconcileResult>> ReplicaSets::reconcile(std::string name, client::Cause cause) {
-  auto set = context_.informers.replica_sets.find(name);
+  auto set = find_set(name);
   if (!set) co_return client::ReconcileResult();
   const std::string& uid = set->metadata.uid;
-  if (!status_writes_.are_seen(uid, context_.informers.replica_sets.revision())) co_return client::ReconcileResult();
+  if (!status_writes_.are_seen(uid, set->metadata.revision())) co_return client::ReconcileResult();
   auto* tally = tally_of(*set);
   if (!tally) co_return client::ReconcileResult();
   bool is_deleting = !set->metadata.deletionTimestamp.empty();
@@ -170,13 +188,13 @@ awaitable<Result<void>> ReplicaSets::claim(SetPtr set, client::Cause cause) {
     if (!released && !error) error = std::move(released.error());
   }
   if (!to_adopt.empty()) {
-    auto allowed = co_await check_may_adopt(context_.client, api::kReplicaSets, set->metadata, cause);
+    auto allowed = co_await check_may_adopt(context_.client, kind_, set->metadata, cause);
     if (!allowed) co_return failure(std::move(allowed.error()));
   }
   for (const auto& key : to_adopt) {
     auto pod = context_.informers.pods.find(key);
     if (!pod || api::controller_of(pod->metadata)) continue;
-    auto adopted = co_await adopt(context_.client, api::kPods, pod->metadata, api::kReplicaSets, set->metadata, cause);
+    auto adopted = co_await adopt(context_.client, api::kPods, pod->metadata, kind_, set->metadata, cause);
     if (!adopted && !error) error = std::move(adopted.error());
   }
   if (error) co_return failure(std::move(*error));
@@ -191,7 +209,7 @@ awaitable<Result<void>> ReplicaSets::manage_replicas(SetPtr set, std::int64_t ac
 }
 
 awaitable<Result<void>> ReplicaSets::create_pods(SetPtr set, std::int64_t count, client::Cause cause) {
-  auto text = pod_from_template(*set);
+  auto text = pod_from_template(*set, kind_);
   if (!text) co_return failure(std::move(text.error()));
   auto body = std::make_shared<const std::string>(std::move(*text));
   auto outcome = std::make_shared<Outcome>();
@@ -215,16 +233,16 @@ awaitable<void> ReplicaSets::create_pod(SetPtr set, std::shared_ptr<const std::s
   if (created) {
     auto pod = api::decode_view<api::AnyObject>(*created);
     if (!pod) co_return;
-    events_.event(reference_to_replica_set(*set), "Normal", "SuccessfulCreate", "Created pod: " + pod->metadata.name,
-                  cause);
+    events_.event(reference_to(kind_, set->metadata), "Normal", "SuccessfulCreate",
+                  "Created pod: " + pod->metadata.name, cause);
     co_return;
   }
   ++outcome->failures;
   expectations_.creation_observed(set->metadata.uid);
   // The set is deleted together with its namespace.
   if (is_namespace_terminating(created.error()) || created.error().code == 404) co_return;
-  events_.event(reference_to_replica_set(*set), "Warning", "FailedCreate", "Error creating: " + created.error().message,
-                cause);
+  events_.event(reference_to(kind_, set->metadata), "Warning", "FailedCreate",
+                "Error creating: " + created.error().message, cause);
   if (!outcome->first_failure) outcome->first_failure = std::move(created.error());
 }
 
@@ -253,14 +271,14 @@ awaitable<void> ReplicaSets::delete_pod(SetPtr set, PodPtr pod, std::shared_ptr<
   client::DeleteOptions options(metadata.uid);
   auto removed = co_await context_.client.remove(api::kPods, metadata.namespace_, metadata.name, options.json(), cause);
   if (removed) {
-    events_.event(reference_to_replica_set(*set), "Normal", "SuccessfulDelete", "Deleted pod: " + pod->metadata.name,
-                  cause);
+    events_.event(reference_to(kind_, set->metadata), "Normal", "SuccessfulDelete",
+                  "Deleted pod: " + pod->metadata.name, cause);
     co_return;
   }
   expectations_.deletion_observed(set->metadata.uid, pod->metadata.uid);
   if (client::is_gone(removed.error())) co_return;
-  events_.event(reference_to_replica_set(*set), "Warning", "FailedDelete", "Error deleting: " + removed.error().message,
-                cause);
+  events_.event(reference_to(kind_, set->metadata), "Warning", "FailedDelete",
+                "Error deleting: " + removed.error().message, cause);
   ++outcome->failures;
   if (outcome->first_failure) co_return;
   outcome->first_failure = std::move(removed.error());
@@ -281,15 +299,15 @@ std::map<std::string, std::int64_t> ReplicaSets::neighbours_of(const api::Replic
 
 awaitable<Result<void>> ReplicaSets::write_status(SetPtr set, ReplicaCounts counts, std::optional<Status> error,
                                                   client::Cause cause) {
-  auto body = plan_status(*set, counts, error ? &*error : nullptr, context_.env.clock.wall());
+  auto body = plan_status(*set, counts, error ? &*error : nullptr, context_.env.clock.wall(), kind_);
   if (!body) co_return Result<void>();
-  auto written = co_await context_.client.patch(api::kReplicaSets, set->metadata.namespace_, set->metadata.name,
+  auto written = co_await context_.client.patch(kind_, set->metadata.namespace_, set->metadata.name,
                                                 client::PatchType::kMerge, std::move(*body), cause, "status");
   // 404: the set has been deleted.
   if (!written && written.error().code == 404) co_return Result<void>();
   if (!written) co_return failure(std::move(written.error()));
   // If the set was deleted meanwhile it has been forgotten, and must not be recorded again.
-  auto current = context_.informers.replica_sets.find(client::key_of(*set));
+  auto current = find_set(client::key_of(*set));
   if (current && current->metadata.uid == set->metadata.uid) status_writes_.record(set->metadata.uid, *written);
   co_return Result<void>();
 }

@@ -1,6 +1,6 @@
 // The ReplicaSet controller: keeps the wanted number of pods, adopts matching pods without a controller, and releases
-// its pods that no longer match. Expectations prevent it from creating too many pods when its watch is late. Source:
-// Kubernetes' replica_set controller.
+// its pods that no longer match. Expectations prevent it from creating too many pods when its watch is late. A second
+// instance does the same for ReplicationControllers. Source: Kubernetes' replica_set controller.
 #pragma once
 #include <map>
 #include <set>
@@ -14,9 +14,9 @@
 
 namespace kubeloop::controller_manager {
 
-class ReplicaSets final : public Controller, private client::Reconciler {
+class ReplicaSets : public Controller, private client::Reconciler {
  public:
-  explicit ReplicaSets(ControllerContext context);
+  explicit ReplicaSets(ControllerContext context, api::Resource kind = api::kReplicaSets);
 
   awaitable<void> run() override;
   std::vector<std::pair<std::string, const client::WorkQueue*>> queues() const override;
@@ -35,6 +35,8 @@ class ReplicaSets final : public Controller, private client::Reconciler {
     PodTally tally;
   };
 
+  bool has_replica_sets() const { return kind_.kind == api::kReplicaSets.kind; }
+  SetPtr find_set(const std::string& key) const;
   void on_set_change(const SetPtr& before, const SetPtr& after, client::Cause cause);
   void on_pod_change(const PodPtr& before, const PodPtr& after, client::Cause cause);
   void on_owned_pod_change(const api::OwnerReference& owner, const PodPtr& before, const PodPtr& after,
@@ -60,12 +62,19 @@ class ReplicaSets final : public Controller, private client::Reconciler {
   client::ReconcileResult plan_requeue(const std::string& uid) const;
 
   ControllerContext context_;
+  api::Resource kind_;
+  std::map<std::string, SetPtr> sets_;  // by "namespace/name"
   client::EventRecorder events_;
   client::WorkQueue queue_;
   Expectations expectations_;                                  // by uid
   OwnWrites status_writes_;                                    // by uid
   std::map<std::string, Known> known_;                         // by uid
   std::map<std::string, std::set<std::string>> by_namespace_;  // uids of the entries of known_
+};
+
+struct ReplicationControllers final : ReplicaSets {
+  explicit ReplicationControllers(ControllerContext context)
+      : ReplicaSets(std::move(context), api::kReplicationControllers) {}
 };
 
 }  // namespace kubeloop::controller_manager

@@ -1,0 +1,185 @@
+// Decides the next step of a CronJob: first its status must describe its Jobs, then it deletes the Jobs beyond the
+// history limits and starts the one that is due. Pure.
+#include <fmt/core.h>
+
+#include "controller-manager/controllers/cronjob/reconciler.hpp"
+#include "controller-manager/field_values.hpp"
+#include "controller-manager/references.hpp"
+#include "libs/api/cron_schedule.hpp"
+#include "libs/api/time.hpp"
+
+namespace kubeloop::controller_manager {
+namespace {
+
+using nlohmann::json;
+
+const std::string kScheduledAt = "batch.kubernetes.io/cronjob-scheduled-timestamp";
+constexpr std::int64_t kMostMissedTimes = 100;
+// Added to every wait, so that a timer that is a little early does not cause a sync in vain.
+constexpr Duration kTimerMargin = 100ms;
+
+// "Complete", "Failed", or "" while the Job runs.
+std::string ending_of(const api::Job& job) {
+  for (const auto& one : job.status.conditions) {
+    if ((one.type == "Complete" || one.type == "Failed") && one.status == "True") return one.type;
+  }
+  return "";
+}
+
+json cron_status_json(const api::CronJobStatus& status) {
+  json active;
+  for (const auto& job : status.active) {
+    active.push_back({{"apiVersion", job.apiVersion},
+                      {"kind", job.kind},
+                      {"namespace", job.namespace_},
+                      {"name", job.name},
+                      {"uid", job.uid},
+                      {"resourceVersion", job.resourceVersion}});
+  }
+  return {{"active", active},
+          {"lastScheduleTime", null_if_empty(status.lastScheduleTime)},
+          {"lastSuccessfulTime", null_if_empty(status.lastSuccessfulTime)}};
+}
+
+std::string local_time_text(WallTime time, const api::TimeZone& zone) {
+  auto offset = zone.offset_at(time), size = std::chrono::abs(offset);
+  std::string text = api::format_time(time + offset);
+  if (offset == 0min) return text;
+  text.pop_back();
+  return fmt::format("{}{}{:02}:{:02}", text, offset < 0min ? '-' : '+', size / 1h, size.count() % 60);
+}
+
+WorkloadWrite remove_scheduled_job(const api::Job& job) {
+  return WorkloadWrite::remove(api::kJobs, job.metadata).reported("Delete", "Deleted job {}", "Deleted job: ");
+}
+
+struct CronJobPlanner {
+  const api::CronJob& cron_job;
+  const OwnedIndex<api::Job>::Objects& jobs;
+  const WallTime now;
+  const api::CronJobSpec& spec = cron_job.spec;
+  const api::TimeZone zone = api::find_time_zone(spec.timeZone).value_or(api::TimeZone());
+  api::CronJobStatus status = cron_job.status;
+  SyncPlan plan{};
+
+  std::string job_name(WallTime time) const {
+    return fmt::format("{}-{}", cron_job.metadata.name, time.time_since_epoch() / 1min);
+  }
+  const api::Job* find_job(const std::string& name) const {
+    auto it = jobs.find(cron_job.metadata.namespace_ + "/" + name);
+    return it == jobs.end() ? nullptr : it->second.get();
+  }
+  std::int64_t history_limit(const std::string& ending) const {
+    return ending == "Complete" ? spec.successfulJobsHistoryLimit : spec.failedJobsHistoryLimit;
+  }
+
+  void forget_inactive_jobs() {
+    std::erase_if(status.active, [&](const api::ObjectReference& active) {
+      const auto* job = find_job(active.name);
+      if (!job || job->metadata.uid != active.uid) {
+        plan.events.push_back({"Normal", "MissingJob", "Active job went missing: " + active.name});
+        return true;
+      }
+      std::string ending = ending_of(*job);
+      if (!ending.empty() && history_limit(ending) > 0) {
+        plan.events.push_back(
+            {"Normal", "SawCompletedJob", "Saw completed job: " + active.name + ", condition: " + ending});
+      }
+      return !ending.empty();
+    });
+  }
+
+  // Times in a status are in UTC, so they can be compared as text.
+  void note_job(const api::Job& job) {
+    const auto& metadata = job.metadata;
+    auto time = api::parse_time(value_or_empty(metadata.annotations, kScheduledAt));
+    bool is_latest = time && metadata.name == job_name(*time) && api::format_time(*time) >= status.lastScheduleTime;
+    if (is_latest) status.lastScheduleTime = api::format_time(*time);
+    status.lastSuccessfulTime = std::max(status.lastSuccessfulTime, job.status.completionTime);
+    if (!ending_of(job).empty() || std::ranges::count(status.active, metadata.uid, &api::ObjectReference::uid) > 0)
+      return;
+    if (is_latest) {
+      status.active.push_back(reference_to(api::kJobs, metadata));
+      status.active.back().resourceVersion = metadata.resourceVersion;
+    } else {
+      plan.events.push_back(
+          {"Warning", "UnexpectedJob", "Saw a job that the controller did not create or forgot: " + metadata.name});
+    }
+  }
+
+  void shorten_history(const std::string& ending) {
+    std::multimap<std::string, const api::Job*> by_start;
+    for (const auto& [key, job] : in_namespace(jobs, cron_job.metadata.namespace_)) {
+      if (ending_of(*job) == ending && job->metadata.deletionTimestamp.empty())
+        by_start.emplace(job->status.startTime, job.get());
+    }
+    std::int64_t too_many = std::ssize(by_start) - history_limit(ending);
+    for (auto [start, job] : by_start) {
+      if (too_many-- > 0) plan.add(remove_scheduled_job(*job));
+    }
+  }
+
+  void follow(const api::CronSchedule& schedule) {
+    const auto& last = status.lastScheduleTime.empty() ? cron_job.metadata.creationTimestamp : status.lastScheduleTime;
+    WallTime since = std::max(api::parse_time(last).value_or(now), WallTime());
+    auto passed = api::last_scheduled_time(schedule, zone, since, now);
+    auto next = api::next_scheduled_time(schedule, zone, passed.value_or(since));
+    if (!next) {
+      plan.events.push_back(
+          {"Warning", "InvalidSchedule",
+           "invalid schedule: " + spec.schedule + " : time difference between two schedules is less than 1 second"});
+      return;
+    }
+    plan.requeue_within(*next - now + kTimerMargin);
+    if (spec.startingDeadlineSeconds && *spec.startingDeadlineSeconds <= (now - since) / 1s)
+      since = now - *spec.startingDeadlineSeconds * 1s;
+    if (!passed || *passed <= since) return;
+    if ((*passed - since) / (*next - *passed) >= kMostMissedTimes) {
+      plan.events.push_back(
+          {"Warning", "TooManyMissedTimes",
+           "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew"});
+    }
+    // Times within one minute ("@every 10s") share a name, and so a Job.
+    if (!find_job(job_name(*passed))) start(*passed);
+  }
+
+  void start(WallTime time) {
+    if (spec.concurrencyPolicy == "Forbid" && !status.active.empty()) {
+      plan.events.push_back({"Normal", "JobAlreadyActive",
+                             "Not starting job because prior execution is running and concurrency policy is Forbid"});
+      return;
+    }
+    WriteSequence& writes = plan.writes.emplace_back();
+    if (spec.concurrencyPolicy == "Replace") {
+      for (const auto& active : status.active) writes.push_back(remove_scheduled_job(*find_job(active.name)));
+      status.active.clear();
+    }
+    json job = object_from_template(api::kJobs, job_name(time), spec.jobTemplate);
+    job["metadata"]["annotations"][kScheduledAt] = local_time_text(time, zone);
+    job["metadata"]["ownerReferences"].push_back(controller_reference(api::kCronJobs, cron_job.metadata));
+    writes.push_back(
+        WorkloadWrite::create(api::kJobs, job).reported("Create", "Created job {}", "Error creating job: "));
+    // The next sync adds the Job to `active`. The time cannot wait for that: the Job may be gone by then.
+    status.lastScheduleTime = api::format_time(time);
+    writes.push_back(WorkloadWrite::patch_status(api::kCronJobs, cron_job.metadata, cron_status_json(status)));
+  }
+};
+
+}  // namespace
+
+SyncPlan plan_cron_job(const api::CronJob& cron_job, const OwnedIndex<api::Job>::Objects& jobs, WallTime now) {
+  CronJobPlanner planner{cron_job, jobs, now};
+  planner.forget_inactive_jobs();
+  for (const auto& [key, job] : in_namespace(jobs, cron_job.metadata.namespace_)) planner.note_job(*job);
+  if (json status = cron_status_json(planner.status); status != cron_status_json(cron_job.status)) {
+    planner.plan.status = std::move(status);
+  } else if (cron_job.metadata.deletionTimestamp.empty()) {
+    planner.shorten_history("Complete");
+    planner.shorten_history("Failed");
+    auto schedule = api::parse_cron_schedule(cron_job.spec.schedule);
+    if (schedule && !cron_job.spec.suspend) planner.follow(*schedule);
+  }
+  return std::move(planner.plan);
+}
+
+}  // namespace kubeloop::controller_manager

@@ -1,0 +1,179 @@
+// Compares the pods of a DaemonSet with the nodes, one node at a time.
+#include "controller-manager/controllers/daemonset/plan.hpp"
+
+#include <fmt/core.h>
+
+#include <set>
+
+#include "controller-manager/field_values.hpp"
+#include "controller-manager/template_hash.hpp"
+
+namespace kubeloop::controller_manager {
+namespace {
+
+constexpr std::size_t kMostDaemonsAtOnce = 250;
+constexpr Duration kFirstDaemonBackoff = 1s, kLongestDaemonBackoff = 15min;
+
+struct DaemonSetPlanner {
+  // A node with the set's pods on it.
+  struct Place {
+    bool exists = false, should_start = false, may_stay = false;
+    std::vector<const api::Pod*> pods;                       // bound ones first, then the oldest
+    const api::Pod *updated = nullptr, *outdated = nullptr;  // the pods that stay for now
+  };
+
+  const api::DaemonSet& set;
+  const DaemonPod wanted;
+  DaemonBackoffs& backoffs;
+  const WallTime now;
+  SyncPlan& plan;
+  const bool is_rolling = set.spec.updateStrategy.type == "RollingUpdate";
+  const api::RollingUpdate pace = set.spec.updateStrategy.rollingUpdate.value_or(api::RollingUpdate());
+  const bool surges = is_rolling && int_or_percent(pace.maxSurge, 1, true) > 0;
+  std::map<std::string, Place> places{};
+  api::DaemonSetStatus status{.observedGeneration = set.metadata.generation,
+                              .collisionCount = set.status.collisionCount};
+
+  bool is_available(const api::Pod* pod) { return pod && check_available(*pod, set.spec.minReadySeconds, now, plan); }
+  void create(const std::string& node) {
+    if (plan.writes.size() < kMostDaemonsAtOnce) plan.add(wanted.create_on(node));
+  }
+  void remove(const api::Pod* pod) {
+    plan.add(
+        WorkloadWrite::remove(api::kPods, pod->metadata).reported("Delete", "Deleted pod: {}", "Error deleting: "));
+  }
+
+  void find_places(const NodesByName& nodes, const OwnedPods::Pods& pods) {
+    for (const auto& [name, node] : nodes)
+      places[name] = {true, wanted.should_start_on(*node), wanted.may_stay_on(*node), {}};
+    for (const auto& [key, pod] : in_namespace(pods, set.metadata.namespace_)) {
+      if (!pod->is_terminal() || pod->metadata.deletionTimestamp.empty())
+        places[DaemonPod::node_of(*pod)].pods.push_back(pod.get());
+    }
+    places.erase("");
+    auto rank = [](const api::Pod* pod) {
+      return std::tuple(pod->spec.nodeName.empty(), pod->metadata.creationTimestamp, pod->metadata.name);
+    };
+    for (auto& [node, place] : places) std::ranges::sort(place.pods, {}, rank);
+  }
+
+  void write_status() {
+    for (const auto& [node, place] : places) {
+      status.desiredNumberScheduled += place.should_start;
+      if (place.pods.empty() || !place.exists) continue;
+      ++(place.should_start ? status.currentNumberScheduled : status.numberMisscheduled);
+      if (!place.should_start) continue;
+      status.numberReady += is_ready(*place.pods[0]);
+      status.numberAvailable += is_available(place.pods[0]);
+      status.updatedNumberScheduled += wanted.is_same_version(*place.pods[0]);
+    }
+    status.numberUnavailable = status.desiredNumberScheduled - status.numberAvailable;
+    if (status == set.status) return;
+    plan.status = {{"observedGeneration", status.observedGeneration},
+                   {"desiredNumberScheduled", status.desiredNumberScheduled},
+                   {"currentNumberScheduled", status.currentNumberScheduled},
+                   {"updatedNumberScheduled", status.updatedNumberScheduled},
+                   {"numberMisscheduled", status.numberMisscheduled},
+                   {"numberReady", status.numberReady},
+                   {"numberAvailable", status.numberAvailable},
+                   {"numberUnavailable", status.numberUnavailable}};
+  }
+
+  void remove_ended(const std::string& node, const api::Pod* pod) {
+    std::string which = fmt::format("daemon pod {} on node {}, will try to", client::key_of(*pod), node);
+    if (pod->status.phase == "Succeeded") {
+      plan.events.push_back({"Normal", "SucceededDaemonPod", "Found succeeded " + which + " delete it"});
+      return remove(pod);
+    }
+    auto& backoff = backoffs[node];
+    if (now < backoff.since + backoff.delay) return plan.requeue_within(backoff.since + backoff.delay - now);
+    backoff = {now, std::clamp(2 * backoff.delay, kFirstDaemonBackoff, kLongestDaemonBackoff)};
+    plan.events.push_back({"Warning", "FailedDaemonPod", "Found failed " + which + " kill it"});
+    remove(pod);
+  }
+
+  void remove_unwanted(const std::string& node, Place& place) {
+    for (const auto* pod : place.pods) {
+      // The pod garbage collector removes the pods that were bound to a deleted node.
+      if (!pod->metadata.deletionTimestamp.empty() || (!place.exists && !pod->spec.nodeName.empty())) continue;
+      auto& kept = wanted.is_same_version(*pod) ? place.updated : place.outdated;
+      if (place.may_stay && pod->is_terminal()) {
+        remove_ended(node, pod);
+      } else if (!place.may_stay || kept || (!surges && (place.updated || place.outdated))) {
+        remove(pod);
+      } else {
+        kept = pod;
+      }
+    }
+    if (place.updated && place.outdated && (is_available(place.updated) || !is_ready(*place.outdated)))
+      remove(place.outdated);
+  }
+
+  // Deletions come first, so that refused creations do not hold them up.
+  void settle_nodes() {
+    for (auto& [node, place] : places) remove_unwanted(node, place);
+    auto makes_way = [&](const api::Pod* pod) { return surges && is_terminating(*pod); };
+    for (const auto& [node, place] : places) {
+      if (place.should_start && std::ranges::all_of(place.pods, makes_way)) create(node);
+    }
+  }
+
+  // An outdated pod that is not available is replaced whatever the budget, because nothing is lost with it.
+  void update_pods() {
+    auto limit = int_or_percent(surges ? pace.maxSurge : pace.maxUnavailable, status.desiredNumberScheduled, true);
+    std::int64_t budget = std::max<std::int64_t>(1, limit.value_or(1));
+    for (const auto& [node, place] : places) {
+      bool is_down =
+          (place.should_start || !place.pods.empty()) && !is_available(place.updated) && !is_available(place.outdated);
+      budget -= surges ? place.updated && place.outdated : is_down && place.exists;
+    }
+    for (const auto& [node, place] : places) {
+      if (!place.outdated || place.updated) continue;
+      if (surges && !place.should_start) {
+        if (status.numberUnavailable == 0) remove(place.outdated);
+      } else if (!is_available(place.outdated) || budget-- > 0) {
+        surges ? create(node) : remove(place.outdated);
+      }
+    }
+  }
+
+  void shorten_history(const RevisionOwner& owner, std::string_view hash, const OwnedPods::Pods& pods) {
+    std::int64_t too_many = std::ssize(owner.history()) - 1 - set.spec.revisionHistoryLimit;
+    if (too_many <= 0) return;
+    std::set<std::string_view> used = {hash};
+    for (const auto& [key, pod] : pods) used.insert(value_or_empty(pod->metadata.labels, kRevisionLabel));
+    for (const auto* revision : owner.history()) {
+      const auto& metadata = revision->metadata;
+      if (used.contains(value_or_empty(metadata.labels, kRevisionLabel)) || too_many-- <= 0) continue;
+      if (metadata.deletionTimestamp.empty()) plan.add(WorkloadWrite::remove(api::kControllerRevisions, metadata));
+    }
+  }
+};
+
+}  // namespace
+
+SyncPlan plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& cluster, const NodesByName& nodes,
+                         DaemonBackoffs& backoffs, WallTime now) {
+  SyncPlan plan;
+  if (!set.metadata.deletionTimestamp.empty()) return plan;
+  RevisionOwner owner(api::kDaemonSets, set.metadata, cluster);
+  owner.plan_ownership(set.spec.selector, plan);
+  if (plan.changes_anything()) return plan;
+  auto new_hash = [&](const auto&) { return template_hash(set.spec.template_.text, set.status.collisionCount); };
+  const auto* revision =
+      owner.plan_revision(set.spec.template_, {kRevisionLabel, set.status.collisionCount.value_or(0), new_hash}, plan);
+  if (!revision) return plan;
+
+  std::erase_if(backoffs, [&](const auto& one) { return now - one.second.since > 2 * kLongestDaemonBackoff; });
+  auto hash = value_or_empty(revision->metadata.labels, kRevisionLabel);
+  const auto& pods = cluster.pods.of(set.metadata.uid);
+  DaemonSetPlanner planner{set, DaemonPod(set, hash), backoffs, now, plan};
+  planner.find_places(nodes, pods);
+  planner.write_status();
+  planner.settle_nodes();
+  if (plan.writes.empty() && planner.is_rolling) planner.update_pods();
+  planner.shorten_history(owner, hash, pods);
+  return plan;
+}
+
+}  // namespace kubeloop::controller_manager

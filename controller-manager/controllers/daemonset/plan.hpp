@@ -1,0 +1,42 @@
+// Decides the next step of a DaemonSet. First every node gets the one pod that it should have, or loses the pods that
+// it must not have. When that is settled, a rolling update replaces outdated pods within maxUnavailable or maxSurge.
+// Pure. Source: Kubernetes' daemon_controller and its update.go.
+#pragma once
+#include "controller-manager/workloads/revisions.hpp"
+#include "libs/api/views/node.hpp"
+
+namespace kubeloop::controller_manager {
+
+using NodesByName = std::map<std::string, std::shared_ptr<const api::Node>>;
+
+// Slows the replacement of failed pods on one node, whose kubelet may refuse every new one at once.
+struct DaemonBackoff {
+  WallTime since;
+  Duration delay{};
+};
+using DaemonBackoffs = std::map<std::string, DaemonBackoff>;  // by node
+
+// Updates `backoffs`, which the caller keeps for the set's next plan.
+SyncPlan plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& cluster, const NodesByName& nodes,
+                         DaemonBackoffs& backoffs, WallTime now);
+
+// The pod that a DaemonSet wants on its nodes (daemon_pod.cpp).
+class DaemonPod {
+ public:
+  DaemonPod(const api::DaemonSet& set, std::string_view hash);
+
+  // A NoSchedule taint keeps new pods away, but does not remove the one that is there.
+  bool should_start_on(const api::Node& node) const;
+  bool may_stay_on(const api::Node& node) const;
+  // The pod names its node by affinity, and the scheduler binds it.
+  WorkloadWrite create_on(const std::string& node) const;
+  bool is_same_version(const api::Pod& pod) const;
+  // The node to which the pod is bound or will be; "" if it names none.
+  static std::string node_of(const api::Pod& pod);
+
+ private:
+  nlohmann::json document_;
+  api::Pod view_;
+};
+
+}  // namespace kubeloop::controller_manager

@@ -1,0 +1,149 @@
+// Builds the pod and the claims of one ordinal. The controller never deletes a claim: it makes the set or the pod its
+// owner, and the garbage collector does the rest.
+#include "controller-manager/controllers/statefulset/member.hpp"
+
+#include <fmt/core.h>
+
+#include <charconv>
+
+#include "controller-manager/references.hpp"
+#include "controller-manager/workloads/revisions.hpp"
+
+namespace kubeloop::controller_manager {
+
+using nlohmann::json;
+
+std::optional<std::int64_t> ordinal_in(const api::StatefulSet& set, const std::string& pod_name) {
+  std::int64_t ordinal = 0;
+  std::from_chars(pod_name.data() + (pod_name.rfind('-') + 1), pod_name.data() + pod_name.size(), ordinal);
+  return pod_name == fmt::format("{}-{}", set.metadata.name, ordinal) ? std::optional(ordinal) : std::nullopt;
+}
+
+SetMember::SetMember(const api::StatefulSet& set, std::int64_t ordinal, const ClaimsByKey& claims, SyncPlan& plan)
+    : set_(set),
+      ordinal_(ordinal),
+      name_(fmt::format("{}-{}", set.metadata.name, ordinal)),
+      claims_(claims),
+      plan_(plan) {}
+
+void SetMember::create(json pod_template, const std::string& revision) {
+  json volumes = json::array();
+  for (const auto& from : set_.spec.volumeClaimTemplates) {
+    volumes.push_back({{"name", from.metadata.name}, {"persistentVolumeClaim", {{"claimName", claim_name(from)}}}});
+    const auto* claim = find_claim(from);
+    if (!claim) continue;
+    if (const auto* owner = controller_of_kind(*claim, api::kPods); owner && owner->name == name_) return;
+    if (claim->deletionTimestamp.empty()) continue;
+    plan_.events.push_back(
+        {"Warning", "FailedCreate", failure_text("Create") + "pvc " + claim->name + " is being deleted"});
+    return;
+  }
+  json pod = owned_pod(std::move(pod_template), api::kStatefulSets, set_.metadata);
+  for (auto& volume : pod["spec"]["volumes"]) {
+    auto replaces_it = [&](const auto& claim) { return volume.is_object() && volume["name"] == claim.metadata.name; };
+    if (std::ranges::none_of(set_.spec.volumeClaimTemplates, replaces_it)) volumes.push_back(std::move(volume));
+  }
+  pod["spec"]["volumes"] = std::move(volumes);
+  pod["spec"]["hostname"] = pod["metadata"]["name"] = name_;
+  pod["spec"]["subdomain"] = set_.spec.serviceName;
+  pod["metadata"]["labels"].update(identity());
+  pod["metadata"]["labels"][kRevisionLabel] = revision;
+  plan_.writes.push_back(missing_claims());
+  plan_.writes.back().push_back(reported("Create", WorkloadWrite::create(api::kPods, std::move(pod))));
+}
+
+void SetMember::create_claims() {
+  if (auto writes = missing_claims(); !writes.empty()) plan_.writes.push_back(std::move(writes));
+}
+
+void SetMember::repair(const api::Pod& pod) {
+  auto writes = change_claim_owners(pod, claim_owner(nullptr));
+  if (writes.empty() && std::ranges::includes(pod.metadata.labels, identity())) return;
+  json patch = {{"metadata", {{"labels", identity()}}}};
+  writes.push_back(reported("Update", WorkloadWrite::patch(api::kPods, pod.metadata, patch)));
+  plan_.writes.push_back(std::move(writes));
+}
+
+void SetMember::retire(const api::Pod& pod) {
+  auto writes = change_claim_owners(pod, claim_owner(&pod));
+  if (!writes.empty()) plan_.writes.push_back(std::move(writes));
+}
+
+void SetMember::remove(const api::Pod& pod) {
+  if (pod.metadata.deletionTimestamp.empty())
+    plan_.add(reported("Delete", WorkloadWrite::remove(api::kPods, pod.metadata)));
+}
+
+const api::ObjectMeta* SetMember::find_claim(const api::ObjectTemplate& from) const {
+  auto it = claims_.find(set_.metadata.namespace_ + "/" + claim_name(from));
+  return it == claims_.end() ? nullptr : &it->second->metadata;
+}
+
+api::StringMap SetMember::identity() const {
+  return {{"statefulset.kubernetes.io/pod-name", name_}, {"apps.kubernetes.io/pod-index", std::to_string(ordinal_)}};
+}
+
+std::string SetMember::failure_text(const std::string& action) const {
+  return fmt::format("{} Pod {} in StatefulSet {} failed error: ", action, name_, set_.metadata.name);
+}
+
+WorkloadWrite SetMember::reported(const std::string& action, WorkloadWrite write) const {
+  auto success = fmt::format("{} Pod {} in StatefulSet {} successful", action, name_, set_.metadata.name);
+  return std::move(write).reported(action, success, failure_text(action));
+}
+
+WriteSequence SetMember::missing_claims() const {
+  WriteSequence writes;
+  for (const auto& from : set_.spec.volumeClaimTemplates) {
+    if (find_claim(from)) continue;
+    std::string name = claim_name(from), pod = fmt::format("Pod {} in StatefulSet {}", name_, set_.metadata.name);
+    json claim = object_from_template(api::kPersistentVolumeClaims, name, from);
+    claim["metadata"]["labels"].update(set_.spec.selector.matchLabels);
+    claim["metadata"]["finalizers"] = from.metadata.finalizers;
+    if (json owner = claim_owner(nullptr); !owner.is_null()) claim["metadata"]["ownerReferences"].push_back(owner);
+    writes.push_back(WorkloadWrite::create(api::kPersistentVolumeClaims, std::move(claim))
+                         .reported("Create", fmt::format("Create Claim {} {} success", name, pod),
+                                   fmt::format("Create Claim {} for {} failed error: ", name, pod)));
+    writes.back().on_failure.push_back(
+        {"Warning", "FailedCreate", failure_text("Create") + "failed to create PVC " + name + ": "});
+  }
+  return writes;
+}
+
+// The owner reference that the claims should have, or null.
+json SetMember::claim_owner(const api::Pod* retiring) const {
+  const auto& policy = set_.spec.persistentVolumeClaimRetentionPolicy;
+  if (retiring && policy.whenScaled == "Delete") return controller_reference(api::kPods, retiring->metadata);
+  return policy.whenDeleted == "Delete" ? controller_reference(api::kStatefulSets, set_.metadata) : json();
+}
+
+WriteSequence SetMember::change_claim_owners(const api::Pod& pod, const json& owner) {
+  auto is_ours = [&](const api::OwnerReference& one) {
+    return one.uid == set_.metadata.uid || one.uid == pod.metadata.uid;
+  };
+  WriteSequence writes;
+  for (const auto& from : set_.spec.volumeClaimTemplates) {
+    const auto* claim = find_claim(from);
+    if (!claim) continue;
+    const auto* controller = api::controller_of(*claim);
+    std::string wanted = owner.is_null() ? "" : owner.value("uid", "");
+    if (controller && !is_ours(*controller) && !wanted.empty()) {
+      plan_.events.push_back({"Warning", "ConflictingController",
+                              fmt::format("PersistentVolumeClaim {} has a conflicting OwnerReference that acts as a "
+                                          "managing controller, the retention policy is ignored for this claim",
+                                          claim->name)});
+      wanted.clear();
+    }
+    json changes;
+    for (const auto& one : claim->ownerReferences) {
+      if (is_ours(one) && one.uid != wanted) changes.push_back({{"$patch", "delete"}, {"uid", one.uid}});
+    }
+    if (!wanted.empty() && (!controller || controller->uid != wanted)) changes.push_back(owner);
+    if (changes.empty()) continue;
+    writes.push_back(
+        WorkloadWrite::patch(api::kPersistentVolumeClaims, *claim, {{"metadata", {{"ownerReferences", changes}}}}));
+  }
+  return writes;
+}
+
+}  // namespace kubeloop::controller_manager

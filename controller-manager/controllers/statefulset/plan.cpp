@@ -1,0 +1,163 @@
+// Compares the pods of a StatefulSet with its range of ordinals and with its revisions.
+#include "controller-manager/controllers/statefulset/plan.hpp"
+
+#include <set>
+
+#include "controller-manager/field_values.hpp"
+#include "controller-manager/template_hash.hpp"
+#include "libs/api/codec/json_text.hpp"
+
+namespace kubeloop::controller_manager {
+namespace {
+
+constexpr std::size_t kMostMembersAtOnce = 500;
+
+struct StatefulSetPlanner {
+  const api::StatefulSet& set;
+  const PodsAndRevisions& cluster;
+  const ClaimsByKey& claims;
+  const WallTime now;
+  const RevisionOwner owner{api::kStatefulSets, set.metadata, cluster};
+  const std::int64_t first = set.spec.ordinals.start, end = first + set.spec.replicas;
+  const bool is_ordered = set.spec.podManagementPolicy != "Parallel";
+  const bool is_rolling = set.spec.updateStrategy.type == "RollingUpdate";
+  const api::RollingUpdate pace = set.spec.updateStrategy.rollingUpdate.value_or(api::RollingUpdate());
+  std::map<std::int64_t, const api::Pod*> members{}, surplus{};  // by ordinal
+  const api::ControllerRevision* current = nullptr;
+  api::StatefulSetStatus status = set.status;
+  SyncPlan plan{};
+
+  static std::string_view revision_of(const api::Pod& pod) {
+    return value_or_empty(pod.metadata.labels, kRevisionLabel);
+  }
+  SetMember member(std::int64_t ordinal) { return SetMember(set, ordinal, claims, plan); }
+  bool is_available(const api::Pod& pod) {
+    return pod.status.phase == "Running" && check_available(pod, set.spec.minReadySeconds, now, plan);
+  }
+  bool is_healthy(const api::Pod& pod) { return is_active(pod) && is_available(pod); }
+
+  // False if something must be written before the pods can be looked at.
+  bool find_revisions() {
+    owner.plan_ownership(set.spec.selector, plan, [&](const auto& pod) { return ordinal_in(set, pod).has_value(); });
+    if (plan.changes_anything()) return false;
+    auto hash = [&](const std::string& data) { return revision_hash(data, status.collisionCount); };
+    current =
+        owner.plan_revision(set.spec.template_, {"controller.kubernetes.io/hash", status.collisionCount, hash}, plan);
+    if (!current) return false;
+    status.updateRevision = current->metadata.name;
+    for (const auto* revision : owner.history()) {
+      if (revision->metadata.name == set.status.currentRevision) current = revision;
+    }
+    status.currentRevision = current->metadata.name;
+    return true;
+  }
+
+  void count_pods() {
+    status.replicas = status.readyReplicas = status.availableReplicas = status.currentReplicas =
+        status.updatedReplicas = 0;
+    for (const auto& [key, pod] : in_namespace(cluster.pods.of(set.metadata.uid), set.metadata.namespace_)) {
+      auto ordinal = ordinal_in(set, pod->metadata.name);
+      if (!ordinal) continue;
+      (*ordinal >= first && *ordinal < end ? members : surplus)[*ordinal] = pod.get();
+      ++status.replicas;
+      status.readyReplicas += pod->status.phase == "Running" && is_ready(*pod);
+      status.availableReplicas += is_available(*pod);
+      if (!pod->metadata.deletionTimestamp.empty()) continue;
+      status.currentReplicas += revision_of(*pod) == status.currentRevision;
+      status.updatedReplicas += revision_of(*pod) == status.updateRevision;
+    }
+  }
+
+  void create(std::int64_t ordinal) {
+    // A member that the update has not reached comes back with the old template.
+    std::int64_t held_back = set.spec.updateStrategy.rollingUpdate ? pace.partition : status.currentReplicas;
+    auto old = is_rolling && ordinal < first + held_back ? template_in(*current) : std::nullopt;
+    if (old) return member(ordinal).create(*old, status.currentRevision);
+    member(ordinal).create(api::parse_document(set.spec.template_.text), status.updateRevision);
+  }
+
+  // This step and the next return whether the one after them may begin.
+  bool start_members() {
+    for (std::int64_t ordinal = first; ordinal < end && plan.writes.size() < kMostMembersAtOnce; ++ordinal) {
+      const auto* pod = members.contains(ordinal) ? members[ordinal] : nullptr;
+      if (!pod) {
+        create(ordinal);
+      } else if (pod->is_terminal()) {
+        member(ordinal).remove(*pod);
+      } else {
+        if (pod->status.phase == "Pending") member(ordinal).create_claims();
+        member(ordinal).repair(*pod);
+      }
+      if (is_ordered && (!pod || !is_healthy(*pod))) return false;
+    }
+    return plan.writes.empty();
+  }
+
+  bool remove_surplus() {
+    for (auto [ordinal, pod] : surplus) member(ordinal).retire(*pod);
+    if (!plan.writes.empty()) return false;
+    auto unhealthy = std::ranges::count_if(surplus, [&](const auto& one) { return !is_healthy(*one.second); });
+    for (auto [ordinal, pod] : surplus | std::views::reverse) {
+      if (!is_ordered || is_healthy(*pod) || unhealthy == 1) member(ordinal).remove(*pod);
+      if (is_ordered) return false;
+    }
+    return true;
+  }
+
+  // The hub accepts maxUnavailable only with the feature gate MaxUnavailableStatefulSet. Then every unhealthy member
+  // uses up the budget; otherwise only those that the update has passed.
+  void update_members() {
+    auto limit = int_or_percent(pace.maxUnavailable, set.spec.replicas, false);
+    std::int64_t budget = std::max<std::int64_t>(1, limit.value_or(1)) - (set.spec.replicas - std::ssize(members));
+    if (limit) budget -= std::ranges::count_if(members, [&](const auto& one) { return !is_healthy(*one.second); });
+    for (auto [ordinal, pod] : members | std::views::reverse) {
+      if (ordinal < first + pace.partition) return;
+      bool is_outdated = revision_of(*pod) != status.updateRevision, is_counted = limit && !is_healthy(*pod);
+      if (is_outdated && (is_counted || budget > 0)) member(ordinal).remove(*pod);
+      if (!is_counted && (is_outdated || !is_healthy(*pod))) --budget;
+    }
+  }
+
+  void shorten_history() {
+    std::set<std::string_view> used = {status.currentRevision, status.updateRevision};
+    for (const auto& [key, pod] : cluster.pods.of(set.metadata.uid)) used.insert(revision_of(*pod));
+    std::int64_t room = set.spec.revisionHistoryLimit;
+    if (room < 0) return;
+    for (const auto* revision : owner.history() | std::views::reverse) {
+      if (used.contains(revision->metadata.name) || !revision->metadata.deletionTimestamp.empty()) continue;
+      if (--room < 0) plan.add(WorkloadWrite::remove(api::kControllerRevisions, revision->metadata));
+    }
+  }
+
+  void write_status() {
+    status.observedGeneration = set.metadata.generation;
+    if (is_rolling && std::min(status.updatedReplicas, status.readyReplicas) >= set.spec.replicas) {
+      status.currentRevision = status.updateRevision;
+      status.currentReplicas = status.updatedReplicas;
+    }
+    if (status == set.status) return;
+    plan.status = {{"observedGeneration", status.observedGeneration}, {"replicas", status.replicas},
+                   {"readyReplicas", status.readyReplicas},           {"availableReplicas", status.availableReplicas},
+                   {"currentReplicas", status.currentReplicas},       {"updatedReplicas", status.updatedReplicas},
+                   {"currentRevision", status.currentRevision},       {"updateRevision", status.updateRevision},
+                   {"collisionCount", status.collisionCount}};
+  }
+};
+
+}  // namespace
+
+SyncPlan plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& cluster, const ClaimsByKey& claims,
+                           WallTime now) {
+  StatefulSetPlanner planner{set, cluster, claims, now};
+  bool is_deleted = !set.metadata.deletionTimestamp.empty();
+  if (!is_deleted && !planner.find_revisions()) return std::move(planner.plan);
+  planner.count_pods();
+  if (!is_deleted) {
+    if (planner.start_members() && planner.remove_surplus() && planner.is_rolling) planner.update_members();
+    planner.shorten_history();
+  }
+  planner.write_status();
+  return std::move(planner.plan);
+}
+
+}  // namespace kubeloop::controller_manager
