@@ -30,6 +30,7 @@ struct HubOptions {
   // The tolerations that the admission plugin DefaultTolerationSeconds gives to pods.
   int not_ready_toleration_seconds = 300;
   int unreachable_toleration_seconds = 300;
+  std::vector<std::string> disabled_admission_plugins;
   std::string store_name;  // "SQLite" or "memory", for reports
   // Allows everything to requests without a client certificate (tests, `up --insecure`).
   bool is_insecure = false;
@@ -57,6 +58,9 @@ struct HubOptions {
   std::string advertise_address = "172.18.255.254";
   int secure_port = 6443;
 };
+
+// Takes the value of --disable-admission-plugins: "Priority,ServiceAccount". Returns why it is invalid, or "".
+std::string disable_admission_plugins(HubOptions& options, const std::string& names);
 
 class Hub {
  public:

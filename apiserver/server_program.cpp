@@ -63,6 +63,9 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--event-ttl", options.hub.event_ttl, "how long events are kept (1h0m0s)");
   line.add("--request-timeout", options.hub.request_timeout, "the time limit for requests other than watches (1m0s)");
   line.add("--etcd-compaction-interval", options.hub.compaction_interval, "how often old revisions are dropped (5m0s)");
+  auto disable = [&options](const std::string& names) { return disable_admission_plugins(options.hub, names); };
+  line.add_reader("--disable-admission-plugins", disable, "admission plugins that do not run, separated by commas")
+      .checked(disable, "NAME,...");
   line.add("--default-not-ready-toleration-seconds", options.hub.not_ready_toleration_seconds,
            "how long pods stay on a node that is not ready")
       .at_least(0)

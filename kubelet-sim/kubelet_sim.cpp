@@ -44,6 +44,12 @@ NodeProfile make_profile(std::string name, std::size_t number) {
   return profile;
 }
 
+bool wants_kubelet(const api::Node* node) {
+  if (!node) return false;
+  const auto wish = node->metadata.annotations.find(kKubeletAnnotation);
+  return wish == node->metadata.annotations.end() || wish->second != "none";
+}
+
 // Asks for a token of the pod's service account that is bound to the pod.
 awaitable<void> request_token(client::ApiClient client, api::Pod pod, api::TokenProjection token,
                               std::function<void(std::string)> done) {
@@ -111,13 +117,12 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   }
 
   Node& add_profile(NodeProfile profile) {
-    if (profile.address.empty()) profile.address = address_of(all_nodes.size() + 1);
+    auto& entry = all_nodes[profile.name];
+    if (profile.address.empty()) profile.address = entry ? entry->profile.address : address_of(all_nodes.size());
     profile.served_at = served_at;
     runtime.add_node(profile.name, profile.address);
-    auto node = std::make_unique<Node>();
-    node->profile = std::move(profile);
-    auto& entry = all_nodes[node->profile.name];
-    entry = std::move(node);
+    if (!entry) entry = std::make_unique<Node>();
+    entry->profile = std::move(profile);
     return *entry;
   }
   Node* find(std::string_view name) const {
@@ -131,21 +136,37 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     node.agent = std::make_shared<NodeAgent>(env.child(name), node.profile, timings, runtime, objects.objects(), client,
                                              node.last_seen);
     node.agent->report_to(tasks);
-    node.agent->start(runtime.has_snapshot());
-    if (is_synced) start_pods(node);
-  }
-  void start_pods(Node& node) {
-    auto object = nodes.find(node.profile.name);
-    if (object) node.agent->on_node(object);
+    node.agent->start(runtime.has_snapshot() || node.profile.is_adopted);
+    if (!is_synced) return;
     std::vector<NodePods::PodPtr> bound;
     for (const auto& [key, pod] : pods.objects()) {
       if (pod->spec.nodeName == node.profile.name) bound.push_back(pod);
     }
-    node.agent->pods().start(std::move(bound), node.agent->node());
-    for (const auto& [key, pod] : pods.objects()) {
-      if (pod->spec.nodeName == node.profile.name && is_mirror(*pod)) node.agent->on_pod(nullptr, pod, 0);
+    start_pods(node, bound);
+  }
+  void start_pods(Node& node, const std::vector<NodePods::PodPtr>& bound) {
+    auto object = nodes.find(node.profile.name);
+    if (object) node.agent->on_node(object);
+    node.agent->pods().start(bound, node.agent->node());
+    for (const auto& pod : bound) {
+      if (is_mirror(*pod)) node.agent->on_pod(nullptr, pod, 0);
     }
     pass_manifests(node);
+  }
+  // A Node that somebody else has created has a kubelet for as long as it exists and does not refuse one.
+  void adopt_or_release(const std::string& name, const api::Node* before, const api::Node* after) {
+    Node* node = find(name);
+    if (node && !node->profile.is_adopted) return;
+    if (!wants_kubelet(after)) return node ? stop(*node) : void();
+    if (!node && all_nodes.size() >= kMaxConfiguredNodes) {
+      return env.log.warning("node {} gets no kubelet: there are {} already", name, kMaxConfiguredNodes);
+    }
+    if (!wants_kubelet(before)) {
+      node = &add_profile(adopted_profile(*after));
+      if (is_running && !silent.contains(name)) start(*node);
+    } else if (!after->status.allocatable.empty()) {
+      node->profile.capacity = after->status.allocatable;
+    }
   }
   void pass_manifests(Node& node) {
     if (!node.agent || !is_synced) return;
@@ -227,7 +248,9 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       if (node && node->agent) node->agent->on_pod(before, after, revision);
     });
     nodes.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
-      auto* node = find((after ? after : before)->metadata.name);
+      const std::string& name = (after ? after : before)->metadata.name;
+      adopt_or_release(name, before.get(), after.get());
+      auto* node = find(name);
       if (!node) return;
       runtime.set_pod_cidr(node->profile.name, after ? after->spec.podCIDR : "");
       if (node->agent) node->agent->on_node(after);
@@ -247,8 +270,10 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     co_await state->traffic.wait_until_synced();
     if (state->runtime.has_snapshot()) co_await restore(state);
     state->is_synced = true;
+    std::map<std::string, std::vector<NodePods::PodPtr>> by_node;
+    for (const auto& [key, pod] : state->pods.objects()) by_node[pod->spec.nodeName].push_back(pod);
     for (auto& [name, node] : state->all_nodes) {
-      if (node->agent) state->start_pods(*node);
+      if (node->agent) state->start_pods(*node, by_node[name]);
     }
   }
 

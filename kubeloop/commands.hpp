@@ -15,6 +15,8 @@ std::string default_cluster();
 struct UpCommand {
   std::string name = default_cluster();
   std::optional<int> nodes;  // default 3
+  std::string cluster_file;
+  std::vector<std::string> without;  // components that are not started
   std::string data_dir;
   std::optional<std::string> store;  // default sqlite
   int port = -1;

@@ -47,7 +47,12 @@ void take_shuffle(RunCommand& run, const std::string& text) {
 void define_up(CommandLine& line, UpCommand& up) {
   auto command = line.add_command("up", "start a cluster, or the missing parts of a running one");
   command.add("--name", up.name, "name of the cluster").shows_default();
-  command.add("--nodes", up.nodes, "how many nodes to simulate").in_range(0, 5000);
+  auto nodes = command.add("--nodes", up.nodes, "how many nodes to simulate").in_range(0, 5000);
+  command.add("--config", up.cluster_file, "file that describes the cluster, like `cluster:` in a scenario")
+      .excludes(nodes);
+  command.add("--without", up.without, "do not start this component, so that yours can take its place")
+      .one_of({"scheduler", "controller-manager", "kubelet-sim"})
+      .repeatable();
   command.add("--data", up.data_dir, "directory for the data; `down` does not delete it");
   command.add("--store", up.store, "storage of the API server, instead of etcd")
       .one_of({"sqlite", "memory"})

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <set>
@@ -39,6 +40,41 @@ void print_next_commands(const UpCommand& command, const ClusterDirectory& direc
   fmt::print("curl {}{}/api/v1/namespaces/default/pods\n", identity, server_url(record));
 }
 
+Result<UpOptions> describe_cluster(const UpCommand& command) {
+  UpOptions options;
+  options.nodes = command.nodes;
+  if (!command.cluster_file.empty()) {
+    const auto scenario = load_cluster_file(command.cluster_file);
+    if (!scenario) return failure(scenario.error());
+    options = up_options_of(*scenario);
+  }
+  for (const auto& name : command.without) options.components[name].is_off = true;
+  return options;
+}
+
+Result<void> refuse_change(const std::string& cluster, const std::string& has) {
+  return failure(409, "Conflict",
+                 fmt::format("cluster \"{0}\" has {1}; run kubeloop down --name {0} first to create a different one",
+                             cluster, has));
+}
+
+// --config and --without cannot change a cluster that exists.
+Result<void> check_same_cluster(const ClusterDirectory& directory, const UpOptions& options) {
+  auto record = directory.read();
+  if (!record) return {};
+  if (!options.machines.empty() && read_file(directory.file(kMachinesFile)).value_or("") != options.machines) {
+    return refuse_change(record->name, "other nodes or behaviours");
+  }
+  for (const auto& [name, setup] : options.components) {
+    if (setup.is_off && !record->off.contains(name)) return refuse_change(record->name, "a " + name);
+    for (const auto& [flag, value] : setup.flags) {
+      const std::string word = "--" + flag + "=" + value;
+      if (std::ranges::count(record->flags[name], word) == 0) return refuse_change(record->name, "no " + word);
+    }
+  }
+  return {};
+}
+
 // The port at which the cluster serves Ingresses; "" if it serves nothing.
 std::string served_port(ClusterRecord record) {
   for (const auto& flag : record.flags["kubelet-sim"]) {
@@ -51,13 +87,11 @@ std::string served_port(ClusterRecord record) {
 Result<void> add_serving(const UpCommand& command, const ClusterDirectory& directory, UpOptions& options) {
   if (!command.serves && command.ingress_port == 0) return {};
   const auto port = std::to_string(command.ingress_port != 0 ? command.ingress_port : find_free_port());
-  options.components["kubelet-sim"].flags = {{"serve", port}};
+  options.components["kubelet-sim"].flags.emplace_back("serve", port);
   const auto record = directory.read();
   const auto served = record ? served_port(*record) : port;
   if (served == port || (!served.empty() && command.ingress_port == 0)) return {};
-  return failure(409, "Conflict",
-                 fmt::format("cluster \"{0}\" has {1}; run kubeloop down --name {0} first to create a different one",
-                             command.name, served.empty() ? "no --serve" : "--ingress-port " + served));
+  return refuse_change(command.name, served.empty() ? "no --serve" : "--ingress-port " + served);
 }
 
 awaitable<Result<void>> check_port_is_free(const Env& env, boost::asio::io_context& context, int port) {
@@ -99,6 +133,9 @@ awaitable<Result<void>> publish_context(const Env& env, UpCommand command, Clust
 
 awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand command, Terminal& terminal) {
   Instant began = env.clock.now();
+  auto described = describe_cluster(command);
+  if (!described) co_return terminal.fail(described.error());
+  UpOptions options = std::move(*described);
   auto directory = ClusterDirectory::of(command.name);
   if (directory && !directory->exists() && command.ingress_port != 0) {
     auto checked = co_await check_port_is_free(env, context, command.ingress_port);
@@ -114,13 +151,12 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   auto files = kubeconfig_files(command.kubeconfig);
   auto current_context = files ? check_kubeconfig(*files) : Result<std::string>(std::unexpected(files.error()));
   if (!current_context) co_return terminal.fail(current_context.error());
-  UpOptions options;
-  options.nodes = command.nodes;
   options.data_dir = command.data_dir;
   options.store = command.store;
   options.port = command.port;
   options.is_insecure = command.is_insecure;
   options.bin_dir = program_folder();
+  if (auto same = check_same_cluster(*directory, options); !same) co_return terminal.fail(same.error());
   if (auto added = add_serving(command, *directory, options); !added) co_return terminal.fail(added.error());
   Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
   auto record = co_await start_cluster(env, context, *directory, options, progress);

@@ -57,6 +57,7 @@ Situation take_situation(const simulator::Scenario& scenario, simulator::Virtual
   auto machines = simulator::machines_of(scenario);
   const auto* kubelets = cluster.kubelet_sim();
   for (const auto& name : kubelets ? kubelets->node_names() : std::vector<std::string>()) {
+    if (kubelets->find_node(name)->is_adopted) continue;
     if (std::ranges::count(machines.nodes, name, &kubelet_sim::NodeProfile::name) == 0)
       machines.nodes.emplace_back().name = name;
   }

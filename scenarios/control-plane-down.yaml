@@ -12,9 +12,6 @@ spec:
   times: [real, virtual]
   cluster: {nodes: 3}
   steps:
-  - wait: {object: node/node-1, condition: Ready, within: 30s}
-  - wait: {object: serviceaccount/default/default, within: 30s}
-  - barrier: {quiet: 500ms, within: 30s}
   - apply: {inline: {apiVersion: v1, kind: Pod, metadata: {name: before}, spec: {containers: [{name: app, image: nginx:1.27}]}}}
   - wait: {object: pod/default/before, condition: Ready, within: 30s}
   - component: {kill: scheduler}

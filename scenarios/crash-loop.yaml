@@ -15,9 +15,6 @@ spec:
     behaviours:
     - {image: "flaky:*", pull: 500ms, run: "1s exit 3 x2, forever"}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
-  - barrier: {quiet: 500ms, within: 60s}
   - apply:
       inline:
         apiVersion: v1

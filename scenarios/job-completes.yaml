@@ -11,9 +11,6 @@ spec:
   times: [real, virtual]
   cluster: {nodes: 3}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 3, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
-  - barrier: {quiet: 500ms, within: 60s}
   - apply:
       inline:
         apiVersion: batch/v1

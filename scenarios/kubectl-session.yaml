@@ -20,7 +20,6 @@ spec:
       command: [kubectl, get, nodes, --label-columns, topology.kubernetes.io/zone, --no-headers]
       within: 30s
       stdout: {matches: "worker-2 +Ready .* b\n"}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - exec:
       command: [kubectl, create, --filename, "-"]
       stdin: |

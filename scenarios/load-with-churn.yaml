@@ -39,9 +39,6 @@ spec:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 4, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
-  - barrier: {quiet: 500ms, within: 60s}
   - create: {template: web, name: web, set: {spec.replicas: 3}}
   - load: {template: job, rate: 2/s, distribution: poisson, for: 20s, lifetime: 6s±3s, background: true}
   - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 60s}

@@ -12,9 +12,6 @@ spec:
   times: [real, virtual]
   cluster: {nodes: 3}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 3, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
-  - barrier: {quiet: 500ms, within: 60s}
   - apply: {inline: {apiVersion: v1, kind: Namespace, metadata: {name: team}}}
   - wait: {object: serviceaccount/team/default, within: 30s}
   - wait: {object: configmap/team/kube-root-ca.crt, within: 30s}

@@ -18,11 +18,6 @@ spec:
       default-unreachable-toleration-seconds: 3s
       default-not-ready-toleration-seconds: 3s
   steps:
-  - wait: {object: node/node-1, condition: Ready, within: 30s}
-  - wait: {object: node/node-2, condition: Ready, within: 30s}
-  - wait: {object: node/node-3, condition: Ready, within: 30s}
-  - wait: {object: serviceaccount/default/default, within: 30s}
-  - barrier: {quiet: 500ms, within: 30s}
   - apply:
       inline:
         apiVersion: v1

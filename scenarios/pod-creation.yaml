@@ -11,11 +11,6 @@ spec:
   times: [real, virtual]
   cluster: {nodes: 3}
   steps:
-  - wait: {object: node/node-1, condition: Ready, within: 30s}
-  - wait: {object: node/node-2, condition: Ready, within: 30s}
-  - wait: {object: node/node-3, condition: Ready, within: 30s}
-  - wait: {object: serviceaccount/default/default, within: 30s}
-  - barrier: {quiet: 500ms, within: 30s}
   - apply: {file: web.yaml}
   - wait: {object: pod/default/web, condition: Ready, within: 30s}
   - assert: {object: pod/default/web, matches: {status: {phase: Running}}}

@@ -11,11 +11,6 @@ spec:
   times: [real, virtual]
   cluster: {nodes: 3}
   steps:
-  - wait: {object: node/node-1, condition: Ready, within: 30s}
-  - wait: {object: node/node-2, condition: Ready, within: 30s}
-  - wait: {object: node/node-3, condition: Ready, within: 30s}
-  - wait: {object: serviceaccount/default/default, within: 30s}
-  - barrier: {quiet: 500ms, within: 30s}
   - apply:
       inline:
       - {apiVersion: v1, kind: Pod, metadata: {name: big-1}, spec: {containers: [{name: app, image: nginx:1.27, resources: {requests: {cpu: "3"}}}]}}

@@ -11,8 +11,6 @@ spec:
   times: [real, virtual]
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply:
       inline:
       - apiVersion: v1

@@ -20,10 +20,7 @@ spec:
       default-unreachable-toleration-seconds: 3s
       default-not-ready-toleration-seconds: 3s
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 6, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - assert: {objects: nodes, selector: topology.kubernetes.io/zone=b, count: 2}
-  - barrier: {quiet: 500ms, within: 60s}
   - apply:
       inline:
         apiVersion: apps/v1

@@ -185,6 +185,7 @@ void Scheduler::attempt(QueuedPtr queued) {
   Rng rng = env_.rng.fork(fmt::format("{}#{}", pod.key, queued->attempts));
   Verdict verdict = schedule_pod(profile_, cache_.snapshot(&queue_.nominator()), pod, rng, next_start_);
   next_start_ = verdict.next_start;
+  if (options_.on_decision) options_.on_decision(pod, verdict);
   spawn_note(post_note(explain(pod, queued->attempts, verdict), cause));
   if (verdict.outcome == Verdict::Outcome::kScheduled) {
     assume_and_bind(std::move(queued), std::move(verdict), cause);

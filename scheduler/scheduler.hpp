@@ -2,6 +2,7 @@
 // be killed and restarted at any moment, because cache and queue are rebuilt from the API server. With leader election
 // it watches immediately but schedules only while it leads. Owns all its coroutines.
 #pragma once
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -30,6 +31,7 @@ struct SchedulerOptions {
   // either limit is reached, no further pod is scheduled until a request has finished.
   std::size_t max_writes = 500;
   std::size_t max_notes = 500;
+  std::function<void(const PodInfo&, const Verdict&)> on_decision;  // may be null
 };
 
 // Uses the same lease name as kube-scheduler. The caller must set `identity`.

@@ -1,7 +1,10 @@
 // Lists the admission plugins in the order in which they run, and runs them for each write.
 #include "apiserver/admission/chain.hpp"
 
+#include <algorithm>
+
 #include "libs/api/status.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -65,13 +68,14 @@ const std::vector<Mutation>& mutations() {
   return kMutations;
 }
 
-}  // namespace
-
-namespace {
+bool is_plugin_disabled(const HubPtr& hub, const AdmissionPlugin& plugin) {
+  return std::ranges::count(hub->options.disabled_admission_plugins, plugin.name()) > 0;
+}
 
 Result<void> run_mutating_plugins(const HubPtr& hub, const RequestPtr& ctx, AdmissionAttributes& attributes) {
   AdmissionContext context(hub->objects, hub->names, hub->options);
   for (const auto& [plugin, stage] : mutations()) {
+    if (is_plugin_disabled(hub, *plugin)) continue;
     StageTimer timer(hub->flow, *ctx, stage.c_str());
     if (auto ok = plugin->mutate(attributes, context); !ok) return ok;
   }
@@ -81,12 +85,23 @@ Result<void> run_mutating_plugins(const HubPtr& hub, const RequestPtr& ctx, Admi
 Result<void> run_validating_plugins(const HubPtr& hub, const AdmissionAttributes& attributes) {
   AdmissionContext context(hub->objects, hub->names, hub->options);
   for (const auto& plugin : admission_plugins()) {
+    if (is_plugin_disabled(hub, *plugin)) continue;
     if (auto ok = plugin->validate(attributes, context); !ok) return ok;
   }
   return {};
 }
 
 }  // namespace
+
+std::string disable_admission_plugins(HubOptions& options, const std::string& names) {
+  for (const auto name : split(names, ',')) {
+    if (std::ranges::count(admission_plugins(), name, &AdmissionPlugin::name) == 0) {
+      return "\"" + std::string(name) + "\" is not an admission plugin";
+    }
+    options.disabled_admission_plugins.emplace_back(name);
+  }
+  return "";
+}
 
 awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, AdmissionAttributes* attributes) {
   auto outcome = run_mutating_plugins(hub, ctx, *attributes);

@@ -77,17 +77,19 @@ awaitable<void> NodeAgent::register_node() {
 
 awaitable<bool> NodeAgent::try_register() {
   const auto& name = context_.profile.name;
-  auto& clock = context_.env.clock;
-  std::string body = node_object(context_.profile, context_.runtime.images(name), clock.now(), clock.wall());
-  auto created = co_await context_.client.create(api::kNodes, "", std::move(body), client::Cause());
-  if (created) {
-    reported_facts_ = node_facts(context_.profile, context_.runtime.images(name), clock.now());
-    update_node(*created);
-    co_return true;
-  }
-  if (created.error().code != 409) {
-    context_.env.log.warning("cannot register node {}: {}", name, created.error().message);
-    co_return false;
+  if (!context_.profile.is_adopted) {
+    auto& clock = context_.env.clock;
+    std::string body = node_object(context_.profile, context_.runtime.images(name), clock.now(), clock.wall());
+    auto created = co_await context_.client.create(api::kNodes, "", std::move(body), client::Cause());
+    if (created) {
+      reported_facts_ = node_facts(context_.profile, context_.runtime.images(name), clock.now());
+      update_node(*created);
+      co_return true;
+    }
+    if (created.error().code != 409) {
+      context_.env.log.warning("cannot register node {}: {}", name, created.error().message);
+      co_return false;
+    }
   }
   auto found = co_await context_.client.get(api::kNodes, "", name, client::Cause());
   if (!found) co_return false;

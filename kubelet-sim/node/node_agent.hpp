@@ -21,7 +21,7 @@ class NodeAgent {
             const ReferencedObjects& objects, const client::ApiClient& process_client, NodePods::LastSeen& last_seen);
 
   // Starts registration, lease and status. Pods follow with pods().start().
-  // `is_resumed`: it takes over from a kubelet in virtual time, so no event says that it starts.
+  // `is_resumed`: it takes over from another kubelet, so no event says that it starts.
   void start(bool is_resumed);
   void stop() { context_.tasks.stop(); }
   // If one of its tasks fails, `parent` fails too.

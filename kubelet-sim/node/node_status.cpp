@@ -89,7 +89,10 @@ json facts_json(const NodeProfile& profile, const std::map<std::string, CachedIm
   }
   facts["runtimeHandlers"] = std::move(handlers);
   facts["features"]["supplementalGroupsPolicy"] = true;
-  return facts;
+  if (!profile.is_adopted) return facts;
+  json missing = json::object();
+  for (const auto& name : profile.missing_facts) missing[name] = std::move(facts[name]);
+  return missing;
 }
 
 json node_condition_json(const api::Condition& from) {
@@ -111,7 +114,27 @@ json conditions_json(const std::vector<api::Condition>& conditions) {
 
 }  // namespace
 
+NodeProfile adopted_profile(const api::Node& node) {
+  NodeProfile profile;
+  profile.name = node.metadata.name;
+  profile.is_adopted = true;
+  if (node.status.allocatable.empty()) {
+    profile.missing_facts = {"capacity", "allocatable", "nodeInfo"};
+  } else {
+    profile.capacity = node.status.allocatable;
+  }
+  const auto internal = std::ranges::find(node.status.addresses, "InternalIP", &api::NodeAddress::type);
+  if (internal == node.status.addresses.end()) {
+    profile.missing_facts.emplace_back("addresses");
+  } else {
+    profile.address = internal->address;
+  }
+  profile.missing_facts.emplace_back("daemonEndpoints");
+  return profile;
+}
+
 api::StringMap node_labels(const NodeProfile& profile) {
+  if (profile.is_adopted) return {};
   api::StringMap labels = {{"beta.kubernetes.io/arch", "amd64"},
                            {"beta.kubernetes.io/os", "linux"},
                            {"kubernetes.io/arch", "amd64"},

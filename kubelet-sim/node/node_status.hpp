@@ -18,7 +18,7 @@ namespace kubeloop::kubelet_sim {
 inline constexpr const char* kKubeletVersion = "v1.35.0+kubeloop";
 inline constexpr const char* kContainerdVersion = "2.1.4";
 
-// Fixed for the lifetime of the process.
+// The machine of a node.
 struct NodeProfile {
   std::string name;
   std::string address;  // InternalIP; if empty, derived from the position in the list of nodes
@@ -27,7 +27,17 @@ struct NodeProfile {
   std::string served_at;           // "127.0.0.1:PORT": where its kubelet answers; "" = nowhere
   api::StringMap labels;           // in addition to those that every kubelet sets
   std::vector<api::Taint> taints;  // set at registration
+  // Somebody else has created its Node. The kubelet leaves labels and images as they are, and of the rest of the status
+  // reports only `missing_facts`.
+  bool is_adopted = false;
+  std::vector<std::string> missing_facts;
 };
+
+// A Node with this annotation and the value "none" is not adopted.
+inline constexpr const char* kKubeletAnnotation = "kubeloop.dev/kubelet";
+
+// The machine that a Node describes.
+NodeProfile adopted_profile(const api::Node& node);
 
 // The labels that every kubelet sets, and those of the profile.
 api::StringMap node_labels(const NodeProfile& profile);

@@ -6,7 +6,6 @@ metadata:
 spec:
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: store}}
   - wait: {object: serviceaccount/store/default, within: 60s}    # no pod is admitted before it exists
   - apply:

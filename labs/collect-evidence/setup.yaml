@@ -8,7 +8,6 @@ spec:
     nodes: 1
     behaviours: [{image: "acme/worker-{{busy}}:*", cpu: 740m}]
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
   - wait: {object: serviceaccount/{{ns}}/default, within: 60s}
   - apply:

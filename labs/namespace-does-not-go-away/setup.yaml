@@ -6,7 +6,6 @@ metadata:
 spec:
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
   - wait: {object: serviceaccount/{{ns}}/default, within: 60s}
   - apply:

@@ -9,7 +9,6 @@ spec:
     - {name: general, count: 1, capacity: {cpu: 2}}
     - {name: big, count: 1, capacity: {cpu: 16}, labels: {size: big}, taints: [{key: team, value: {{ns}}, effect: NoSchedule}]}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: {$none: {key: node.kubernetes.io/not-ready}}}}, count: 2, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
   - wait: {object: serviceaccount/{{ns}}/default, within: 60s}
   - apply:

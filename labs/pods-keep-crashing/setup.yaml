@@ -8,7 +8,6 @@ spec:
     nodes: 1
     behaviours: [{image: "acme/{{app}}:*", memory: {{need}}Mi}]
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
   - wait: {object: serviceaccount/{{ns}}/default, within: 60s}
   - apply:

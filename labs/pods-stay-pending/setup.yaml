@@ -9,7 +9,6 @@ spec:
     - {name: general, count: 1, labels: {disk: hdd}}
     - {name: fast, count: 1, labels: {disk: ssd}}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 2, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
   - wait: {object: serviceaccount/{{ns}}/default, within: 60s}
   - apply:

@@ -6,8 +6,6 @@ metadata:
 spec:
   cluster: {nodes: 2}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 2, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - name: The pod is created
     apply:
       apiVersion: v1

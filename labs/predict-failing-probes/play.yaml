@@ -6,8 +6,6 @@ metadata:
 spec:
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - name: The pod and its Service are created
     apply:
       inline:

@@ -7,7 +7,6 @@ spec:
   cluster:
     nodePools: [{name: worker, count: 1, capacity: {cpu: 2}}]
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
   - wait: {object: serviceaccount/{{ns}}/default, within: 60s}
   - apply:

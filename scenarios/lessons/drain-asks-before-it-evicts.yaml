@@ -12,8 +12,6 @@ spec:
   times: [virtual]
   cluster: {nodes: 2}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 2, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply:
       inline:
       - apiVersion: apps/v1

@@ -11,8 +11,6 @@ spec:
   times: [virtual]
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}
   - apply: {apiVersion: v1, kind: Pod, metadata: {name: crashes}, spec: {containers: [{name: app, image: "busybox:1.36", command: ["false"]}]}}
   - wait: {object: pod/default/web, condition: Ready, within: 30s}

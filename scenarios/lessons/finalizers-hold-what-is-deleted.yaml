@@ -21,8 +21,6 @@ spec:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: team}}
   - apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: held, namespace: team, finalizers: [example.com/backup]}}
   - delete: {object: configmap/team/held}

@@ -12,8 +12,6 @@ spec:
   times: [virtual]
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: nginx, image: "nginx:1.72"}]}}
   - always: {say: it stays the same pod, object: pod/default/web, unchanged: [metadata.uid]}
   - wait: {object: pod/default/web, shows: {STATUS: ErrImagePull, READY: 0/1}, within: 60s}

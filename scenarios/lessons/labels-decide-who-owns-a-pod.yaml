@@ -12,8 +12,6 @@ spec:
   times: [virtual]
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {apiVersion: v1, kind: Pod, metadata: {name: web-mine, labels: {app: web}}, spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}
   - wait: {object: pod/default/web-mine, condition: Ready, within: 30s}
   - apply:

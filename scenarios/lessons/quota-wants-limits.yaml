@@ -12,8 +12,6 @@ spec:
   times: [virtual]
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {apiVersion: v1, kind: ResourceQuota, metadata: {name: team}, spec: {hard: {limits.cpu: "2"}}}
   - wait: {object: resourcequota/default/team, matches: {status: {used: {limits.cpu: "0"}}}, within: 30s}
   - apply: {apiVersion: v1, kind: Pod, metadata: {name: alone}, spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}

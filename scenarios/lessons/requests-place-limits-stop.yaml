@@ -13,8 +13,6 @@ spec:
   times: [virtual]
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply:
       inline:
       - {apiVersion: v1, kind: Pod, metadata: {name: big-limit}, spec: {containers: [{name: app, image: "nginx:1.27", resources: {requests: {cpu: 100m}, limits: {cpu: "1000"}}}]}}

@@ -21,8 +21,6 @@ spec:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.26"}]}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 3, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - create: {template: web, name: three, count: 1, set: {spec.replicas: 3, spec.selector.matchLabels.app: three, spec.template.metadata.labels.app: three}}
   - create: {template: web, name: four, count: 1, set: {spec.replicas: 4, spec.selector.matchLabels.app: four, spec.template.metadata.labels.app: four}}
   - create: {template: web, name: ten, count: 1, set: {spec.replicas: 10, spec.selector.matchLabels.app: ten, spec.template.metadata.labels.app: ten}}

@@ -13,8 +13,6 @@ spec:
   times: [virtual]
   cluster: {nodes: 3}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 3, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply:
       apiVersion: apps/v1
       kind: Deployment

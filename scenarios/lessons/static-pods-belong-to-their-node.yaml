@@ -11,8 +11,6 @@ spec:
   times: [virtual, real]
   cluster: {nodes: 2}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 2, within: 60s}
-  - barrier: {quiet: 500ms, within: 60s}
   - name: a file appears in /etc/kubernetes/manifests of node-1
     apply:
       inline:

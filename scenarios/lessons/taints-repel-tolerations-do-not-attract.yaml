@@ -19,8 +19,6 @@ spec:
       metadata: {labels: {app: tolerant}}
       spec: {tolerations: [{key: repair, operator: Exists}], containers: [{name: app, image: "nginx:1.27"}]}
   steps:
-  - wait: {objects: nodes, condition: Ready, matches: {spec: {taints: null}}, count: 2, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply:
       inline:
       - {apiVersion: v1, kind: Pod, metadata: {name: plain}, spec: {nodeSelector: {kubernetes.io/hostname: node-1}, containers: [{name: app, image: "nginx:1.27"}]}}

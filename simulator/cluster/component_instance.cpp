@@ -21,6 +21,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
   http::Transport& hub = *links.transport;
   if (name == "scheduler") {
     scheduler::SchedulerOptions chosen;
+    chosen.on_decision = options.on_decision;
     chosen.election = scheduler::default_election();
     chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_scheduler_flags(options.flags_of(name), chosen.election);

@@ -93,6 +93,7 @@ const Setters<apiserver::HubOptions>& hub_setters() {
   static const Setters<Options> kSetters = {
       {"default-not-ready-toleration-seconds", number(&Options::not_ready_toleration_seconds, 0, INT32_MAX)},
       {"default-unreachable-toleration-seconds", number(&Options::unreachable_toleration_seconds, 0, INT32_MAX)},
+      {"disable-admission-plugins", apiserver::disable_admission_plugins},
       {"etcd-compaction-interval", duration(&Options::compaction_interval)},
       {"event-ttl", duration(&Options::event_ttl)},
       {"request-timeout", duration(&Options::request_timeout)}};

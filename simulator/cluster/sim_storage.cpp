@@ -149,6 +149,15 @@ Result<std::unique_ptr<Disk>> SimStorage::open_medium(DiskContents& contents) {
   return std::unique_ptr<Disk>(std::move(*disk));
 }
 
+Result<void> SimStorage::fill(std::vector<Change> objects) {
+  if (objects.empty()) return {};
+  DiskContents contents;
+  auto medium = open_medium(contents);
+  if (!medium) return failure(medium.error());
+  if (auto written = (*medium)->append(objects); !written) return failure(written.error());
+  return {};
+}
+
 Result<std::unique_ptr<apiserver::LogStore>> SimStorage::open() {
   DiskContents contents;
   auto medium = open_medium(contents);

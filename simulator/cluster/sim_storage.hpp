@@ -24,6 +24,8 @@ class SimStorage {
   SimStorage(const Env& env, Medium medium, Observer* observer, std::function<void()> on_power_cut);
   ~SimStorage();
 
+  // Writes the first objects, before any store is open.
+  Result<void> fill(std::vector<apiserver::Change> objects);
   // Opens a store on the durable contents. The previous store must be destroyed. Fails when the disk cannot be read.
   Result<std::unique_ptr<apiserver::LogStore>> open();
   // Simulates the sudden death of the process: from now on nothing is written. Call it before the store is destroyed.

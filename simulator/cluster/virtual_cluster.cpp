@@ -253,6 +253,7 @@ VirtualCluster::VirtualCluster(SimLoop& loop, Env env, VirtualClusterOptions opt
 VirtualCluster::~VirtualCluster() = default;
 
 awaitable<Result<void>> VirtualCluster::start() {
+  if (auto filled = state_->storage.fill(std::move(state_->options.objects)); !filled) co_return filled;
   auto started = co_await state_->start_hub();
   if (!started) co_return started;
   for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"}) {

@@ -29,6 +29,8 @@ struct VirtualClusterOptions {
   // The nodes and image behaviours, instead of `nodes` plain nodes. They stay the same when kubelet-sim restarts.
   std::optional<kubelet_sim::Options> machines;
   std::map<std::string, ComponentSetup> components;
+  std::vector<apiserver::Change> objects;  // are in the store before the hub starts
+  OnDecision on_decision;                  // may be null
   // The latency between a component and the hub, in one direction.
   Duration latency = std::chrono::microseconds(100);
   // For tests: the scheduler is killed as soon as it has sent its first binding, and this binding reaches the hub only

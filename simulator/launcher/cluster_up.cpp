@@ -10,6 +10,7 @@
 #include <set>
 
 #include "libs/client/component_main.hpp"
+#include "simulator/cluster/component_options.hpp"
 #include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/credentials.hpp"
 
@@ -26,7 +27,6 @@ constexpr int kInUseCode = 7;  // the exit code of a daemon whose port or data i
 constexpr int kRounds = 3;     // how often `up` starts what has ended in the meantime
 // The reason of an error when it may help to start the daemon again.
 constexpr const char* kEnded = "Ended";
-constexpr const char* kMachinesFile = "machines.json";
 
 std::string last_line(const std::string& path) {
   auto text = read_file(path);
@@ -206,7 +206,8 @@ class ClusterStarter {
     }
     bool is_complete = true;
     for (const char* name : kDaemons) is_complete = is_complete && (is_off(name) || is_daemon_alive(record, name));
-    if (!is_complete) progress_("Starting the scheduler, the controller manager and the kubelets");
+    const char* others = record.off.empty() ? "the scheduler, the controller manager and the kubelets" : "the rest";
+    if (!is_complete) progress_(fmt::format("Starting {}", others));
     for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"}) {
       if (is_daemon_alive(record, name)) continue;
       int port = find_free_port();
@@ -356,6 +357,16 @@ class ClusterStarter {
 };
 
 }  // namespace
+
+UpOptions up_options_of(const Scenario& scenario) {
+  UpOptions options;
+  options.nodes = node_count(scenario);
+  if (has_own_machines(scenario)) options.machines = kubelet_sim::config_text(machines_of(scenario));
+  options.components = scenario.components;
+  options.timings = scenario.real_timings;
+  options.state = scenario.state;
+  return options;
+}
 
 std::string server_url(const ClusterRecord& record) {
   return fmt::format("{}://127.0.0.1:{}", record.is_insecure ? "http" : "https", record.port);

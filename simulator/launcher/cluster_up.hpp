@@ -29,13 +29,18 @@ struct UpOptions {
   // `nodes` must then be the number of nodes in it.
   std::string machines;
   std::map<std::string, ComponentSetup> components;  // their flags, and which of them are off at first
+  StateFile state;                                   // for a new cluster only
   std::uint64_t seed = 0;                            // 0: random
   std::string bin_dir;                               // the directory of the daemons' programs
 };
 
+// The options for the cluster that a scenario describes.
+UpOptions up_options_of(const Scenario& scenario);
+
 // Called with one line per step, for people: "Starting the API server".
 using Progress = std::function<void(const std::string&)>;
 
+inline constexpr const char* kMachinesFile = "machines.json";  // in the directory of the cluster
 inline constexpr const char* kDaemons[] = {"apiserver", "scheduler", "controller-manager", "kubelet-sim"};
 
 // Starts the daemons that are not running, and waits until all of them serve and all nodes are Ready. Starts a daemon

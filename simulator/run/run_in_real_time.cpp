@@ -8,9 +8,7 @@
 #include <boost/asio/this_coro.hpp>
 #include <exception>
 
-#include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/cluster/component_options.hpp"
 #include "simulator/cluster/process_cluster.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/credentials.hpp"
@@ -48,12 +46,8 @@ awaitable<Result<Started>> find_or_start_cluster(const Env& env, boost::asio::io
     started.record = std::move(*record);
     co_return started;
   }
-  UpOptions up;
-  up.nodes = node_count(scenario);
-  if (has_own_machines(scenario)) up.machines = kubelet_sim::config_text(machines_of(scenario));
-  up.components = scenario.components;
+  UpOptions up = up_options_of(scenario);
   up.dies_with_parent = !options.keeps_cluster;
-  up.timings = scenario.real_timings;
   up.seed = options.seed;
   up.bin_dir = options.bin_dir;
   Progress progress = options.progress;
@@ -107,6 +101,10 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
     std::function<void(const Step&)> on_step = [&options](const Step& step) { report_step(options, step.text); };
     StepContext context{env, cluster, flow, faults, WaitPolicy()};
     context.progress = options.step_progress;
+    if (options.on.empty() && !scenario.starts_cold) {
+      auto ready = co_await wait_until_ready(env, cluster.admin(), scenario);
+      if (!ready) throw std::runtime_error(ready.error().message);
+    }
     auto outcome = co_await run_steps(context, scenario, on_step);
     co_await sleep_for(env, kRealSettle);
     report.verdict = outcome.verdict;

@@ -25,6 +25,7 @@ VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRun
   VirtualClusterOptions out;
   out.machines = machines_of(scenario);
   out.components = scenario.components;
+  out.on_decision = options.on_decision;
   out.kill = options.kill;
   out.hold_first_binding = options.hold_first_binding;
   out.throws_at = options.throws_at;

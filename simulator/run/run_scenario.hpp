@@ -46,6 +46,7 @@ struct VirtualRunOptions {
   // Used instead of the scenario's and the drawn faults.
   std::optional<std::vector<PlannedFault>> faults;
   Spectator spectator;
+  OnDecision on_decision;  // may be null
   // false: runs without the checkers of simulator/observe/; for benchmarks.
   bool has_checkers = true;
   // The run is aborted as timed out when the virtual clock reaches this.
@@ -77,6 +78,10 @@ RunReport run_and_compare(const Scenario& scenario, VirtualRunOptions options, b
 std::vector<PlannedFault> planned_faults(const Scenario& scenario, const VirtualRunOptions& options);
 
 // --- For both.
+
+// Waits until the scenario's nodes take pods and the default service account exists, as far as the components that run
+// can bring that about. 504 with what is missing.
+awaitable<Result<void>> wait_until_ready(const Env& env, http::Transport& hub, const Scenario& scenario);
 
 class FlowRecord;
 class ObjectRecord;

@@ -121,13 +121,14 @@ awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
 
 awaitable<void> VirtualRun::run_phases() {
   auto started = co_await cluster_.start();
+  if (options_.spectator.on_event) flow_.set_spectator(options_.spectator.on_event);
+  readers_.spawn("flow log", cluster_.follow_flow(&flow_));
+  if (started && !scenario_.starts_cold) started = co_await wait_until_ready(env_, cluster_.admin(), scenario_);
   if (!started) {
     report_.verdict = Verdict::kError;
     report_.message = started.error().message;
     co_return;
   }
-  if (options_.spectator.on_event) flow_.set_spectator(options_.spectator.on_event);
-  readers_.spawn("flow log", cluster_.follow_flow(&flow_));
   WaitPolicy patience;
   patience.factor = options_.patience;
   auto healed = begin_faults();

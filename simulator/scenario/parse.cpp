@@ -72,7 +72,7 @@ Scenario read_scenario(Source& source) {
   scenario.horizon = parse_horizon(source, spec);
   spec.get("matrix");  // marks the key as known; expand_matrix has already read it
   parse_templates(source, spec);
-  parse_cluster(source, spec, scenario);
+  if (const json* cluster = spec.get("cluster")) parse_cluster(source, *cluster, "/spec/cluster", scenario);
   const json* steps = spec.get("steps");
   spec.require("steps");
   if (steps) parse_steps(source, *steps, "/spec/steps", scenario);
@@ -109,9 +109,9 @@ Result<Scenario> parse_scenario(const std::string& path, std::string_view text) 
   auto scenarios = parse_scenarios(path, text, {});
   if (!scenarios) return std::unexpected(scenarios.error());
   if (scenarios->size() != 1) {
-    return failure(400, "BadRequest",
-                   fmt::format("{}: its matrix has {} combinations, but only one is allowed here", path,
-                               scenarios->size()));
+    return failure(
+        400, "BadRequest",
+        fmt::format("{}: its matrix has {} combinations, but only one is allowed here", path, scenarios->size()));
   }
   return std::move(scenarios->front());
 }
@@ -126,6 +126,22 @@ Result<std::vector<Scenario>> load_scenarios(const std::string& path, const Sett
   auto text = read_input_file(path);
   if (!text) return std::unexpected(text.error());
   return parse_scenarios(path, *text, settings);
+}
+
+Result<Scenario> load_cluster_file(const std::string& path) {
+  const auto text = read_input_file(path);
+  if (!text) return failure(text.error());
+  const auto document = read_scenario_document(path, *text);
+  if (!document) return failure(400, "BadRequest", to_line(document.error()));
+  const json& value = document->value;
+  // A whole scenario is accepted too, and so is its key `cluster` alone.
+  std::string pointer = value.contains("cluster") && value.size() == 1 ? "/cluster" : "";
+  if (value.contains(json::json_pointer("/spec/cluster"))) pointer = "/spec/cluster";
+  Source source(path, *document);
+  Scenario scenario;
+  parse_cluster(source, value[json::json_pointer(pointer)], pointer, scenario);
+  if (auto error = source.first_error()) return failure(*error);
+  return scenario;
 }
 
 std::map<std::string, std::string> parse_labels(Source& source, Fields& fields, const std::string& key) {

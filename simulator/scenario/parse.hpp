@@ -25,7 +25,7 @@ inline constexpr std::size_t kMaxTaints = 50;  // of a pool
 inline constexpr std::size_t kMaxBehaviours = 100;
 inline constexpr std::size_t kMaxFlags = 50;  // of a component
 
-void parse_cluster(Source& source, Fields& spec, Scenario& scenario);
+void parse_cluster(Source& source, const nlohmann::json& value, const std::string& pointer, Scenario& scenario);
 // The value of "nodePools". `scenario.nodes` must already be set.
 void parse_node_pools(Source& source, const nlohmann::json& list, const std::string& pointer, Scenario& scenario);
 

@@ -138,10 +138,9 @@ void parse_behaviours(Source& source, const json& list, const std::string& point
 
 }  // namespace
 
-void parse_cluster(Source& source, Fields& spec, Scenario& scenario) {
-  const json* value = spec.get("cluster");
-  if (!value) return;
-  Fields cluster(source, *value, spec.pointer("cluster"), "cluster");
+void parse_cluster(Source& source, const json& value, const std::string& pointer, Scenario& scenario) {
+  Fields cluster(source, value, pointer, "cluster");
+  scenario.starts_cold = cluster.boolean("coldStart");
   const json* pools = cluster.get("nodePools");
   // With node pools the default is to have no plain nodes.
   scenario.nodes = static_cast<int>(cluster.integer("nodes", 0, kMaxNodes).value_or(pools ? 0 : 3));

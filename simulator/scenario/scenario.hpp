@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -127,6 +128,12 @@ struct HealStep {
   Duration within{};
 };
 
+// An operation of a workload of scheduler_perf (simulator/perf/).
+struct PerfOperation;
+struct PerfStep {
+  std::shared_ptr<const PerfOperation> operation;
+};
+
 // Whether a step works in real time, in virtual time or in both.
 enum class StepTime { kBoth, kReal, kVirtual };
 
@@ -146,7 +153,7 @@ struct Step {
   std::optional<Refusal> refusal;        // passes only if the server refuses the request in this way
   std::variant<ApplyStep, WaitStep, AssertStep, InvariantStep, EventuallyStep, SustainedStep, NodeStep, ComponentStep,
                SleepStep, DeleteStep, BarrierStep, PatchStep, ScaleStep, UndoStep, DrainStep, CreateStep, LoadStep,
-               ExecStep, ExplainStep, FaultStep, HealStep>
+               ExecStep, ExplainStep, FaultStep, PerfStep, HealStep>
       action;
 };
 
@@ -171,6 +178,8 @@ struct Scenario {
   std::vector<NodePool> node_pools;
   std::map<std::string, ComponentSetup> components;  // by name; components with default setup are missing
   kubelet_sim::ImageRules behaviours;
+  StateFile state;
+  bool starts_cold = false;  // the first step does not wait until the cluster is ready
   // Faults that are injected while the steps run.
   std::vector<PlannedFault> faults;
   // Whether the cluster must become and stay quiet after the last step.
@@ -191,6 +200,9 @@ Result<std::vector<Scenario>> load_scenarios(const std::string& path, const Sett
 // The same for a file with only one combination; 400 when there are several.
 Result<Scenario> parse_scenario(const std::string& path, std::string_view text);
 Result<Scenario> load_scenario(const std::string& path);
+
+// Reads a cluster file, which contains what spec.cluster of a scenario contains. The result has no steps.
+Result<Scenario> load_cluster_file(const std::string& path);
 
 // Durations in Go's notation: "10s", "1m30s", "500ms". nullopt when malformed or negative.
 std::optional<Duration> parse_duration(std::string_view text);

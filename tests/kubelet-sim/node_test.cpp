@@ -140,6 +140,30 @@ TEST_CASE("a pulled image appears in the node's next status update") {
   CHECK(images[0]["sizeBytes"] == 72'000'000);
 }
 
+TEST_CASE("a Node that somebody else creates gets a kubelet, which keeps what the Node says about itself") {
+  KubeletWorld world;
+  const Json paper = Json::parse(R"({"metadata": {"name": "paper", "labels": {"kubernetes.io/arch": "arm64"}},
+    "status": {"capacity": {"cpu": "32", "pods": "9"}, "allocatable": {"cpu": "31", "pods": "9"},
+               "images": [{"names": ["big:1"], "sizeBytes": 5}]}})");
+  for (int life = 0; life < 2; ++life) {
+    REQUIRE(world.hub.post("/api/v1/nodes", paper).code == 201);
+    world.run_for(1s);
+    const Json node = world.node("paper");
+    CHECK(KubeletWorld::condition(node, "Ready") == "True");
+    CHECK(node["metadata"]["labels"] == paper["metadata"]["labels"]);
+    for (const char* fact : {"capacity", "allocatable", "images"}) CHECK(node["status"][fact] == paper["status"][fact]);
+    REQUIRE(world.hub.remove("/api/v1/nodes/paper").code == 200);
+    world.run_for(1s);
+    CHECK_FALSE(world.sim->is_node_running("paper"));
+  }
+  world.hub.post("/api/v1/nodes", Json::parse(R"({"metadata": {"name": "bare"}})"));
+  world.hub.post("/api/v1/nodes",
+                 Json::parse(R"({"metadata": {"name": "dead", "annotations": {"kubeloop.dev/kubelet": "none"}}})"));
+  world.run_for(1s);
+  CHECK(world.node("bare")["status"]["allocatable"]["cpu"] == "4");
+  CHECK_FALSE(world.sim->is_node_running("dead"));
+}
+
 TEST_CASE("nodes can be stopped, started and added by HTTP requests to kubelet-sim") {
   KubeletWorld world;
   world.run_for(1s);

@@ -44,7 +44,9 @@ std::set<std::string> nodes_of_cluster(const Source& source) {
 
 class ClusterFlowLint {
  public:
-  explicit ClusterFlowLint(Source& source) : source_(source), nodes_(nodes_of_cluster(source)) {
+  ClusterFlowLint(Source& source, const Inventory& inventory) : source_(source), nodes_(nodes_of_cluster(source)) {
+    is_certain_ = inventory.unknown_from > 0 &&
+                  std::ranges::none_of(inventory.objects, [](const auto& made) { return made.kind->kind == "Node"; });
     apply_planned_faults();
     const json* cluster = find_in_spec(source, "cluster");
     if (!cluster || !cluster->is_object() || !cluster->contains("components")) return;
@@ -157,9 +159,9 @@ class ClusterFlowLint {
 
 }  // namespace
 
-void check_cluster_flow(Source& source, const std::vector<ListedStep>& steps) {
-  ClusterFlowLint checker(source);
-  for (const auto& step : steps) checker.apply(step);
+void check_cluster_flow(Source& source, const Inventory& inventory) {
+  ClusterFlowLint checker(source, inventory);
+  for (const auto& step : inventory.steps) checker.apply(step);
 }
 
 }  // namespace kubeloop::simulator

@@ -33,7 +33,7 @@ void check_existence(Source& source, const Inventory& inventory);
 
 // Steps that stop, start or kill nodes and components: the node must exist, a start is an error if the target is
 // already running, and a kill if it is already dead.
-void check_cluster_flow(Source& source, const std::vector<ListedStep>& steps);
+void check_cluster_flow(Source& source, const Inventory& inventory);
 
 // Time limits of zero, sleeps of zero, and a horizon that is shorter than the sleeps.
 void check_timing(Source& source, const std::vector<ListedStep>& steps);

@@ -40,7 +40,7 @@ void lint_document(Source& source) {
     check_selectors(source, inventory);
     check_existence(source, inventory);
   }
-  check_cluster_flow(source, inventory.steps);
+  check_cluster_flow(source, inventory);
   check_timing(source, inventory.steps);
 }
 

@@ -8,8 +8,6 @@ spec:
   restless: true
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply:
       inline:
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {level: info}}

@@ -8,8 +8,6 @@ spec:
   restless: true
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {inline: [{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {containers: [{name: main, image: "postgres:16"}]}}]}
   - wait: {object: pod/default/db, event: {reason: BackOff}, within: 60s}
   - assert: {logs: {pod: db, contains: superuser password is not specified}}

@@ -8,8 +8,6 @@ spec:
   restless: true
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {inline: [{apiVersion: v1, kind: Pod, metadata: {name: bare}, spec: {containers: [{name: main, image: "busybox:1.36"}]}}]}
   - wait: {object: pod/default/bare, event: {reason: BackOff}, within: 60s}
   - wait: {object: pod/default/bare, matches: {status: {containerStatuses: [{lastState: {terminated: {exitCode: 0}}}]}}, within: 60s}

@@ -8,8 +8,6 @@ spec:
   restless: true
   cluster: {nodes: 1}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply: {inline: [{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}]}
   - wait: {object: pod/default/web, condition: Ready, within: 60s}
   - sleep: 3s

@@ -8,8 +8,6 @@ spec:
   restless: true
   cluster: {nodes: 2}
   steps:
-  - wait: {objects: nodes, condition: Ready, count: 2, within: 60s}
-  - wait: {object: serviceaccount/default/default, within: 60s}
   - apply:
       inline:
       - apiVersion: v1
