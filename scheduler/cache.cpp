@@ -71,10 +71,46 @@ void Reservation::release() {
   if (cache != nullptr && !alive_.expired()) cache->forget(uid_);
 }
 
+std::unique_ptr<Cache> Cache::copy() const {
+  auto other = std::make_unique<Cache>();
+  for (const auto& [name, info] : nodes_) {
+    other->nodes_[name] = std::make_unique<NodeInfo>(*info);
+    for (const auto& pod : info->pods) other->snapshot_.pods.add(pod, info->slot);
+  }
+  other->pods_ = pods_;
+  other->free_slots_ = free_slots_;
+  other->tree_ = tree_;
+  other->order_ = order_;
+  other->changed_nodes_ = changed_nodes_;
+  other->snapshot_.images = snapshot_.images;
+  other->snapshot_.objects = snapshot_.objects;
+  other->snapshot_.assumed_volumes = snapshot_.assumed_volumes;
+  return other;
+}
+
+void Cache::add_object(std::string_view plural, const nlohmann::json& object) {
+  if (plural == api::kNodes.plural) add_node(std::make_shared<const api::Node>(api::view_of<api::Node>(object)));
+  if (plural == api::kPods.plural) {
+    auto pod = std::make_shared<const api::Pod>(api::view_of<api::Pod>(object));
+    if (!pod->spec.nodeName.empty() && !pod->is_terminal()) add_pod(make_pod_info(std::move(pod)));
+  }
+  objects().for_each_kind([&]<class T>(ObjectTable<T>& table, const api::Resource& resource, EventSource) {
+    if (resource.plural != plural) return;
+    const auto view = std::make_shared<const T>(api::view_of<T>(object));
+    const auto& meta = view->metadata;
+    table.all[resource.is_namespaced ? meta.namespace_ + "/" + meta.name : meta.name] = view;
+  });
+}
+
 NodeInfo& Cache::node_info(const std::string& name) {
-  auto& slot = nodes_[name];
-  if (!slot) slot = std::make_unique<NodeInfo>(name);
-  return *slot;
+  auto& info = nodes_[name];
+  if (info) return *info;
+  if (free_slots_.empty()) free_slots_.push_back(static_cast<NodeSlot>(nodes_.size() - 1));
+  info = std::make_unique<NodeInfo>(name);
+  info->slot = free_slots_.back();
+  free_slots_.pop_back();
+  is_stale_ = true;
+  return *info;
 }
 
 void Cache::add_node(std::shared_ptr<const api::Node> node) {
@@ -89,7 +125,7 @@ void Cache::add_node(std::shared_ptr<const api::Node> node) {
   ++changed_nodes_[name];
   is_stale_ = true;
   info.set_node(std::move(node));
-  set_images(info);
+  mark_images(info, true);
 }
 
 void Cache::update_node(const std::shared_ptr<const api::Node>& before, std::shared_ptr<const api::Node> after) {
@@ -99,11 +135,12 @@ void Cache::update_node(const std::shared_ptr<const api::Node>& before, std::sha
     return;
   }
   tree_.update(*info.node, *after);
+  if (info.labels() != after->metadata.labels) is_stale_ = true;
   // Most updates are heartbeats, which do not change the images.
   bool is_same = has_same_images(*info.node, *after);
-  if (!is_same) clear_images(info);
+  if (!is_same) mark_images(info, false);
   info.set_node(std::move(after));
-  if (!is_same) set_images(info);
+  if (!is_same) mark_images(info, true);
 }
 
 void Cache::remove_node(const api::Node& node) {
@@ -113,33 +150,23 @@ void Cache::remove_node(const api::Node& node) {
   tree_.remove(*info.node);
   --changed_nodes_[info.name];
   is_stale_ = true;
-  clear_images(info);
+  mark_images(info, false);
   info.set_node(nullptr);
   erase_empty_ghost(node.metadata.name);
 }
 
-void Cache::set_images(NodeInfo& info) {
+void Cache::mark_images(const NodeInfo& info, bool is_present) {
   for (const auto& image : info.node->status.images) {
     for (const auto& name : image.names) {
-      auto& state = images_[name];
-      if (!state) {
-        state = std::make_shared<ImageState>();
-        state->size_bytes = image.sizeBytes;
+      auto& state = snapshot_.images.try_emplace(name, ImageState{image.sizeBytes}).first->second;
+      if (state.is_on(info.slot) != is_present) {
+        if (state.by_slot.size() <= info.slot) state.by_slot.resize(info.slot + 1);
+        state.by_slot[info.slot] = is_present;
+        state.node_count += is_present ? 1 : -1;
       }
-      state->nodes.insert(info.name);
-      info.images[name] = state;
+      if (state.node_count == 0) snapshot_.images.erase(name);
     }
   }
-}
-
-void Cache::clear_images(NodeInfo& info) {
-  for (const auto& [name, state] : info.images) {
-    auto it = images_.find(name);
-    if (it == images_.end()) continue;
-    it->second->nodes.erase(info.name);
-    if (it->second->nodes.empty()) images_.erase(it);
-  }
-  info.images.clear();
 }
 
 Reservation Cache::assume(PodInfoPtr pod, const std::string& node) {
@@ -171,13 +198,18 @@ void Cache::insert_pod(PodInfoPtr pod, const std::string& node, bool is_assumed)
   cached.pod = pod;
   cached.node = node;
   cached.is_assumed = is_assumed;
-  node_info(node).add_pod(std::move(pod));
+  auto& info = node_info(node);
+  snapshot_.pods.add(pod, info.slot);
+  info.add_pod(std::move(pod));
   pods_[cached.pod->uid()] = cached;
 }
 
 void Cache::erase_pod(std::map<std::string, CachedPod>::iterator it) {
   const std::string node = it->second.node;
-  node_info(node).remove_pod(it->first);
+  auto& info = node_info(node);
+  snapshot_.pods.remove(it->second.pod, info.slot);
+  snapshot_.assumed_volumes.erase(it->first);
+  info.remove_pod(it->first);
   pods_.erase(it);
   erase_empty_ghost(node);
 }
@@ -185,7 +217,13 @@ void Cache::erase_pod(std::map<std::string, CachedPod>::iterator it) {
 void Cache::erase_empty_ghost(const std::string& name) {
   auto it = nodes_.find(name);
   if (it == nodes_.end() || it->second->node || !it->second->pods.empty()) return;
+  free_slots_.push_back(it->second->slot);
   nodes_.erase(it);
+}
+
+PodInfoPtr Cache::find_pod(const std::string& uid) const {
+  auto it = pods_.find(uid);
+  return it == pods_.end() ? nullptr : it->second.pod;
 }
 
 bool Cache::is_assumed(const std::string& uid) const {
@@ -212,11 +250,14 @@ const Snapshot& Cache::snapshot(const Nominator* nominator) {
   if (is_stale_) {
     snapshot_.nodes.clear();
     snapshot_.by_name.clear();
+    std::vector<const NodeInfo*> by_slot(nodes_.size() + free_slots_.size());
     for (const auto& name : order_) {
       const NodeInfo* info = nodes_.at(name).get();
       snapshot_.nodes.push_back(info);
       snapshot_.by_name.emplace(info->name, info);
+      by_slot[info->slot] = info;
     }
+    snapshot_.labels.reset(std::move(by_slot));
     is_stale_ = false;
   }
   return snapshot_;

@@ -63,6 +63,13 @@ class Cache {
  public:
   Cache() = default;
   Cache(const Cache&) = delete;
+  // An independent cache with the same contents and search order, for trying out changes.
+  std::unique_ptr<Cache> copy() const;
+
+  // Adds an object of the resource with this plural name. Ignores kinds that no plugin reads, and pods that take no
+  // room.
+  void add_object(std::string_view plural, const nlohmann::json& object);
+  ClusterObjects& objects() { return snapshot_.objects; }
 
   void add_node(std::shared_ptr<const api::Node> node);
   void update_node(const std::shared_ptr<const api::Node>& before, std::shared_ptr<const api::Node> after);
@@ -71,11 +78,15 @@ class Cache {
 
   // Adds the pod to the node until the hub reports it. The pod must not be in the cache yet.
   [[nodiscard]] Reservation assume(PodInfoPtr pod, const std::string& node);
+  // Keeps the planned volumes from other pods until the assumed pod is bound or removed.
+  void assume_volumes(const std::string& uid, VolumePlan plan) { snapshot_.assumed_volumes[uid] = std::move(plan); }
   // Adds a pod that the hub reports as bound; replaces an assumed one with the same uid.
   void add_pod(PodInfoPtr pod);
   // Removes a pod that is gone according to the hub. Ignores unknown uids.
   void remove_pod(const std::string& uid);
 
+  // Null if the cache does not have the pod.
+  PodInfoPtr find_pod(const std::string& uid) const;
   bool is_assumed(const std::string& uid) const;
   // The name of the node that the pod is on, or "" if the cache does not have the pod.
   std::string node_of(const std::string& uid) const;
@@ -100,17 +111,16 @@ class Cache {
   void erase_pod(std::map<std::string, CachedPod>::iterator it);
   void erase_empty_ghost(const std::string& name);
   void forget(const std::string& uid);
-  void set_images(NodeInfo& info);
-  void clear_images(NodeInfo& info);
+  void mark_images(const NodeInfo& info, bool is_present);
 
   std::map<std::string, std::unique_ptr<NodeInfo>> nodes_;
   std::map<std::string, CachedPod> pods_;  // by uid
-  std::map<std::string, std::shared_ptr<ImageState>> images_;
+  std::vector<NodeSlot> free_slots_;
   NodeTree tree_;
   std::vector<std::string> order_;  // node names in the order of the last snapshot
   std::map<std::string, int>
       changed_nodes_;     // since the last snapshot: +1 added, -1 removed, 0 removed and added again
-  bool is_stale_ = true;  // the pointers in snapshot_ are invalid
+  bool is_stale_ = true;  // the nodes or labels in snapshot_ are out of date
   Snapshot snapshot_;
   std::shared_ptr<char> alive_ = std::make_shared<char>();
 };

@@ -29,15 +29,13 @@ PodEvent::PodEvent(const api::Pod& pod, std::string t, std::string r, std::strin
       type(std::move(t)),
       reason(std::move(r)),
       action(std::move(a)),
-      note(std::move(n)) {}
+      note(std::move(n)),
+      controller(pod.spec.schedulerName) {}
 
 std::string cut_note(const std::string& note) {
   constexpr std::string_view kMark = " ...";
   return note.size() <= kMaxNote ? note : note.substr(0, kMaxNote - kMark.size()).append(kMark);
 }
-
-EventSeries::EventSeries(std::string controller, std::string instance)
-    : controller_(std::move(controller)), instance_(std::move(instance)) {}
 
 std::string EventSeries::make_body(const PodEvent& event, const std::string& name, WallTime now) const {
   ordered_json body = ordered_json::object();
@@ -47,8 +45,8 @@ std::string EventSeries::make_body(const PodEvent& event, const std::string& nam
   body["metadata"]["name"] = name;
   body["metadata"]["namespace"] = event.namespace_;
   body["eventTime"] = api::format_micro_time(now);
-  body["reportingController"] = controller_;
-  body["reportingInstance"] = instance_;
+  body["reportingController"] = event.controller;
+  body["reportingInstance"] = event.controller + "-" + host_;
   body["action"] = event.action;
   body["reason"] = event.reason;
   auto& regarding = body["regarding"] = ordered_json::object();
@@ -58,6 +56,11 @@ std::string EventSeries::make_body(const PodEvent& event, const std::string& nam
   regarding["uid"] = event.uid;
   regarding["apiVersion"] = "v1";
   regarding["resourceVersion"] = event.resource_version;
+  if (event.related) {
+    const auto& meta = event.related->metadata;
+    body["related"] = {{"kind", "Pod"},   {"namespace", meta.namespace_}, {"name", meta.name},
+                       {"uid", meta.uid}, {"apiVersion", "v1"},           {"resourceVersion", meta.resourceVersion}};
+  }
   body["note"] = cut_note(event.note);
   body["type"] = event.type;
   return api::json_text(body);

@@ -3,6 +3,7 @@
 // EventWriter. Source: client-go tools/events.
 #pragma once
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,8 @@ namespace kubeloop::scheduler {
 struct PodEvent {
   std::string namespace_, name, uid, resource_version;  // of the pod
   std::string type, reason, action, note;
+  std::string controller;                   // the profile that reports it; at first the pod's own
+  std::shared_ptr<const api::Pod> related;  // of a victim: the pod that preempts it
 
   PodEvent(const api::Pod& pod, std::string type, std::string reason, std::string action, std::string note);
 };
@@ -26,8 +29,8 @@ struct EventWrite {
 
 class EventSeries {
  public:
-  // Sets the events' reportingController and reportingInstance.
-  EventSeries(std::string controller, std::string instance);
+  // `host` is part of the events' reportingInstance.
+  explicit EventSeries(std::string host) : host_(std::move(host)) {}
 
   // The write for this event, if one is necessary. Two events are equal if everything except note and time is,
   // including the pod's resourceVersion; so a change of the pod starts a new Event.
@@ -50,8 +53,7 @@ class EventSeries {
   EventWrite patch_of(const Known& known) const;
   std::string make_body(const PodEvent& event, const std::string& name, WallTime now) const;
 
-  std::string controller_;
-  std::string instance_;
+  std::string host_;
   WallTime last_name_{};  // event names contain a time in nanoseconds, which must be unique
   std::map<std::string, Known> known_;
 };

@@ -11,8 +11,8 @@ constexpr Duration kFlushPeriod = std::chrono::minutes(6);
 
 }  // namespace
 
-EventWriter::EventWriter(Env env, client::ApiClient client, std::string controller, std::string host)
-    : env_(std::move(env)), client_(std::move(client)), series_(controller, controller + "-" + host) {}
+EventWriter::EventWriter(Env env, client::ApiClient client, std::string host)
+    : env_(std::move(env)), client_(std::move(client)), series_(std::move(host)) {}
 
 void EventWriter::write(const PodEvent& event, client::Cause cause) {
   if (series_.is_empty()) next_flush_ = env_.clock.now() + kFlushPeriod;

@@ -13,7 +13,7 @@ namespace kubeloop::scheduler {
 
 class EventWriter {
  public:
-  EventWriter(Env env, client::ApiClient client, std::string controller, std::string host);
+  EventWriter(Env env, client::ApiClient client, std::string host);
 
   void write(const PodEvent& event, client::Cause cause);
   // Runs until cancelled.

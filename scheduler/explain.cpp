@@ -123,7 +123,7 @@ std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict) {
                                                                                     verdict.tied.size(), kMaxNodes)));
     tie["count"] = verdict.tied.size();
     tie["nodes"] = std::move(nodes);
-    tie["broken_by"] = "seeded draw";
+    tie["broken_by"] = "search order";
   }
   note["revision"] = meta.revision();
   return api::json_text(note);
@@ -134,7 +134,8 @@ std::optional<std::string> failure_patch(const api::Pod& pod, const FailureStatu
   const bool is_false_already = present != nullptr && present->status == "False";
   const bool is_same = is_false_already && present->reason == failure.reason && present->message == failure.message;
   const bool is_clearing = failure.is_nomination_cleared && !pod.status.nominatedNodeName.empty();
-  if (is_same && !is_clearing) return std::nullopt;
+  const bool is_nominating = !failure.nominated_node.empty() && failure.nominated_node != pod.status.nominatedNodeName;
+  if (is_same && !is_clearing && !is_nominating) return std::nullopt;
 
   nlohmann::ordered_json status = nlohmann::ordered_json::object();
   if (!is_same) {
@@ -151,6 +152,7 @@ std::optional<std::string> failure_patch(const api::Pod& pod, const FailureStatu
     status["conditions"].push_back(std::move(condition));
   }
   if (is_clearing) status["nominatedNodeName"] = nullptr;
+  if (is_nominating) status["nominatedNodeName"] = failure.nominated_node;
   nlohmann::ordered_json patch = nlohmann::ordered_json::object();
   patch["status"] = std::move(status);
   return api::json_text(patch);

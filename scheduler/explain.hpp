@@ -24,9 +24,10 @@ struct FailureStatus {
   std::string reason;  // one of the two constants above
   std::string message;
   bool is_nomination_cleared = false;
+  std::string nominated_node;  // "" unless the pod preempts others
 };
 
-// The strategic merge patch for the pod's status that sets PodScheduled to False and, if requested, removes
+// The strategic merge patch for the pod's status that sets PodScheduled to False and, if requested, sets or removes
 // nominatedNodeName; no value if the status is up to date. lastTransitionTime changes only together with the
 // condition's status.
 std::optional<std::string> failure_patch(const api::Pod& pod, const FailureStatus& failure, WallTime now);

@@ -18,13 +18,14 @@ bool is_assigned(const PodInfoPtr& pod) {
 
 void ObjectChanges::on_pod(const std::shared_ptr<const api::Pod>& before, const std::shared_ptr<const api::Pod>& after,
                            Instant now, std::uint64_t revision) {
-  auto old_info = live_info(before);
+  auto old_info = before ? cache_.find_pod(before->metadata.uid) : nullptr;
+  if (!old_info || old_info->pod != before) old_info = live_info(before);
   auto info = live_info(after);
   if (!info) {
     if (old_info) on_deleted(old_info, now, revision);
   } else if (is_assigned(info)) {
     on_assigned(old_info, info, now, revision);
-  } else if (info->pod->spec.schedulerName == scheduler_name_) {
+  } else if (queue_.has_profile_for(*after)) {
     on_pending(old_info, info, now, revision);
   }
 }
@@ -40,6 +41,10 @@ void ObjectChanges::on_assigned(const PodInfoPtr& before, const PodInfoPtr& afte
     event.actions = pod_actions(*before, *after);
   } else {
     event.actions = action::kAdd;
+    // Another client has bound an assumed pod elsewhere.
+    const bool has_moved = cache_.is_assumed(after->uid()) && cache_.node_of(after->uid()) != after->pod->spec.nodeName;
+    if (has_moved) queue_.move_all(departure_of(after, revision), now);
+    queue_.note_placed(after, after->pod->spec.nodeName, now);
     queue_.remove(after->uid());
   }
   cache_.add_pod(after);
@@ -58,23 +63,11 @@ void ObjectChanges::on_pending(const PodInfoPtr& before, const PodInfoPtr& after
 
 void ObjectChanges::on_deleted(const PodInfoPtr& before, Instant now, std::uint64_t revision) {
   const bool was_on_node = !cache_.node_of(before->uid()).empty();
+  queue_.nominate(before, "", now);
   queue_.remove(before->uid());
   cache_.remove_pod(before->uid());
   if (!was_on_node || is_planted("scheduler-ignores-freed-room")) return;
-  ClusterEvent event;
-  event.source = EventSource::kAssignedPod;
-  event.actions = action::kDelete;
-  event.pod_before = before;
-  event.revision = revision;
-  queue_.move_all(event, now);
-}
-
-void ObjectChanges::on_capacity_freed(const PodInfoPtr& pod, Instant now) {
-  ClusterEvent event;
-  event.source = EventSource::kAssignedPod;
-  event.actions = action::kDelete;
-  event.pod_before = pod;
-  queue_.move_all(event, now);
+  queue_.move_all(departure_of(before, revision), now);
 }
 
 void ObjectChanges::on_node(const std::shared_ptr<const api::Node>& before,

@@ -11,19 +11,14 @@ namespace kubeloop::scheduler {
 
 class ObjectChanges {
  public:
-  // Only pods with this spec.schedulerName are queued; pods of all schedulers use capacity.
-  ObjectChanges(Cache& cache, SchedulingQueue& queue, std::string scheduler_name)
-      : cache_(cache), queue_(queue), scheduler_name_(std::move(scheduler_name)) {}
+  // Only the pods of the queue's profiles are queued; pods of all schedulers use capacity.
+  ObjectChanges(Cache& cache, SchedulingQueue& queue) : cache_(cache), queue_(queue) {}
 
   // `before` is null for an addition, `after` for a deletion. A pod that has ended is treated as deleted.
   void on_pod(const std::shared_ptr<const api::Pod>& before, const std::shared_ptr<const api::Pod>& after, Instant now,
               std::uint64_t revision);
   void on_node(const std::shared_ptr<const api::Node>& before, const std::shared_ptr<const api::Node>& after,
                Instant now, std::uint64_t revision);
-
-  // An assumed pod was not bound, so its capacity is free again: moves waiting pods that may fit now. `pod` itself is
-  // not moved by this.
-  void on_capacity_freed(const PodInfoPtr& pod, Instant now);
 
  private:
   void on_assigned(const PodInfoPtr& before, const PodInfoPtr& after, Instant now, std::uint64_t revision);
@@ -32,7 +27,6 @@ class ObjectChanges {
 
   Cache& cache_;
   SchedulingQueue& queue_;
-  std::string scheduler_name_;
 };
 
 }  // namespace kubeloop::scheduler

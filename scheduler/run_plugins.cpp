@@ -24,7 +24,7 @@ std::string bracketed(const std::set<std::string>& names) {
 }
 
 FilterRun::FilterRun(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, CycleState& state)
-    : profile_(profile), snapshot_(snapshot), pod_(pod), state_(state), is_skipped_(profile.plugin_count(), false) {}
+    : profile_(profile), snapshot_(snapshot), pod_(pod), state_(state), filters_(profile.filter) {}
 
 PluginStatus FilterRun::pre_filter() {
   PluginStatus rejection;
@@ -34,7 +34,7 @@ PluginStatus FilterRun::pre_filter() {
     auto& status = result.status;
     status.plugin = name;
     if (status.is_skip()) {
-      is_skipped_[entry.index] = true;
+      std::erase_if(filters_, [&](const auto& filter) { return filter.index == entry.index; });
       continue;
     }
     if (status.code == PluginStatus::Code::kUnschedulableAndUnresolvable) return status;
@@ -63,8 +63,7 @@ PluginStatus FilterRun::pre_filter() {
 }
 
 PluginStatus FilterRun::run_filters(const NodeInfo& node) const {
-  for (const auto& entry : profile_.filter) {
-    if (is_skipped_[entry.index]) continue;
+  for (const auto& entry : filters_) {
     auto status = entry.point->filter(state_, pod_, node);
     if (status.is_success()) continue;
     const auto name = entry.plugin->name();
@@ -85,7 +84,7 @@ PluginStatus FilterRun::filter(const NodeInfo& node) const {
     bool has_nominated = false;
     for (const auto& other : *nominated) {
       if (other->priority < pod_.priority || other->uid() == pod_.uid()) continue;
-      with_nominated.add_pod(other);
+      with_nominated.suppose(other, 1);
       has_nominated = true;
     }
     if (has_nominated) {
@@ -94,6 +93,16 @@ PluginStatus FilterRun::filter(const NodeInfo& node) const {
     }
   }
   return run_filters(node);
+}
+
+std::vector<PluginStatus> FilterRun::all_rejections(const NodeInfo& node) const {
+  std::vector<PluginStatus> rejections;
+  for (const auto& entry : filters_) {
+    auto status = entry.point->filter(state_, pod_, node);
+    status.plugin = entry.plugin->name();
+    if (status.is_rejected()) rejections.push_back(std::move(status));
+  }
+  return rejections;
 }
 
 PluginStatus run_reserve_and_permit(const Profile& profile, CycleState& state, const PodInfo& pod,

@@ -24,6 +24,8 @@ class FilterRun {
   // Runs the Filter plugins on a node; the first one that rejects it decides. The pod must fit both with and without
   // the pods of equal or higher priority that are nominated to the node. Source: RunFilterPluginsWithNominatedPods.
   PluginStatus filter(const NodeInfo& node) const;
+  // The answers of all filters that reject the node, without nominated pods.
+  std::vector<PluginStatus> all_rejections(const NodeInfo& node) const;
 
  private:
   PluginStatus run_filters(const NodeInfo& node) const;
@@ -32,7 +34,7 @@ class FilterRun {
   const Snapshot& snapshot_;
   const PodInfo& pod_;
   CycleState& state_;
-  std::vector<bool> is_skipped_;  // by plugin index
+  Profile::Entries<FilterPlugin> filters_;  // without those that their PreFilter has skipped
   std::optional<std::set<std::string>> nodes_;
   std::set<std::string> narrowing_plugins_;
 };

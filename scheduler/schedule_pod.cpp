@@ -14,6 +14,15 @@ namespace {
 using Code = PluginStatus::Code;
 using Feasible = std::vector<const NodeInfo*>;
 
+// Which of the `best` totals rises to position `at` when a binary heap is built bottom-up: a parent stays unless a
+// child is higher, and the left child wins a tie.
+std::optional<std::size_t> heap_root(const std::vector<std::int64_t>& totals, std::int64_t best, std::size_t at) {
+  if (at >= totals.size()) return std::nullopt;
+  if (totals[at] == best) return at;
+  const auto left = heap_root(totals, best, 2 * at + 1);
+  return left ? left : heap_root(totals, best, 2 * at + 2);
+}
+
 // The state of one decision. Steps that return bool return false if they have ended it.
 class Decision {
  public:
@@ -70,7 +79,8 @@ class Decision {
     }
     if (!status.is_success()) return fail(status.message());
     if (try_nominated_node()) return verdict_.message.empty();
-    return search(candidates());
+    const auto& narrowed = filters_.narrowed_nodes();
+    return narrowed ? search(named_nodes(*narrowed)) : search(snapshot_.nodes);
   }
 
   // Returns true if this ends the search: the nominated node is feasible (and then the only candidate), or a filter
@@ -88,11 +98,9 @@ class Decision {
     return false;
   }
 
-  Feasible candidates() {
-    const auto& narrowed = filters_.narrowed_nodes();
-    if (!narrowed) return snapshot_.nodes;
+  Feasible named_nodes(const std::set<std::string>& names) {
     Feasible nodes;
-    for (const auto& name : *narrowed) {
+    for (const auto& name : names) {
       if (const auto* node = snapshot_.find(name)) nodes.push_back(node);
     }
     auto text = fmt::format("node(s) didn't satisfy plugin(s) {}", bracketed(filters_.narrowing_plugins()));
@@ -103,8 +111,11 @@ class Decision {
   bool search(const Feasible& nodes) {
     const std::size_t wanted = profile_.score.empty() ? 1 : nodes_to_find(nodes.size(), profile_.percentage_of_nodes);
     bool is_ok = true;
+    feasible_.reserve(wanted);
+    std::size_t next = nodes.empty() ? 0 : start_ % nodes.size();
     for (std::size_t i = 0; i < nodes.size() && is_ok; ++i) {
-      const NodeInfo& node = *nodes[(start_ + i) % nodes.size()];
+      const NodeInfo& node = *nodes[next];
+      if (++next == nodes.size()) next = 0;
       auto status = filters_.filter(node);
       if (status.is_success()) {
         if (feasible_.size() == wanted) break;
@@ -137,18 +148,20 @@ class Decision {
     const std::function<PluginStatus(const NodeInfo&)> run_filters = [this](const NodeInfo& node) {
       return filters_.filter(node);
     };
-    const PostFilterInput input{verdict_.state, pod_, snapshot_, diagnosis, run_filters};
+    const PostFilterInput input{verdict_.state, pod_, snapshot_, diagnosis, run_filters, rng_};
     PluginStatus summary;
     for (const auto& entry : profile_.post_filter) {
       auto result = entry.point->post_filter(input);
       verdict_.is_nomination_cleared = verdict_.is_nomination_cleared || result.is_nomination_cleared;
+      verdict_.preemption = std::move(result.preemption);
+      diagnosis.unschedulable_plugins.merge(result.requeue_plugins);
       auto& status = result.status;
       // The reasons of rejections are collected; any other status replaces them and ends the loop.
       if (status.code != Code::kUnschedulable) {
         summary = std::move(status);
         break;
       }
-      for (auto& reason : status.reasons) summary.reasons.push_back(std::move(reason));
+      for (const auto& reason : status.reasons) summary.reasons.push_back(reason);
     }
     diagnosis.post_filter_message = summary.message();
     reject(fit_error_text(diagnosis, snapshot_.nodes.size()));
@@ -156,7 +169,7 @@ class Decision {
 
   bool pre_score(std::vector<bool>& is_skipped) {
     for (const auto& entry : profile_.pre_score) {
-      auto status = entry.point->pre_score(verdict_.state, pod_, feasible_);
+      auto status = entry.point->pre_score(verdict_.state, ScoreInput{pod_, feasible_, snapshot_});
       if (status.is_skip()) {
         is_skipped[entry.index] = true;
       } else if (!status.is_success()) {
@@ -178,6 +191,7 @@ class Decision {
     }
     table.nodes = feasible_;
     table.scores.resize(feasible_.size() * points.size());
+    table.raw_scores.reserve(table.scores.size());
     table.totals.assign(feasible_.size(), 0);
     for (std::size_t column = 0; column < points.size(); ++column) {
       if (!score_column(*points[column], column)) return false;
@@ -187,20 +201,22 @@ class Decision {
 
   bool score_column(const ScorePlugin& point, std::size_t column) {
     auto& table = verdict_.scores;
-    std::vector<std::int64_t> scores(feasible_.size());
-    for (std::size_t i = 0; i < feasible_.size(); ++i) {
-      scores[i] = point.score(verdict_.state, pod_, *feasible_[i], snapshot_);
+    const auto [plugin, weight] = table.columns[column];
+    const auto scores = std::span(table.scores).subspan(column * feasible_.size(), feasible_.size());
+    const auto status = point.score(verdict_.state, ScoreInput{pod_, feasible_, snapshot_}, scores);
+    if (!status.is_success()) {
+      return fail(fmt::format("running Score plugins: plugin \"{}\" failed with: {}", plugin, status.message()));
     }
-    point.normalize(scores);
+    table.raw_scores.insert(table.raw_scores.end(), scores.begin(), scores.end());
+    point.normalize(verdict_.state, scores);
     for (std::size_t i = 0; i < scores.size(); ++i) {
       if (scores[i] < 0 || scores[i] > kMaxNodeScore) {
         return fail(
             fmt::format("applying score defaultWeights on Score plugins: plugin \"{}\" returns an invalid score {}, "
                         "it should in the range of [0, {}] after normalizing",
-                        table.columns[column].plugin, scores[i], kMaxNodeScore));
+                        plugin, scores[i], kMaxNodeScore));
       }
-      table.scores[i * table.columns.size() + column] = scores[i];
-      table.totals[i] += scores[i] * table.columns[column].weight;
+      table.totals[i] += scores[i] * weight;
     }
     return true;
   }
@@ -212,16 +228,11 @@ class Decision {
       verdict_.node = feasible_.front()->name;
       return;
     }
-    const std::int64_t best = *std::max_element(totals.begin(), totals.end());
-    std::size_t chosen = 0;
-    std::uint64_t ties = 0;
-    for (std::size_t i = 0; i < totals.size(); ++i) {
-      if (totals[i] != best) continue;
-      ++ties;
-      if (ties == 1 || rng_.below(ties) == 0) chosen = i;
-    }
-    verdict_.node = feasible_[chosen]->name;
+    const std::int64_t best = std::ranges::max(totals);
+    verdict_.node = feasible_[*heap_root(totals, best, 0)]->name;
+    const auto ties = static_cast<std::size_t>(std::ranges::count(totals, best));
     if (ties < 2) return;
+    verdict_.tied.reserve(ties);
     for (std::size_t i = 0; i < totals.size(); ++i) {
       if (totals[i] == best) verdict_.tied.push_back(feasible_[i]->name);
     }

@@ -20,10 +20,13 @@ struct ScoreTable {
   };
   std::vector<Column> columns;
   std::vector<const NodeInfo*> nodes;
-  std::vector<std::int64_t> scores;  // nodes x columns
-  std::vector<std::int64_t> totals;  // weighted sum for each node
+  std::vector<std::int64_t> raw_scores, scores;  // before and after normalising; column after column
+  std::vector<std::int64_t> totals;              // weighted sum for each node
 
-  std::int64_t score(std::size_t node, std::size_t column) const { return scores[node * columns.size() + column]; }
+  std::int64_t score(std::size_t node, std::size_t column) const { return scores[column * nodes.size() + node]; }
+  std::int64_t raw_score(std::size_t node, std::size_t column) const {
+    return raw_scores[column * nodes.size() + node];
+  }
 };
 
 struct Verdict {
@@ -40,15 +43,16 @@ struct Verdict {
   std::size_t next_start = 0;          // start index for the next pod's search
   bool is_nomination_cleared = false;  // status.nominatedNodeName must be removed
   Diagnosis diagnosis;                 // points into the snapshot
+  Preemption preemption;               // for kUnschedulable; points into the snapshot
   ScoreTable scores;
   std::vector<std::string> tied;  // the nodes that share the highest total, if there are several
   CycleState state;               // for Reserve, Permit and binding
 };
 
 // Filters nodes in snapshot order from index `start` until enough are feasible (nodes_to_find), scores them, and takes
-// the one with the highest total. A single feasible node is not scored. Ties are broken by reservoir sampling, so that
-// each is equally likely: the j-th tied node in search order replaces the choice if rng.below(j) is 0. `rng` is used
-// for nothing else.
+// the one with the highest total. A single feasible node is not scored. Among equals it takes the one that v1.35 takes:
+// the root of a binary heap of the feasible nodes, which is the first node if that is one of them. `rng` says where
+// preemption begins its search.
 Verdict schedule_pod(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, Rng& rng, std::size_t start);
 
 // How many feasible nodes to find before the search stops: all of them below 100 nodes; otherwise `percentage` of them,

@@ -57,9 +57,14 @@ Scheduler::Scheduler(Env env, http::Transport& hub, SchedulerOptions options)
       client_(fence_, identity()),
       pods_(env_, client_, api::kPods, live_pods()),
       nodes_(env_, client_, api::kNodes, client::ListOptions()),
-      queue_(profile_, options_.queue, env_.clock.now()),
-      changes_(cache_, queue_, profile_.scheduler_name),
-      events_(env_.child("events"), client_, profile_.scheduler_name, options_.host),
+      queue_(options_.profiles, options_.queue, env_.clock.now()),
+      changes_(cache_, queue_),
+      objects_(env_, client_, cache_.objects(),
+               [this](const ClusterEvent& event) {
+                 queue_.move_all(event, env_.clock.now());
+                 wake_.notify();
+               }),
+      events_(env_.child("events"), client_, options_.host),
       tasks_(env_, TaskGroup::OnException::kEnd) {
   if (options_.election) {
     client::ApiClient unfenced(hub, identity());
@@ -84,6 +89,7 @@ void Scheduler::watch_changes() {
 awaitable<void> Scheduler::run() {
   tasks_.spawn("nodes", nodes_.run());
   tasks_.spawn("pods", pods_.run());
+  objects_.start(tasks_);
   tasks_.spawn("events", events_.run());
   tasks_.spawn("schedule", lead());
   bool is_cancelled = false;
@@ -139,6 +145,7 @@ awaitable<void> Scheduler::count_down(std::size_t* count, awaitable<void> task) 
 awaitable<void> Scheduler::schedule_pods() {
   co_await nodes_.wait_until_synced();
   co_await pods_.wait_until_synced();
+  co_await objects_.wait_until_synced();
   env_.log.info("scheduling: {} nodes, {} pods placed, {} waiting", nodes_.objects().size(), cache_.pod_count(),
                 queue_.active_count());
   while (true) {
@@ -181,9 +188,9 @@ void Scheduler::attempt(QueuedPtr queued) {
   const PodInfo& pod = *queued->pod;
   client::Cause cause;
   cause.revision = std::max(pod.pod->metadata.revision(), queued->cause_revision);
-  // A separate random stream for each attempt, so that one pod's ties do not influence another pod's.
+  // A separate random stream for each attempt, so that one pod's draws do not influence another pod's.
   Rng rng = env_.rng.fork(fmt::format("{}#{}", pod.key, queued->attempts));
-  Verdict verdict = schedule_pod(profile_, cache_.snapshot(&queue_.nominator()), pod, rng, next_start_);
+  Verdict verdict = schedule_pod(*queued->profile, cache_.snapshot(&queue_.nominator()), pod, rng, next_start_);
   next_start_ = verdict.next_start;
   if (options_.on_decision) options_.on_decision(pod, verdict);
   spawn_note(post_note(explain(pod, queued->attempts, verdict), cause));
@@ -193,6 +200,10 @@ void Scheduler::attempt(QueuedPtr queued) {
   }
   queued->unschedulable_plugins = std::move(verdict.diagnosis.unschedulable_plugins);
   queued->pending_plugins = std::move(verdict.diagnosis.pending_plugins);
+  if (verdict.preemption.chosen() != nullptr) {
+    begin_preemption(std::move(queued), verdict, cause);
+    return;
+  }
   FailureStatus failure;
   const bool is_error = verdict.outcome == Verdict::Outcome::kError;
   if (is_error) queued->unschedulable_plugins.clear();
@@ -211,15 +222,16 @@ void Scheduler::assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause
   binding->cause = cause;
   const auto& pod = binding->queued->pod;
   binding->reservation = cache_.assume(pod, binding->node);
-  queue_.nominator().remove(pod->uid());
+  queue_.note_placed(pod, binding->node, env_.clock.now());
 
-  auto status = run_reserve_and_permit(profile_, binding->state, *pod, binding->node);
+  auto status = run_reserve_and_permit(*binding->queued->profile, binding->state, *pod, binding->node);
   if (status.is_success()) {
+    if (const auto* volumes = binding->state.find<VolumePlan>()) cache_.assume_volumes(pod->uid(), *volumes);
     queue_.done(pod->uid());
     spawn_write("bind", bind(std::move(binding)));
     return;
   }
-  run_unreserve(profile_, binding->state, *pod, binding->node);
+  run_unreserve(*binding->queued->profile, binding->state, *pod, binding->node);
   binding->reservation.release();
   FailureStatus failure;
   failure.reason = status.is_rejected() ? kReasonUnschedulable : kReasonSchedulerError;
@@ -241,28 +253,50 @@ awaitable<Result<std::string>> Scheduler::send(ApiWrite write, client::Cause cau
                                    write.body, cause, write.subresource);
 }
 
+awaitable<Result<void>> Scheduler::prepare_binding(std::shared_ptr<Binding> binding, const PreBindPlugin* plugin) {
+  const PodInfo& pod = *binding->queued->pod;
+  for (auto& write : plugin->pre_bind(binding->state, pod, binding->node)) {
+    auto done = co_await send(std::move(write), binding->cause);
+    if (!done) co_return std::unexpected(done.error());
+  }
+  const Instant written = env_.clock.now();
+  while (true) {
+    const auto status =
+        plugin->progress(binding->state, cache_.snapshot(&queue_.nominator()), env_.clock.now() - written);
+    if (status.is_success()) co_return Result<void>();
+    if (status.code != PluginStatus::Code::kPending) co_return failure(500, "InternalError", status.message());
+    // Pods that wait for minutes must not use up the limit of writes.
+    ++idle_bindings_;
+    wake_.notify();
+    co_await sleep_for(env_, std::chrono::seconds(1));
+    --idle_bindings_;
+    if (!present_version(pod)) co_return failure(404, "NotFound", "pod does not exist any more");
+  }
+}
+
 awaitable<void> Scheduler::bind(std::shared_ptr<Binding> binding) {
   const PodInfo& pod = *binding->queued->pod;
-  for (const auto& entry : profile_.pre_bind) {
-    for (auto& write : entry.point->pre_bind(binding->state, pod, binding->node)) {
-      auto done = co_await send(std::move(write), binding->cause);
-      if (done) continue;
-      auto error = done.error();
-      error.message = fmt::format("running PreBind plugin \"{}\": {}", entry.plugin->name(), error.message);
-      fail_binding(*binding, error);
-      co_return;
-    }
+  const Profile& profile = *binding->queued->profile;
+  for (const auto& entry : profile.pre_bind) {
+    auto prepared = co_await prepare_binding(binding, entry.point);
+    if (prepared) continue;
+    auto error = prepared.error();
+    error.message = fmt::format("running PreBind plugin \"{}\": {}", entry.plugin->name(), error.message);
+    fail_binding(*binding, error);
+    co_return;
   }
   Status error(500, "InternalError", "no Bind plugin binds this pod");
-  for (const auto& entry : profile_.bind) {
+  for (const auto& entry : profile.bind) {
     auto write = entry.point->bind(pod, binding->node);
     if (!write) continue;
     co_await env_.faults.reach("before-bind");
     auto answer = co_await send(std::move(*write), binding->cause);
     co_await env_.faults.reach("after-bind");
-    if (answer) {
+    bool is_bound = answer.has_value();
+    if (!is_bound && answer.error().code >= 500) is_bound = co_await is_bound_after_all(binding);
+    if (is_bound) {
       binding->reservation.commit();
-      ++attempts_["scheduled"];
+      ++attempts_[{profile.scheduler_name, "scheduled"}];
       PodEvent event(*pod.pod, "Normal", "Scheduled", "Binding",
                      fmt::format("Successfully assigned {} to {}", pod.key, binding->node));
       events_.write(event, binding->cause);
@@ -276,13 +310,27 @@ awaitable<void> Scheduler::bind(std::shared_ptr<Binding> binding) {
   fail_binding(*binding, error);
 }
 
+// Perhaps only the answer to the binding was lost. Until that is known, the pod's room must not go to another pod.
+awaitable<bool> Scheduler::is_bound_after_all(std::shared_ptr<Binding> binding) {
+  constexpr int kMaxTries = 10;
+  const auto& meta = binding->queued->pod->pod->metadata;
+  for (int tries = 0; tries < kMaxTries; ++tries) {
+    const auto answer = co_await client_.get(api::kPods, meta.namespace_, meta.name, binding->cause);
+    const auto pod = answer ? api::decode_view<api::Pod>(*answer) : std::unexpected(answer.error());
+    if (pod) co_return pod->metadata.uid == meta.uid && pod->spec.nodeName == binding->node;
+    if (pod.error().code == 404) break;
+    co_await sleep_for(env_, std::chrono::seconds(1));
+  }
+  co_return false;
+}
+
 void Scheduler::fail_binding(Binding& binding, const Status& error) {
   auto queued = binding.queued;
   env_.log.warning("{} was not bound to {}: {}", queued->pod->key, binding.node, error.message);
-  run_unreserve(profile_, binding.state, *queued->pod, binding.node);
+  run_unreserve(*queued->profile, binding.state, *queued->pod, binding.node);
   if (is_planted("scheduler-keeps-room-of-failed-binding")) binding.reservation.commit();
   binding.reservation.release();
-  changes_.on_capacity_freed(queued->pod, env_.clock.now());
+  queue_.move_all(departure_of(queued->pod, 0), env_.clock.now());
   FailureStatus failure;
   failure.reason = kReasonSchedulerError;
   failure.message = error.message;
@@ -290,28 +338,36 @@ void Scheduler::fail_binding(Binding& binding, const Status& error) {
   fail_attempt(queued, std::move(failure), binding.cause);
 }
 
-void Scheduler::fail_attempt(const QueuedPtr& queued, FailureStatus failure, client::Cause cause) {
-  ++attempts_[failure.reason == kReasonUnschedulable ? "unschedulable" : "error"];
-  const std::string uid = queued->pod->uid();
-  const PodPtr tried = queued->pod->pod;
-  if (failure.is_nomination_cleared) queue_.nominator().remove(uid);
-  auto present = pods_.find(queued->pod->key);
-  if (present && present->metadata.uid != uid) {
-    queue_.done(uid);  // replaced by a new pod of that name: nothing to report
-    return;
-  }
-  const bool is_pending = present && present->spec.nodeName.empty() && !present->is_terminal();
-  if (is_pending) {
-    if (present != tried) queued->pod = make_pod_info(present);
-    queue_.put_back(queued, env_.clock.now());
-  } else {
-    queue_.done(uid);
-  }
+// Null if the pod has ended, is gone, or was replaced by a new pod of that name.
+Scheduler::PodPtr Scheduler::present_version(const PodInfo& pod) const {
+  auto present = pods_.find(pod.key);
+  return present && present->metadata.uid == pod.uid() && !present->is_terminal() ? present : nullptr;
+}
+
+// Returns the pod as it is now, or null if it no longer waits for a node.
+Scheduler::PodPtr Scheduler::put_back(const QueuedPtr& queued) {
+  auto present = present_version(*queued->pod);
   wake_.notify();
+  if (!present || !present->spec.nodeName.empty()) {
+    queue_.done(queued->pod->uid());
+    return nullptr;
+  }
+  if (present != queued->pod->pod) queued->pod = make_pod_info(present);
+  queue_.put_back(queued, env_.clock.now());
+  return present;
+}
+
+void Scheduler::fail_attempt(const QueuedPtr& queued, FailureStatus failure, client::Cause cause) {
+  ++attempts_[{queued->profile->scheduler_name, failure.reason == kReasonUnschedulable ? "unschedulable" : "error"}];
+  const PodPtr tried = queued->pod->pod;
+  if (failure.is_nomination_cleared) queue_.nominate(queued->pod, "", env_.clock.now());
+  const PodPtr present = put_back(queued);
+  const PodPtr namesake = pods_.find(queued->pod->key);
+  if (namesake && namesake->metadata.uid != tried->metadata.uid) return;  // replaced: nothing to report
   env_.log.debug("{} was not scheduled: {}", queued->pod->key, failure.message);
   events_.write(PodEvent(*tried, "Warning", "FailedScheduling", "Scheduling", failure.message), cause);
   // Do not change the status of a pod that is gone or that another client has bound.
-  if (!is_pending) return;
+  if (!present) return;
   if (auto patch = failure_patch(*present, failure, env_.clock.wall())) {
     spawn_write("status", write_status(present, std::move(*patch), cause));
   }
@@ -344,9 +400,9 @@ std::string Scheduler::metrics() const {
   std::string text =
       "# HELP scheduler_schedule_attempts_total Attempts to schedule pods, by result.\n"
       "# TYPE scheduler_schedule_attempts_total counter\n";
-  for (const auto& [result, count] : attempts_) {
-    text += fmt::format("scheduler_schedule_attempts_total{{profile=\"{}\",result=\"{}\"}} {}\n",
-                        profile_.scheduler_name, result, count);
+  for (const auto& [labels, count] : attempts_) {
+    text += fmt::format("scheduler_schedule_attempts_total{{profile=\"{}\",result=\"{}\"}} {}\n", labels.first,
+                        labels.second, count);
   }
   text += "# HELP scheduler_pending_pods Pods that wait for a node, by queue.\n# TYPE scheduler_pending_pods gauge\n";
   auto pending = [&](std::string_view queue, std::size_t count) {

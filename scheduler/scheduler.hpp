@@ -16,6 +16,7 @@
 #include "scheduler/event_writer.hpp"
 #include "scheduler/explain.hpp"
 #include "scheduler/object_changes.hpp"
+#include "scheduler/object_informers.hpp"
 #include "scheduler/schedule_pod.hpp"
 #include "scheduler/scheduling_queue.hpp"
 
@@ -24,7 +25,7 @@ namespace kubeloop::scheduler {
 struct SchedulerOptions {
   std::string host = "kubeloop";  // part of the events' reportingInstance
   QueueOptions queue;
-  Profile profile = make_default_profile();
+  std::vector<Profile> profiles = {make_default_profile()};  // at least one
   // Without a value there is no leader election: it schedules immediately.
   std::optional<client::LeaderElectionOptions> election;
   // Limits of concurrent requests: bindings and pod statuses (writes), and entries for the hub's flow log (notes). When
@@ -50,8 +51,8 @@ class Scheduler {
   // Cancels and joins all tasks, then releases the lease.
   awaitable<void> stop();
 
-  // Whether both informers have synced, regardless of leadership.
-  bool is_ready() const { return pods_.is_synced() && nodes_.is_synced(); }
+  // Whether all informers have synced, regardless of leadership.
+  bool is_ready() const { return pods_.is_synced() && nodes_.is_synced() && objects_.is_synced(); }
   bool is_leading() const { return !elector_ || elector_->is_leading(); }
   // In Prometheus text format.
   std::string metrics() const;
@@ -66,7 +67,7 @@ class Scheduler {
 
   void watch_changes();
   awaitable<void> lead();
-  bool is_full() const { return writes_ >= options_.max_writes || notes_ >= options_.max_notes; }
+  bool is_full() const { return writes_ - idle_bindings_ >= options_.max_writes || notes_ >= options_.max_notes; }
   void spawn_write(std::string name, awaitable<void> task);
   void spawn_note(awaitable<void> task);
   awaitable<void> count_down(std::size_t* count, awaitable<void> task);
@@ -75,15 +76,25 @@ class Scheduler {
   bool should_skip(const QueuedPod& queued);
   void assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause cause);
   awaitable<void> bind(std::shared_ptr<Binding> binding);
+  awaitable<Result<void>> prepare_binding(std::shared_ptr<Binding> binding, const PreBindPlugin* plugin);
   awaitable<Result<std::string>> send(ApiWrite write, client::Cause cause);
   void fail_attempt(const QueuedPtr& queued, FailureStatus failure, client::Cause cause);
+  PodPtr put_back(const QueuedPtr& queued);
+  PodPtr present_version(const PodInfo& pod) const;
+  awaitable<bool> is_bound_after_all(std::shared_ptr<Binding> binding);
   void fail_binding(Binding& binding, const Status& error);
   awaitable<void> write_status(PodPtr pod, std::string patch, client::Cause cause);
   awaitable<void> post_note(std::string note, client::Cause cause);
 
+  // In scheduler_preemption.cpp.
+  struct Preemptor;
+  void begin_preemption(QueuedPtr queued, const Verdict& verdict, client::Cause cause);
+  awaitable<void> preempt(std::shared_ptr<Preemptor> preemptor);
+  awaitable<Result<void>> make_room(std::shared_ptr<Preemptor> preemptor);
+  awaitable<Result<void>> evict(std::shared_ptr<Preemptor> preemptor, PodInfoPtr victim);
+
   Env env_;
   SchedulerOptions options_;
-  const Profile& profile_ = options_.profile;
   client::LeaderFence fence_;
   client::ApiClient client_;
   client::Informer<api::Pod> pods_;
@@ -91,11 +102,13 @@ class Scheduler {
   Cache cache_;
   SchedulingQueue queue_;
   ObjectChanges changes_;
+  ObjectInformers objects_;
   EventWriter events_;
   Signal wake_;
   std::size_t next_start_ = 0;
-  std::map<std::string, std::uint64_t> attempts_;  // number of attempts by result
-  std::size_t writes_ = 0, notes_ = 0;             // requests in progress
+  std::map<std::pair<std::string, std::string>, std::uint64_t> attempts_;  // their number by profile and result
+  std::size_t writes_ = 0, notes_ = 0;                                     // requests in progress
+  std::size_t idle_bindings_ = 0;  // those of writes_ that wait for a PreBind plugin
   std::optional<client::LeaderElector> elector_;
   TaskGroup tasks_;
 };

@@ -22,10 +22,15 @@ bool is_interested(const RequeuePlugin& point, const ClusterEvent& event) {
                      [&](const EventInterest& interest) { return interest.matches(event); });
 }
 
+void note_waker(QueuedPod& pod, const ClusterEvent& event) {
+  pod.cause_revision = std::max(pod.cause_revision, event.revision);
+  pod.woken_by = event_text(event);
+}
+
 }  // namespace
 
-SchedulingQueue::SchedulingQueue(const Profile& profile, QueueOptions options, Instant start)
-    : profile_(profile),
+SchedulingQueue::SchedulingQueue(std::span<const Profile> profiles, QueueOptions options, Instant start)
+    : profiles_(profiles),
       options_(options),
       start_(start),
       active_(ActiveOrder{this}),
@@ -33,7 +38,7 @@ SchedulingQueue::SchedulingQueue(const Profile& profile, QueueOptions options, I
       error_backoff_(BackoffOrder{this}) {}
 
 bool SchedulingQueue::is_before(const QueuedPod& a, const QueuedPod& b) const {
-  for (const auto& sort : profile_.queue_sort) {
+  for (const auto& sort : profiles_.front().queue_sort) {
     if (sort.point->less(a, b)) return true;
     if (sort.point->less(b, a)) return false;
   }
@@ -65,7 +70,7 @@ bool SchedulingQueue::is_backing_off(const QueuedPod& pod, Instant now) const {
 
 bool SchedulingQueue::pass_pre_enqueue(QueuedPod& pod) const {
   pod.gating_plugin.clear();
-  for (const auto& entry : profile_.pre_enqueue) {
+  for (const auto& entry : pod.profile->pre_enqueue) {
     auto status = entry.point->pre_enqueue(*pod.pod);
     if (status.is_success()) continue;
     pod.gating_plugin = entry.plugin->name();
@@ -116,6 +121,7 @@ void SchedulingQueue::add(const PodInfoPtr& pod, Instant now, std::uint64_t caus
   }
   auto queued = std::make_shared<QueuedPod>();
   queued->pod = pod;
+  queued->profile = find_profile(profiles_, pod->pod->spec.schedulerName);
   queued->timestamp = now;
   queued->sequence = ++last_sequence_;
   queued->cause_revision = cause;
@@ -133,7 +139,7 @@ void SchedulingQueue::update(const PodInfoPtr& before, const PodInfoPtr& after, 
 
   const auto& old_nomination = before->pod->status.nominatedNodeName;
   const auto& nomination = after->pod->status.nominatedNodeName;
-  if (old_nomination != nomination || !nomination.empty()) nominator_.set(after, nomination);
+  if (old_nomination != nomination || !nomination.empty()) nominate(after, nomination, now);
 
   auto it = entries_.find(after->uid());
   if (it == entries_.end()) {
@@ -157,13 +163,24 @@ void SchedulingQueue::update(const PodInfoPtr& before, const PodInfoPtr& after, 
     insert(pod, sub_queue);
     return;
   }
-  pod->cause_revision = std::max(pod->cause_revision, cause);
+  note_waker(*pod, event);
   requeue(pod, strategy, now);
 }
 
 void SchedulingQueue::remove(const std::string& uid) {
   extract(uid);
   nominator_.remove(uid);
+}
+
+void SchedulingQueue::nominate(const PodInfoPtr& pod, const std::string& node, Instant now) {
+  const std::string before = nominator_.node_of(pod->uid());
+  nominator_.set(pod, node);
+  if (!before.empty() && before != node) move_all(departure_of(pod, pod->pod->metadata.revision()), now);
+}
+
+void SchedulingQueue::note_placed(const PodInfoPtr& pod, const std::string& node, Instant now) {
+  if (nominator_.node_of(pod->uid()) == node) nominator_.remove(pod->uid());
+  nominate(pod, "", now);
 }
 
 SchedulingQueue::PodPtr SchedulingQueue::pop() {
@@ -194,8 +211,8 @@ void SchedulingQueue::put_back(const PodPtr& pod, Instant now) {
   }
   pod->timestamp = now;
   pod->cause_revision = 0;
+  pod->woken_by.clear();
   Strategy strategy = pod->has_rejectors() ? judge_missed_events(*pod) : Strategy::kAfterBackoff;
-  if (strategy != Strategy::kSkip && !events_.empty()) pod->cause_revision = events_.back().revision;
   done(uid);
   requeue(pod, strategy, now);
 }
@@ -220,17 +237,18 @@ void SchedulingQueue::trim_events() {
 
 bool SchedulingQueue::is_gate_interested(const QueuedPod& pod, const ClusterEvent& event) const {
   if (event.source == EventSource::kWildcard) return true;
-  return std::any_of(profile_.requeue.begin(), profile_.requeue.end(), [&](const auto& entry) {
+  return std::any_of(pod.profile->requeue.begin(), pod.profile->requeue.end(), [&](const auto& entry) {
     return entry.plugin->name() == pod.gating_plugin && is_interested(*entry.point, event);
   });
 }
 
 SchedulingQueue::Strategy SchedulingQueue::judge(const QueuedPod& pod, const ClusterEvent& event) const {
   if (!pod.has_rejectors() || event.source == EventSource::kWildcard) return Strategy::kAfterBackoff;
-  // An update of a pending pod matters only to that pod.
-  if (event.source == EventSource::kPendingPod && event.pod_after->uid() != pod.pod->uid()) return Strategy::kSkip;
+  // An update of a pending pod matters only to that pod; the room that a pod gives up matters only to the others.
+  const bool is_about_itself = event.pod_before && event.pod_before->uid() == pod.pod->uid();
+  if (is_about_itself != (event.source == EventSource::kPendingPod)) return Strategy::kSkip;
   Strategy strategy = Strategy::kSkip;
-  for (const auto& entry : profile_.requeue) {
+  for (const auto& entry : pod.profile->requeue) {
     const auto name = entry.plugin->name();
     if (!is_rejector(pod, name) || !is_interested(*entry.point, event)) continue;
     if (!entry.point->is_worth_retrying(*pod.pod, event)) continue;
@@ -240,12 +258,13 @@ SchedulingQueue::Strategy SchedulingQueue::judge(const QueuedPod& pod, const Clu
   return strategy;
 }
 
-SchedulingQueue::Strategy SchedulingQueue::judge_missed_events(const QueuedPod& pod) const {
+SchedulingQueue::Strategy SchedulingQueue::judge_missed_events(QueuedPod& pod) const {
   auto it = in_flight_.find(pod.pod->uid());
   if (it == in_flight_.end()) return Strategy::kSkip;
   Strategy strategy = Strategy::kSkip;
   for (std::size_t i = it->second - first_event_; i < events_.size(); ++i) {
     auto found = judge(pod, events_[i]);
+    if (found != Strategy::kSkip) note_waker(pod, events_[i]);
     if (found == Strategy::kImmediately) return found;
     if (found == Strategy::kAfterBackoff) strategy = found;
   }
@@ -261,7 +280,7 @@ void SchedulingQueue::move_all(const ClusterEvent& event, Instant now) {
   }
   for (const auto& [pod, strategy] : moved) {
     extract(pod->pod->uid());
-    pod->cause_revision = std::max(pod->cause_revision, event.revision);
+    note_waker(*pod, event);
     requeue(pod, strategy, now);
   }
   record(event);

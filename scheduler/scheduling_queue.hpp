@@ -1,6 +1,6 @@
 // The pods that wait for a node, in three groups: active pods can be tried now; pods in backoff failed recently;
 // unschedulable pods wait for a cluster event that a rejecting plugin considers worth a retry. Pure: time is a
-// parameter, and next_wakeup() says when to call flush(). Owned by the Scheduler; `profile` must outlive it.
+// parameter, and next_wakeup() says when to call flush(). Owned by the Scheduler; `profiles` must outlive it.
 #pragma once
 #include <cstdint>
 #include <deque>
@@ -28,6 +28,8 @@ struct QueuedPod {
   std::set<std::string> pending_plugins;
   std::string gating_plugin;         // the PreEnqueue plugin that keeps it out of the active queue; "" if none
   std::uint64_t cause_revision = 0;  // highest revision of the changes that triggered the next attempt
+  std::string woken_by;              // the event that triggered it, in words; "" if none did
+  const Profile* profile = nullptr;
 
   bool is_gated() const { return !gating_plugin.empty(); }
   bool has_rejectors() const { return !unschedulable_plugins.empty() || !pending_plugins.empty(); }
@@ -44,10 +46,12 @@ class SchedulingQueue {
  public:
   using PodPtr = std::shared_ptr<QueuedPod>;
 
-  // `start` is the beginning of the first flush period.
-  SchedulingQueue(const Profile& profile, QueueOptions options, Instant start);
+  // `start` is the beginning of the first flush period. All profiles sort the queue in the same way.
+  SchedulingQueue(std::span<const Profile> profiles, QueueOptions options, Instant start);
   SchedulingQueue(const SchedulingQueue&) = delete;
 
+  // Whether one of the profiles is responsible for the pod. Only such pods may be added.
+  bool has_profile_for(const api::Pod& pod) const { return find_profile(profiles_, pod.spec.schedulerName) != nullptr; }
   // Adds a new pending pod; a known one is updated. `cause` is the revision of the triggering change.
   void add(const PodInfoPtr& pod, Instant now, std::uint64_t cause);
   // Replaces a pending pod with a newer version.
@@ -80,7 +84,10 @@ class SchedulingQueue {
   bool contains(const std::string& uid) const { return entries_.contains(uid); }
   std::size_t recorded_event_count() const { return events_.size(); }
 
-  Nominator& nominator() { return nominator_; }
+  // Keeps room for the pod on `node`; "" ends its nomination. Wakes the pods that can use the room which it gives up.
+  void nominate(const PodInfoPtr& pod, const std::string& node, Instant now);
+  // The pod is now on `node`, so it needs no nomination.
+  void note_placed(const PodInfoPtr& pod, const std::string& node, Instant now);
   const Nominator& nominator() const { return nominator_; }
 
   // When the backoff of the pod's last attempt ends: its timestamp plus 1 s, doubling up to 10 s, rounded down to a
@@ -111,14 +118,14 @@ class SchedulingQueue {
   bool pass_pre_enqueue(QueuedPod& pod) const;
   bool is_gate_interested(const QueuedPod& pod, const ClusterEvent& event) const;
   Strategy judge(const QueuedPod& pod, const ClusterEvent& event) const;
-  Strategy judge_missed_events(const QueuedPod& pod) const;
+  Strategy judge_missed_events(QueuedPod& pod) const;
   void requeue(const PodPtr& pod, Strategy strategy, Instant now);
   void insert(const PodPtr& pod, SubQueue sub_queue);
   PodPtr extract(const std::string& uid);
   void record(const ClusterEvent& event);
   void trim_events();
 
-  const Profile& profile_;
+  std::span<const Profile> profiles_;
   QueueOptions options_;
   Instant start_;
   std::int64_t last_flush_ = 0;  // number of the last flush period that was processed

@@ -31,7 +31,39 @@ bool have_tolerations_changed(const api::Pod& before, const api::Pod& after) {
                      after.spec.tolerations.end(), is_same);
 }
 
+constexpr std::pair<std::uint32_t, const char*> kChangedParts[] = {
+    {action::kUpdateNodeAllocatable, "allocatable"},
+    {action::kUpdateNodeLabel | action::kUpdatePodLabel, "labels"},
+    {action::kUpdateNodeTaint, "taints"},
+    {action::kUpdatePodScaleDown, "requests"},
+    {action::kUpdatePodToleration, "tolerations"},
+    {action::kUpdatePodGatesEliminated, "scheduling gates"},
+    {action::kUpdatePodTerminating, "terminating"},
+};
+
 }  // namespace
+
+ClusterEvent departure_of(PodInfoPtr pod, std::uint64_t revision) {
+  return {.source = EventSource::kAssignedPod,
+          .actions = action::kDelete,
+          .pod_before = std::move(pod),
+          .revision = revision};
+}
+
+std::string event_text(const ClusterEvent& event) {
+  std::string object = std::string(event.kind) + " " + event.key;
+  const auto& node = event.node_after ? event.node_after : event.node_before;
+  const auto& pod = event.pod_after ? event.pod_after : event.pod_before;
+  if (node) object = "Node " + node->metadata.name;
+  if (pod) object = "Pod " + pod->key;
+  if (event.actions == action::kAdd) return object + (pod ? " was bound" : " was added");
+  if (event.actions == action::kDelete) return object + (pod ? " left its node" : " was deleted");
+  std::string parts;
+  for (const auto& [actions, part] : kChangedParts) {
+    if ((event.actions & actions) != 0) parts.append(parts.empty() ? "" : ", ").append(part);
+  }
+  return object + (parts.empty() ? " changed" : " changed (" + parts + ")");
+}
 
 std::uint32_t node_actions(const api::Node& before, const api::Node& after) {
   std::uint32_t actions = 0;
@@ -56,6 +88,7 @@ std::uint32_t pod_actions(const PodInfo& before, const PodInfo& after) {
     actions |= action::kUpdatePodGatesEliminated;
   }
   if (have_tolerations_changed(old_pod, pod)) actions |= action::kUpdatePodToleration;
+  if (before.is_terminating() != after.is_terminating()) actions |= action::kUpdatePodTerminating;
   return actions == 0 ? action::kUpdateOther : actions;
 }
 

@@ -12,9 +12,19 @@ namespace kubeloop::scheduler {
 
 enum class EventSource {
   kNode,
-  kAssignedPod,  // a pod that is bound or assumed
+  kAssignedPod,  // a pod that is bound or assumed; the end of a nomination counts as its deletion
   kPendingPod,   // the waiting pod itself
-  kWildcard,     // matches every waiting pod
+  kNamespace,
+  kService,
+  kWorkload,
+  kBudget,
+  kClaim,
+  kVolume,
+  kStorageClass,
+  kStorageCapacity,  // a CSIStorageCapacity, or a CSIDriver, which says whether capacity matters
+  kCSINode,
+  kVolumeAttachment,
+  kWildcard,  // matches every waiting pod
 };
 
 // Bit flags: one event may have several.
@@ -30,7 +40,9 @@ inline constexpr std::uint32_t kUpdatePodLabel = 1u << 7;
 inline constexpr std::uint32_t kUpdatePodScaleDown = 1u << 8;
 inline constexpr std::uint32_t kUpdatePodToleration = 1u << 9;
 inline constexpr std::uint32_t kUpdatePodGatesEliminated = 1u << 10;
-inline constexpr std::uint32_t kUpdateOther = 1u << 11;
+inline constexpr std::uint32_t kUpdatePodTerminating = 1u << 11;
+inline constexpr std::uint32_t kUpdateOther = 1u << 12;
+inline constexpr std::uint32_t kAny = ~0u;
 }  // namespace action
 
 struct ClusterEvent {
@@ -39,7 +51,15 @@ struct ClusterEvent {
   std::shared_ptr<const api::Node> node_before, node_after;
   PodInfoPtr pod_before, pod_after;
   std::uint64_t revision = 0;  // of the object; 0 if no object changed
+  std::string_view kind;       // of an object that is neither a node nor a pod; in static storage
+  std::string key;             // of such an object
 };
+
+// The event for a pod that no longer takes room on a node.
+ClusterEvent departure_of(PodInfoPtr pod, std::uint64_t revision);
+
+// The event in words: "Node node-4 was added", "Pod default/web changed (labels)".
+std::string event_text(const ClusterEvent& event);
 
 // The events after which a plugin is asked whether to retry a pod it rejected.
 struct EventInterest {

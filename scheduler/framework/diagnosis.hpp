@@ -2,6 +2,8 @@
 // filtered nodes, and fit_error_text() builds the message "0/N nodes are available: ..." from it. Plain data that
 // points into the snapshot.
 #pragma once
+#include <algorithm>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -11,6 +13,29 @@
 #include "scheduler/framework/node_info.hpp"
 
 namespace kubeloop::scheduler {
+
+// The texts that explain a status. Copies share them, so a plugin that returns a prepared status for thousands of nodes
+// allocates nothing.
+class Reasons {
+ public:
+  Reasons() = default;
+  Reasons(std::vector<std::string> texts)
+      : texts_(std::make_shared<const std::vector<std::string>>(std::move(texts))) {}
+
+  const std::string* begin() const { return texts_ ? texts_->data() : nullptr; }
+  const std::string* end() const { return begin() + size(); }
+  const std::string& front() const { return *begin(); }
+  std::size_t size() const { return texts_ ? texts_->size() : 0; }
+  bool empty() const { return size() == 0; }
+  void push_back(std::string text) {
+    std::vector<std::string> texts(begin(), end());
+    texts.push_back(std::move(text));
+    *this = std::move(texts);
+  }
+
+ private:
+  std::shared_ptr<const std::vector<std::string>> texts_;
+};
 
 // A plugin's answer about a pod, or about a pod on a node.
 struct PluginStatus {
@@ -25,7 +50,7 @@ struct PluginStatus {
 
   Code code = Code::kSuccess;
   std::string_view plugin;  // the plugin that returned the status; its name is in static storage
-  std::vector<std::string> reasons;
+  Reasons reasons;
 
   bool is_success() const { return code == Code::kSuccess; }
   bool is_skip() const { return code == Code::kSkip; }
@@ -76,12 +101,10 @@ struct Diagnosis {
   std::set<std::string> pending_plugins;
 
   void add_rejector(const PluginStatus& status) {
-    if (status.plugin.empty()) return;
-    if (status.code == PluginStatus::Code::kPending) {
-      pending_plugins.emplace(status.plugin);
-    } else if (status.is_rejected()) {
-      unschedulable_plugins.emplace(status.plugin);
-    }
+    if (status.plugin.empty() || !status.is_rejected()) return;
+    auto& plugins = status.code == PluginStatus::Code::kPending ? pending_plugins : unschedulable_plugins;
+    // Thousands of nodes name the same few plugins, so look before making a string.
+    if (std::ranges::find(plugins, status.plugin) == plugins.end()) plugins.emplace(status.plugin);
   }
 };
 

@@ -8,6 +8,8 @@ namespace kubeloop::scheduler {
 void NodeInfo::set_node(std::shared_ptr<const api::Node> n) {
   node = std::move(n);
   allocatable = node ? parse_amounts(node->status.allocatable) : ResourceAmounts();
+  is_cordoned = node && node->spec.unschedulable;
+  taints = node ? std::span(node->spec.taints) : std::span<const api::Taint>();
 }
 
 void NodeInfo::add_pod(PodInfoPtr pod) {
@@ -26,6 +28,16 @@ bool NodeInfo::remove_pod(const std::string& uid) {
   *it = std::move(pods.back());
   pods.pop_back();
   return true;
+}
+
+void NodeInfo::suppose(const PodInfoPtr& pod, int change) {
+  const bool is_undone = std::erase_if(supposed, [&](const Supposed& earlier) { return earlier.pod == pod.get(); }) > 0;
+  if (!is_undone) supposed.push_back({pod.get(), change});
+  if (change > 0) {
+    add_pod(pod);
+  } else {
+    remove_pod(pod->uid());
+  }
 }
 
 }  // namespace kubeloop::scheduler

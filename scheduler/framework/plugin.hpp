@@ -15,6 +15,8 @@
 #include <vector>
 
 #include "libs/api/resource.hpp"
+#include "libs/base/rng.hpp"
+#include "libs/base/time.hpp"
 #include "scheduler/framework/cluster_event.hpp"
 #include "scheduler/framework/diagnosis.hpp"
 #include "scheduler/framework/snapshot.hpp"
@@ -51,6 +53,11 @@ class CycleState {
 
   std::vector<std::pair<const void*, std::shared_ptr<void>>> slots_;
 };
+
+// The error of a Filter or Score whose PreFilter or PreScore was disabled in the profile.
+inline PluginStatus missing_state(std::string_view point, std::string_view plugin) {
+  return PluginStatus::error("reading \"" + std::string(point).append(plugin) + "\" from cycleState: not found");
+}
 
 struct QueuedPod;
 
@@ -115,11 +122,28 @@ struct PostFilterInput {
   const Diagnosis& diagnosis;
   // Runs all filters of this decision on a node, including the pods nominated to it.
   const std::function<PluginStatus(const NodeInfo&)>& run_filters;
+  Rng& rng;
+};
+
+// A node on which the pod fits when the victims are gone.
+struct PreemptionCandidate {
+  const NodeInfo* node = nullptr;
+  std::vector<PodInfoPtr> victims;     // the most important first
+  std::int64_t budget_violations = 0;  // victims whose disruption budget has no room for them
+};
+
+struct Preemption {
+  std::vector<PreemptionCandidate> candidates;  // the best first
+
+  // Null if nobody is preempted.
+  const PreemptionCandidate* chosen() const { return candidates.empty() ? nullptr : &candidates.front(); }
 };
 
 struct PostFilterResult {
   PluginStatus status;
   bool is_nomination_cleared = false;  // status.nominatedNodeName must be removed
+  Preemption preemption;
+  std::set<std::string> requeue_plugins;  // further plugins whose events may change this result
 };
 
 // Called when no node is feasible. Success ends the loop over the plugins; the reasons of a rejection become part of
@@ -130,12 +154,17 @@ class PostFilterPlugin {
   virtual PostFilterResult post_filter(const PostFilterInput& input) const = 0;
 };
 
+struct ScoreInput {
+  const PodInfo& pod;
+  std::span<const NodeInfo* const> nodes;  // the feasible ones
+  const Snapshot& snapshot;
+};
+
 // Called once per decision, before feasible nodes are scored. kSkip disables the plugin's Score for this decision.
 class PreScorePlugin {
  public:
   virtual ~PreScorePlugin() = default;
-  virtual PluginStatus pre_score(CycleState& state, const PodInfo& pod,
-                                 std::span<const NodeInfo* const> feasible) const = 0;
+  virtual PluginStatus pre_score(CycleState& state, const ScoreInput& input) const = 0;
 };
 
 inline constexpr std::int64_t kMaxNodeScore = 100;
@@ -143,18 +172,20 @@ inline constexpr std::int64_t kMaxNodeScore = 100;
 class ScorePlugin {
  public:
   virtual ~ScorePlugin() = default;
-  virtual std::int64_t score(const CycleState& state, const PodInfo& pod, const NodeInfo& node,
-                             const Snapshot& snapshot) const = 0;
+  // Writes the raw score of each node into `scores`, which begin as 0.
+  virtual PluginStatus score(const CycleState& state, const ScoreInput& input,
+                             std::span<std::int64_t> scores) const = 0;
   // Converts the scores of all feasible nodes to 0..100. By default they are unchanged.
-  virtual void normalize(std::span<std::int64_t> scores) const {}
+  virtual void normalize(const CycleState& state, std::span<std::int64_t> scores) const {}
 };
 
-// Called after the pod has been assumed on the node. unreserve() must be harmless if reserve() was not called.
+// Called after the pod has been assumed on the node. unreserve() must be harmless if reserve() was not called. The
+// cache keeps a VolumePlan that reserve() puts into the state for as long as the pod is assumed.
 class ReservePlugin {
  public:
   virtual ~ReservePlugin() = default;
   virtual PluginStatus reserve(CycleState& state, const PodInfo& pod, const std::string& node) const = 0;
-  virtual void unreserve(CycleState& state, const PodInfo& pod, const std::string& node) const = 0;
+  virtual void unreserve(CycleState& state, const PodInfo& pod, const std::string& node) const {}
 };
 
 class PermitPlugin {
@@ -171,12 +202,14 @@ struct ApiWrite {
   std::string namespace_, name, subresource, body;
 };
 
-// Returns writes that must succeed before the pod is bound.
+// Prepares the binding. The scheduler sends the writes of pre_bind(), then asks progress() every second.
 class PreBindPlugin {
  public:
   virtual ~PreBindPlugin() = default;
   virtual std::vector<ApiWrite> pre_bind(const CycleState& state, const PodInfo& pod,
                                          const std::string& node) const = 0;
+  // kPending until the writes have had their effect; an error if they will not. `waited` is the time since the writes.
+  virtual PluginStatus progress(const CycleState& state, const Snapshot& snapshot, Duration waited) const = 0;
 };
 
 // Returns the write that binds the pod. The first plugin that returns one is used.

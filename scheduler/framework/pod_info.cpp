@@ -1,16 +1,12 @@
-// Computes a pod's total resource requests, host ports and image names.
+// Computes a pod's total resource requests, host ports, image names, affinity terms and volumes.
 #include "scheduler/framework/pod_info.hpp"
 
 #include <algorithm>
 
+#include "libs/api/volume_rules.hpp"
+
 namespace kubeloop::scheduler {
 namespace {
-
-// Defaults for missing requests; 0 means no default.
-struct Defaults {
-  std::int64_t milli_cpu = 0;
-  std::int64_t memory = 0;
-};
 
 const api::ContainerStatus* find_status(const std::vector<api::ContainerStatus>& statuses, const std::string& name) {
   for (const auto& status : statuses) {
@@ -25,74 +21,28 @@ bool is_resize_infeasible(const api::Pod& pod) {
 }
 
 // In-place resize: the actually allocated resources count until a new request has been granted.
-ResourceAmounts container_requests(const api::Pod& pod, const api::Container& container,
-                                   const std::vector<api::ContainerStatus>& statuses) {
-  ResourceAmounts spec = parse_amounts(container.resources.requests);
-  if (pod.spec.nodeName.empty()) return spec;
-  const auto* status = find_status(statuses, container.name);
-  if (status == nullptr) return spec;
-  ResourceAmounts amounts = is_resize_infeasible(pod) ? ResourceAmounts() : std::move(spec);
-  bool has_status = !status->allocatedResources.empty() || status->resources.has_value();
-  if (!has_status) return parse_amounts(container.resources.requests);
-  amounts.raise_to(parse_amounts(status->allocatedResources));
-  if (status->resources) amounts.raise_to(parse_amounts(status->resources->requests));
+api::Amounts container_requests(const api::Pod& pod, const api::Container& container) {
+  auto amounts = api::read_amounts(container.resources.requests);
+  const auto* status = find_status(pod.status.containerStatuses, container.name);
+  if (status == nullptr && container.restartPolicy == "Always") {
+    status = find_status(pod.status.initContainerStatuses, container.name);
+  }
+  if (pod.spec.nodeName.empty() || status == nullptr || !status->resources) return amounts;
+  if (is_resize_infeasible(pod)) amounts.clear();
+  api::raise_amounts(amounts, api::read_amounts(status->allocatedResources));
+  api::raise_amounts(amounts, api::read_amounts(status->resources->requests));
   return amounts;
 }
 
-void apply_defaults(ResourceAmounts& amounts, const api::StringMap& written, Defaults defaults) {
-  if (!written.contains("cpu")) amounts.milli_cpu = std::max(amounts.milli_cpu, defaults.milli_cpu);
-  if (!written.contains("memory")) amounts.memory = std::max(amounts.memory, defaults.memory);
-}
-
-ResourceAmounts sum_containers(const api::Pod& pod, Defaults defaults) {
-  ResourceAmounts total;
-  for (const auto& container : pod.spec.containers) {
-    auto amounts = container_requests(pod, container, pod.status.containerStatuses);
-    apply_defaults(amounts, container.resources.requests, defaults);
-    total.add(amounts);
-  }
-  ResourceAmounts sidecars;
-  ResourceAmounts init_peak;
-  for (const auto& container : pod.spec.initContainers) {
-    bool is_sidecar = container.restartPolicy == "Always";
-    auto amounts = is_sidecar ? container_requests(pod, container, pod.status.initContainerStatuses)
-                              : parse_amounts(container.resources.requests);
-    apply_defaults(amounts, container.resources.requests, defaults);
-    if (is_sidecar) {
-      total.add(amounts);
-      sidecars.add(amounts);
-      init_peak.raise_to(sidecars);
-    } else {
-      amounts.add(sidecars);
-      init_peak.raise_to(amounts);
-    }
-  }
-  total.raise_to(init_peak);
+// The requests in `total` replace those of the containers. `defaults` stand in for what a container does not mention.
+api::Amounts total_requests(const api::Pod& pod, api::Amounts total, const api::Amounts& defaults) {
+  total.merge(api::sum_over_containers(pod.spec, [&](const api::Container& container) {
+    auto amounts = container_requests(pod, container);
+    amounts.insert(defaults.begin(), defaults.end());
+    return amounts;
+  }));
+  api::add_amounts(total, api::read_amounts(pod.spec.overhead));
   return total;
-}
-
-bool is_pod_level_resource(std::string_view name) {
-  return name == "cpu" || name == "memory" || name.starts_with("hugepages-");
-}
-
-// spec.resources.requests, limited to the resources that may be set at pod level.
-api::StringMap pod_level_requests(const api::Pod& pod) {
-  api::StringMap found;
-  if (!pod.spec.resources) return found;
-  for (const auto& [name, text] : pod.spec.resources->requests) {
-    if (is_pod_level_resource(name)) found.emplace(name, text);
-  }
-  return found;
-}
-
-void replace(ResourceAmounts& amounts, const api::StringMap& pod_level) {
-  auto wanted = parse_amounts(pod_level);
-  if (pod_level.contains("cpu")) amounts.milli_cpu = wanted.milli_cpu;
-  if (pod_level.contains("memory")) amounts.memory = wanted.memory;
-  std::erase_if(amounts.scalars, [&](const auto& entry) { return pod_level.contains(entry.first); });
-  ResourceAmounts scalars;
-  scalars.scalars = std::move(wanted.scalars);
-  amounts.add(scalars);
 }
 
 constexpr std::string_view kEveryAddress = "0.0.0.0";
@@ -116,30 +66,28 @@ std::string with_tag(const std::string& image) {
   return has_tag ? image : image + ":latest";
 }
 
+void collect_terms(const api::PodAffinity& affinity, AffinityTerm::Kind kind, std::vector<AffinityTerm>& terms) {
+  const int sign = kind == AffinityTerm::Kind::kAffinity ? 1 : -1;
+  for (const auto& term : affinity.requiredDuringSchedulingIgnoredDuringExecution) terms.push_back({kind, 0, &term});
+  for (const auto& [weight, term] : affinity.preferredDuringSchedulingIgnoredDuringExecution) {
+    terms.push_back({AffinityTerm::Kind::kPreference, sign * weight, &term});
+  }
+}
+
 }  // namespace
 
 PodRequests compute_pod_requests(const api::Pod& pod) {
-  const auto pod_level = pod_level_requests(pod);
-  const auto overhead = parse_amounts(pod.spec.overhead);
-  const Defaults all{kDefaultMilliCpu, kDefaultMemory};
-
+  const auto pod_level = api::pod_level_requests(pod.spec);
+  const auto real = total_requests(pod, pod_level, {});
+  api::Amounts defaults = {{"cpu", api::Quantity::from_nano(kDefaultMilliCpu * 1'000'000)},
+                           {"memory", api::Quantity::from_value(kDefaultMemory)}};
   PodRequests result;
-  result.real = sum_containers(pod, Defaults());
-  replace(result.real, pod_level);
-  result.real.add(overhead);
-
-  // With pod-level requests, a default applies only to a resource whose total is zero.
-  Defaults missing = all;
-  if (!pod_level.empty()) {
-    if (result.real.milli_cpu != 0) missing.milli_cpu = 0;
-    if (result.real.memory != 0) missing.memory = 0;
-  }
-  result.non_zero = sum_containers(pod, missing);
-  replace(result.non_zero, pod_level);
-  result.non_zero.add(overhead);
-
-  result.fit_score = sum_containers(pod, all);
-  result.fit_score.add(overhead);
+  result.real = round_amounts(real);
+  result.non_zero = result.fit_score = round_amounts(total_requests(pod, {}, defaults));
+  if (pod_level.empty()) return result;
+  // With pod-level requests, a default applies only to a resource that nothing in the pod mentions.
+  std::erase_if(defaults, [&](const auto& one) { return real.contains(one.first); });
+  result.non_zero = round_amounts(total_requests(pod, pod_level, defaults));
   return result;
 }
 
@@ -154,6 +102,21 @@ PodInfo::PodInfo(std::shared_ptr<const api::Pod> p)
     images.push_back(with_tag(container.image));
   }
   for (const auto& container : pod->spec.containers) images.push_back(with_tag(container.image));
+  if (const auto& affinity = pod->spec.affinity) {
+    collect_terms(affinity->podAffinity, AffinityTerm::Kind::kAffinity, affinity_terms);
+    collect_terms(affinity->podAntiAffinity, AffinityTerm::Kind::kAntiAffinity, affinity_terms);
+  }
+  for (const auto& volume : pod->spec.volumes) {
+    if (auto disk = disk_of(volume)) disks.push_back(std::move(*disk));
+    const std::string name = api::claim_name_of(*pod, volume);
+    if (name.empty()) continue;
+    PodClaim claim{name, namespace_() + "/" + name, volume.ephemeral.has_value()};
+    if (!uses_claim(claim.key)) claims.push_back(std::move(claim));
+  }
+}
+
+bool PodInfo::uses_claim(const std::string& claim_key) const {
+  return std::ranges::count(claims, claim_key, &PodClaim::key) > 0;
 }
 
 bool are_conflicting(const HostPort& a, const HostPort& b) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "libs/api/views/pod.hpp"
+#include "scheduler/framework/disks.hpp"
 #include "scheduler/framework/resource_amounts.hpp"
 
 namespace kubeloop::scheduler {
@@ -38,6 +39,19 @@ struct HostPort {
   auto operator<=>(const HostPort&) const = default;
 };
 
+// A term of a pod's affinity or anti-affinity to other pods.
+struct AffinityTerm {
+  enum class Kind { kAffinity, kAntiAffinity, kPreference };  // the first two are required
+  Kind kind;
+  std::int64_t weight;               // of a preference; negative for anti-affinity
+  const api::PodAffinityTerm* term;  // points into the pod
+};
+
+struct PodClaim {
+  std::string name, key;  // the key is "namespace/name"
+  bool is_ephemeral = false;
+};
+
 struct PodInfo {
   explicit PodInfo(std::shared_ptr<const api::Pod> p);
 
@@ -46,9 +60,16 @@ struct PodInfo {
   PodRequests requests;
   std::vector<HostPort> host_ports;  // of containers and sidecars
   std::vector<std::string> images;   // with tag, one for each container and init container
+  std::vector<AffinityTerm> affinity_terms;
+  std::vector<PodClaim> claims;  // each once
+  std::vector<Disk> disks;       // those that the pod names directly
   std::int64_t priority = 0;
 
   const std::string& uid() const { return pod->metadata.uid; }
+  const std::string& namespace_() const { return pod->metadata.namespace_; }
+  const api::StringMap& labels() const { return pod->metadata.labels; }
+  bool is_terminating() const { return !pod->metadata.deletionTimestamp.empty(); }
+  bool uses_claim(const std::string& claim_key) const;
 };
 
 using PodInfoPtr = std::shared_ptr<const PodInfo>;

@@ -1,6 +1,5 @@
-// A scheduling profile: which plugins run at which extension point, in which order and with which weight. The default
-// profile is that of Kubernetes without the plugins for volumes and inter-pod rules. Owns its plugins; immutable once
-// built.
+// A scheduling profile: which plugins run at which extension point, in which order and with which weight. Copies
+// share the plugins, which are immutable.
 #pragma once
 #include <memory>
 #include <string>
@@ -8,12 +7,23 @@
 #include <vector>
 
 #include "scheduler/framework/plugin.hpp"
+#include "scheduler/framework/profile_spec.hpp"
 
 namespace kubeloop::scheduler {
 
-// Creates a plugin. Each file in plugins/ defines the specialisation for its own class; see default_profile.cpp.
+// Creates a plugin. Each file in plugins/ defines the specialisation for its own class; see plugin_list.cpp.
 template <class Tag>
-std::unique_ptr<Plugin> make_plugin();
+std::unique_ptr<Plugin> make_plugin(const PluginArgs& args);
+
+struct KnownPlugin {
+  std::string_view name;
+  std::int64_t weight;
+  std::unique_ptr<Plugin> (*make)(const PluginArgs&);
+  std::set<std::string_view> idle_points;  // a configuration may name the plugin there, with no effect
+};
+// In the default order.
+const std::vector<KnownPlugin>& known_plugins();
+std::vector<std::string> plugin_names();
 
 class Profile {
  public:
@@ -28,7 +38,6 @@ class Profile {
   using Entries = std::vector<Entry<Point>>;
 
   explicit Profile(std::string name) : scheduler_name(std::move(name)) {}
-  Profile(Profile&&) = default;
 
   // Registers the plugin at every extension point that it implements, after those already registered.
   void add(std::unique_ptr<Plugin> plugin, std::int64_t weight = 0);
@@ -51,10 +60,19 @@ class Profile {
   Entries<BindPlugin> bind;
 
  private:
-  std::vector<std::unique_ptr<Plugin>> plugins_;
+  friend Result<Profile> make_profile(const ProfileSpec& spec);
+  void own(std::unique_ptr<Plugin> plugin);
+
+  std::vector<std::shared_ptr<const Plugin>> plugins_;
 };
 
+// 400 with upstream's message if a plugin is unknown, enabled twice, or enabled at a point that it does not extend, and
+// if no plugin sorts the queue or binds.
+Result<Profile> make_profile(const ProfileSpec& spec);
 // The profile "default-scheduler" with upstream's plugin order and weights.
 Profile make_default_profile();
+
+// Null if the pods with this spec.schedulerName belong to another scheduler.
+const Profile* find_profile(std::span<const Profile> profiles, std::string_view scheduler_name);
 
 }  // namespace kubeloop::scheduler

@@ -1,4 +1,4 @@
-// Parses, adds and compares amounts of resources.
+// Rounds, adds and subtracts amounts of resources.
 #include "scheduler/framework/resource_amounts.hpp"
 
 #include <algorithm>
@@ -55,36 +55,25 @@ void ResourceAmounts::subtract(const ResourceAmounts& other) {
   for (const auto& [name, amount] : other.scalars) add_scalar(scalars, name, -amount);
 }
 
-void ResourceAmounts::raise_to(const ResourceAmounts& other) {
-  milli_cpu = std::max(milli_cpu, other.milli_cpu);
-  memory = std::max(memory, other.memory);
-  ephemeral_storage = std::max(ephemeral_storage, other.ephemeral_storage);
-  pods = std::max(pods, other.pods);
-  for (const auto& [name, amount] : other.scalars) {
-    std::int64_t missing = amount - scalar(name);
-    if (missing > 0) add_scalar(scalars, name, missing);
-  }
-}
-
 bool is_scalar_resource(std::string_view name) {
   if (name.starts_with("hugepages-") || name.starts_with("attachable-volumes-")) return true;
   // A name without a domain is a native resource, which has its own field or is not counted.
   return name.find('/') != std::string_view::npos && !name.starts_with("requests.");
 }
 
-ResourceAmounts parse_amounts(const api::StringMap& quantities) {
+ResourceAmounts round_amounts(const api::Amounts& exact) {
   ResourceAmounts amounts;
-  for (const auto& [name, text] : quantities) {
+  for (const auto& [name, amount] : exact) {
     if (name == "cpu") {
-      amounts.milli_cpu = api::quantity_milli(text);
+      amounts.milli_cpu = amount.milli_value();
     } else if (name == "memory") {
-      amounts.memory = api::quantity_value(text);
+      amounts.memory = amount.value();
     } else if (name == "ephemeral-storage") {
-      amounts.ephemeral_storage = api::quantity_value(text);
+      amounts.ephemeral_storage = amount.value();
     } else if (name == "pods") {
-      amounts.pods = api::quantity_value(text);
+      amounts.pods = amount.value();
     } else if (is_scalar_resource(name)) {
-      add_scalar(amounts.scalars, name, api::quantity_value(text));
+      add_scalar(amounts.scalars, name, amount.value());
     }
   }
   return amounts;

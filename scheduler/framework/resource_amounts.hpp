@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "libs/api/views/meta.hpp"
+#include "libs/api/quota/amounts.hpp"
 
 namespace kubeloop::scheduler {
 
@@ -23,8 +23,6 @@ struct ResourceAmounts {
   std::int64_t get(std::string_view name) const;
   void add(const ResourceAmounts& other);
   void subtract(const ResourceAmounts& other);
-  // Sets each resource to the larger of both amounts.
-  void raise_to(const ResourceAmounts& other);
   bool operator==(const ResourceAmounts&) const = default;
 };
 
@@ -32,8 +30,11 @@ struct ResourceAmounts {
 // another name in the kubernetes.io domain. Source: IsScalarResourceName.
 bool is_scalar_resource(std::string_view name);
 
-// Parses a map of quantities, rounding cpu up to thousandths and others up to whole units. Resources that the scheduler
+// Rounds cpu up to thousandths and others up to whole units. Resources that the scheduler
 // does not count are left out.
-ResourceAmounts parse_amounts(const api::StringMap& quantities);
+ResourceAmounts round_amounts(const api::Amounts& exact);
+inline ResourceAmounts parse_amounts(const api::StringMap& quantities) {
+  return round_amounts(api::read_amounts(quantities));
+}
 
 }  // namespace kubeloop::scheduler

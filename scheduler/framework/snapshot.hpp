@@ -1,6 +1,6 @@
-// The state of the cluster that one scheduling decision reads: the nodes in search order, and the pods nominated to
-// them. A view into the cache, valid until the cache changes; that cannot happen during a decision, because a decision
-// never waits.
+// The state of the cluster that one scheduling decision reads: the nodes in search order, indexes over their labels,
+// images and pods, and the other objects. Part of the cache, valid until the cache changes; that cannot happen during a
+// decision, because a decision never waits.
 #pragma once
 #include <functional>
 #include <map>
@@ -8,8 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "scheduler/framework/node_info.hpp"
-#include "scheduler/framework/pod_info.hpp"
+#include "scheduler/framework/cluster_objects.hpp"
+#include "scheduler/framework/node_labels.hpp"
+#include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::scheduler {
 
@@ -38,16 +39,35 @@ class Nominator {
     auto it = by_node_.find(node);
     return it == by_node_.end() ? nullptr : &it->second;
   }
+  // "" if the pod is not nominated.
+  std::string node_of(const std::string& uid) const {
+    auto it = node_of_.find(uid);
+    return it == node_of_.end() ? "" : it->second;
+  }
 
  private:
   std::map<std::string, std::vector<PodInfoPtr>> by_node_;
   std::map<std::string, std::string> node_of_;  // uid -> node
 };
 
+// An image that some nodes have.
+struct ImageState {
+  std::int64_t size_bytes = 0;  // as first reported
+  std::size_t node_count = 0;
+  std::vector<bool> by_slot;
+
+  bool is_on(NodeSlot slot) const { return slot < by_slot.size() && by_slot[slot]; }
+};
+
 struct Snapshot {
   std::vector<const NodeInfo*> nodes;                   // in search order; never ghosts
   std::map<std::string_view, const NodeInfo*> by_name;  // the same nodes by name
   const Nominator* nominator = nullptr;                 // null if no pod is nominated
+  NodeLabels labels;
+  PodIndex pods;
+  std::map<std::string, ImageState> images;
+  ClusterObjects objects;
+  std::map<std::string, VolumePlan> assumed_volumes;  // by the uid of an assumed pod
 
   const NodeInfo* find(std::string_view name) const {
     auto it = by_name.find(name);

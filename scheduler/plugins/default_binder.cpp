@@ -25,7 +25,7 @@ class DefaultBinder final : public Plugin, public BindPlugin {
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<DefaultBinder>() {
+std::unique_ptr<Plugin> make_plugin<DefaultBinder>(const PluginArgs&) {
   return std::make_unique<DefaultBinder>();
 }
 

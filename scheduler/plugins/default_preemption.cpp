@@ -1,34 +1,57 @@
-// DefaultPreemption: checks whether evicting pods of lower priority would make the pod fit, by a dry run on every node
-// where eviction can help, and reports why not. It does not evict yet: if victims exist, it reports nothing and
-// nominates no node.
+// DefaultPreemption: when a pod fits nowhere, looks for nodes on which it would fit without some pods of lower
+// priority, and chooses the node where evicting them does the least harm. The scheduler then nominates the pod and
+// evicts them.
 #include <algorithm>
+#include <tuple>
 
 #include "scheduler/framework/profile.hpp"
 
 namespace kubeloop::scheduler {
 
-class DefaultPreemption final : public Plugin, public PostFilterPlugin {
+class DefaultPreemption final : public Plugin, public PostFilterPlugin, public RequeuePlugin {
  public:
+  explicit DefaultPreemption(DefaultPreemptionArgs args) : args_(args) {}
+
   std::string_view name() const override { return "DefaultPreemption"; }
 
   PostFilterResult post_filter(const PostFilterInput& input) const override {
     PostFilterResult result;
+    result.requeue_plugins.emplace(name());
     if (auto reason = ineligibility(input); !reason.empty()) {
       result.status = PluginStatus::unschedulable("preemption: " + reason);
       return result;
     }
     Diagnosis dry_run;
     dry_run.absent_nodes = PluginStatus::unresolvable("Preemption is not helpful for scheduling");
-    for (const auto& verdict : input.diagnosis.nodes) {
-      if (verdict.status.code != PluginStatus::Code::kUnschedulable) continue;
-      PluginStatus status = try_without_victims(input, *verdict.node);
-      if (status.is_success()) return result;
-      dry_run.nodes.push_back(NodeVerdict{verdict.node, std::move(status)});
+    auto& candidates = result.preemption.candidates = find_candidates(input, dry_run);
+    if (!candidates.empty()) {
+      std::iter_swap(candidates.begin(), std::ranges::min_element(candidates, does_less_harm));
+      return result;
     }
+    // A filter that stood in the way of preemption may relent before the one that rejected the pod first.
+    result.requeue_plugins = dry_run.unschedulable_plugins;
     result.is_nomination_cleared = true;
     auto text = fit_error_text(dry_run, input.snapshot.nodes.size());
     result.status = PluginStatus::unschedulable("preemption: " + text);
     return result;
+  }
+
+  std::span<const EventInterest> interests() const override {
+    static constexpr EventInterest kInterests[] = {
+        {EventSource::kAssignedPod, action::kDelete},
+        {EventSource::kPendingPod, action::kAny},
+        {EventSource::kNode, action::kDelete | action::kUpdateNodeLabel | action::kUpdateNodeTaint},
+    };
+    return kInterests;
+  }
+
+  // A nominated pod waits for what happens on its node, unless a more important pod takes its nomination.
+  bool is_worth_retrying(const PodInfo& pod, const ClusterEvent& event) const override {
+    const auto& nominated = pod.pod->status.nominatedNodeName;
+    if (event.source == EventSource::kNode) return event.node_before->metadata.name == nominated;
+    const auto& before = *event.pod_before->pod;
+    if (event.source == EventSource::kPendingPod) return nominated.empty() && !before.status.nominatedNodeName.empty();
+    return !nominated.empty() && before.spec.nodeName == nominated;
   }
 
  private:
@@ -59,22 +82,103 @@ class DefaultPreemption final : public Plugin, public PostFilterPlugin {
            target->reason == "PreemptionByScheduler";
   }
 
-  // Runs the filters on the node as if all pods of lower priority were gone.
-  static PluginStatus try_without_victims(const PostFilterInput& input, const NodeInfo& node) {
-    const bool has_victims = std::any_of(node.pods.begin(), node.pods.end(),
-                                         [&](const PodInfoPtr& other) { return other->priority < input.pod.priority; });
-    if (!has_victims) return PluginStatus::unresolvable("No preemption victims found for incoming pod");
-    NodeInfo copy = node;
-    for (const auto& other : node.pods) {
-      if (other->priority < input.pod.priority) copy.remove_pod(other->uid());
+  // In a large cluster it stops when it has enough candidates, if one of them violates no budget.
+  std::vector<PreemptionCandidate> find_candidates(const PostFilterInput& input, Diagnosis& dry_run) const {
+    std::vector<const NodeInfo*> nodes;
+    for (const auto& verdict : input.diagnosis.nodes) {
+      if (verdict.status.code == PluginStatus::Code::kUnschedulable) nodes.push_back(verdict.node);
     }
-    return input.run_filters(copy);
+    const auto enough = std::max<std::int64_t>(std::ssize(nodes) * args_.minCandidateNodesPercentage / 100,
+                                               args_.minCandidateNodesAbsolute);
+    if (std::ssize(nodes) > enough) std::ranges::rotate(nodes, nodes.begin() + input.rng.below(nodes.size()));
+    std::vector<PreemptionCandidate> candidates;
+    bool is_one_within_budgets = false;
+    for (const NodeInfo* node : nodes) {
+      PreemptionCandidate candidate{node};
+      if (auto status = select_victims(input, candidate); !status.is_success()) {
+        dry_run.add_rejector(status);
+        dry_run.nodes.push_back({node, std::move(status)});
+        continue;
+      }
+      is_one_within_budgets = is_one_within_budgets || candidate.budget_violations == 0;
+      candidates.push_back(std::move(candidate));
+      if (is_one_within_budgets && std::ssize(candidates) >= enough) break;
+    }
+    return candidates;
   }
+
+  // Removes all pods of lower priority from a copy of the node, then puts back as many as still leave room: first
+  // those that a budget protects, and the more important before the less important.
+  PluginStatus select_victims(const PostFilterInput& input, PreemptionCandidate& candidate) const {
+    std::vector<PodInfoPtr> lower;
+    for (const auto& other : candidate.node->pods) {
+      if (other->priority < input.pod.priority) lower.push_back(other);
+    }
+    if (lower.empty()) return no_victims_;
+    NodeInfo trial = *candidate.node;
+    for (const auto& other : lower) trial.suppose(other, -1);
+    if (auto status = input.run_filters(trial); !status.is_success()) return status;
+    std::ranges::stable_sort(lower, is_more_important);
+    const auto is_protected = exceed_budgets(lower, input.snapshot.objects);
+    for (const bool protection : {true, false}) {
+      for (std::size_t i = 0; i < lower.size(); ++i) {
+        if (is_protected[i] != protection) continue;
+        trial.suppose(lower[i], 1);
+        if (input.run_filters(trial).is_success()) continue;
+        trial.suppose(lower[i], -1);
+        candidate.victims.push_back(lower[i]);
+        if (protection) ++candidate.budget_violations;
+      }
+    }
+    std::ranges::stable_sort(candidate.victims, is_more_important);
+    return candidate.victims.empty() ? no_victims_ : PluginStatus::success();
+  }
+
+  // For each pod: whether a budget has no room left for it, if all pods before it are evicted too.
+  static std::vector<bool> exceed_budgets(const std::vector<PodInfoPtr>& pods, const ClusterObjects& objects) {
+    std::map<const api::PodDisruptionBudget*, std::int64_t> used;
+    std::vector<bool> exceeds;
+    for (const auto& pod : pods) {
+      exceeds.push_back(false);
+      if (pod->labels().empty()) continue;
+      for (const auto* budget : objects.budgets.in_namespace(pod->namespace_())) {
+        const auto& selector = budget->spec.selector;
+        if (!selector || selector->is_empty() || !selects(*selector, pod->labels())) continue;
+        if (budget->status.disruptedPods.contains(pod->pod->metadata.name)) continue;
+        if (++used[budget] > budget->status.disruptionsAllowed) exceeds.back() = true;
+      }
+    }
+    return exceeds;
+  }
+
+  // Stored times are in UTC and sort as text. A pod that has not started is the youngest.
+  static std::string_view start_of(const PodInfo& pod) {
+    const std::string_view time = pod.pod->status.startTime;
+    return time.empty() ? "not yet" : time;
+  }
+
+  static bool is_more_important(const PodInfoPtr& a, const PodInfoPtr& b) {
+    return a->priority != b->priority ? a->priority > b->priority : start_of(*a) < start_of(*b);
+  }
+
+  // Source: pickOneNodeForPreemption.
+  static bool does_less_harm(const PreemptionCandidate& a, const PreemptionCandidate& b) {
+    auto harm = [](const PreemptionCandidate& of) {
+      constexpr std::int64_t kShift = 1ll << 31;  // makes all priorities positive, so that each victim adds harm
+      std::int64_t sum = 0;
+      for (const auto& victim : of.victims) sum += victim->priority + kShift;
+      return std::tuple(of.budget_violations, of.victims.front()->priority, sum, of.victims.size());
+    };
+    return harm(a) != harm(b) ? harm(a) < harm(b) : start_of(*a.victims.front()) > start_of(*b.victims.front());
+  }
+
+  const DefaultPreemptionArgs args_;
+  const PluginStatus no_victims_ = PluginStatus::unresolvable("No preemption victims found for incoming pod");
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<DefaultPreemption>() {
-  return std::make_unique<DefaultPreemption>();
+std::unique_ptr<Plugin> make_plugin<DefaultPreemption>(const PluginArgs& args) {
+  return std::make_unique<DefaultPreemption>(args.DefaultPreemption);
 }
 
 }  // namespace kubeloop::scheduler

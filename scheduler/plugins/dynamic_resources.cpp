@@ -1,17 +1,19 @@
-// DynamicResources, reduced to what is visible for pods without resource claims: its part of the message when no node
-// fits. If an earlier plugin rejected the pod before this PreFilter ran, PostFilter finds no state and returns the
-// error "not found", as in Kubernetes 1.34 and later.
+// DynamicResources: kubeloop allocates no devices, so a pod with resource claims stays Pending with a message that says
+// so. For other pods it does what upstream's plugin does: it scores 0, and adds its part to the message when no node
+// fits. That part is "not found" if an earlier PreFilter rejected the pod, as in Kubernetes 1.34 and later.
 #include "scheduler/framework/profile.hpp"
 
 namespace kubeloop::scheduler {
 
-class DynamicResources final : public Plugin, public PreFilterPlugin, public PostFilterPlugin {
+class DynamicResources final : public Plugin, public PreFilterPlugin, public PostFilterPlugin, public ScorePlugin {
  public:
   std::string_view name() const override { return "DynamicResources"; }
 
-  PreFilterResult pre_filter(CycleState& state, const PodInfo&, const Snapshot&) const override {
+  PreFilterResult pre_filter(CycleState& state, const PodInfo& pod, const Snapshot&) const override {
     state.put(Claims());
-    return PluginStatus::skip();
+    if (pod.pod->spec.resourceClaims.empty()) return PluginStatus::skip();
+    return PluginStatus::unresolvable(
+        "pod has resource claims, and kubeloop does not implement dynamic resource allocation");
   }
 
   PostFilterResult post_filter(const PostFilterInput& input) const override {
@@ -21,12 +23,16 @@ class DynamicResources final : public Plugin, public PreFilterPlugin, public Pos
     return result;
   }
 
+  PluginStatus score(const CycleState&, const ScoreInput&, std::span<std::int64_t>) const override {
+    return PluginStatus::success();
+  }
+
  private:
   struct Claims {};
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<DynamicResources>() {
+std::unique_ptr<Plugin> make_plugin<DynamicResources>(const PluginArgs&) {
   return std::make_unique<DynamicResources>();
 }
 

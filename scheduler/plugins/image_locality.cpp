@@ -10,33 +10,32 @@ class ImageLocality final : public Plugin, public ScorePlugin {
  public:
   std::string_view name() const override { return "ImageLocality"; }
 
-  std::int64_t score(const CycleState&, const PodInfo& pod, const NodeInfo& node,
-                     const Snapshot& snapshot) const override {
-    if (node.images.empty()) return 0;
-    const auto node_count = static_cast<std::int64_t>(snapshot.nodes.size());
-    std::int64_t sum = 0;
-    for (const auto& image : pod.images) sum += image_score(image, node, node_count);
-    const auto containers = static_cast<std::int64_t>(pod.images.size());
-    const std::int64_t largest = kMaxPerContainer * containers;
-    sum = std::clamp(sum, kMinimum, std::max(kMinimum, largest));
-    return largest <= kMinimum ? 0 : kMaxNodeScore * (sum - kMinimum) / (largest - kMinimum);
+  PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
+    for (const auto& name : input.pod.images) {
+      const auto found = input.snapshot.images.find(name);
+      if (found == input.snapshot.images.end()) continue;
+      const ImageState& image = found->second;
+      const double spread = static_cast<double>(image.node_count) / static_cast<double>(input.snapshot.nodes.size());
+      const auto bytes = static_cast<std::int64_t>(static_cast<double>(image.size_bytes) * spread);
+      for (std::size_t i = 0; i < scores.size(); ++i) {
+        if (image.is_on(input.nodes[i]->slot)) scores[i] += bytes;
+      }
+    }
+    const std::int64_t largest = kMaxPerContainer * std::ssize(input.pod.images);
+    for (auto& score : scores) {
+      score = score <= kMinimum ? 0 : kMaxNodeScore * (std::min(score, largest) - kMinimum) / (largest - kMinimum);
+    }
+    return PluginStatus::success();
   }
 
  private:
   static constexpr std::int64_t kMebi = 1024 * 1024;
   static constexpr std::int64_t kMinimum = 23 * kMebi;            // smaller images do not count
   static constexpr std::int64_t kMaxPerContainer = 1000 * kMebi;  // larger images count as this much
-
-  static std::int64_t image_score(const std::string& image, const NodeInfo& node, std::int64_t node_count) {
-    auto it = node.images.find(image);
-    if (it == node.images.end()) return 0;
-    double spread = static_cast<double>(it->second->nodes.size()) / static_cast<double>(node_count);
-    return static_cast<std::int64_t>(static_cast<double>(it->second->size_bytes) * spread);
-  }
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<ImageLocality>() {
+std::unique_ptr<Plugin> make_plugin<ImageLocality>(const PluginArgs&) {
   return std::make_unique<ImageLocality>();
 }
 

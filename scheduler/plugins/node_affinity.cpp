@@ -1,5 +1,7 @@
 // NodeAffinity: filters by spec.nodeSelector and required node affinity, scores by preferred node affinity. Terms that
-// select nodes by name restrict the search to these nodes.
+// select nodes by name restrict the search to these nodes. The profile can add an affinity to all its pods.
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "libs/api/node_rules.hpp"
@@ -15,37 +17,54 @@ class NodeAffinity final : public Plugin,
                            public ScorePlugin,
                            public RequeuePlugin {
  public:
+  explicit NodeAffinity(const NodeAffinityArgs& args)
+      : added_(args.addedAffinity.requiredDuringSchedulingIgnoredDuringExecution),
+        added_preferences_(args.addedAffinity.preferredDuringSchedulingIgnoredDuringExecution) {}
+
   std::string_view name() const override { return "NodeAffinity"; }
 
-  PreFilterResult pre_filter(CycleState&, const PodInfo& pod, const Snapshot&) const override {
+  PreFilterResult pre_filter(CycleState& state, const PodInfo& pod, const Snapshot& snapshot) const override {
     const auto* terms = required_terms(*pod.pod);
-    if (terms == nullptr) {
-      return pod.pod->spec.nodeSelector.empty() ? PluginStatus::skip() : PluginStatus::success();
-    }
+    if (terms == nullptr && pod.pod->spec.nodeSelector.empty() && !added_) return PluginStatus::skip();
+    Matchers matchers{.own = NodeMatcher(*pod.pod, snapshot.labels)};
+    if (added_) matchers.added.require(added_->nodeSelectorTerms, snapshot.labels);
+    state.put(std::move(matchers));
+    if (terms == nullptr) return PluginStatus::success();
     PreFilterResult result;
     result.nodes = named_nodes(*terms);
     if (result.nodes && result.nodes->empty()) return PluginStatus::unresolvable("pod affinity terms conflict");
     return result;
   }
 
-  PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
-    if (matches_node_affinity(*pod.pod, *node.node)) return PluginStatus::success();
-    return PluginStatus::unresolvable("node(s) didn't match Pod's node affinity/selector");
+  PluginStatus filter(const CycleState& state, const PodInfo& pod, const NodeInfo& node) const override {
+    const auto* matchers = state.find<Matchers>();
+    if (matchers == nullptr) return check(pod, *node.node);
+    if (!matchers->added.matches(node)) return added_mismatch_;
+    return matchers->own.matches(node) ? PluginStatus::success() : mismatch_;
   }
 
-  PluginStatus pre_score(CycleState&, const PodInfo& pod, std::span<const NodeInfo* const>) const override {
-    return preferred(pod) == nullptr ? PluginStatus::skip() : PluginStatus::success();
+  PluginStatus pre_score(CycleState&, const ScoreInput& input) const override {
+    const auto terms = preferred(input.pod);
+    if (terms.empty() && added_preferences_.empty()) return PluginStatus::skip();
+    return check_numbers(terms);
   }
 
-  std::int64_t score(const CycleState&, const PodInfo& pod, const NodeInfo& node, const Snapshot&) const override {
-    std::int64_t sum = 0;
-    for (const auto& term : *preferred(pod)) {
-      if (term.weight != 0 && matches_term(term.preference, *node.node)) sum += term.weight;
+  PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
+    for (const Preferences terms : {preferred(input.pod), Preferences(added_preferences_)}) {
+      for (const auto& [weight, preference] : terms) {
+        NodeMatcher matcher;
+        matcher.require({preference}, input.snapshot.labels);
+        for (std::size_t i = 0; i < scores.size(); ++i) {
+          if (matcher.matches(*input.nodes[i])) scores[i] += weight;
+        }
+      }
     }
-    return sum;
+    return PluginStatus::success();
   }
 
-  void normalize(std::span<std::int64_t> scores) const override { normalize_by_largest(scores, false); }
+  void normalize(const CycleState&, std::span<std::int64_t> scores) const override {
+    normalize_by_largest(scores, false);
+  }
 
   std::span<const EventInterest> interests() const override {
     static constexpr EventInterest kInterests[] = {{EventSource::kNode, action::kAdd | action::kUpdateNodeLabel}};
@@ -53,11 +72,39 @@ class NodeAffinity final : public Plugin,
   }
 
   bool is_worth_retrying(const PodInfo& pod, const ClusterEvent& event) const override {
-    if (!event.node_after || !matches_node_affinity(*pod.pod, *event.node_after)) return false;
-    return !event.node_before || !matches_node_affinity(*pod.pod, *event.node_before);
+    if (!event.node_after || !check(pod, *event.node_after).is_success()) return false;
+    return !event.node_before || !check(pod, *event.node_before).is_success();
   }
 
  private:
+  using Preferences = std::span<const api::PreferredSchedulingTerm>;
+  struct Matchers {
+    NodeMatcher own, added;
+  };
+
+  // The filter for a single node, which need not be in a snapshot.
+  PluginStatus check(const PodInfo& pod, const api::Node& node) const {
+    if (added_ && !matches_any_term(added_->nodeSelectorTerms, node)) return added_mismatch_;
+    return matches_node_affinity(*pod.pod, node) ? PluginStatus::success() : mismatch_;
+  }
+
+  // The API server does not check that Gt and Lt compare with a number.
+  static PluginStatus check_numbers(Preferences terms) {
+    PluginStatus errors;
+    for (std::size_t i = 0; i < terms.size(); ++i) {
+      const auto& expressions = terms[i].preference.matchExpressions;
+      for (std::size_t j = 0; j < expressions.size(); ++j) {
+        if (is_well_formed(expressions[j]) || expressions[j].values.empty()) continue;
+        errors.reasons.push_back(
+            fmt::format("[{}].matchExpressions[{}].values[0]: Invalid value: \"{}\": "
+                        "for 'Gt', 'Lt' operators, the value must be an integer",
+                        i, j, expressions[j].values.front()));
+      }
+    }
+    if (errors.reasons.empty()) return PluginStatus::success();
+    return PluginStatus::error(errors.reasons.size() == 1 ? errors.message() : "[" + errors.message() + "]");
+  }
+
   // The node names that the terms allow if every term selects by name; otherwise no value. A contradictory term allows
   // none.
   static std::optional<std::set<std::string>> named_nodes(const std::vector<api::NodeSelectorTerm>& terms) {
@@ -77,18 +124,22 @@ class NodeAffinity final : public Plugin,
     return all;
   }
 
-  // The preferred terms, or null if there are none.
-  static const std::vector<api::PreferredSchedulingTerm>* preferred(const PodInfo& pod) {
+  static Preferences preferred(const PodInfo& pod) {
     const auto& affinity = pod.pod->spec.affinity;
-    if (!affinity || !affinity->nodeAffinity) return nullptr;
-    const auto& terms = affinity->nodeAffinity->preferredDuringSchedulingIgnoredDuringExecution;
-    return terms.empty() ? nullptr : &terms;
+    if (!affinity || !affinity->nodeAffinity) return {};
+    return affinity->nodeAffinity->preferredDuringSchedulingIgnoredDuringExecution;
   }
+
+  const std::optional<api::NodeSelector> added_;
+  const std::vector<api::PreferredSchedulingTerm> added_preferences_;
+  const PluginStatus mismatch_ = PluginStatus::unresolvable("node(s) didn't match Pod's node affinity/selector");
+  const PluginStatus added_mismatch_ =
+      PluginStatus::unresolvable("node(s) didn't match scheduler-enforced node affinity");
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<NodeAffinity>() {
-  return std::make_unique<NodeAffinity>();
+std::unique_ptr<Plugin> make_plugin<NodeAffinity>(const PluginArgs& args) {
+  return std::make_unique<NodeAffinity>(args.NodeAffinity);
 }
 
 }  // namespace kubeloop::scheduler

@@ -21,7 +21,7 @@ class NodeName final : public Plugin, public FilterPlugin, public RequeuePlugin 
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<NodeName>() {
+std::unique_ptr<Plugin> make_plugin<NodeName>(const PluginArgs&) {
   return std::make_unique<NodeName>();
 }
 

@@ -17,7 +17,7 @@ class NodePorts final : public Plugin, public PreFilterPlugin, public FilterPlug
     bool is_taken = std::any_of(node.used_ports.begin(), node.used_ports.end(),
                                 [&](const HostPort& used) { return is_wanted(pod, used); });
     if (!is_taken) return PluginStatus::success();
-    return PluginStatus::unschedulable("node(s) didn't have free ports for the requested pod ports");
+    return rejection_;
   }
 
   std::span<const EventInterest> interests() const override {
@@ -40,10 +40,13 @@ class NodePorts final : public Plugin, public PreFilterPlugin, public FilterPlug
     return std::any_of(pod.host_ports.begin(), pod.host_ports.end(),
                        [&](const HostPort& wanted) { return are_conflicting(wanted, port); });
   }
+
+  const PluginStatus rejection_ =
+      PluginStatus::unschedulable("node(s) didn't have free ports for the requested pod ports");
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<NodePorts>() {
+std::unique_ptr<Plugin> make_plugin<NodePorts>(const PluginArgs&) {
   return std::make_unique<NodePorts>();
 }
 

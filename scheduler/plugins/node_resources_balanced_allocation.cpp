@@ -1,42 +1,61 @@
-// NodeResourcesBalancedAllocation: prefers nodes whose cpu and memory would be used to a similar degree.
+// NodeResourcesBalancedAllocation: prefers nodes whose resources (by default cpu and memory) would be used to a similar
+// degree.
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include "scheduler/framework/profile.hpp"
+#include "scheduler/plugins/scored_resources.hpp"
 
 namespace kubeloop::scheduler {
 
 class NodeResourcesBalancedAllocation final : public Plugin, public PreScorePlugin, public ScorePlugin {
  public:
+  explicit NodeResourcesBalancedAllocation(NodeResourcesBalancedAllocationArgs args) : args_(std::move(args)) {}
+
   std::string_view name() const override { return "NodeResourcesBalancedAllocation"; }
 
-  // A pod that requests neither cpu nor memory does not affect the balance.
-  PluginStatus pre_score(CycleState&, const PodInfo& pod, std::span<const NodeInfo* const>) const override {
-    const auto& wanted = pod.requests.real;
-    return wanted.milli_cpu == 0 && wanted.memory == 0 ? PluginStatus::skip() : PluginStatus::success();
+  // A pod that requests none of the resources does not affect the balance.
+  PluginStatus pre_score(CycleState&, const ScoreInput& input) const override {
+    for (const auto& resource : scored_resources(args_.resources, input.pod.requests.real)) {
+      if (resource.wanted != 0) return PluginStatus::success();
+    }
+    return PluginStatus::skip();
   }
 
-  std::int64_t score(const CycleState&, const PodInfo& pod, const NodeInfo& node, const Snapshot&) const override {
-    const auto& wanted = pod.requests.real;
-    // The standard deviation of two values is half their difference; with only one value it is 0.
-    double deviation = 0;
-    if (node.allocatable.milli_cpu != 0 && node.allocatable.memory != 0) {
-      double cpu = fraction(node.requested.milli_cpu + wanted.milli_cpu, node.allocatable.milli_cpu);
-      double memory = fraction(node.requested.memory + wanted.memory, node.allocatable.memory);
-      deviation = std::abs((cpu - memory) / 2);
+  PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
+    const auto resources = scored_resources(args_.resources, input.pod.requests.real);
+    std::vector<double> fractions;
+    for (std::size_t i = 0; i < scores.size(); ++i) {
+      fractions.clear();
+      for (const auto& resource : resources) {
+        const auto capacity = static_cast<double>(resource.in(input.nodes[i]->allocatable));
+        const auto requested = static_cast<double>(resource.in(input.nodes[i]->requested) + resource.wanted);
+        if (capacity != 0) fractions.push_back(std::min(1.0, requested / capacity));
+      }
+      scores[i] = static_cast<std::int64_t>((1 - deviation(fractions)) * static_cast<double>(kMaxNodeScore));
     }
-    return static_cast<std::int64_t>((1 - deviation) * static_cast<double>(kMaxNodeScore));
+    return PluginStatus::success();
   }
 
  private:
-  static double fraction(std::int64_t requested, std::int64_t capacity) {
-    return std::min(1.0, static_cast<double>(requested) / static_cast<double>(capacity));
+  // The standard deviation. The order of the operations is upstream's, because it decides how a score is rounded.
+  static double deviation(const std::vector<double>& values) {
+    if (values.size() < 2) return 0;
+    if (values.size() == 2) return std::abs((values[0] - values[1]) / 2);
+    const auto count = static_cast<double>(values.size());
+    const double mean = std::accumulate(values.begin(), values.end(), 0.0) / count;
+    double squares = 0;
+    for (double value : values) squares += (value - mean) * (value - mean);
+    return std::sqrt(squares / count);
   }
+
+  const NodeResourcesBalancedAllocationArgs args_;
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<NodeResourcesBalancedAllocation>() {
-  return std::make_unique<NodeResourcesBalancedAllocation>();
+std::unique_ptr<Plugin> make_plugin<NodeResourcesBalancedAllocation>(const PluginArgs& args) {
+  return std::make_unique<NodeResourcesBalancedAllocation>(args.NodeResourcesBalancedAllocation);
 }
 
 }  // namespace kubeloop::scheduler

@@ -1,29 +1,53 @@
-// NodeResourcesFit: filters out nodes without enough free resources for the pod, and scores emptier nodes higher
-// (LeastAllocated over cpu and memory).
+// NodeResourcesFit: filters out nodes without enough free resources for the pod, and scores the others by how full
+// they would be: emptier is better (LeastAllocated), fuller is better (MostAllocated), or along a curve
+// (RequestedToCapacityRatio).
+#include <array>
+#include <cmath>
+
 #include "scheduler/framework/profile.hpp"
+#include "scheduler/plugins/scored_resources.hpp"
 
 namespace kubeloop::scheduler {
 
 class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScorePlugin, public RequeuePlugin {
  public:
+  explicit NodeResourcesFit(NodeResourcesFitArgs args) : args_(std::move(args)) {
+    const char* texts[] = {"Too many pods", "Insufficient cpu", "Insufficient memory",
+                           "Insufficient ephemeral-storage"};
+    for (std::size_t lacking = 0; lacking < reasons_.size(); ++lacking) {
+      for (std::size_t bit = 0; bit < std::size(texts); ++bit) {
+        if ((lacking >> bit & 1) != 0) reasons_[lacking].push_back(texts[bit]);
+      }
+    }
+  }
+
   std::string_view name() const override { return "NodeResourcesFit"; }
 
   PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
     return shortage(pod.requests.real, node.allocatable, node.requested, node.pods.size());
   }
 
-  std::int64_t score(const CycleState&, const PodInfo& pod, const NodeInfo& node, const Snapshot&) const override {
-    std::int64_t sum = 0;
-    std::int64_t weights = 0;
-    auto count = [&](std::int64_t capacity, std::int64_t requested) {
-      if (capacity == 0) return;
-      sum += requested > capacity ? 0 : (capacity - requested) * kMaxNodeScore / capacity;
-      ++weights;
-    };
-    const auto& wanted = pod.requests.fit_score;
-    count(node.allocatable.milli_cpu, node.non_zero_requested.milli_cpu + wanted.milli_cpu);
-    count(node.allocatable.memory, node.non_zero_requested.memory + wanted.memory);
-    return weights == 0 ? 0 : sum / weights;
+  PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
+    const auto& strategy = args_.scoringStrategy;
+    const auto resources = scored_resources(strategy.resources, input.pod.requests.fit_score);
+    const bool is_curve = strategy.type == "RequestedToCapacityRatio";
+    const bool is_fuller_better = strategy.type == "MostAllocated";
+    for (std::size_t i = 0; i < scores.size(); ++i) {
+      std::int64_t sum = 0, weights = 0;
+      for (const auto& resource : resources) {
+        const std::int64_t capacity = resource.in(input.nodes[i]->allocatable);
+        if (capacity == 0) continue;
+        const std::int64_t used = std::min(capacity, resource.in(input.nodes[i]->non_zero_requested) + resource.wanted);
+        const std::int64_t percent = (is_curve || is_fuller_better ? used : capacity - used) * kMaxNodeScore / capacity;
+        const std::int64_t score = is_curve ? on_curve(percent) : percent;
+        if (is_curve && score == 0) continue;
+        sum += score * resource.weight;
+        weights += resource.weight;
+      }
+      if (weights == 0) continue;
+      scores[i] = is_curve ? std::llround(static_cast<double>(sum) / static_cast<double>(weights)) : sum / weights;
+    }
+    return PluginStatus::success();
   }
 
   std::span<const EventInterest> interests() const override {
@@ -50,6 +74,26 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
   }
 
  private:
+  // The height of the line through the points of the shape, scaled from 0..10 to 0..100.
+  std::int64_t on_curve(std::int64_t utilization) const {
+    constexpr std::int64_t kScale = 10;
+    const auto& shape = args_.scoringStrategy.requestedToCapacityRatio.shape;
+    if (shape.empty()) return 0;
+    const auto right = std::ranges::lower_bound(shape, utilization, {}, &ShapePoint::utilization);
+    if (right == shape.begin()) return right->score * kScale;
+    const auto left = right - 1;
+    if (right == shape.end()) return left->score * kScale;
+    const std::int64_t rise = (right->score - left->score) * kScale;
+    return left->score * kScale + rise * (utilization - left->utilization) / (right->utilization - left->utilization);
+  }
+
+  // Only extended resources can be ignored.
+  bool is_ignored(std::string_view name) const {
+    if (!name.contains('/') || name.contains("kubernetes.io/")) return false;
+    return std::ranges::count(args_.ignoredResources, name) > 0 ||
+           std::ranges::count(args_.ignoredResourceGroups, name.substr(0, name.find('/'))) > 0;
+  }
+
   // Whether `less` has less than `more` of any resource in `wanted`.
   static bool has_less(const ResourceAmounts& wanted, const ResourceAmounts& less, const ResourceAmounts& more) {
     if (wanted.milli_cpu != 0 && less.milli_cpu < more.milli_cpu) return true;
@@ -63,32 +107,37 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
 
   // Lists all resources that do not suffice, in a fixed order. Unresolvable if the pod requests more of one than the
   // node has in total.
-  static PluginStatus shortage(const ResourceAmounts& wanted, const ResourceAmounts& allocatable,
-                               const ResourceAmounts& requested, std::size_t pod_count) {
+  PluginStatus shortage(const ResourceAmounts& wanted, const ResourceAmounts& allocatable,
+                        const ResourceAmounts& requested, std::size_t pod_count) const {
     PluginStatus status;
     bool is_unresolvable = false;
-    auto check = [&](std::string_view name, std::int64_t amount, std::int64_t has, std::int64_t used) {
-      if (amount <= 0 || amount <= has - used) return;
-      status.reasons.push_back("Insufficient " + std::string(name));
+    auto lacks = [&](std::int64_t amount, std::int64_t has, std::int64_t used) {
+      if (amount <= 0 || amount <= has - used) return false;
       is_unresolvable = is_unresolvable || amount > has;
+      return true;
     };
-    if (static_cast<std::int64_t>(pod_count) + 1 > allocatable.pods) status.reasons.push_back("Too many pods");
-    check("cpu", wanted.milli_cpu, allocatable.milli_cpu, requested.milli_cpu);
-    check("memory", wanted.memory, allocatable.memory, requested.memory);
-    check("ephemeral-storage", wanted.ephemeral_storage, allocatable.ephemeral_storage, requested.ephemeral_storage);
+    unsigned lacking = static_cast<std::int64_t>(pod_count) >= allocatable.pods ? 1 : 0;
+    if (lacks(wanted.milli_cpu, allocatable.milli_cpu, requested.milli_cpu)) lacking |= 2;
+    if (lacks(wanted.memory, allocatable.memory, requested.memory)) lacking |= 4;
+    if (lacks(wanted.ephemeral_storage, allocatable.ephemeral_storage, requested.ephemeral_storage)) lacking |= 8;
+    if (lacking != 0) status.reasons = reasons_[lacking];
     for (const auto& [name, amount] : wanted.scalars) {
-      check(name, amount, allocatable.scalar(name), requested.scalar(name));
+      if (is_ignored(name) || !lacks(amount, allocatable.scalar(name), requested.scalar(name))) continue;
+      status.reasons.push_back("Insufficient " + name);
     }
     if (status.reasons.empty()) return status;
     status.code =
         is_unresolvable ? PluginStatus::Code::kUnschedulableAndUnresolvable : PluginStatus::Code::kUnschedulable;
     return status;
   }
+
+  const NodeResourcesFitArgs args_;
+  std::array<Reasons, 16> reasons_;  // by what is lacking, one bit each: pods, cpu, memory, ephemeral storage
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<NodeResourcesFit>() {
-  return std::make_unique<NodeResourcesFit>();
+std::unique_ptr<Plugin> make_plugin<NodeResourcesFit>(const PluginArgs& args) {
+  return std::make_unique<NodeResourcesFit>(args.NodeResourcesFit);
 }
 
 }  // namespace kubeloop::scheduler

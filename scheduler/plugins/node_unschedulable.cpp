@@ -9,8 +9,8 @@ class NodeUnschedulable final : public Plugin, public FilterPlugin, public Reque
   std::string_view name() const override { return "NodeUnschedulable"; }
 
   PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
-    if (!node.node->spec.unschedulable || tolerates(pod)) return PluginStatus::success();
-    return PluginStatus::unresolvable("node(s) were unschedulable");
+    if (!node.is_cordoned || tolerates(pod)) return PluginStatus::success();
+    return rejection_;
   }
 
   std::span<const EventInterest> interests() const override {
@@ -35,10 +35,12 @@ class NodeUnschedulable final : public Plugin, public FilterPlugin, public Reque
     cordon.effect = "NoSchedule";
     return api::is_tolerated(cordon, pod.pod->spec.tolerations);
   }
+
+  const PluginStatus rejection_ = PluginStatus::unresolvable("node(s) were unschedulable");
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<NodeUnschedulable>() {
+std::unique_ptr<Plugin> make_plugin<NodeUnschedulable>(const PluginArgs&) {
   return std::make_unique<NodeUnschedulable>();
 }
 

@@ -14,7 +14,7 @@ class PrioritySort final : public Plugin, public QueueSortPlugin {
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<PrioritySort>() {
+std::unique_ptr<Plugin> make_plugin<PrioritySort>(const PluginArgs&) {
   return std::make_unique<PrioritySort>();
 }
 

@@ -24,7 +24,7 @@ class SchedulingGates final : public Plugin, public PreEnqueuePlugin, public Req
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<SchedulingGates>() {
+std::unique_ptr<Plugin> make_plugin<SchedulingGates>(const PluginArgs&) {
   return std::make_unique<SchedulingGates>();
 }
 

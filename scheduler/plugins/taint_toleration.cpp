@@ -10,36 +10,30 @@ namespace kubeloop::scheduler {
 
 class TaintToleration final : public Plugin,
                               public FilterPlugin,
-                              public PreScorePlugin,
+
                               public ScorePlugin,
                               public RequeuePlugin {
  public:
   std::string_view name() const override { return "TaintToleration"; }
 
   PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
-    if (find_untolerated(node.taints(), pod.pod->spec.tolerations) == nullptr) return PluginStatus::success();
-    return PluginStatus::unresolvable("node(s) had untolerated taint(s)");
+    if (node.taints.empty()) return PluginStatus::success();
+    if (find_untolerated(node.node->spec.taints, pod.pod->spec.tolerations) == nullptr) return PluginStatus::success();
+    return rejection_;
   }
 
-  // Only tolerations that can match a PreferNoSchedule taint matter for the score.
-  PluginStatus pre_score(CycleState& state, const PodInfo& pod, std::span<const NodeInfo* const>) const override {
-    Preferences preferences;
-    for (const auto& toleration : pod.pod->spec.tolerations) {
-      bool is_relevant = toleration.effect.empty() || toleration.effect == "PreferNoSchedule";
-      if (is_relevant) preferences.tolerations.push_back(toleration);
+  PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
+    for (std::size_t i = 0; i < scores.size(); ++i) {
+      scores[i] = std::ranges::count_if(input.nodes[i]->taints, [&](const api::Taint& taint) {
+        return taint.effect == "PreferNoSchedule" && !api::is_tolerated(taint, input.pod.pod->spec.tolerations);
+      });
     }
-    state.put(std::move(preferences));
     return PluginStatus::success();
   }
 
-  std::int64_t score(const CycleState& state, const PodInfo&, const NodeInfo& node, const Snapshot&) const override {
-    const auto* preferences = state.find<Preferences>();
-    return std::count_if(node.taints().begin(), node.taints().end(), [&](const api::Taint& taint) {
-      return taint.effect == "PreferNoSchedule" && !api::is_tolerated(taint, preferences->tolerations);
-    });
+  void normalize(const CycleState&, std::span<std::int64_t> scores) const override {
+    normalize_by_largest(scores, true);
   }
-
-  void normalize(std::span<std::int64_t> scores) const override { normalize_by_largest(scores, true); }
 
   std::span<const EventInterest> interests() const override {
     static constexpr EventInterest kInterests[] = {
@@ -58,13 +52,11 @@ class TaintToleration final : public Plugin,
   }
 
  private:
-  struct Preferences {
-    std::vector<api::Toleration> tolerations;
-  };
+  const PluginStatus rejection_ = PluginStatus::unresolvable("node(s) had untolerated taint(s)");
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<TaintToleration>() {
+std::unique_ptr<Plugin> make_plugin<TaintToleration>(const PluginArgs&) {
   return std::make_unique<TaintToleration>();
 }
 

@@ -1,12 +1,12 @@
-// Benchmark of the scheduler's function schedule_pod alone, on 5,000 nodes. Prints pods per second and nanoseconds for
-// each node examined. Not run by ctest.
+// Benchmark of the scheduling algorithm alone, on 5,000 nodes in three zones: schedule_pod, and adding the pod to the
+// cache. Prints decisions per CPU second. Usage: schedule_bench [PODS [WORKLOAD]]. Not run by ctest; the results and
+// the profile are in docs/scheduler.md.
 #include <fmt/core.h>
 
 #include <cstdlib>
 #include <ctime>
 #include <nlohmann/json.hpp>
 
-#include "libs/api/codec/view.hpp"
 #include "scheduler/cache.hpp"
 #include "scheduler/schedule_pod.hpp"
 
@@ -18,60 +18,84 @@ namespace {
 
 constexpr int kNodes = 5000;
 
-template <class T>
-std::shared_ptr<const T> view_of(const json& object) {
-  return std::make_shared<const T>(*api::decode_view<T>(object.dump()));
-}
+struct Workload {
+  const char* name;
+  int running;       // pods of the same kind that are placed before
+  const char* spec;  // added to that of the basic pod
+  bool has_service = false, has_own_labels = false;
+};
 
-void add_nodes(Cache& cache) {
-  json node = json::parse(R"({"metadata": {}, "spec": {},
-    "status": {"allocatable": {"cpu": "4", "memory": "32Gi", "pods": "110"}}})");
-  for (int i = 0; i < kNodes; ++i) {
-    node["metadata"]["name"] = fmt::format("node-{}", i);
-    node["metadata"]["labels"] = {{"topology.kubernetes.io/zone", fmt::format("zone-{}", i % 3)}};
-    cache.add_node(view_of<api::Node>(node));
-  }
-}
+constexpr const char* kSpread = R"({"topologySpreadConstraints": [{"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule",
+  "topologyKey": "topology.kubernetes.io/zone", "labelSelector": {"matchLabels": {"app": "bench"}}}]})";
 
-PodInfoPtr make_pod(int number, const std::string& cpu, const std::string& zone) {
-  json pod = json::parse(R"({"metadata": {"namespace": "bench"}, "spec": {"containers": [
-    {"name": "c", "image": "img", "resources": {"requests": {"memory": "500Mi"}}}]}})");
+constexpr Workload kWorkloads[] = {
+    {"basic", 0, "{}"},
+    {"node-selector", 0, R"({"nodeSelector": {"topology.kubernetes.io/zone": "zone-1"}})"},
+    {"unschedulable", 0, R"({"overhead": {"cpu": "9"}})"},
+    {"zone-spreading", 5000, kSpread},
+    {"pod-affinity", 5000, R"({"affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
+      {"topologyKey": "topology.kubernetes.io/zone", "labelSelector": {"matchLabels": {"app": "bench"}}}]}}})"},
+    {.name = "default-spreading", .running = 5000, .spec = "{}", .has_service = true},
+    // The worst case for the index of pods: as in a StatefulSet, no two have the same labels.
+    {.name = "spreading-unlike-pods", .running = 5000, .spec = kSpread, .has_own_labels = true},
+};
+
+json make_pod(const Workload& workload, int number) {
+  json pod = json::parse(R"({"metadata": {"namespace": "bench", "labels": {"app": "bench"}}, "spec": {"containers": [
+    {"name": "c", "image": "img", "resources": {"requests": {"cpu": "100m", "memory": "500Mi"}}}]}})");
   pod["metadata"]["name"] = pod["metadata"]["uid"] = fmt::format("pod-{}", number);
-  pod["spec"]["containers"][0]["resources"]["requests"]["cpu"] = cpu;
-  if (!zone.empty()) pod["spec"]["nodeSelector"]["topology.kubernetes.io/zone"] = zone;
-  return make_pod_info(view_of<api::Pod>(pod));
+  if (workload.has_own_labels) pod["metadata"]["labels"]["index"] = std::to_string(number);
+  pod["spec"].update(json::parse(workload.spec));
+  return pod;
 }
 
-void measure(const char* what, int pods, const std::string& cpu, const std::string& zone) {
+void fill(Cache& cache, const Workload& workload) {
+  json node = json::parse(R"({"status": {"allocatable": {"cpu": "4", "memory": "32Gi", "pods": "110"}}})");
+  for (int i = 0; i < kNodes; ++i) {
+    auto& meta = node["metadata"];
+    meta["labels"]["kubernetes.io/hostname"] = meta["name"] = fmt::format("node-{}", i);
+    meta["labels"]["topology.kubernetes.io/zone"] = fmt::format("zone-{}", i % 3);
+    cache.add_object("nodes", node);
+  }
+  for (int i = 0; i < workload.running; ++i) {
+    json pod = make_pod(workload, i);
+    pod["spec"]["nodeName"] = fmt::format("node-{}", i % kNodes);
+    cache.add_object("pods", pod);
+  }
+  if (!workload.has_service) return;
+  cache.add_object("services", json::parse(R"({"metadata": {"namespace": "bench", "name": "bench"},
+    "spec": {"selector": {"app": "bench"}}})"));
+}
+
+void measure(const Workload& workload, int count) {
   Cache cache;
-  add_nodes(cache);
-  Profile profile = make_default_profile();
+  fill(cache, workload);
+  const Profile profile = make_default_profile();
   Rng rng(1);
-  std::vector<PodInfoPtr> infos;
-  for (int i = 0; i < pods; ++i) infos.push_back(make_pod(i, cpu, zone));
-  std::size_t start = 0;
-  std::size_t looked_at = 0;
-  std::size_t scheduled = 0;
+  std::vector<PodInfoPtr> pods;
+  for (int i = 0; i < count; ++i) {
+    const json pod = make_pod(workload, workload.running + i);
+    pods.push_back(make_pod_info(std::make_shared<const api::Pod>(api::view_of<api::Pod>(pod))));
+  }
+  std::size_t start = 0, looked_at = 0;
   const std::clock_t begin = std::clock();
-  for (const auto& pod : infos) {
-    auto verdict = schedule_pod(profile, cache.snapshot(), *pod, rng, start);
+  for (const auto& pod : pods) {
+    const auto verdict = schedule_pod(profile, cache.snapshot(), *pod, rng, start);
     start = verdict.next_start;
     looked_at += verdict.feasible_count + verdict.diagnosis.nodes.size();
-    if (verdict.outcome != Verdict::Outcome::kScheduled) continue;
-    ++scheduled;
-    cache.assume(pod, verdict.node).commit();
+    if (verdict.outcome == Verdict::Outcome::kScheduled) cache.assume(pod, verdict.node).commit();
   }
   const double seconds = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
-  fmt::print("{:<24} {:>6} pods, {:>6} placed: {:>8.0f} pods/s, {:>6.0f} ns for each of {} nodes looked at\n", what,
-             pods, scheduled, pods / seconds, seconds * 1e9 / static_cast<double>(looked_at), looked_at);
+  fmt::print("{:<22} {:>6.0f} decisions/s, {:>5} of {} placed, {:>4} nodes looked at for each\n", workload.name,
+             count / seconds, cache.assumed_count(), count, looked_at / pods.size());
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  const int pods = argc > 1 ? std::atoi(argv[1]) : 5000;
-  measure("basic", pods, "100m", "");
-  measure("node selector", pods, "100m", "zone-1");
-  measure("unschedulable", pods / 10, "9", "");
+  const int pods = argc > 1 ? std::max(1, std::atoi(argv[1])) : 2000;
+  for (const auto& workload : kWorkloads) {
+    if (argc <= 2 || std::string_view(argv[2]) == workload.name) measure(workload, pods);
+  }
   return 0;
 }

@@ -19,7 +19,7 @@ PodEvent failed(const std::string& revision = "5", const std::string& note = "0/
 }  // namespace
 
 TEST_CASE("the first occurrence creates an event with the same fields as in Kubernetes") {
-  EventSeries series("default-scheduler", "default-scheduler-host");
+  EventSeries series("host");
   auto write = series.record(failed(), kStart + 1500us);
   REQUIRE(write.has_value());
   CHECK(write->is_new);
@@ -36,7 +36,7 @@ TEST_CASE("the first occurrence creates an event with the same fields as in Kube
 }
 
 TEST_CASE("the second occurrence turns the event into a series; later ones are counted and written periodically") {
-  EventSeries series("default-scheduler", "default-scheduler-host");
+  EventSeries series("host");
   auto first = series.record(failed(), kStart);
   auto second = series.record(failed("5", "another text is the same event"), kStart + 10s);
   REQUIRE(second.has_value());
@@ -55,7 +55,7 @@ TEST_CASE("the second occurrence turns the event into a series; later ones are c
 }
 
 TEST_CASE("a new resourceVersion of the pod starts a new event; single events are forgotten without a write") {
-  EventSeries series("c", "i");
+  EventSeries series("host");
   auto first = series.record(failed("5"), kStart);
   auto second = series.record(failed("6"), kStart);
   CHECK(second->is_new);

@@ -34,8 +34,8 @@ TEST_CASE("a scheduled pod: the filtered nodes, the scores of every plugin, and 
   REQUIRE(note["scores"].size() == 2);
   CHECK(note["scores"][0] == json::parse(R"({"node": "n1", "total": 397, "plugins": {
     "TaintToleration": {"score": 100, "weight": 3}, "NodeResourcesFit": {"score": 97, "weight": 1},
-    "ImageLocality": {"score": 0, "weight": 1}}})"));
-  CHECK(note["tie"] == json::parse(R"({"count": 2, "nodes": ["n1", "n2"], "broken_by": "seeded draw"})"));
+    "DynamicResources": {"score": 0, "weight": 2}, "ImageLocality": {"score": 0, "weight": 1}}})"));
+  CHECK(note["tie"] == json::parse(R"({"count": 2, "nodes": ["n1", "n2"], "broken_by": "search order"})"));
   CHECK(note["selected"].get<std::string>().starts_with("n"));
   CHECK_FALSE(note.contains("verdict"));
 }

@@ -73,25 +73,21 @@ TEST_CASE("the highest weighted total wins") {
   CHECK(verdict.tied.empty());
 }
 
-TEST_CASE("the same seed breaks a tie in the same way; over many seeds all nodes are chosen equally often") {
+TEST_CASE("among equals the root of the heap wins, whatever the seed") {
   Cache cache;
   add_nodes(cache, 5);
-  auto pod = make_pod("p");
-  std::map<std::string, int> chosen;
-  constexpr int kDraws = 5000;
-  for (int seed = 0; seed < kDraws; ++seed) {
-    auto verdict = decide(cache, *pod, static_cast<std::uint64_t>(seed));
-    CHECK(verdict.tied.size() == 5);
-    if (seed < 50) CHECK(decide(cache, *pod, static_cast<std::uint64_t>(seed)).node == verdict.node);
-    ++chosen[verdict.node];
+  // The heap has n0000 at its root, n0001 and n0002 below it, and n0003 and n0004 below n0001.
+  for (const std::string node : {"n0000", "n0001", "n0003", "n0004", "n0002"}) {
+    for (std::uint64_t seed : {1, 2, 3}) CHECK(decide(cache, *make_pod("p"), seed).node == node);
+    cache.add_pod(make_pod("on-" + node, asking("1", "", node)));
   }
-  REQUIRE(chosen.size() == 5);
-  double chi_square = 0;
-  for (const auto& [node, count] : chosen) {
-    double difference = count - kDraws / 5.0;
-    chi_square += difference * difference / (kDraws / 5.0);
-  }
-  CHECK(chi_square < 18.5);  // 4 degrees of freedom, one in a thousand
+}
+
+TEST_CASE("a pod with resource claims stays pending and is told why") {
+  Cache cache;
+  add_nodes(cache, 1);
+  const auto verdict = decide(cache, *make_pod("p", spec(R"({"resourceClaims": [{"name": "gpu"}]})")));
+  CHECK(verdict.message.starts_with("0/1 nodes are available: pod has resource claims, and kubeloop does not"));
 }
 
 TEST_CASE("rotation: with fewer than 100 nodes all are filtered, and the start index does not change") {
@@ -185,7 +181,7 @@ TEST_CASE("messages: preemption finds no victims, or eviction would not help") {
     cache.add_pod(make_pod("u2", asking("4", "", "n0002")));
     auto wanting = asking("2", "");
     wanting["spec"]["priority"] = 50;
-    // Eviction would help on n0001 and n0002: preemption adds no text, and evicts nothing yet.
+    // Eviction would help on n0001 and n0002: preemption adds no text.
     CHECK(decide(cache, *make_pod("p", wanting)).message == "0/3 nodes are available: 3 Insufficient cpu.");
     cache.remove_pod("u1");
     cache.remove_pod("u2");
@@ -276,7 +272,10 @@ class FailingFilter final : public Plugin, public FilterPlugin {
 class WildScore final : public Plugin, public ScorePlugin {
  public:
   std::string_view name() const override { return "Wild"; }
-  std::int64_t score(const CycleState&, const PodInfo&, const NodeInfo&, const Snapshot&) const override { return 101; }
+  PluginStatus score(const CycleState&, const ScoreInput&, std::span<std::int64_t> scores) const override {
+    scores[0] = 101;
+    return PluginStatus::success();
+  }
 };
 
 Verdict decide_with(std::unique_ptr<Plugin> plugin) {

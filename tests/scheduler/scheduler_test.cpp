@@ -297,7 +297,7 @@ TEST_CASE("a pod with scheduling gates is not scheduled until they are removed")
   CHECK(world.node_of("web") == "n1");
 }
 
-TEST_CASE("many pods fill the nodes without exceeding them; the same seed gives the same history") {
+TEST_CASE("many pods fill the nodes without exceeding them; every seed gives the same placements") {
   auto run = [](std::uint64_t seed) {
     SchedulerWorld world;
     world.seed = seed;
@@ -313,9 +313,7 @@ TEST_CASE("many pods fill the nodes without exceeding them; the same seed gives 
     CHECK(world.scheduler->queue().unschedulable_count() == 5);
     return history;
   };
-  auto first = run(1);
-  CHECK(run(1) == first);
-  CHECK(run(2) != first);
+  CHECK(run(1) == run(2));
 }
 
 TEST_CASE("a pod that is deleted during its binding is removed from the cache and the queue") {

@@ -20,7 +20,7 @@ json with_priority(int priority) {
 
 struct QueueWorld {
   Profile profile = make_default_profile();
-  SchedulingQueue queue{profile, QueueOptions(), Instant()};
+  SchedulingQueue queue{std::span(&profile, 1), QueueOptions(), Instant()};
 
   void add(const std::string& name, Duration now, const json& changes = json::object()) {
     queue.add(make_pod(name, changes), at(now), 1);

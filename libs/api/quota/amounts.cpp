@@ -41,15 +41,11 @@ std::string amounts_text(const Amounts& amounts) {
   return out;
 }
 
-namespace {
-
-using Part = const StringMap ResourceRequirements::*;
-
-Amounts sum_containers(const PodSpec& spec, Part part) {
+Amounts sum_over_containers(const PodSpec& spec, const std::function<Amounts(const Container&)>& amounts_of) {
   Amounts total, sidecars, peak;
-  for (const auto& container : spec.containers) add_amounts(total, read_amounts(container.resources.*part));
+  for (const auto& container : spec.containers) add_amounts(total, amounts_of(container));
   for (const auto& container : spec.initContainers) {
-    auto amounts = read_amounts(container.resources.*part);
+    auto amounts = amounts_of(container);
     if (container.restartPolicy == "Always") {
       add_amounts(total, amounts);
       add_amounts(sidecars, amounts);
@@ -63,27 +59,39 @@ Amounts sum_containers(const PodSpec& spec, Part part) {
   return total;
 }
 
+namespace {
+
+using Part = const StringMap ResourceRequirements::*;
+
+Amounts pod_level_amounts(const PodSpec& spec, Part part) {
+  Amounts amounts = spec.resources ? read_amounts((*spec.resources).*part) : Amounts();
+  std::erase_if(amounts, [](const auto& one) {
+    return one.first != "cpu" && one.first != "memory" && !one.first.starts_with("hugepages-");
+  });
+  return amounts;
+}
+
 // Resources that the pod sets for itself replace the sum of its containers.
-void replace(Amounts& total, const PodSpec& spec, Part part) {
-  if (!spec.resources) return;
-  for (const auto& [name, amount] : read_amounts((*spec.resources).*part)) {
-    bool may_be_set = name == "cpu" || name == "memory" || name.starts_with("hugepages-");
-    if (may_be_set) total[name] = amount;
-  }
+Amounts sum_of_pod(const PodSpec& spec, Part part) {
+  Amounts total = pod_level_amounts(spec, part);
+  total.merge(sum_over_containers(spec, [&](const Container& one) { return read_amounts(one.resources.*part); }));
+  return total;
 }
 
 }  // namespace
 
+Amounts pod_level_requests(const PodSpec& spec) {
+  return pod_level_amounts(spec, &ResourceRequirements::requests);
+}
+
 Amounts pod_requests(const Pod& pod) {
-  auto total = sum_containers(pod.spec, &ResourceRequirements::requests);
-  replace(total, pod.spec, &ResourceRequirements::requests);
+  auto total = sum_of_pod(pod.spec, &ResourceRequirements::requests);
   add_amounts(total, read_amounts(pod.spec.overhead));
   return total;
 }
 
 Amounts pod_limits(const Pod& pod) {
-  auto total = sum_containers(pod.spec, &ResourceRequirements::limits);
-  replace(total, pod.spec, &ResourceRequirements::limits);
+  auto total = sum_of_pod(pod.spec, &ResourceRequirements::limits);
   for (const auto& [name, amount] : read_amounts(pod.spec.overhead)) {
     auto it = total.find(name);
     if (it != total.end() && !it->second.is_zero()) it->second += amount;

@@ -2,6 +2,7 @@
 // most. Plain data, exact. Shared by quotas, limit ranges and the simulator. Source: k8s.io/apiserver/pkg/quota/v1, and
 // PodRequests and PodLimits in k8s.io/component-helpers/resource.
 #pragma once
+#include <functional>
 #include <map>
 #include <string>
 
@@ -28,7 +29,10 @@ std::string amounts_text(const Amounts& amounts);
 // max(sum of containers and sidecars, each init container with the sidecars before it); then the pod's own
 // spec.resources replace the sum, and its overhead is added.
 Amounts pod_requests(const Pod& pod);
-// The same for the limits, but overhead is only added to resources that have a limit.
+// The first two steps of pod_requests(), for callers who count a container differently.
+Amounts sum_over_containers(const PodSpec& spec, const std::function<Amounts(const Container&)>& amounts_of);
+Amounts pod_level_requests(const PodSpec& spec);
+// Like pod_requests(), for the limits, but overhead is only added to resources that have a limit.
 Amounts pod_limits(const Pod& pod);
 
 }  // namespace kubeloop::api

@@ -127,26 +127,12 @@ void check_server_rules(Source& source, const std::string& pointer, const api::K
   }
 }
 
-// Fields of a pod's spec that the API server stores, but for which the scheduler has no plugin (see
-// scheduler/framework/default_profile.cpp).
-struct UnsupportedField {
-  const char* pointer;
-  const char* name;
-};
-constexpr UnsupportedField kUnsupportedFields[] = {
-    {"/topologySpreadConstraints", "topologySpreadConstraints"},
-    {"/affinity/podAffinity", "podAffinity"},
-    {"/affinity/podAntiAffinity", "podAntiAffinity"},
-};
-
+// The API server stores resource claims, but nothing allocates devices for them.
 void check_unsupported_fields(Source& source, const std::string& pointer, const json& manifest) {
-  for (const char* spec : {"/spec", "/spec/template/spec"}) {
-    for (const auto& field : kUnsupportedFields) {
-      json::json_pointer place(std::string(spec) + field.pointer);
-      if (!manifest.contains(place) || manifest[place].empty()) continue;
-      source.warn("KL219", pointer + place.to_string(),
-                  std::string(field.name) + " is stored, but this scheduler ignores it");
-    }
+  for (const char* claims : {"/spec/resourceClaims", "/spec/template/spec/resourceClaims"}) {
+    const json::json_pointer place(claims);
+    if (!manifest.contains(place) || manifest[place].empty()) continue;
+    source.warn("KL219", pointer + claims, "a pod with resourceClaims stays Pending in this cluster");
   }
 }
 

@@ -1,5 +1,5 @@
-# expect: warning KL219 16:38 topologySpreadConstraints is stored, but this scheduler ignores it
-# expect: warning KL219 24:87 podAntiAffinity is stored, but this scheduler ignores it
+# expect: warning KL219 16:27 a pod with resourceClaims stays Pending in this cluster
+# expect: warning KL219 24:75 a pod with resourceClaims stays Pending in this cluster
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}
@@ -13,7 +13,7 @@ spec:
         spec:
           containers: [{name: c, image: "a:1"}]
           affinity: {podAntiAffinity: {}}
-          topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule}]
+          resourceClaims: [{name: gpu, resourceClaimName: gpu}]
       - apiVersion: apps/v1
         kind: Deployment
         metadata: {name: b}
@@ -21,5 +21,5 @@ spec:
           selector: {matchLabels: {app: b}}
           template:
             metadata: {labels: {app: b}}
-            spec: {containers: [{name: c, image: "b:1"}], affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: {topologyKey: zone}}]}}}
+            spec: {containers: [{name: c, image: "b:1"}], resourceClaims: [{name: gpu, resourceClaimName: gpu}]}
   - wait: {object: pod/default/a, condition: Ready, within: 30s}

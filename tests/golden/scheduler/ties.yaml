@@ -1,4 +1,4 @@
-# Equal nodes: the set of the best is what the rules fix; which of them is taken is the seed's choice.
+# Equal nodes: the set of the best, in search order.
 case: three equal nodes
 nodes:
 - metadata: {name: node-1}

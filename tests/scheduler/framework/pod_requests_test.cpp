@@ -79,7 +79,7 @@ TEST_CASE("pod-level requests replace the sum, but not in the score of the incom
   CHECK(sum.fit_score.memory == 300 * kMebi);
 }
 
-TEST_CASE("with pod-level requests only resources with a total of zero get a default") {
+TEST_CASE("with pod-level requests only resources that nothing mentions get a default") {
   auto sum = requests_of(R"({"resources": {"requests": {"cpu": "3"}}, "containers": [{"name": "a"}, {"name": "b"}]})");
   CHECK(sum.real.milli_cpu == 3000);
   CHECK(sum.real.memory == 0);

@@ -256,10 +256,12 @@ TEST_CASE("the default profile has the same plugin order and weights as kube-sch
     return text;
   };
   CHECK(names(profile().filter) ==
-        "NodeUnschedulable NodeName TaintToleration*3 NodeAffinity*2 NodePorts NodeResourcesFit");
+        "NodeUnschedulable NodeName TaintToleration*3 NodeAffinity*2 NodePorts NodeResourcesFit VolumeRestrictions "
+        "NodeVolumeLimits VolumeBinding VolumeZone PodTopologySpread*2 InterPodAffinity*2");
   CHECK(names(profile().score) ==
-        "TaintToleration*3 NodeAffinity*2 NodeResourcesFit NodeResourcesBalancedAllocation ImageLocality");
-  CHECK(names(profile().post_filter) == "DynamicResources DefaultPreemption");
+        "TaintToleration*3 NodeAffinity*2 NodeResourcesFit PodTopologySpread*2 InterPodAffinity*2 DynamicResources*2 "
+        "NodeResourcesBalancedAllocation ImageLocality");
+  CHECK(names(profile().post_filter) == "DynamicResources*2 DefaultPreemption");
   CHECK(names(profile().queue_sort) == "PrioritySort");
   CHECK(names(profile().bind) == "DefaultBinder");
 }

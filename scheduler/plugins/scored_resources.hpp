@@ -1,0 +1,38 @@
+// The resources by which NodeResourcesFit and NodeResourcesBalancedAllocation score the nodes for one pod. Their names
+// are looked up once per decision, not once per node.
+#pragma once
+#include <string_view>
+#include <vector>
+
+#include "scheduler/framework/profile_spec.hpp"
+#include "scheduler/framework/resource_amounts.hpp"
+
+namespace kubeloop::scheduler {
+
+struct ScoredResource {
+  std::string_view name;
+  std::int64_t weight = 1;
+  std::int64_t ResourceAmounts::* field = nullptr;  // null for a scalar resource
+  std::int64_t wanted = 0;                          // by the pod
+
+  std::int64_t in(const ResourceAmounts& amounts) const { return field ? amounts.*field : amounts.scalar(name); }
+};
+
+// Leaves out the scalar resources that the pod does not request: a node's GPUs do not matter to a pod without any. The
+// result points into `configured`.
+inline std::vector<ScoredResource> scored_resources(const std::vector<ResourceWeight>& configured,
+                                                    const ResourceAmounts& wanted) {
+  static const std::vector<ResourceWeight> kDefault = {{"cpu"}, {"memory"}};
+  std::vector<ScoredResource> resources;
+  for (const auto& [name, weight] : configured.empty() ? kDefault : configured) {
+    ScoredResource resource{name, weight == 0 ? 1 : weight};
+    if (name == "cpu") resource.field = &ResourceAmounts::milli_cpu;
+    if (name == "memory") resource.field = &ResourceAmounts::memory;
+    if (name == "ephemeral-storage") resource.field = &ResourceAmounts::ephemeral_storage;
+    resource.wanted = resource.in(wanted);
+    if (resource.field != nullptr || resource.wanted != 0) resources.push_back(resource);
+  }
+  return resources;
+}
+
+}  // namespace kubeloop::scheduler

@@ -1,0 +1,100 @@
+// VolumeZone: a pod must run in a zone and region that the labels of its bound volumes name. Newer volumes say this by
+// their node affinity, which VolumeBinding checks.
+#include "libs/api/volume_rules.hpp"
+#include "scheduler/framework/profile.hpp"
+#include "scheduler/plugins/pod_volumes.hpp"
+
+namespace kubeloop::scheduler {
+
+class VolumeZone final : public Plugin, public PreFilterPlugin, public FilterPlugin, public RequeuePlugin {
+ public:
+  std::string_view name() const override { return "VolumeZone"; }
+
+  PreFilterResult pre_filter(CycleState& state, const PodInfo& pod, const Snapshot& snapshot) const override {
+    std::vector<Place> places;
+    for (const auto& claim : pod.claims) {
+      if (claim.is_ephemeral) continue;
+      if (auto status = add_places(claim, snapshot.objects, places); !status.is_success()) return status;
+    }
+    if (places.empty()) return PluginStatus::skip();
+    state.put(std::move(places));
+    return PluginStatus::success();
+  }
+
+  PluginStatus filter(const CycleState& state, const PodInfo& pod, const NodeInfo& node) const override {
+    if (pod.claims.empty()) return PluginStatus::success();
+    const auto* places = state.find<std::vector<Place>>();
+    if (places == nullptr) return missing_state("PreFilter", name());
+    const auto& labels = node.labels();
+    // In a cluster with a single zone, nodes often have none of the labels.
+    auto is_set = [&](const ZoneLabel& label) { return labels.contains(label.key); };
+    if (std::ranges::none_of(labels_, is_set)) return PluginStatus::success();
+    for (const auto& [label, values] : *places) {
+      const auto found = labels.find(is_set(*label) ? label->key : label->successor);
+      if (found == labels.end() || !values.contains("__" + found->second + "__")) return rejection_;
+    }
+    return PluginStatus::success();
+  }
+
+  std::span<const EventInterest> interests() const override {
+    static constexpr EventInterest kInterests[] = {
+        {EventSource::kNode, action::kAdd | action::kUpdateNodeLabel},
+        {EventSource::kStorageClass, action::kAdd},
+        {EventSource::kClaim, action::kAdd | action::kUpdateOther},
+        {EventSource::kVolume, action::kAdd | action::kUpdateOther},
+    };
+    return kInterests;
+  }
+
+  bool is_worth_retrying(const PodInfo& pod, const ClusterEvent& event) const override {
+    return !is_about_foreign_claim(event, pod);
+  }
+
+ private:
+  struct ZoneLabel {
+    std::string key, successor;  // a node may have the successor instead of a deprecated label
+  };
+  struct Place {
+    const ZoneLabel* label;
+    std::string values;  // "__a__b__"; a volume's label joins several zones with two underscores
+  };
+
+  PluginStatus add_places(const PodClaim& wanted, const ClusterObjects& objects, std::vector<Place>& places) const {
+    const auto* claim = objects.claims.find(wanted.key);
+    if (claim == nullptr) return missing_object("persistentvolumeclaim", wanted.name);
+    if (claim->spec.volumeName.empty()) return check_unbound(api::class_of(*claim), objects);
+    const auto* volume = objects.volumes.find(claim->spec.volumeName);
+    if (volume == nullptr) return missing_object("persistentvolume", claim->spec.volumeName);
+    for (const auto& label : labels_) {
+      const auto found = volume->metadata.labels.find(label.key);
+      if (found == volume->metadata.labels.end() || found->second.empty()) continue;
+      places.push_back({&label, "__" + found->second + "__"});
+    }
+    return PluginStatus::success();
+  }
+
+  static PluginStatus check_unbound(const std::string& class_name, const ClusterObjects& objects) {
+    if (class_name.empty()) {
+      return PluginStatus::unresolvable("PersistentVolumeClaim had no pv name and storageClass name");
+    }
+    const auto* storage_class = objects.storage_classes.find(class_name);
+    if (storage_class == nullptr) return missing_object("storageclass.storage.k8s.io", class_name);
+    if (storage_class->volumeBindingMode == "WaitForFirstConsumer") return PluginStatus::success();
+    return PluginStatus::unresolvable("PersistentVolume had no name");
+  }
+
+  const std::vector<ZoneLabel> labels_ = {
+      {"failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"},
+      {"failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"},
+      {"topology.kubernetes.io/zone"},
+      {"topology.kubernetes.io/region"},
+  };
+  const PluginStatus rejection_ = PluginStatus::unresolvable("node(s) had no available volume zone");
+};
+
+template <>
+std::unique_ptr<Plugin> make_plugin<VolumeZone>(const PluginArgs&) {
+  return std::make_unique<VolumeZone>();
+}
+
+}  // namespace kubeloop::scheduler
