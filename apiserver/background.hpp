@@ -26,8 +26,10 @@ awaitable<Result<void>> ensure_system_namespaces(HubPtr hub);
 awaitable<Result<void>> ensure_system_priority_classes(HubPtr hub);
 
 // Creates the other objects of a fresh API server that are missing (system_objects.cpp): FlowSchemas,
-// PriorityLevelConfigurations, the ServiceCIDR `kubernetes`, and an APIService for each group and version.
+// PriorityLevelConfigurations, the ServiceCIDR `kubernetes`, an APIService for each group and version, and the
+// ClusterRoles of default_roles.cpp.
 awaitable<Result<void>> ensure_system_objects(HubPtr hub);
+std::vector<Json> default_cluster_roles();
 // Endless. Keeps the condition Dangling of FlowSchemas and Available of APIServices right.
 awaitable<void> maintain_conditions(HubPtr hub);
 // Whether a change of the object with this key can change such a condition.

@@ -86,6 +86,12 @@ bool is_node_of_kubelet_sim(const User& caller, std::string_view user, const std
          groups.size() == 1 && groups[0] == "system:nodes";
 }
 
+// The controller manager acts as the service accounts of its controllers, whose tokens it could request anyway.
+bool is_controller_account(const User& caller, std::string_view user, const std::vector<std::string_view>& groups) {
+  return caller.name == "system:kube-controller-manager" && user.starts_with("system:serviceaccount:kube-system:") &&
+         groups.empty();
+}
+
 User impersonated_user(const http::Headers& headers, std::string_view name,
                        const std::vector<std::string_view>& groups) {
   constexpr std::string_view kAccount = "system:serviceaccount:", kExtra = "impersonate-extra-";
@@ -117,7 +123,8 @@ Verdict impersonate(ServingState& serving, RequestContext& ctx) {
     return status_response(ctx, api::bad_request(fmt::format("requested [{}] without impersonating a user", listed)));
   }
   bool is_trusted = ctx.user.is_in("system:masters") || serving.options.is_insecure;
-  if (!is_trusted && !is_node_of_kubelet_sim(ctx.user, user, groups)) {
+  if (!is_trusted && !is_node_of_kubelet_sim(ctx.user, user, groups) &&
+      !is_controller_account(ctx.user, user, groups)) {
     Status status(
         403, "Forbidden",
         fmt::format(R"(users "{}" is forbidden: User "{}" cannot impersonate resource "users" in API group "" at )"

@@ -84,6 +84,7 @@ awaitable<http::Response> route_resource(HubPtr hub, RequestPtr ctx) {
   const auto& info = ctx->info;
   // HEAD is for the other paths, such as /healthz.
   if (info.verb.empty() || ctx->request.method == "HEAD") co_return status_response(*ctx, api::method_not_allowed());
+  if (info.group.ends_with(".metrics.k8s.io")) co_return co_await annotated_metrics(hub, ctx);
   bool is_bindings = info.group.empty() && info.version == "v1" && info.resource == "bindings";
   auto plural = is_bindings ? std::string("pods") : info.resource;
   auto endpoint = find_endpoint(*ctx->schema, info.group, info.version, plural);

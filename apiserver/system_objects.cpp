@@ -229,6 +229,8 @@ awaitable<Result<void>> ensure_system_objects(HubPtr hub) {
   add_flow_schemas(all, now);
   add_service_network(all, hub->options.service_ranges, now);
   add_api_services(all, api::Schema::builtin(), now);
+  for (auto& role : default_cluster_roles())
+    all.push_back({"rbac.authorization.k8s.io", "clusterroles", std::move(role)});
   // They are written at the same time, so that the store makes them durable together.
   auto writes = std::make_shared<Writes>();
   for (auto& one : all) {

@@ -57,6 +57,9 @@ Result<std::string> kubelet_url(const nlohmann::json& node);
 // GET of NodeMetrics and PodMetrics, one or a list (resource_metrics.cpp).
 awaitable<http::Response> resource_metrics(HubPtr hub, RequestPtr ctx, Endpoint endpoint);
 
+// GET of custom and external metrics (annotated_metrics.cpp).
+awaitable<http::Response> annotated_metrics(HubPtr hub, RequestPtr ctx);
+
 // GET of componentstatuses, one or all (component_status.cpp).
 awaitable<http::Response> component_status(HubPtr hub, RequestPtr ctx, Endpoint endpoint);
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <deque>
 #include <map>
-#include <set>
 
 #include "libs/base/planted.hpp"
 #include "libs/base/signal.hpp"
@@ -14,6 +13,10 @@ namespace kubeloop::client {
 struct WorkQueue::State {
   State(Env e, RetryDelays r) : env(std::move(e)), retry(r) {}
 
+  struct Dirty {
+    Cause cause;
+    Instant since;
+  };
   struct Delayed {
     Instant at;
     TimerId timer = 0;
@@ -21,9 +24,10 @@ struct WorkQueue::State {
   };
 
   void push(const std::string& name, Cause cause) {
-    auto [it, is_added] = dirty.try_emplace(name, cause);
-    it->second.fold(cause);
+    auto [it, is_added] = dirty.try_emplace(name);
+    it->second.cause.fold(cause);
     if (!is_added) return;
+    it->second.since = env.clock.now();
     if (is_planted("work-queue-loses-busy-key") && processing.contains(name)) dirty.erase(it);
     ++counts.adds;
     if (processing.contains(name)) return;  // done() will queue it
@@ -34,8 +38,8 @@ struct WorkQueue::State {
   Env env;
   RetryDelays retry;
   std::deque<std::string> ready;
-  std::map<std::string, Cause> dirty;  // needs processing: is in `ready`, or waits for done()
-  std::set<std::string> processing;
+  std::map<std::string, Dirty> dirty;         // needs processing: is in `ready`, or waits for done()
+  std::map<std::string, Instant> processing;  // since when
   std::map<std::string, Delayed> delayed;
   std::map<std::string, int> failures;
   Counts counts;
@@ -92,14 +96,15 @@ awaitable<WorkQueue::Item> WorkQueue::take() {
   Item item(std::move(state->ready.front()), Cause());
   state->ready.pop_front();
   auto dirty = state->dirty.extract(item.name);
-  item.cause = dirty.mapped();
-  state->processing.insert(item.name);
+  item.cause = dirty.mapped().cause;
+  const Instant now = state->processing[item.name] = state->env.clock.now();
+  state->counts.waiting.add(now - dirty.mapped().since);
   co_return item;
 }
 
 void WorkQueue::done(const std::string& name) {
   auto& state = *state_;
-  state.processing.erase(name);
+  if (auto taken = state.processing.extract(name)) state.counts.working.add(state.env.clock.now() - taken.mapped());
   if (!state.dirty.contains(name)) return;
   state.ready.push_back(name);
   state.filled.notify();
@@ -109,7 +114,13 @@ std::size_t WorkQueue::depth() const {
   return state_->ready.size();
 }
 WorkQueue::Counts WorkQueue::counts() const {
-  return state_->counts;
+  auto counts = state_->counts;
+  for (const auto& [name, since] : state_->processing) {
+    const Duration running = state_->env.clock.now() - since;
+    counts.unfinished += running;
+    counts.longest_unfinished = std::max(counts.longest_unfinished, running);
+  }
+  return counts;
 }
 
 awaitable<void> run_reconciler(const Env& env, WorkQueue& queue, Reconciler& reconciler) {

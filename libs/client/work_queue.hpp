@@ -2,6 +2,7 @@
 // twice and never processed by two workers at once; if it is added while being processed, it is queued again
 // afterwards. Failed names are retried with backoff.
 #pragma once
+#include <array>
 #include <memory>
 #include <optional>
 #include <string>
@@ -44,10 +45,19 @@ class WorkQueue {
   void done(const std::string& name);  // must follow every take()
   std::size_t depth() const;           // number of names ready to be taken
 
-  // Totals for the metrics workqueue_adds_total and workqueue_retries_total.
+  // How many durations were at most 10 ns, 100 ns, ... 10 s, and how many were longer.
+  struct Durations {
+    std::array<std::uint64_t, 11> buckets{};
+    Duration sum{};
+
+    void add(Duration duration);
+  };
+  // For the metrics.
   struct Counts {
     std::uint64_t adds = 0;
     std::uint64_t retries = 0;
+    Durations waiting, working;
+    Duration unfinished{}, longest_unfinished{};  // of the names that are being processed: the sum and the maximum
   };
   Counts counts() const;
 
@@ -55,6 +65,9 @@ class WorkQueue {
   struct State;
   std::shared_ptr<State> state_;
 };
+
+// The metrics workqueue_* of these named queues, in the text format of Prometheus (work_queue_metrics.cpp).
+std::string queue_metrics(const std::vector<std::pair<std::string, const WorkQueue*>>& queues);
 
 struct ReconcileResult {
   std::optional<Duration> requeue_after;

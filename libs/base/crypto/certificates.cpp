@@ -10,7 +10,10 @@
 #include <openssl/x509.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
 #include <memory>
+
+#include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::crypto {
 namespace {
@@ -27,6 +30,7 @@ using Certificate = std::unique_ptr<X509, Freer<X509_free>>;
 using Bio = std::unique_ptr<BIO, Freer<BIO_free_all>>;
 using Extension = std::unique_ptr<X509_EXTENSION, Freer<X509_EXTENSION_free>>;
 using Names = std::unique_ptr<GENERAL_NAMES, Freer<GENERAL_NAMES_free>>;
+using SigningRequest = std::unique_ptr<X509_REQ, Freer<X509_REQ_free>>;
 using Number = std::unique_ptr<BIGNUM, Freer<BN_free>>;
 
 // `what` is the action that failed, such as "make a key".
@@ -59,7 +63,7 @@ Result<Authority> read_authority(const Credential& ca) {
   return failure(400, "BadRequest", "the certificate authority's certificate or key is not readable PEM");
 }
 
-// A certificate under construction, with its own key and serial number.
+// A certificate under construction, with its private key unless it is made for a request.
 struct Draft {
   Certificate certificate;
   Key key;
@@ -111,18 +115,20 @@ Result<Draft> start_draft(const std::string& common_name, const std::vector<std:
 
 Result<Credential> sign_draft(Draft draft, X509* issuer, EVP_PKEY* issuer_key) {
   auto* certificate = draft.certificate.get();
+  const auto* digest = EVP_PKEY_is_a(issuer_key, "ED25519") ? nullptr : EVP_sha256();
   bool is_ok = X509_set_issuer_name(certificate, X509_get_subject_name(issuer)) == 1 &&
                draft.add_extension(NID_subject_key_identifier, "hash", issuer) &&
                draft.add_extension(NID_authority_key_identifier, "keyid:always", issuer) &&
-               X509_sign(certificate, issuer_key, EVP_sha256()) > 0;
+               X509_sign(certificate, issuer_key, digest) > 0;
   Bio certificate_out(BIO_new(BIO_s_mem()));
   Bio key_out(BIO_new(BIO_s_mem()));
   is_ok = is_ok && certificate_out && key_out && PEM_write_bio_X509(certificate_out.get(), certificate) == 1 &&
-          PEM_write_bio_PKCS8PrivateKey(key_out.get(), draft.key.get(), nullptr, nullptr, 0, nullptr, nullptr) == 1;
+          (!draft.key ||
+           PEM_write_bio_PKCS8PrivateKey(key_out.get(), draft.key.get(), nullptr, nullptr, 0, nullptr, nullptr) == 1);
   if (!is_ok) return openssl_failure("sign a certificate");
   Credential credential;
   credential.certificate_pem = drain(certificate_out.get());
-  credential.key_pem = drain(key_out.get());
+  if (draft.key) credential.key_pem = drain(key_out.get());
   return credential;
 }
 
@@ -143,17 +149,124 @@ bool add_ip(GENERAL_NAMES* names, const std::string& address) {
   return sk_GENERAL_NAME_push(names, name) > 0;
 }
 
+// Like start_draft(), but without a name and without randomness.
+Result<Draft> draft_for_key(EVP_PKEY* key, const Validity& validity, std::string_view unique) {
+  Draft draft;
+  draft.certificate.reset(X509_new());
+  auto* certificate = draft.certificate.get();
+  const Number serial(BN_bin2bn(reinterpret_cast<const unsigned char*>(sha256(unique).data()), 16, nullptr));
+  const bool is_ok = certificate && serial && X509_set_version(certificate, X509_VERSION_3) == 1 &&
+                     BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(certificate)) &&
+                     set_validity(certificate, validity) && X509_set_pubkey(certificate, key) == 1;
+  if (!is_ok) return openssl_failure("make a certificate");
+  return draft;
+}
+
+Result<Credential> sign_as_authority(Draft draft) {
+  auto* certificate = draft.certificate.get();
+  bool is_ok = draft.add_extension(NID_basic_constraints, "critical,CA:TRUE", certificate) &&
+               draft.add_extension(NID_key_usage, "critical,digitalSignature,keyCertSign,cRLSign", certificate);
+  if (!is_ok) return openssl_failure("make a certificate authority");
+  auto* key = draft.key.get();
+  return sign_draft(std::move(draft), certificate, key);
+}
+
+Result<SigningRequest> verified_request(const std::string& pem) {
+  Bio text(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
+  char no_password[] = "";  // or OpenSSL would ask at the terminal
+  SigningRequest request(PEM_read_bio_X509_REQ(text.get(), nullptr, nullptr, no_password));
+  auto* key = request ? X509_REQ_get0_pubkey(request.get()) : nullptr;
+  if (key && X509_REQ_verify(request.get(), key) == 1) return request;
+  ERR_clear_error();
+  return failure(400, "BadRequest", "the certificate request is malformed or has a wrong signature");
+}
+
+// Null if the request has none.
+Names alternative_names(X509_REQ* request) {
+  auto* extensions = X509_REQ_get_extensions(request);
+  Names names(static_cast<GENERAL_NAMES*>(X509V3_get_d2i(extensions, NID_subject_alt_name, nullptr, nullptr)));
+  sk_X509_EXTENSION_pop_free(extensions, X509_EXTENSION_free);
+  ERR_clear_error();
+  return names;
+}
+
+std::vector<std::string> name_entries(const X509_NAME* name, int nid) {
+  std::vector<std::string> entries;
+  for (int at = -1; (at = X509_NAME_get_index_by_NID(name, nid, at)) >= 0;) {
+    const auto* text = X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, at));
+    entries.emplace_back(reinterpret_cast<const char*>(ASN1_STRING_get0_data(text)), ASN1_STRING_length(text));
+  }
+  return entries;
+}
+
+bool add_usages(Draft& draft, const std::vector<std::string>& usages, X509* issuer) {
+  const auto word = [&](const char* usage, const char* name) {
+    return std::string(std::ranges::count(usages, usage) > 0 ? name : "");
+  };
+  const auto basic = word("digital signature", ",digitalSignature") + word("key encipherment", ",keyEncipherment");
+  const auto extended = word("client auth", ",clientAuth") + word("server auth", ",serverAuth");
+  return (basic.empty() || draft.add_extension(NID_key_usage, ("critical" + basic).c_str(), issuer)) &&
+         (extended.empty() || draft.add_extension(NID_ext_key_usage, extended.c_str() + 1, issuer));
+}
+
 }  // namespace
 
 Result<Credential> make_ca(const std::string& common_name, Validity validity) {
   auto draft = start_draft(common_name, {}, validity);
   if (!draft) return failure(draft.error());
-  auto* certificate = draft->certificate.get();
-  bool is_ok = draft->add_extension(NID_basic_constraints, "critical,CA:TRUE", certificate) &&
-               draft->add_extension(NID_key_usage, "critical,digitalSignature,keyCertSign,cRLSign", certificate);
-  if (!is_ok) return openssl_failure("make a certificate authority");
-  auto* key = draft->key.get();
-  return sign_draft(std::move(*draft), certificate, key);
+  return sign_as_authority(std::move(*draft));
+}
+
+const Credential& practice_ca() {
+  static const Credential kAuthority = [] {
+    const unsigned char seed[32] = {};
+    Key key(EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed, sizeof seed));
+    auto draft = draft_for_key(key.get(), Validity(WallTime(), std::chrono::years(200)), "");
+    if (!draft || !draft->add_name("CN", "kubeloop-untrusted")) return Credential();
+    draft->key = std::move(key);
+    return sign_as_authority(std::move(*draft)).value_or(Credential());
+  }();
+  return kAuthority;
+}
+
+Result<RequestedSubject> read_request(const std::string& pem) {
+  const auto request = verified_request(pem);
+  if (!request) return failure(request.error());
+  const auto* name = X509_REQ_get_subject_name(request->get());
+  const auto common_names = name_entries(name, NID_commonName);
+  // Programs disagree on which of several counts.
+  if (common_names.size() > 1) return failure(400, "BadRequest", "the certificate request has several common names");
+  RequestedSubject subject{common_names.empty() ? "" : common_names[0], name_entries(name, NID_organizationName), {}};
+  const auto names = alternative_names(request->get());
+  for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
+    const int type = sk_GENERAL_NAME_value(names.get(), i)->type;
+    subject.alternative_kinds.insert(type == GEN_DNS     ? "DNS"
+                                     : type == GEN_IPADD ? "IP"
+                                     : type == GEN_EMAIL ? "email"
+                                     : type == GEN_URI   ? "URI"
+                                                         : "other");
+  }
+  return subject;
+}
+
+Result<std::string> sign_request(const Credential& ca, const std::string& pem, const std::vector<std::string>& usages,
+                                 Validity validity, std::string_view unique) {
+  const auto request = verified_request(pem);
+  if (!request) return failure(request.error());
+  const auto authority = read_authority(ca);
+  if (!authority) return failure(authority.error());
+  auto draft = draft_for_key(X509_REQ_get0_pubkey(request->get()), validity, unique);
+  if (!draft) return failure(draft.error());
+  auto *certificate = draft->certificate.get(), *issuer = authority->certificate.get();
+  const auto names = alternative_names(request->get());
+  const bool is_ok = X509_set_subject_name(certificate, X509_REQ_get_subject_name(request->get())) == 1 &&
+                     draft->add_extension(NID_basic_constraints, "critical,CA:FALSE", issuer) &&
+                     add_usages(*draft, usages, issuer) &&
+                     (!names || X509_add1_ext_i2d(certificate, NID_subject_alt_name, names.get(), 0, 0) == 1);
+  if (!is_ok) return openssl_failure("make a certificate");
+  auto issued = sign_draft(std::move(*draft), issuer, authority->key.get());
+  if (!issued) return failure(issued.error());
+  return std::move(issued->certificate_pem);
 }
 
 Result<Credential> make_server_certificate(const Credential& ca, const std::string& common_name,

@@ -1,7 +1,8 @@
 // Creates certificates: a cluster's own certificate authority, and the server and client certificates that it signs.
-// Keys are ECDSA P-256; everything is PEM text. Uses the operating system's randomness, so only programs may call this,
-// never code that runs in virtual time.
+// Keys are ECDSA P-256; everything is PEM text. They use the operating system's randomness, so code that runs in
+// virtual time may only sign requests with practice_ca().
 #pragma once
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,5 +37,23 @@ Result<Credential> make_server_certificate(const Credential& ca, const std::stri
 // Creates a client certificate. Kubernetes reads the user from the common name and the groups from the organizations.
 Result<Credential> make_client_certificate(const Credential& ca, const std::string& common_name,
                                            const std::vector<std::string>& organizations, Validity validity);
+
+// Whom a certificate request (PKCS #10) names.
+struct RequestedSubject {
+  std::string common_name;
+  std::vector<std::string> organizations;
+  std::set<std::string> alternative_kinds;  // of its subject alternative names: "DNS", "IP", "email", "URI", "other"
+};
+// 400 BadRequest if the request is malformed or not signed with its own key.
+Result<RequestedSubject> read_request(const std::string& pem);
+
+// Issues a certificate with the subject, the alternative names and the key of a request, and nothing else that it asks
+// for. Of Kubernetes' `usages` it knows "digital signature", "key encipherment", "client auth" and "server auth". The
+// serial number is a hash of `unique`.
+Result<std::string> sign_request(const Credential& ca, const std::string& pem, const std::vector<std::string>& usages,
+                                 Validity validity, std::string_view unique);
+
+// An authority whose key is no secret, so nobody must trust it. It signs without randomness (Ed25519).
+const Credential& practice_ca();
 
 }  // namespace kubeloop::crypto

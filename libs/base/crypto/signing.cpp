@@ -6,6 +6,7 @@
 #include <openssl/core_names.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
+#include <openssl/hmac.h>
 #include <openssl/pem.h>
 #include <openssl/rsa.h>
 #include <openssl/x509.h>
@@ -127,6 +128,13 @@ std::string SigningKey::modulus() const {
 
 std::string SigningKey::exponent() const {
   return number_of(key_, OSSL_PKEY_PARAM_RSA_E);
+}
+
+std::string hmac_sha256(std::string_view key, std::string_view text) {
+  std::string mac(32, 0);
+  HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), reinterpret_cast<const unsigned char*>(text.data()),
+       text.size(), reinterpret_cast<unsigned char*>(mac.data()), nullptr);
+  return mac;
 }
 
 }  // namespace kubeloop::crypto

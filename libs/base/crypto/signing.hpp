@@ -35,4 +35,7 @@ class SigningKey {
   std::string id_;
 };
 
+// The HMAC of the text with SHA-256, as 32 raw bytes.
+std::string hmac_sha256(std::string_view key, std::string_view text);
+
 }  // namespace kubeloop::crypto
