@@ -71,6 +71,38 @@ class OwnedIndex {
   Groups by_controller_, orphans_;
 };
 
+// The objects of one kind by any words that a function finds in them, such as the claims of a pod.
+template <class T>
+class WordIndex {
+ public:
+  using Ptr = std::shared_ptr<const T>;
+  using Objects = std::map<std::string, Ptr>;  // by key
+  using WordsOf = std::vector<std::string> (*)(const T&);
+
+  explicit WordIndex(WordsOf words_of) : words_of_(words_of) {}
+
+  void apply(const Ptr& before, const Ptr& after) {
+    for (const auto& word : before ? words_of_(*before) : std::vector<std::string>()) {
+      auto& group = groups_[word];
+      group.erase(client::key_of(*before));
+      if (group.empty()) groups_.erase(word);
+    }
+    if (!after) return;
+    for (const auto& word : words_of_(*after)) groups_[word][client::key_of(*after)] = after;
+  }
+
+  // Valid until the next co_await.
+  const Objects& of(const std::string& word) const {
+    static const Objects kNone;
+    const auto group = groups_.find(word);
+    return group == groups_.end() ? kNone : group->second;
+  }
+
+ private:
+  WordsOf words_of_;
+  std::map<std::string, Objects> groups_;
+};
+
 // The pods of each node.
 class PodIndex {
  public:

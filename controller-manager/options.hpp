@@ -1,10 +1,12 @@
 // The options of a controller manager, mostly flags of kube-controller-manager with Kubernetes' defaults. Timings that
 // are constants in Kubernetes are options here so that scenarios can shorten them. Plain data.
 #pragma once
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "libs/base/crypto/certificates.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election.hpp"
 
@@ -22,10 +24,17 @@ struct Options {
   std::string cluster_cidr = "10.128.0.0/9";
   std::string service_cluster_ip_range = "10.96.0.0/12";
   int node_cidr_mask_size = 24;
+  bool allocates_node_cidrs = true;
 
   // PEM of the certificate authority that signed the hub's certificate; published in every namespace. Empty in a
   // cluster without TLS.
   std::string root_ca_pem;
+  // Signs approved certificate requests. If it is empty, an authority signs them that nobody trusts.
+  crypto::Credential signing_ca;
+  Duration cluster_signing_duration = std::chrono::hours(365 * 24);
+
+  // Each controller acts as its own service account in kube-system.
+  bool uses_service_accounts = false;
 
   Duration node_monitor_period = std::chrono::seconds(5);
   Duration node_monitor_grace_period = std::chrono::seconds(50);
@@ -36,6 +45,15 @@ struct Options {
   double unhealthy_zone_threshold = 0.55;
 
   // How many objects of each kind are reconciled concurrently.
+  int concurrent_autoscaler_syncs = 5;
+  int concurrent_endpoint_syncs = 5;
+  int concurrent_endpointslice_syncs = 5;
+  int concurrent_ephemeral_volume_syncs = 5;
+  int concurrent_mirroring_syncs = 5;
+  int concurrent_quota_syncs = 5;
+  int concurrent_service_syncs = 1;
+  int concurrent_token_syncs = 5;
+  int concurrent_ttl_after_finished_syncs = 5;
   int concurrent_replicaset_syncs = 5;
   int concurrent_rc_syncs = 5;
   int concurrent_statefulset_syncs = 5;
@@ -57,12 +75,29 @@ struct Options {
   Duration namespace_deletion_delay = std::chrono::seconds(5);
   int concurrent_namespace_syncs = 10;
 
+  // flags.cpp explains these.
+  Duration autoscaler_period = std::chrono::seconds(15);
+  Duration autoscaler_downscale_stabilization = std::chrono::minutes(5);
+  Duration autoscaler_cpu_initialization = std::chrono::minutes(5);
+  Duration autoscaler_readiness_delay = std::chrono::seconds(30);
+  double autoscaler_tolerance = 0.1;
+  Duration claim_binder_period = std::chrono::seconds(15);
+  Duration quota_recount_period = std::chrono::minutes(5);
+
   Duration gc_discovery_period = std::chrono::seconds(30);
   int concurrent_gc_syncs = 20;
 
   // Pod changes within this time are batched into one status update of a disruption budget.
   Duration disruption_batch_period = std::chrono::milliseconds(100);
 };
+
+// A flag of the program that scenarios may set as well.
+struct OptionFlag {
+  std::string name, help;
+  std::function<std::string(Options&, const std::string& value)> set;  // returns what is wrong with the value, or ""
+  bool is_switch = false;                                              // its value may be left out
+};
+const std::vector<OptionFlag>& option_flags();
 
 // Uses the same lease name as kube-controller-manager. The caller must set `identity`.
 inline client::LeaderElectionOptions default_election() {

@@ -34,6 +34,15 @@ json owned_pod(json pod_template, const api::Resource& owner_kind, const api::Ob
   return pod;
 }
 
+nlohmann::json claim_reference(const api::ObjectMeta& claim) {
+  return {{"apiVersion", "v1"},
+          {"kind", "PersistentVolumeClaim"},
+          {"namespace", claim.namespace_},
+          {"name", claim.name},
+          {"uid", claim.uid},
+          {"resourceVersion", claim.resourceVersion}};
+}
+
 const api::OwnerReference* controller_of_kind(const api::ObjectMeta& object, const api::Resource& owner_kind) {
   const auto* reference = api::controller_of(object);
   if (!reference || reference->kind != owner_kind.kind) return nullptr;

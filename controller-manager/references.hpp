@@ -33,6 +33,9 @@ inline api::ObjectReference reference_to(const api::Node& node) {
   return reference_to(api::kNodes, node.metadata);
 }
 
+// The spec.claimRef of a volume that is bound to this claim.
+nlohmann::json claim_reference(const api::ObjectMeta& claim);
+
 // The metadata.ownerReferences entry for an object that `owner` creates or adopts.
 nlohmann::json controller_reference(const api::Resource& owner_kind, const api::ObjectMeta& owner);
 

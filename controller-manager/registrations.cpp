@@ -13,6 +13,7 @@
 #include "controller-manager/controllers/endpoints/reconciler.hpp"
 #include "controller-manager/controllers/endpointslice-mirroring/reconciler.hpp"
 #include "controller-manager/controllers/endpointslice/reconciler.hpp"
+#include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/garbage-collector/reconciler.hpp"
 #include "controller-manager/controllers/job/reconciler.hpp"
 #include "controller-manager/controllers/namespace/reconciler.hpp"
@@ -22,10 +23,8 @@
 #include "controller-manager/controllers/replicaset/reconciler.hpp"
 #include "controller-manager/controllers/resourcequota/reconciler.hpp"
 #include "controller-manager/controllers/root-ca-publisher/reconciler.hpp"
-#include "controller-manager/controllers/serviceaccount-token/reconciler.hpp"
 #include "controller-manager/controllers/serviceaccount/reconciler.hpp"
 #include "controller-manager/controllers/statefulset/reconciler.hpp"
-#include "controller-manager/controllers/storage-protection/reconciler.hpp"
 #include "controller-manager/controllers/taint-eviction/reconciler.hpp"
 #include "controller-manager/controllers/ttl-after-finished/reconciler.hpp"
 #include "controller-manager/controllers/ttl/reconciler.hpp"
@@ -40,35 +39,67 @@ std::unique_ptr<Controller> make(ControllerContext context) {
 }
 
 constexpr Registration kRegistrations[] = {
-    {"cronjob-controller", "cronjob", "cronjob", &make<CronJobs>},
-    {"daemonset-controller", "daemonset", "daemonset", &make<DaemonSets>},
-    {"deployment-controller", "deployment", "deployment", &make<Deployments>},
-    {"disruption-controller", "disruption", "disruption", &make<DisruptionController>},
-    {"endpoints-controller", "endpoint", "endpoints", &make<ServiceEndpoints>},
+    {"bootstrap-signer-controller", "bootstrapsigner", "bootstrap-signer", "bootstrap-signer", &make_bootstrap_signer},
+    {"certificatesigningrequest-approving-controller", "csrapproving", "csr-approver", "certificate-controller",
+     &make_certificate_approver},
+    {"certificatesigningrequest-cleaner-controller", "csrcleaner", "csr-cleaner", "certificate-controller",
+     &make_certificate_cleaner},
+    {"certificatesigningrequest-signing-controller", "csrsigning", "csr-signer", "certificate-controller",
+     &make_certificate_signer},
+    {"clusterrole-aggregation-controller", "clusterrole-aggregation", "clusterrole-aggregation",
+     "clusterrole-aggregation-controller", &make_role_aggregation},
+    {"cronjob-controller", "cronjob", "cronjob", "cronjob-controller", &make<CronJobs>},
+    {"daemonset-controller", "daemonset", "daemonset", "daemon-set-controller", &make<DaemonSets>},
+    {"deployment-controller", "deployment", "deployment", "deployment-controller", &make<Deployments>},
+    {"disruption-controller", "disruption", "disruption", "disruption-controller", &make<DisruptionController>},
+    {"endpoints-controller", "endpoint", "endpoints", "endpoint-controller", &make<ServiceEndpoints>},
+    {"endpointslice-controller", "endpointslice", "endpointslice", "endpointslice-controller", &make<EndpointSlices>},
     {"endpointslice-mirroring-controller", "endpointslicemirroring", "endpointslice-mirroring",
-     &make<EndpointSliceMirrors>},
-    {"endpointslice-controller", "endpointslice", "endpointslice", &make<EndpointSlices>},
-    {"garbage-collector-controller", "garbagecollector", "garbage-collector", &make<GarbageCollector>},
-    {"job-controller", "job", "job", &make<Jobs>},
-    {"namespace-controller", "namespace", "namespace", &make<NamespaceDeletion>},
-    {"node-ipam-controller", "nodeipam", "node-ipam", &make<NodeIpam>},
-    {"node-lifecycle-controller", "nodelifecycle", "node-lifecycle", &make<NodeLifecycle>},
-    {"persistentvolume-protection-controller", "pv-protection", "pv-protection", &make_volume_protection},
-    {"persistentvolumeclaim-protection-controller", "pvc-protection", "pvc-protection", &make_claim_protection},
-    {"pod-garbage-collector-controller", "podgc", "pod-garbage-collector", &make<PodGarbageCollector>},
-    {"replicaset-controller", "replicaset", "replicaset", &make<ReplicaSets>},
-    {"replicationcontroller-controller", "replicationcontroller", "replicationcontroller",
+     "endpointslicemirroring-controller", &make<EndpointSliceMirrors>},
+    {"ephemeral-volume-controller", "ephemeral-volume", "ephemeral-volume", "ephemeral-volume-controller",
+     &make_ephemeral_volumes},
+    {"garbage-collector-controller", "garbagecollector", "garbage-collector", "generic-garbage-collector",
+     &make<GarbageCollector>},
+    {"horizontal-pod-autoscaler-controller", "horizontalpodautoscaling", "autoscaler", "horizontal-pod-autoscaler",
+     &make_autoscaler},
+    {"job-controller", "job", "job", "job-controller", &make<Jobs>},
+    {"namespace-controller", "namespace", "namespace", "namespace-controller", &make<NamespaceDeletion>},
+    {"node-ipam-controller", "nodeipam", "node-ipam", "node-controller", &make<NodeIpam>},
+    {"node-lifecycle-controller", "nodelifecycle", "node-lifecycle", "node-controller", &make<NodeLifecycle>},
+    {"persistentvolume-attach-detach-controller", "attachdetach", "attach-detach", "attachdetach-controller",
+     &make_attach_detach},
+    {"persistentvolume-binder-controller", "persistentvolume-binder", "volume-binder", "persistent-volume-binder",
+     &make_volume_binder},
+    {"persistentvolume-expander-controller", "persistentvolume-expander", "volume-expander", "expand-controller",
+     &make_volume_expander},
+    {"persistentvolume-protection-controller", "pv-protection", "pv-protection", "pv-protection-controller",
+     &make_volume_protection},
+    {"persistentvolumeclaim-protection-controller", "pvc-protection", "pvc-protection", "pvc-protection-controller",
+     &make_claim_protection},
+    {"pod-garbage-collector-controller", "podgc", "pod-garbage-collector", "pod-garbage-collector",
+     &make<PodGarbageCollector>},
+    {"replicaset-controller", "replicaset", "replicaset", "replicaset-controller", &make<ReplicaSets>},
+    {"replicationcontroller-controller", "replicationcontroller", "replicationcontroller", "replication-controller",
      &make<ReplicationControllers>},
-    {"resourcequota-controller", "resourcequota", "resourcequota", &make<ResourceQuotas>},
-    {"root-ca-certificate-publisher-controller", "root-ca-cert-publisher", "root-ca-publisher", &make<RootCaPublisher>},
-    {"serviceaccount-controller", "serviceaccount", "serviceaccount", &make<DefaultServiceAccounts>},
-    {"serviceaccount-token-controller", "serviceaccount-token", "serviceaccount-token", &make<AccountTokens>},
-    {"statefulset-controller", "statefulset", "statefulset", &make<StatefulSets>},
-    {"taint-eviction-controller", "", "taint-eviction", &make<TaintEviction>},
-    {"ttl-after-finished-controller", "ttl-after-finished", "ttl-after-finished", &make<TtlAfterFinished>},
-    {"ttl-controller", "ttl", "ttl", &make<NodeTtls>},
+    {"resourcequota-controller", "resourcequota", "resourcequota", "resourcequota-controller", &make<ResourceQuotas>},
+    {"root-ca-certificate-publisher-controller", "root-ca-cert-publisher", "root-ca-publisher",
+     "root-ca-cert-publisher", &make<RootCaPublisher>},
+    {"service-lb-controller", "service", "load-balancer", "service-controller", &make_load_balancers},
+    {"serviceaccount-controller", "serviceaccount", "serviceaccount", "service-account-controller",
+     &make<DefaultServiceAccounts>},
+    {"serviceaccount-token-controller", "serviceaccount-token", "serviceaccount-token", "", &make_account_tokens},
+    {"statefulset-controller", "statefulset", "statefulset", "statefulset-controller", &make<StatefulSets>},
+    {"taint-eviction-controller", "", "taint-eviction", "node-controller", &make<TaintEviction>},
+    {"token-cleaner-controller", "tokencleaner", "token-cleaner", "token-cleaner", &make_token_cleaner},
+    {"ttl-after-finished-controller", "ttl-after-finished", "ttl-after-finished", "ttl-after-finished-controller",
+     &make<TtlAfterFinished>},
+    {"ttl-controller", "ttl", "ttl", "ttl-controller", &make<NodeTtls>},
     {"volumeattributesclass-protection-controller", "vac-protection", "vac-protection",
-     &make_attributes_class_protection},
+     "volumeattributesclass-protection-controller", &make_attributes_class_protection},
+    // Kubernetes leaves these to add-ons.
+    {"default-storage-class", "", "default-storage-class", "", &make_default_storage_class},
+    {"ingress-address", "", "ingress-address", "", &make_ingress_addresses},
+    {"storage-driver", "", "storage-driver", "", &make_storage_driver},
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Watches the ConfigMaps, Secrets and claims that pods may refer to, for all nodes of the process.
+// Watches the ConfigMaps, Secrets, claims and volumes that pods may refer to, for all nodes of the process.
 #pragma once
 #include "kubelet-sim/node/static_pods.hpp"
 #include "kubelet-sim/runtime/references.hpp"
@@ -13,10 +13,18 @@ class ObjectWatch {
   ObjectWatch(const Env& env, const client::ApiClient& client)
       : maps_(env, client, api::kConfigMaps, client::ListOptions()),
         secrets_(env, client, api::kSecrets, client::ListOptions()),
-        claims_(env, client, api::kPersistentVolumeClaims, client::ListOptions()) {
+        claims_(env, client, api::kPersistentVolumeClaims, client::ListOptions()),
+        volumes_(env, client, api::kPersistentVolumes, client::ListOptions()),
+        attachments_(env, client, api::kVolumeAttachments, client::ListOptions()) {
     follow(maps_, ReferencedKind::kConfigMap);
     follow(secrets_, ReferencedKind::kSecret);
-    follow(claims_, ReferencedKind::kClaim);
+    mirror(claims_, objects_.claims);
+    mirror(volumes_, objects_.volumes);
+    attachments_.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      const auto& spec = (after ? after : before)->spec;
+      objects_.attached.erase({spec.source.persistentVolumeName, spec.nodeName});
+      if (after && after->status.attached) objects_.attached.emplace(spec.source.persistentVolumeName, spec.nodeName);
+    });
   }
   ObjectWatch(const ObjectWatch&) = delete;
 
@@ -24,11 +32,15 @@ class ObjectWatch {
     tasks.spawn("configmaps", maps_.run());
     tasks.spawn("secrets", secrets_.run());
     tasks.spawn("claims", claims_.run());
+    tasks.spawn("volumes", volumes_.run());
+    tasks.spawn("attachments", attachments_.run());
   }
   awaitable<void> wait_until_synced() {
     co_await maps_.wait_until_synced();
     co_await secrets_.wait_until_synced();
     co_await claims_.wait_until_synced();
+    co_await volumes_.wait_until_synced();
+    co_await attachments_.wait_until_synced();
   }
   const ReferencedObjects& objects() const { return objects_; }
 
@@ -41,6 +53,14 @@ class ObjectWatch {
 
  private:
   using Data = client::Informer<api::DataObject>;
+
+  template <class T>
+  static void mirror(client::Informer<T>& informer, std::map<std::string, std::shared_ptr<const T>>& copy) {
+    informer.add_handler([&copy](const auto& before, const auto& after, std::uint64_t) {
+      if (before) copy.erase(client::key_of(*before));
+      if (after) copy[client::key_of(*after)] = after;
+    });
+  }
 
   void follow(Data& informer, ReferencedKind kind) {
     informer.add_handler([this, kind](const Data::Ptr& before, const Data::Ptr& after, std::uint64_t) {
@@ -62,7 +82,10 @@ class ObjectWatch {
   ReferencedObjects objects_;
   std::map<std::string, api::StringMap> manifests_;
   std::function<void(const std::string& node)> manifests_changed_;
-  Data maps_, secrets_, claims_;
+  Data maps_, secrets_;
+  client::Informer<api::PersistentVolumeClaim> claims_;
+  client::Informer<api::PersistentVolume> volumes_;
+  client::Informer<api::VolumeAttachment> attachments_;
 };
 
 }  // namespace kubeloop::kubelet_sim

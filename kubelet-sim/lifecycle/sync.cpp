@@ -46,7 +46,7 @@ void Stepper::continue_sync() {
 
 // Mounts what can be mounted. What is missing is tried again later, until it is there or the pod has ended.
 void Stepper::mount_volumes() {
-  constexpr Duration kFirstDelay = 500ms, kLastDelay = 122s;
+  constexpr Duration kFirstDelay = 500ms, kLastDelay = 122s, kLastQuietDelay = 4s;
   if (state_.has_volumes || !state_.mount_at || state_.stage > Stage::kTerminating) return;
   if (*state_.mount_at > observed_.now) {
     wake_at(*state_.mount_at);
@@ -61,12 +61,14 @@ void Stepper::mount_volumes() {
     if (!names.empty()) note(fmt::format("its volumes are mounted: {}", fmt::join(names, ", ")));
     return;
   }
+  Duration longest = kLastQuietDelay;  // only failures back off far
   for (const auto& one : missing) {
-    if (one.is_claim) continue;
+    if (one.is_claim || one.error.empty()) continue;
+    longest = kLastDelay;
     event("Warning", "FailedMount",
           fmt::format("MountVolume.SetUp failed for volume \"{}\" : {}", one.volume, one.error));
   }
-  state_.mount_delay = std::clamp(state_.mount_delay * 2, kFirstDelay, kLastDelay);
+  state_.mount_delay = std::clamp(state_.mount_delay * 2, kFirstDelay, longest);
   state_.mount_at = observed_.now + state_.mount_delay;
   wake_at(*state_.mount_at);
 }

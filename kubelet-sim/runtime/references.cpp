@@ -52,7 +52,22 @@ std::string key_error(const api::Pod& pod, const ReferencedObjects& objects, Ref
                      kind == ReferencedKind::kConfigMap ? "ConfigMap" : "Secret", pod.metadata.namespace_, ref.name);
 }
 
+// Lenient with copies of real clusters, which may lack the volumes, and whose drivers do not run here.
+bool can_mount_claim(const api::Pod& pod, const api::PersistentVolumeClaim& claim, const api::PersistentVolume* volume,
+                     const ReferencedObjects& objects) {
+  if (!volume) return claim.status.phase == "Lost";
+  const bool is_disk = volume->spec.csi && volume->spec.csi->driver == api::kDiskDriver;
+  return !is_disk || objects.attached.contains({volume->metadata.name, pod.spec.nodeName});
+}
+
 }  // namespace
+
+const api::PersistentVolume* ReferencedObjects::bound_volume(const api::Pod& pod, const api::Volume& volume) const {
+  const auto claim = claims.find(pod.metadata.namespace_ + "/" + api::claim_name_of(pod, volume));
+  if (claim == claims.end()) return nullptr;
+  const auto bound = volumes.find(claim->second->spec.volumeName);
+  return bound != volumes.end() && api::is_reserved_for(*bound->second, *claim->second) ? bound->second.get() : nullptr;
+}
 
 void ReferencedObjects::set(ReferencedKind kind, const Ptr& object) {
   objects_[{kind, object->metadata.namespace_ + "/" + object->metadata.name}] = object;
@@ -88,13 +103,17 @@ std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const Referenced
           volume_error(pod, objects, ReferencedKind::kSecret, secret->secretName, secret->optional, secret->items));
     }
     if (volume.projected) add(volume, projected_error(pod, objects, *volume.projected));
-    if (const auto& claim = volume.persistentVolumeClaim;
-        claim && !objects.find(ReferencedKind::kClaim, pod.metadata.namespace_, claim->claimName)) {
+    const auto name = api::claim_name_of(pod, volume);
+    if (name.empty()) continue;
+    const auto key = pod.metadata.namespace_ + "/" + name;
+    if (const auto claim = objects.claims.find(key); claim == objects.claims.end()) {
       add(volume,
-          fmt::format("error processing PVC {}/{}: failed to fetch PVC from API server: persistentvolumeclaims \"{}\" "
-                      "not found",
-                      pod.metadata.namespace_, claim->claimName, claim->claimName),
+          fmt::format(
+              "error processing PVC {}: failed to fetch PVC from API server: persistentvolumeclaims \"{}\" not found",
+              key, name),
           true);
+    } else if (!can_mount_claim(pod, *claim->second, objects.bound_volume(pod, volume), objects)) {
+      missing.push_back({volume.name, ""});
     }
   }
   return missing;

@@ -4,15 +4,17 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "libs/api/views/core.hpp"
 #include "libs/api/views/pod.hpp"
+#include "libs/api/volume_rules.hpp"
 
 namespace kubeloop::kubelet_sim {
 
-enum class ReferencedKind { kConfigMap, kSecret, kClaim };
+enum class ReferencedKind { kConfigMap, kSecret };
 
 // The objects that exist, with their data.
 class ReferencedObjects {
@@ -22,6 +24,12 @@ class ReferencedObjects {
   void erase(ReferencedKind kind, const std::string& namespace_, const std::string& name);
   // Null when there is no such object.
   const api::DataObject* find(ReferencedKind kind, const std::string& namespace_, const std::string& name) const;
+  // The volume to which the claim behind a pod's volume is bound, or null.
+  const api::PersistentVolume* bound_volume(const api::Pod& pod, const api::Volume& volume) const;
+
+  std::map<std::string, std::shared_ptr<const api::PersistentVolumeClaim>> claims;  // by NAMESPACE/NAME
+  std::map<std::string, std::shared_ptr<const api::PersistentVolume>> volumes;
+  std::set<std::pair<std::string, std::string>> attached;  // volume and node
 
  private:
   std::map<std::pair<ReferencedKind, std::string>, Ptr> objects_;  // by kind and NAMESPACE/NAME
@@ -29,7 +37,7 @@ class ReferencedObjects {
 
 struct MissingVolume {
   std::string volume;
-  std::string error;      // configmap "settings" not found
+  std::string error;      // configmap "settings" not found; "" while a claim is being bound or attached
   bool is_claim = false;  // the kubelet cannot even begin to mount it
 };
 

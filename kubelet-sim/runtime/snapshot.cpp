@@ -78,8 +78,8 @@ json Runtime::snapshot() const {
       }
     }
   }
-  for (const auto& [uid, claim] : volumes_.claims())
-    saved["claims"].push_back({claim.namespace_, claim.name, saved_file(*claim.root)});
+  for (const auto& [name, content] : volumes_.contents())
+    saved["claims"].push_back(json::array({name, saved_file(*content.root)}));
   return saved;
 }
 
@@ -97,7 +97,9 @@ std::optional<Variables> Runtime::saved_variables(const std::string& id) const {
 }
 
 void Runtime::restore_claims() {
-  for (const auto& claim : saved_->at("claims")) restore_file(*volumes_.claimed(claim.at(0), claim.at(1)), claim.at(2));
+  for (const auto& claim : saved_->at("claims")) {
+    if (auto root = volumes_.persistent(claim.at(0), "")) restore_file(*root, claim.at(1));
+  }
 }
 
 void Runtime::restore_adopted() {

@@ -119,15 +119,23 @@ FilePointer Volumes::machine(const std::string& node) {
   return root;
 }
 
-FilePointer Volumes::claimed(const std::string& namespace_, const std::string& name) {
-  auto uid_of = [this](const std::string& space, const std::string& claim) {
-    const auto* object = links_.objects ? links_.objects->find(ReferencedKind::kClaim, space, claim) : nullptr;
-    return object ? object->metadata.uid : space + "/" + claim;
-  };
-  const std::string uid = uid_of(namespace_, name);
-  if (auto known = claims_.find(uid); known != claims_.end()) return known->second.root;
-  std::erase_if(claims_, [&](const auto& one) { return uid_of(one.second.namespace_, one.second.name) != one.first; });
-  return (claims_[uid] = Claim{namespace_, name, kernel_.new_disk()}).root;
+FilePointer Volumes::persistent(const std::string& name, const std::string& node) {
+  const auto& all = links_.objects->volumes;
+  if (contents_.size() >= all.size())
+    std::erase_if(contents_, [&](const auto& one) { return !all.contains(one.first); });
+  if (!all.contains(name)) return nullptr;
+  const auto& [metadata, spec, status] = *all.at(name);
+  const std::string claim_uid = spec.claimRef ? spec.claimRef->uid : "";
+  auto& content = contents_[name];
+  if (content.volume_uid != metadata.uid) {
+    const auto& folder = spec.hostPath ? spec.hostPath : spec.local;
+    content = {
+        metadata.uid, claim_uid,
+        folder && !node.empty() ? part_of(machine(node), folder->path, File::Kind::kFolder) : kernel_.new_disk()};
+  }
+  const bool has_new_claim = std::exchange(content.claim_uid, claim_uid) != claim_uid;
+  if (has_new_claim && spec.persistentVolumeReclaimPolicy == "Recycle") content.root = kernel_.new_disk();
+  return content.root;
 }
 
 FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volume) {
@@ -135,8 +143,8 @@ FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volum
     return part_of(machine(pod.node), host->path,
                    host->type.starts_with("File") ? File::Kind::kRegular : File::Kind::kFolder);
   }
-  const auto& claim = volume.persistentVolumeClaim;
-  auto root = claim ? claimed(pod.namespace_, claim->claimName) : kernel_.new_disk();
+  const auto* bound = links_.objects ? links_.objects->bound_volume(*pod.spec, volume) : nullptr;
+  auto root = bound ? persistent(bound->metadata.name, pod.node) : kernel_.new_disk();
   const auto group = fs_group_of(*pod.spec);
   root->mode = group ? 02777 : 0777;
   root->group = group.value_or(root->group);

@@ -1,5 +1,5 @@
 // Makes the file systems of simulated containers: the files of the image, and the volumes of the pod mounted on them.
-// Keeps what outlives a pod: the content of claims, and the files of the nodes.
+// Keeps what outlives a pod: the content of persistent volumes, and the files of the nodes.
 #pragma once
 #include <functional>
 #include <map>
@@ -40,13 +40,14 @@ class Volumes {
   // The root folder of a node, in which hostPath volumes lie.
   FilePointer machine(const std::string& node);
 
-  struct Claim {
-    std::string namespace_, name;
+  struct Content {
+    std::string volume_uid, claim_uid;
     FilePointer root;
   };
-  // The root folder of a claim, which is empty at first.
-  FilePointer claimed(const std::string& namespace_, const std::string& name);
-  const std::map<std::string, Claim>& claims() const { return claims_; }
+  // The root folder of a PersistentVolume; null if there is no such volume. A hostPath or local volume is that folder
+  // of the `node` that mounts it first. Any other is empty at first, as is every volume for the node "".
+  FilePointer persistent(const std::string& name, const std::string& node);
+  const std::map<std::string, Content>& contents() const { return contents_; }
 
  private:
   FilePointer make_volume(const PodRuntime& pod, const api::Volume& volume);
@@ -55,7 +56,7 @@ class Volumes {
 
   Kernel& kernel_;
   const RuntimeLinks& links_;
-  std::map<std::string, Claim> claims_;  // by uid
+  std::map<std::string, Content> contents_;  // by the name of the volume
   std::map<std::string, FilePointer> machines_;
 };
 

@@ -16,7 +16,7 @@ using Service = api::ProxiedService;
 // What a real cluster runs as add-ons is built in here, at these addresses.
 inline constexpr const char* kDnsAddress = "10.96.0.10";
 inline constexpr const char* kNodeDnsAddress = "172.18.255.253";  // knows only public names
-inline constexpr const char* kIngressAddress = "172.18.255.200";
+using api::kIngressAddress;
 
 // The words by which a Table finds an object: its addresses (":30080" for a node port), or the key of a slice's
 // Service.

@@ -41,6 +41,25 @@ std::string claim_name_of(const Pod& pod, const Volume& volume) {
   return volume.ephemeral ? pod.metadata.name + "-" + volume.name : "";
 }
 
+std::vector<std::string> claim_keys_of(const Pod& pod) {
+  std::vector<std::string> keys;
+  for (const auto& volume : pod.spec.volumes) {
+    if (const auto name = claim_name_of(pod, volume); !name.empty())
+      keys.push_back(pod.metadata.namespace_ + "/" + name);
+  }
+  return keys;
+}
+
+std::string claim_key_of(const PersistentVolume& volume) {
+  const auto& reference = volume.spec.claimRef;
+  return reference ? reference->namespace_ + "/" + reference->name : "";
+}
+
+bool is_made_for(const PersistentVolumeClaim& claim, const Pod& pod) {
+  const auto* owner = controller_of(claim.metadata);
+  return owner && owner->uid == pod.metadata.uid;
+}
+
 bool is_reserved_for(const PersistentVolume& volume, const PersistentVolumeClaim& claim) {
   const auto& reference = volume.spec.claimRef;
   return reference && reference->name == claim.metadata.name && reference->namespace_ == claim.metadata.namespace_ &&
@@ -60,6 +79,10 @@ bool satisfies(const PersistentVolume& volume, const PersistentVolumeClaim& clai
     const auto selector = to_label_selector(*claim.spec.selector);
     if (!selector || !selector->matches(volume.metadata.labels)) return false;
   }
+  return has_access_modes(volume, claim);
+}
+
+bool has_access_modes(const PersistentVolume& volume, const PersistentVolumeClaim& claim) {
   return std::ranges::all_of(claim.spec.accessModes, [&](const std::string& mode) {
     return std::ranges::count(volume.spec.accessModes, mode) > 0;
   });

@@ -14,6 +14,13 @@ inline constexpr const char* kBindCompleted = "pv.kubernetes.io/bind-completed";
 inline constexpr const char* kBoundByController = "pv.kubernetes.io/bound-by-controller";
 // On a claim: the node that the scheduler chose. The provisioner makes a volume that this node can reach.
 inline constexpr const char* kSelectedNode = "volume.kubernetes.io/selected-node";
+// On a claim: the provisioner that the binder has asked for a volume. On a volume: the one that made it.
+inline constexpr const char* kStorageProvisioner = "volume.kubernetes.io/storage-provisioner";
+inline constexpr const char* kProvisionedBy = "pv.kubernetes.io/provisioned-by";
+// On a class: claims without a class get this one.
+inline constexpr const char* kIsDefaultClass = "storageclass.kubernetes.io/is-default-class";
+// The simulated CSI driver whose volumes must be attached to a node before its pods can mount them.
+inline constexpr const char* kDiskDriver = "disk.kubeloop.dev";
 // The provisioner of a class whose volumes are all made by hand.
 inline constexpr const char* kNoProvisioner = "kubernetes.io/no-provisioner";
 
@@ -27,6 +34,16 @@ std::int64_t size_of(const PersistentVolume& volume);
 
 // The name of the claim behind a volume of the pod, also of an ephemeral one; "" for other kinds of volumes.
 std::string claim_name_of(const Pod& pod, const Volume& volume);
+
+// "namespace/name" of each claim that the pod uses, and of the volume's claimRef ("" if it has none).
+std::vector<std::string> claim_keys_of(const Pod& pod);
+std::string claim_key_of(const PersistentVolume& volume);
+
+// Whether the pod controls the claim, as it must for an ephemeral volume.
+bool is_made_for(const PersistentVolumeClaim& claim, const Pod& pod);
+
+// Whether the volume offers every access mode that the claim asks for.
+bool has_access_modes(const PersistentVolume& volume, const PersistentVolumeClaim& claim);
 
 // Whether the volume's claimRef names this claim.
 bool is_reserved_for(const PersistentVolume& volume, const PersistentVolumeClaim& claim);

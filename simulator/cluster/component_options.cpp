@@ -6,7 +6,7 @@
 #include <functional>
 #include <map>
 
-#include "controller-manager/controller.hpp"
+#include "controller-manager/options.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election_plan.hpp"
 
@@ -100,43 +100,10 @@ const Setters<apiserver::HubOptions>& hub_setters() {
   return kSetters;
 }
 
-// "*,-garbage-collector"
-std::string set_controllers(controller_manager::Options& options, const std::string& text) {
-  std::vector<std::string> words;
-  for (std::size_t at = 0; at <= text.size();) {
-    auto end = std::min(text.find(',', at), text.size());
-    std::string word = text.substr(at, end - at);
-    std::string name = word.starts_with('-') ? word.substr(1) : word;
-    bool is_known = name == "*";
-    for (const auto& one : controller_manager::registrations()) is_known = is_known || one.name == name;
-    if (!is_known) return "\"" + name + "\" is not a controller";
-    words.push_back(std::move(word));
-    at = end + 1;
-  }
-  options.controllers = std::move(words);
-  return "";
-}
-
-const Setters<controller_manager::Options>& manager_setters() {
-  using Options = controller_manager::Options;
-  static const Setters<Options> kSetters = {
-      {"concurrent-deployment-syncs", number(&Options::concurrent_deployment_syncs, 1, 1000)},
-      {"concurrent-gc-syncs", number(&Options::concurrent_gc_syncs, 1, 1000)},
-      {"concurrent-namespace-syncs", number(&Options::concurrent_namespace_syncs, 1, 1000)},
-      {"concurrent-replicaset-syncs", number(&Options::concurrent_replicaset_syncs, 1, 1000)},
-      {"controllers", set_controllers},
-      {"endpoint-updates-batch-period", duration(&Options::endpoint_updates_batch_period)},
-      {"endpointslice-updates-batch-period", duration(&Options::endpointslice_updates_batch_period)},
-      {"large-cluster-size-threshold", number(&Options::large_cluster_size_threshold, 0, INT32_MAX)},
-      {"max-endpoints-per-slice", number(&Options::max_endpoints_per_slice, 1, 1000)},
-      {"node-eviction-rate", number(&Options::node_eviction_rate, 0.0, 1e6)},
-      {"node-monitor-grace-period", duration(&Options::node_monitor_grace_period)},
-      {"node-monitor-period", duration(&Options::node_monitor_period)},
-      {"node-startup-grace-period", duration(&Options::node_startup_grace_period)},
-      {"secondary-node-eviction-rate", number(&Options::secondary_node_eviction_rate, 0.0, 1e6)},
-      {"terminated-pod-gc-threshold", number(&Options::terminated_pod_gc_threshold, 0, INT32_MAX)},
-      {"unhealthy-zone-threshold", number(&Options::unhealthy_zone_threshold, 0.0, 1.0)}};
-  return kSetters;
+Setters<controller_manager::Options> manager_setters() {
+  Setters<controller_manager::Options> setters;
+  for (const auto& flag : controller_manager::option_flags()) setters[flag.name] = flag.set;
+  return setters;
 }
 
 const Setters<kubelet_sim::Timings>& kubelet_setters() {

@@ -98,7 +98,11 @@ std::vector<std::string> component_argv(const ClusterDirectory& directory, const
                                    fmt::format("--secure-port={}", port)};
   if (options.seed != 0) argv.push_back(fmt::format("--seed={}", options.seed));
   if (name == "controller-manager") {
-    if (!record.is_insecure) argv.push_back("--root-ca-file=" + directory.file("pki/ca.crt"));
+    if (!record.is_insecure) {
+      argv.push_back("--root-ca-file=" + directory.file("pki/ca.crt"));
+      argv.push_back("--cluster-signing-cert-file=" + directory.file("pki/ca.crt"));
+      argv.push_back("--cluster-signing-key-file=" + directory.file("pki/ca.key"));
+    }
     for (const char* timing : {"node-monitor-period", "node-monitor-grace-period", "node-startup-grace-period"}) {
       add_timing(argv, record, options, timing);
     }

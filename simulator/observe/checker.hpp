@@ -67,6 +67,7 @@ std::unique_ptr<Checker> make_quiet();
 std::unique_ptr<Checker> make_rest_workloads();
 std::unique_ptr<Checker> make_rest_services();
 std::unique_ptr<Checker> make_rest_quotas();
+std::unique_ptr<Checker> make_volume_bindings();
 std::unique_ptr<Checker> make_rest_leftovers();
 
 }  // namespace kubeloop::simulator

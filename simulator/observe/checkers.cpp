@@ -26,6 +26,7 @@ Checkers::Checkers(WallTime wall_at_start) : wall_at_start_(wall_at_start) {
   controller_checkers_.push_back(add(make_rest_workloads()));
   controller_checkers_.push_back(add(make_rest_services()));
   controller_checkers_.push_back(add(make_rest_quotas()));
+  controller_checkers_.push_back(add(make_volume_bindings()));
   leftovers_checker_ = add(make_rest_leftovers());
 }
 

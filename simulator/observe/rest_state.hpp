@@ -38,6 +38,7 @@ struct RestState {
   std::vector<api::Service> services;
   std::vector<api::EndpointSlice> slices;
   std::vector<api::PersistentVolumeClaim> claims;
+  std::vector<api::PersistentVolume> volumes;
   std::vector<api::ResourceQuota> quotas;
   std::vector<api::PodDisruptionBudget> budgets;
   std::map<std::string, std::vector<const api::Pod*>> pods_of;  // by the uid of their controller

@@ -29,6 +29,7 @@ class FragileTransport final : public http::Transport {
   explicit FragileTransport(http::Transport& inner) : inner_(inner) {}
 
   awaitable<Result<http::Response>> send(http::Request request) override {
+    if (auto answer = intercepts ? intercepts(request) : std::nullopt) co_return std::move(*answer);
     bool is_write = request.method != "GET" && request.target.find("/events") == std::string::npos;
     if (is_write) ++writes;
     if (is_write && refuses && refuses(request)) {
@@ -43,6 +44,8 @@ class FragileTransport final : public http::Transport {
     co_return response;
   }
 
+  // If set: sees every request, and may answer it in place of the hub.
+  std::function<std::optional<http::Response>(const http::Request&)> intercepts;
   // If set: writes for which it returns true are answered with 409 and do not reach the hub.
   std::function<bool(const http::Request&)> refuses;
   int refused = 0;

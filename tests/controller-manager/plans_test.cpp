@@ -10,7 +10,6 @@
 #include "controller-manager/controllers/node-ipam/plan.hpp"
 #include "controller-manager/controllers/pod-garbage-collector/reconciler.hpp"
 #include "controller-manager/controllers/root-ca-publisher/reconciler.hpp"
-#include "controller-manager/controllers/serviceaccount-token/reconciler.hpp"
 #include "controller-manager/controllers/serviceaccount/reconciler.hpp"
 #include "controller-manager/controllers/taint-eviction/reconciler.hpp"
 #include "controller-manager/controllers/ttl/reconciler.hpp"
@@ -211,19 +210,6 @@ TEST_CASE("only active namespaces get a default service account") {
   CHECK_FALSE(needs_default_account(&active, &account));
   CHECK_FALSE(needs_default_account(&leaving, nullptr));
   CHECK_FALSE(needs_default_account(nullptr, nullptr));
-}
-
-TEST_CASE("which service account a token Secret belongs to") {
-  api::ObjectMeta secret;
-  CHECK(account_of(secret) == "");
-  secret.annotations["kubernetes.io/service-account.name"] = "robot";
-  api::ServiceAccount account;
-  account.metadata.name = "robot";
-  account.metadata.uid = "1";
-  CHECK(is_token_of(secret, &account));
-  CHECK_FALSE(is_token_of(secret, nullptr));
-  secret.annotations["kubernetes.io/service-account.uid"] = "0";  // an earlier account of that name
-  CHECK_FALSE(is_token_of(secret, &account));
 }
 
 TEST_CASE("the TTL rises with the number of nodes, in steps whose limits overlap") {

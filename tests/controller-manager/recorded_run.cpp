@@ -19,6 +19,9 @@ constexpr std::string_view kRecordedKinds =
 
 void set_recorded_flags(const json& recording, Options& options) {
   options.root_ca_pem = "-----BEGIN CERTIFICATE-----";
+  options.autoscaler_period = options.claim_binder_period = 3s;
+  options.autoscaler_downscale_stabilization = 8s;
+  options.autoscaler_cpu_initialization = options.autoscaler_readiness_delay = 1s;
   if (recording.value("flags", "") != "node") return;
   options.node_monitor_period = 1s;
   options.node_monitor_grace_period = options.node_startup_grace_period = 8s;
@@ -62,6 +65,7 @@ class RecordedRun {
     world_.loop.begin_at(*api::parse_time("2026-03-04T10:00:06Z"));
     set_recorded_flags(recording, world_.options);
     world_.start_manager();
+    world_.life->transport.intercepts = [this](const http::Request& request) { return serve_metrics(request); };
     world_.tasks.spawn("scheduler", scheduler_.run());
     world_.tasks.spawn("watches", watch_all());
     world_.run_for(500ms);
@@ -86,7 +90,7 @@ class RecordedRun {
       return world_.run_for(std::chrono::duration_cast<Duration>(step.value("wait", 0.0) * 1s));
     if (step.contains("silence")) return kubelets_.silence(step["silence"]);
     if (step.contains("speak")) return kubelets_.speak(step["speak"]);
-    if (step.contains("usage")) return;
+    if (step.contains("usage")) return void(usage_ = step["usage"]);
     last_change_ = world_.now();
     auto answer = act(step);
     int recorded_code = step.value("code", 200);
@@ -135,6 +139,24 @@ class RecordedRun {
             known == objects_.end() ? nullptr : known->second};
   }
 
+  // There is no metrics API before the first `usage` step. Then each running container uses what the last one said.
+  std::optional<http::Response> serve_metrics(const http::Request& request) const {
+    if (!request.target.contains("metrics.k8s.io/")) return std::nullopt;
+    if (usage_.is_null() || !request.target.starts_with("/apis/metrics"))
+      return http::Response(404, "text/plain", "404 page not found");
+    json list = json::object();
+    for (const auto& [key, object] : objects_) {
+      if (!key.starts_with("Pod/")) continue;
+      const auto pod = *object->view<api::Pod>();
+      if (pod->status.phase != "Running") continue;
+      json& sample = list["items"].emplace_back();
+      sample["metadata"] = {{"name", pod->metadata.name}, {"namespace", pod->metadata.namespace_}};
+      for (const auto& container : pod->spec.containers)
+        sample["containers"].push_back({{"name", container.name}, {"usage", usage_}});
+    }
+    return http::Response(200, "application/json", list.dump());
+  }
+
   awaitable<void> watch_all() {
     auto kinds = co_await discover(world_.admin, 0);
     kinds_ = kinds.value();
@@ -176,7 +198,7 @@ class RecordedRun {
       auto owner = target(text.substr(at + 5, length - 5)).object;
       text.replace(at, length + 1, owner ? owner->document()["metadata"].value("uid", "") : "?");
     }
-    return world_.try_run(world_.admin.raw(method, path, "application/" + type, text, 0));
+    return world_.try_run(user_.raw(method, path, "application/" + type, text, 0));
   }
 
   Answer create(const json& object) { return send("POST", target(object.value("kind", "") + "/").path, object); }
@@ -256,9 +278,18 @@ class RecordedRun {
   HubWorld world_;
   scheduler::Scheduler scheduler_{world_.env.child("scheduler"), world_.direct};
   ScriptedKubelets kubelets_{world_};
+  // Certificate requests show who did the steps.
+  http::DirectTransport as_recorded_user_{world_.env.child("user"),
+                                          [this](http::Request request) {
+                                            request.headers.add("Impersonate-Uid", "admin-uid");
+                                            return world_.hub.handle(std::move(request));
+                                          },
+                                          HubWorld::admin_peer(), 100us};
+  client::ApiClient user_{as_recorded_user_, {"test", "admin", {"system:masters"}}};
   ServedKinds kinds_;
   StableNames names_;
   std::map<std::string, api::ObjectPtr> objects_;  // by "Kind/real name"
+  json usage_;
   Duration last_change_{};
   RunOutcome outcome_;
 };

@@ -59,14 +59,11 @@ TEST_CASE("a deleted volume stays while it is bound") {
   Storage world;
   world.make(kVolumes, R"({"metadata":{"name":"disk"},"spec":{"capacity":{"storage":"1Gi"},
     "accessModes":["ReadWriteOnce"],"hostPath":{"path":"/disk"}}})");
-  auto set_phase = [&](const char* status) {
-    world.run(world.admin.patch(kVolumes, "", "disk", client::PatchType::kMerge, status, client::Cause(), "status"));
-    world.run_for(1s);
-  };
-  set_phase(R"({"status":{"phase":"Bound"}})");
+  world.make_claim();
+  world.run_for(1s);
   world.remove(kVolumes, "disk");
   CHECK(world.exists(kVolumes, "disk"));
-  set_phase(R"({"status":{"phase":"Released"}})");
+  world.remove(api::kPersistentVolumeClaims, "data");
   CHECK_FALSE(world.exists(kVolumes, "disk"));
 }
 
@@ -77,7 +74,6 @@ TEST_CASE("a deleted VolumeAttributesClass stays while a claim names it") {
   world.remove(kClasses, "fast");
   CHECK(world.exists(kClasses, "fast"));
   world.remove(api::kPersistentVolumeClaims, "data");
-  world.run_for(1min);
   CHECK_FALSE(world.exists(kClasses, "fast"));
 }
 

@@ -32,7 +32,7 @@ seen() {
 request_certificate() {
   openssl req -new -newkey ed25519 -nodes -keyout key -subj "/CN=$1" -out request 2>log
   printf '%s\n' 'apiVersion: certificates.k8s.io/v1' 'kind: CertificateSigningRequest' "metadata: {name: $1}" \
-    "spec: {signerName: a.b/c, usages: [client auth], request: $(base64 -w0 request)}" | kubectl create -f -
+    "spec: {signerName: ${2:-a.b/c}, usages: [client auth], request: $(base64 -w0 request)}" | kubectl create -f -
 }
 [[ -f pod.yaml ]] || {
   printf '%s\n' 'apiVersion: v1' 'kind: Pod' 'metadata: {name: one, labels: {app: one}}' \
@@ -161,7 +161,8 @@ const std::vector<Row> kRows = {
      "kubectl scale deploy/web --replicas=2 && kubectl scale deploy/web --current-replicas=2 --replicas=1 && "
      "! kubectl scale deploy/web --current-replicas=5 --replicas=1",
      "scaled\n[^]*scaled\n[^]*Expected replicas to be 5"},
-    {"autoscale", "kubectl autoscale deploy web --max=5 --cpu-percent=80", "autoscaled"},
+    {"autoscale", "kubectl autoscale deploy web --max=5 --cpu-percent=80 && kubectl get hpa && kubectl delete hpa web",
+     "autoscaled[^]*Deployment/web +cpu: \\S+/80% +1 +5"},
     {"cordon, uncordon", "kubectl cordon node-1 && kubectl uncordon node-1", "cordoned\nnode/node-1 uncordoned"},
     {"drain",
      "kubectl delete pdb web && kubectl drain node-2 --ignore-daemonsets --force --timeout=60s && kubectl uncordon "
@@ -191,6 +192,17 @@ const std::vector<Row> kRows = {
      "request_certificate jane && request_certificate joe && "
      "kubectl certificate approve jane && kubectl certificate deny joe && kubectl get csr",
      "jane .* Approved\njoe .* Denied\n"},
+    {"an issued certificate and a token Secret",
+     "request_certificate ann kubernetes.io/kube-apiserver-client && kubectl certificate approve ann && "
+     "field() { until kubectl get $1 -o jsonpath={$2} | base64 -d | grep .; do sleep 0.1; done; } && "
+     "field csr/ann .status.certificate >crt && "
+     "printf -- '---\\n{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: t, "
+     "annotations: {kubernetes.io/service-account.name: default}}}' | kubectl create -f - && "
+     "kubectl config set-credentials ann --client-certificate=crt --client-key=key && "
+     "kubectl config set-credentials t --token=$(field secret/t .data.token) && "
+     "for user in ann t; do echo '{}' | "
+     "kubectl --user=$user create --raw /apis/authentication.k8s.io/v1/selfsubjectreviews -f -; done",
+     "\"username\":\"ann\"[^]*system:serviceaccount:default:default"},
     {"explain", "kubectl explain deployment.spec.strategy && kubectl explain pod --recursive", "rollingUpdate\t<"},
     {"proxy", "seen Starting kubectl proxy --port=0", "Starting to serve on 127.0.0.1"},
     {"config, kustomize, create --dry-run=client",

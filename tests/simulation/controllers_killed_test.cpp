@@ -54,6 +54,7 @@ void drop_incidentals(json& value) {
                                       "startedAt",
                                       "finishedAt",
                                       "completionTime",
+                                      "lastScaleTime",
                                       "podIP",
                                       "podIPs",
                                       "hostIP",
@@ -268,6 +269,11 @@ TEST_CASE("the controller manager is killed at any moment of a rollout") {
 
 TEST_CASE("the controller manager is killed at any moment of a rollout that is undone") {
   kill_everywhere("bad-rollout-and-undo", text_of("bad-rollout-and-undo"));
+}
+
+TEST_CASE("the controller manager is killed at any moment of volumes, autoscaling and the small controllers") {
+  for (const char* name : {"persistent-volumes", "disk-follows-pod", "autoscaling", "small-controllers"})
+    kill_everywhere(name, text_of(name));
 }
 
 TEST_CASE("the controller manager is killed at any moment of a drain") {

@@ -119,7 +119,7 @@ TEST_CASE("components that are off or have flags") {
   check_scenario_error(components("controller-manager: {flags: {unhealthy-zone-threshold: 2}}"), "7:62",
                        "is not a number in");
   check_scenario_error(components("controller-manager: {flags: {controllers: '*,-nobody'}}"), "7:49",
-                       "\"nobody\" is not a controller");
+                       "\"nobody\" is not in the list of known controllers");
   check_scenario_error(components("scheduler: {flags: {leader-elect-lease-duration: 1s}}"), "7:26",
                        "must be greater than");
 }

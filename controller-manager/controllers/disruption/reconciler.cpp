@@ -6,22 +6,13 @@
 #include <algorithm>
 
 #include "controller-manager/references.hpp"
+#include "libs/api/views/autoscaling.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
 
 // How long to trust a discovery result that lacks a kind before asking again.
 constexpr Duration kDiscoveryAge = std::chrono::seconds(30);
-
-struct ScaleSpec {
-  std::int64_t replicas = 0;
-};
-BOOST_DESCRIBE_STRUCT(ScaleSpec, (), (replicas))
-struct ScaleView {
-  api::ObjectMeta metadata;
-  ScaleSpec spec;
-};
-BOOST_DESCRIBE_STRUCT(ScaleView, (), (metadata, spec))
 
 bool is_apps_kind(const api::OwnerReference& reference, std::string_view kind) {
   auto group = api::group_of(reference.apiVersion);
@@ -131,8 +122,7 @@ std::optional<std::string> DisruptionController::plan(const api::PodDisruptionBu
   auto expectation = scale ? plan_expectation(budget.spec, pods->count, *scale) : failure(std::move(scale.error()));
   if (!expectation) {
     const auto& message = expectation.error().message;
-    record("Warning", "CalculateExpectedPodCountFailed",
-           "Failed to calculate the number of expected pods: " + message);
+    record("Warning", "CalculateExpectedPodCountFailed", "Failed to calculate the number of expected pods: " + message);
     return plan_failed_status(budget, message, now);
   }
   if (needs_scale(budget.spec) && pods->unmanaged > 0) {
@@ -226,7 +216,7 @@ awaitable<Result<std::optional<DisruptionController::Scale>>> DisruptionControll
   auto text = co_await context_.client.raw("GET", std::move(path), "", "", cause);
   if (!text && text.error().code == 404) co_return std::optional<Scale>();
   if (!text) co_return failure(std::move(text.error()));
-  auto view = api::decode_view<ScaleView>(*text);
+  auto view = api::decode_view<api::Scale>(*text);
   if (!view) co_return failure(std::move(view.error()));
   if (view->metadata.uid != reference.uid) co_return std::optional<Scale>();
   Scale scale;

@@ -9,7 +9,6 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-constexpr int kEndpointsWorkers = 5;
 constexpr Duration kStaleReadRetry = std::chrono::seconds(1);
 // As in newer releases of Kubernetes: the first retry comes after one second.
 constexpr client::RetryDelays kEndpointsRetry{std::chrono::seconds(1), std::chrono::seconds(1000)};
@@ -51,9 +50,7 @@ awaitable<void> ServiceEndpoints::run() {
   co_await context_.informers.services.wait_until_synced();
   co_await context_.informers.pods.wait_until_synced();
   co_await context_.informers.endpoints.wait_until_synced();
-  for (int i = 1; i < kEndpointsWorkers; ++i)
-    context_.tasks.spawn("endpoints", client::run_reconciler(context_.env, queue_, *this));
-  co_await client::run_reconciler(context_.env, queue_, *this);
+  co_await run_workers(context_, queue_, *this, context_.options.concurrent_endpoint_syncs);
 }
 
 awaitable<Result<client::ReconcileResult>> ServiceEndpoints::reconcile(std::string name, client::Cause cause) {

@@ -42,7 +42,7 @@ awaitable<void> EndpointSliceMirrors::run() {
   for (const auto& [key, endpoints] : context_.informers.endpoints.objects()) {
     if (find_source(key)) queue_.add(key, endpoints->metadata.revision());
   }
-  co_await client::run_reconciler(context_.env, queue_, *this);
+  co_await run_workers(context_, queue_, *this, context_.options.concurrent_mirroring_syncs);
 }
 
 void EndpointSliceMirrors::on_slice_change(const SlicePtr& before, const SlicePtr& after, std::uint64_t revision) {

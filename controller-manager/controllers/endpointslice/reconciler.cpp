@@ -14,7 +14,6 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-constexpr int kEndpointSliceWorkers = 5;
 // Delay before a sync that another client's change of a slice causes. Source: endpointSliceChangeMinSyncDelay in
 // Kubernetes' controller.
 constexpr Duration kSliceChangeDelay = std::chrono::seconds(1);
@@ -59,9 +58,7 @@ awaitable<void> EndpointSlices::run() {
   co_await context_.informers.pods.wait_until_synced();
   co_await context_.informers.nodes.wait_until_synced();
   co_await context_.informers.endpoint_slices.wait_until_synced();
-  for (int i = 1; i < kEndpointSliceWorkers; ++i)
-    context_.tasks.spawn("endpoint slices", client::run_reconciler(context_.env, queue_, *this));
-  co_await client::run_reconciler(context_.env, queue_, *this);
+  co_await run_workers(context_, queue_, *this, context_.options.concurrent_endpointslice_syncs);
 }
 
 void EndpointSlices::on_slice_change(const SlicePtr& before, const SlicePtr& after, std::uint64_t revision) {

@@ -47,12 +47,14 @@ Monitors::Monitors(const ControllerContext& context, Handler handler)
   use_shared(shared.revisions, api::kControllerRevisions);
   use_shared(shared.cron_jobs, api::kCronJobs);
   use_shared(shared.replication_controllers, api::kReplicationControllers);
-  use_shared(shared.claims, api::kPersistentVolumeClaims);
   use_shared(shared.jobs, api::kJobs);
   use_shared(shared.services, api::kServices);
   use_shared(shared.endpoint_slices, api::kEndpointSlices);
   use_shared(shared.endpoints, api::kEndpoints);
   use_shared(shared.disruption_budgets, api::kPodDisruptionBudgets);
+  use_shared(shared.claims, api::kPersistentVolumeClaims);
+  use_shared(shared.volumes, api::kPersistentVolumes);
+  use_shared(shared.storage_classes, api::kStorageClasses);
   // Node leases change every few seconds, so they are not watched twice.
   use_shared(shared.node_leases, api::kLeases, "metadata.namespace!=kube-node-lease");
 }

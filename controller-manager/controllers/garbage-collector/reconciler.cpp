@@ -60,7 +60,8 @@ awaitable<bool> GarbageCollector::rediscover() {
 awaitable<void> GarbageCollector::rediscover_periodically() {
   while (true) {
     co_await sleep_for(context_.env, context_.options.gc_discovery_period);
-    co_await rediscover();
+    if (!std::exchange(may_have_new_kinds_, false)) continue;
+    if (!co_await rediscover() || !kinds_.failed.empty()) may_have_new_kinds_ = true;
   }
 }
 
@@ -73,6 +74,7 @@ awaitable<void> GarbageCollector::wait_until_synced() {
 void GarbageCollector::on_object_change(std::string_view api_version, std::string_view kind,
                                         const api::ObjectMeta* before, const api::ObjectMeta* after,
                                         std::uint64_t revision) {
+  if (kind == "APIService" || kind == "CustomResourceDefinition") may_have_new_kinds_ = true;
   if (before && after && is_same_for_graph(*before, *after)) return;
   const auto& metadata = after ? *after : *before;
   ObjectIdentity identity;
@@ -332,8 +334,9 @@ awaitable<Result<std::optional<api::ObjectMeta>>> GarbageCollector::get_live(Ser
   co_return found;
 }
 
-Result<ServedKind> GarbageCollector::kind_of(const std::string& api_version, const std::string& kind) const {
+Result<ServedKind> GarbageCollector::kind_of(const std::string& api_version, const std::string& kind) {
   if (const auto* served = kinds_.find(api_version, kind)) return *served;
+  may_have_new_kinds_ = true;
   return failure(404, "NotFound", fmt::format("no kind {} is served in version {}", kind, api_version));
 }
 

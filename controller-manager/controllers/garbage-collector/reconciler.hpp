@@ -85,7 +85,7 @@ class GarbageCollector final : public Controller {
   // Reads the object's metadata from the hub. No value if it does not exist or has another uid.
   awaitable<Result<std::optional<api::ObjectMeta>>> get_live(ServedKind kind, ObjectIdentity identity,
                                                              client::Cause cause);
-  Result<ServedKind> kind_of(const std::string& api_version, const std::string& kind) const;
+  Result<ServedKind> kind_of(const std::string& api_version, const std::string& kind);
 
   ControllerContext context_;
   client::EventRecorder events_;
@@ -94,6 +94,7 @@ class GarbageCollector final : public Controller {
   Orphaner orphaner_{*this};
   Graph graph_;
   ServedKinds kinds_;
+  bool may_have_new_kinds_ = false;  // discovery is read again only then
   std::deque<Release> releases_;
   Signal releases_filled_;
   Monitors monitors_;  // feed the graph

@@ -58,10 +58,7 @@ std::vector<std::pair<std::string, const client::WorkQueue*>> NamespaceDeletion:
 awaitable<void> NamespaceDeletion::run() {
   co_await context_.informers.namespaces.wait_until_synced();
   co_await context_.informers.pods.wait_until_synced();
-  for (int i = 1; i < context_.options.concurrent_namespace_syncs; ++i) {
-    context_.tasks.spawn("namespace", client::run_reconciler(context_.env, queue_, *this));
-  }
-  co_await client::run_reconciler(context_.env, queue_, *this);
+  co_await run_workers(context_, queue_, *this, context_.options.concurrent_namespace_syncs);
 }
 
 awaitable<Result<client::ReconcileResult>> NamespaceDeletion::reconcile(std::string name, client::Cause cause) {

@@ -49,7 +49,7 @@ std::vector<std::pair<std::string, const client::WorkQueue*>> NodeIpam::queues()
 }
 
 awaitable<void> NodeIpam::run() {
-  if (!pool_) co_return;
+  if (!pool_ || !context_.options.allocates_node_cidrs) co_return;
   co_await context_.informers.nodes.wait_until_synced();
   co_await client::run_reconciler(context_.env, queue_, *this);
 }

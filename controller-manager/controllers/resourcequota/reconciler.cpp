@@ -8,7 +8,6 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-constexpr Duration kResync = std::chrono::minutes(5);
 // The hub updates the quota just before it creates the object, so our count may still lack the object. Trust the count
 // only when the quota has not changed for this long.
 constexpr Duration kSettle = std::chrono::milliseconds(250);
@@ -53,7 +52,7 @@ ResourceQuotas::ResourceQuotas(ControllerContext context)
 }
 
 std::vector<std::pair<std::string, const client::WorkQueue*>> ResourceQuotas::queues() const {
-  return {{"resourcequota", &queue_}};
+  return {{"resourcequota_primary", &queue_}};
 }
 
 awaitable<void> ResourceQuotas::run() {
@@ -62,12 +61,12 @@ awaitable<void> ResourceQuotas::run() {
   context_.tasks.spawn("resource quotas", quotas_.run());
   context_.tasks.spawn("resource quota recount", recount_periodically());
   co_await quotas_.wait_until_synced();
-  co_await client::run_reconciler(context_.env, queue_, *this);
+  co_await run_workers(context_, queue_, *this, context_.options.concurrent_quota_syncs);
 }
 
 awaitable<void> ResourceQuotas::recount_periodically() {
   for (;;) {
-    co_await sleep_for(context_.env, kResync);
+    co_await sleep_for(context_.env, context_.options.quota_recount_period);
     for (const auto& [key, quota] : quotas_.objects()) {
       count(key, *quota);
       queue_.add(key, client::Cause());

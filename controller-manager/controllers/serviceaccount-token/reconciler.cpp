@@ -1,82 +1,89 @@
-// Watches token Secrets and service accounts, and deletes the Secrets whose account is gone.
-#include "controller-manager/controllers/serviceaccount-token/reconciler.hpp"
-
-#include "controller-manager/object_index.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "libs/api/codec/view.hpp"
+// Fills each Secret of type kubernetes.io/service-account-token with a token of the account that it names, and deletes
+// it when that account is gone. The hub signs the token and binds it to the Secret, so it is valid as long as the
+// Secret exists. Source: Kubernetes' tokens controller.
+#include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/field_values.hpp"
+#include "controller-manager/plan_controller.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::controller_manager {
+
+struct IssuedToken {
+  api::StringMap status;
+};
+BOOST_DESCRIBE_STRUCT(IssuedToken, (), (status))
+
 namespace {
 
-client::ListOptions only_tokens() {
-  client::ListOptions options;
-  options.field_selector = "type=kubernetes.io/service-account-token";
-  options.metadata_only = true;
-  return options;
+constexpr const char *kAccountName = "kubernetes.io/service-account.name",
+                     *kAccountUid = "kubernetes.io/service-account.uid";
+constexpr std::int64_t kTokenSeconds = std::int64_t{100} * 365 * 24 * 3600;
+
+std::string token_request_for(const api::ObjectMeta& secret) {
+  return api::json_text(document_of({{"spec.expirationSeconds", kTokenSeconds},
+                                     {"spec.boundObjectRef.apiVersion", "v1"},
+                                     {"spec.boundObjectRef.kind", "Secret"},
+                                     {"spec.boundObjectRef.name", secret.name},
+                                     {"spec.boundObjectRef.uid", secret.uid}}));
 }
 
-std::string annotation_of(const api::ObjectMeta& object, const char* key) {
-  auto it = object.annotations.find(key);
-  return it == object.annotations.end() ? "" : it->second;
+// `token` is "" if the Secret has one.
+Effects fill_token_secret(const api::DataObject& secret, const std::string& account_uid, const std::string& token,
+                          const std::string& root_ca) {
+  auto data = secret.data;
+  if (!token.empty()) data["token"] = crypto::base64_encode(token);
+  data.try_emplace("namespace", crypto::base64_encode(secret.metadata.namespace_));
+  data["ca.crt"] = crypto::base64_encode(root_ca);
+  if (data == secret.data) return {};
+  return Effects().patch(
+      api::kSecrets, secret.metadata,
+      {{"data", map_patch(secret.data, data)}, {"metadata.annotations", {{kAccountUid, account_uid}}}});
 }
+
+class AccountTokens final : public PlanController {
+ public:
+  explicit AccountTokens(const ControllerContext& context)
+      : PlanController(context,
+                       {.queue = "serviceaccount_tokens_secret", .workers = context.options.concurrent_token_syncs}) {
+    follow(informers_.service_accounts, [this](const auto& account, auto cause) {
+      for (const auto& [key, secret] : in_namespace(secrets_.objects(), account.metadata.namespace_)) {
+        if (entry_of(secret->metadata.annotations, kAccountName) == account.metadata.name) queue_.add(key, cause);
+      }
+    });
+  }
+
+ private:
+  awaitable<Result<Effects>> ask_and_plan(std::string key, client::Cause cause) override {
+    const auto secret = secrets_.find(key);
+    if (!secret) co_return Effects();
+    const auto& metadata = secret->metadata;
+    const auto name = entry_of(metadata.annotations, kAccountName), uid = entry_of(metadata.annotations, kAccountUid);
+    const auto account = informers_.service_accounts.find(metadata.namespace_ + "/" + name);
+    if (!account || (!uid.empty() && uid != account->metadata.uid)) {
+      Effects effects;
+      effects.absent = {api::kServiceAccounts.path(metadata.namespace_, name), uid};
+      co_return effects.remove(api::kSecrets, metadata);
+    }
+    std::string token;
+    if (entry_of(secret->data, "token").empty()) {
+      const auto issued = view_of_answer<IssuedToken>(co_await context_.client.create(
+          api::kServiceAccounts, metadata.namespace_, token_request_for(metadata), cause, name, "token"));
+      // In virtual time the hub has no key and does not serve this path.
+      if (!issued && issued.error().message != api::unknown_path().message) co_return failure(issued.error());
+      token = issued ? entry_of(issued->status, "token") : "unsigned";
+    }
+    co_return fill_token_secret(*secret, account->metadata.uid, token, context_.options.root_ca_pem);
+  }
+
+  client::Informer<api::DataObject>& secrets_ =
+      control(informers_.of<api::DataObject>(api::kSecrets, "type=kubernetes.io/service-account-token"));
+};
 
 }  // namespace
 
-std::string account_of(const api::ObjectMeta& secret) {
-  return annotation_of(secret, "kubernetes.io/service-account.name");
-}
-
-bool is_token_of(const api::ObjectMeta& secret, const api::ServiceAccount* account) {
-  auto uid = annotation_of(secret, "kubernetes.io/service-account.uid");
-  return account && account->metadata.name == account_of(secret) && (uid.empty() || uid == account->metadata.uid);
-}
-
-AccountTokens::AccountTokens(ControllerContext context)
-    : context_(std::move(context)),
-      secrets_(context_.env, context_.client, api::kSecrets, only_tokens()),
-      queue_(context_.env.child("queue")) {
-  secrets_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-    if (after) queue_.add(client::key_of(*after), revision);
-  });
-  auto& accounts = context_.informers.service_accounts;
-  accounts.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-    if (!before || (after && after->metadata.uid == before->metadata.uid)) return;
-    for (const auto& [key, secret] : in_namespace(secrets_.objects(), before->metadata.namespace_)) {
-      if (account_of(secret->metadata) == before->metadata.name) queue_.add(key, revision);
-    }
-  });
-}
-
-std::vector<std::pair<std::string, const client::WorkQueue*>> AccountTokens::queues() const {
-  return {{"serviceaccount_tokens_secret", &queue_}};
-}
-
-awaitable<void> AccountTokens::run() {
-  context_.tasks.spawn("token secrets", secrets_.run());
-  co_await secrets_.wait_until_synced();
-  co_await context_.informers.service_accounts.wait_until_synced();
-  co_await client::run_reconciler(context_.env, queue_, *this);
-}
-
-awaitable<Result<client::ReconcileResult>> AccountTokens::reconcile(std::string name, client::Cause cause) {
-  client::ReconcileResult result;
-  auto secret = secrets_.find(name);
-  if (!secret) co_return result;
-  const auto& metadata = secret->metadata;
-  std::string account_name = account_of(metadata);
-  auto known = context_.informers.service_accounts.find(metadata.namespace_ + "/" + account_name);
-  if (account_name.empty() || is_token_of(metadata, known.get())) co_return result;
-  // The informer may be behind: ask before deleting anything.
-  auto text = co_await context_.client.get(api::kServiceAccounts, metadata.namespace_, account_name, cause);
-  if (!text && text.error().code != 404) co_return failure(std::move(text.error()));
-  if (text) {
-    auto live = api::decode_view<api::ServiceAccount>(*text);
-    if (!live) co_return failure(std::move(live.error()));
-    if (is_token_of(metadata, &*live)) co_return result;
-  }
-  auto removed = co_await remove_object(context_.client, api::kSecrets, metadata, cause);
-  if (!removed) co_return failure(std::move(removed.error()));
-  co_return result;
+std::unique_ptr<Controller> make_account_tokens(ControllerContext context) {
+  return std::make_unique<AccountTokens>(context);
 }
 
 }  // namespace kubeloop::controller_manager

@@ -31,7 +31,7 @@ std::vector<std::pair<std::string, const client::WorkQueue*>> TtlAfterFinished::
 
 awaitable<void> TtlAfterFinished::run() {
   co_await context_.informers.jobs.wait_until_synced();
-  co_await client::run_reconciler(context_.env, queue_, *this);
+  co_await run_workers(context_, queue_, *this, context_.options.concurrent_ttl_after_finished_syncs);
 }
 
 awaitable<Result<client::ReconcileResult>> TtlAfterFinished::reconcile(std::string name, client::Cause cause) {

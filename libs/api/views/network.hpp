@@ -4,6 +4,9 @@
 
 namespace kubeloop::api {
 
+// Where the built-in Ingress controller listens.
+inline constexpr const char* kIngressAddress = "172.18.255.200";
+
 struct ClientIpConfig {
   std::int64_t timeoutSeconds = 10800;
 };

@@ -24,10 +24,11 @@ struct PersistentVolumeClaimSpec {
   std::string volumeAttributesClassName, volumeName, volumeMode = "Filesystem";
   std::vector<std::string> accessModes;
   std::optional<SelectorSpec> selector;
+  RawJson dataSourceRef;
 };
 BOOST_DESCRIBE_STRUCT(PersistentVolumeClaimSpec, (),
                       (resources, storageClassName, volumeAttributesClassName, volumeName, volumeMode, accessModes,
-                       selector))
+                       selector, dataSourceRef))
 struct ModifyVolumeStatus {
   std::string targetVolumeAttributesClassName;
 };
@@ -36,10 +37,11 @@ struct PersistentVolumeClaimStatus {
   StringMap capacity, allocatedResources;
   std::string phase, currentVolumeAttributesClassName;
   std::vector<std::string> accessModes;
+  std::vector<Condition> conditions;
   ModifyVolumeStatus modifyVolumeStatus;
 };
 BOOST_DESCRIBE_STRUCT(PersistentVolumeClaimStatus, (),
-                      (capacity, allocatedResources, phase, currentVolumeAttributesClassName, accessModes,
+                      (capacity, allocatedResources, phase, currentVolumeAttributesClassName, accessModes, conditions,
                        modifyVolumeStatus))
 struct PersistentVolumeClaim {
   ObjectMeta metadata;
@@ -63,12 +65,12 @@ struct PersistentVolumeSpec {
   std::optional<ObjectReference> claimRef;
   VolumeNodeAffinity nodeAffinity;
   std::optional<CSIVolume> csi;
-  std::optional<HostPathVolume> hostPath, local;
+  std::optional<HostPathVolume> hostPath, local, nfs;
   RawJson gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume;
 };
 BOOST_DESCRIBE_STRUCT(PersistentVolumeSpec, (),
                       (capacity, storageClassName, volumeAttributesClassName, persistentVolumeReclaimPolicy, volumeMode,
-                       accessModes, claimRef, nodeAffinity, csi, hostPath, local, gcePersistentDisk,
+                       accessModes, claimRef, nodeAffinity, csi, hostPath, local, nfs, gcePersistentDisk,
                        awsElasticBlockStore, azureDisk, cinder, portworxVolume))
 struct PersistentVolumeStatus {
   std::string phase, message;
@@ -94,10 +96,11 @@ struct StorageClass {
   ObjectMeta metadata;
   std::string provisioner, reclaimPolicy, volumeBindingMode;
   bool allowVolumeExpansion = false;
+  std::vector<std::string> mountOptions;
   std::vector<TopologyTerm> allowedTopologies;
 };
 BOOST_DESCRIBE_STRUCT(StorageClass, (),
-                      (metadata, provisioner, reclaimPolicy, volumeBindingMode, allowVolumeExpansion,
+                      (metadata, provisioner, reclaimPolicy, volumeBindingMode, allowVolumeExpansion, mountOptions,
                        allowedTopologies))
 
 struct VolumeNodeResources {

@@ -1,0 +1,70 @@
+// Gives each ClusterRole with an aggregationRule the rules of all roles that it selects, in the order of their names.
+// Source: Kubernetes' clusterroleaggregation controller.
+#include <set>
+
+#include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/plan_controller.hpp"
+#include "libs/api/codec/json_text.hpp"
+
+namespace kubeloop::controller_manager {
+
+struct AggregationRule {
+  std::vector<api::SelectorSpec> clusterRoleSelectors;
+};
+BOOST_DESCRIBE_STRUCT(AggregationRule, (), (clusterRoleSelectors))
+struct ClusterRole {
+  api::ObjectMeta metadata;
+  std::vector<api::RawJson> rules;
+  std::optional<AggregationRule> aggregationRule;
+};
+BOOST_DESCRIBE_STRUCT(ClusterRole, (), (metadata, rules, aggregationRule))
+
+namespace {
+
+constexpr api::Resource kClusterRoles{"rbac.authorization.k8s.io", "v1", "clusterroles", "ClusterRole", false};
+
+Effects plan_aggregation(const ClusterRole& role,
+                         const std::map<std::string, std::shared_ptr<const ClusterRole>>& all) {
+  nlohmann::json rules;
+  std::set<std::string> wanted, present;
+  for (const auto& rule : role.rules) present.insert(api::json_text(api::parse_document(rule.text)));
+  for (const auto& spec : role.aggregationRule->clusterRoleSelectors) {
+    const auto selector = api::to_label_selector(spec);
+    for (const auto& [name, part] : all) {
+      if (name == role.metadata.name || !selector || !selector->matches(part->metadata.labels)) continue;
+      for (const auto& text : part->rules) {
+        auto rule = api::parse_document(text.text);
+        if (wanted.insert(api::json_text(rule)).second) rules.push_back(std::move(rule));
+      }
+    }
+  }
+  // The order alone is no reason to write, or roles that select each other could reorder their rules for ever.
+  return wanted == present ? Effects() : Effects().patch(kClusterRoles, role.metadata, {{"rules", rules}});
+}
+
+class RoleAggregation final : public PlanController {
+ public:
+  explicit RoleAggregation(ControllerContext context) : PlanController(std::move(context), {"ClusterRoleAggregator"}) {
+    roles_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      if (before) aggregates_.erase(before->metadata.name);
+      if (after && after->aggregationRule) aggregates_.insert(after->metadata.name);
+      for (const auto& name : aggregates_) queue_.add(name, revision);
+    });
+  }
+
+ private:
+  Effects plan(const std::string& name) override {
+    return aggregates_.contains(name) ? plan_aggregation(*roles_.find(name), roles_.objects()) : Effects();
+  }
+
+  client::Informer<ClusterRole>& roles_ = read(informers_.of<ClusterRole>(kClusterRoles));
+  std::set<std::string> aggregates_;  // the roles that have an aggregationRule
+};
+
+}  // namespace
+
+std::unique_ptr<Controller> make_role_aggregation(ControllerContext context) {
+  return std::make_unique<RoleAggregation>(std::move(context));
+}
+
+}  // namespace kubeloop::controller_manager

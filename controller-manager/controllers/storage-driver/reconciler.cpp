@@ -1,0 +1,83 @@
+// Runs the simulated storage drivers on claims, volumes and attachments, and gives a new cluster its default class.
+#include <algorithm>
+
+#include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/controllers/storage-driver/plan.hpp"
+#include "controller-manager/controllers/volume-binder/plan.hpp"
+#include "controller-manager/plan_controller.hpp"
+
+namespace kubeloop::controller_manager {
+namespace {
+
+// The three kinds share a queue: keys of claims have a slash, and the names of attachments are hashes.
+class StorageDriver final : public PlanController {
+ public:
+  explicit StorageDriver(ControllerContext context)
+      : PlanController(std::move(context), {.queue = "storage_driver", .event_source = "kubeloop-storage-driver"}) {
+    read(informers_.nodes);
+    control(informers_.claims);
+    follow(control(informers_.volumes),
+           [this](const auto& volume, auto cause) { queue_.add(api::claim_key_of(volume), cause); });
+    follow(informers_.storage_classes, [this](const auto&, auto cause) {
+      for (const auto& [key, claim] : informers_.claims.objects()) {
+        if (claim->spec.volumeName.empty()) queue_.add(key, cause);
+      }
+    });
+    follow(informers_.pods, [this](const auto& pod, auto cause) {
+      if (pod.status.phase != "Running") return;
+      for (const auto& key : api::claim_keys_of(pod)) queue_.add(key, cause);
+    });
+  }
+
+ private:
+  Effects plan(const std::string& key) override {
+    using namespace storage_driver;
+    if (auto attachment = attachments_.find(key)) return plan_attaching(*attachment);
+    if (auto volume = informers_.volumes.find(key)) return plan_disposal(*volume);
+    const auto claim = informers_.claims.find(key);
+    if (!claim) return {};
+    if (auto volume = informers_.volumes.find(claim->spec.volumeName)) {
+      const bool is_mounted = std::ranges::any_of(
+          informers_.pods_by_claim.of(key), [](const auto& one) { return one.second->status.phase == "Running"; });
+      return plan_resizing(*claim, *volume, is_mounted, wall());
+    }
+    const auto class_ = informers_.storage_classes.find(api::class_of(*claim));
+    if (!class_ || !claim->spec.volumeName.empty() || informers_.volumes.find(volume_name_for(*claim))) return {};
+    const auto node = informers_.nodes.find(entry_of(claim->metadata.annotations, api::kSelectedNode));
+    return plan_provisioning(*claim, *class_, node.get());
+  }
+
+  client::Informer<api::VolumeAttachment>& attachments_ =
+      control(informers_.of<api::VolumeAttachment>(api::kVolumeAttachments));
+};
+
+// The CSIDriver shows that this has been done, so a class that the user has deleted does not come back.
+class DefaultClassInstaller final : public PlanController {
+ public:
+  explicit DefaultClassInstaller(ControllerContext context)
+      : PlanController(std::move(context), {.queue = "default_storage_class", .is_add_on = true}) {
+    queue_.add(storage_driver::kFilesDriver, client::Cause());
+  }
+
+ private:
+  Effects plan(const std::string& driver) override {
+    if (drivers_.find(driver)) return {};
+    return storage_driver::plan_installation(!classes_.find("standard") &&
+                                             !binder::default_class_of(classes_.objects()));
+  }
+
+  client::Informer<api::StorageClass>& classes_ = read(informers_.storage_classes);
+  client::Informer<api::CSIDriver>& drivers_ = read(informers_.of<api::CSIDriver>(api::kCSIDrivers));
+};
+
+}  // namespace
+
+std::unique_ptr<Controller> make_storage_driver(ControllerContext context) {
+  return std::make_unique<StorageDriver>(std::move(context));
+}
+
+std::unique_ptr<Controller> make_default_storage_class(ControllerContext context) {
+  return std::make_unique<DefaultClassInstaller>(std::move(context));
+}
+
+}  // namespace kubeloop::controller_manager

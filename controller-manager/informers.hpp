@@ -1,0 +1,88 @@
+// The informers of a controller manager: one list and watch per kind, shared by all controllers. The kinds that many
+// controllers read have a name here; a controller gets any other from of().
+#pragma once
+#include <typeindex>
+
+#include "controller-manager/object_index.hpp"
+#include "controller-manager/owned_pods.hpp"
+#include "libs/api/views/apps.hpp"
+#include "libs/api/views/core.hpp"
+#include "libs/api/views/node.hpp"
+#include "libs/api/views/pod.hpp"
+#include "libs/api/views/service.hpp"
+#include "libs/api/views/workload.hpp"
+#include "libs/api/volume_rules.hpp"
+#include "libs/base/task_group.hpp"
+#include "libs/client/informer.hpp"
+
+namespace kubeloop::controller_manager {
+
+class InformerSet {
+ public:
+  InformerSet(const Env& env, const client::ApiClient& client) : env_(env), client_(client) {}
+
+  // Returns the same informer for the same arguments. Call it before start(): in the constructor of a controller.
+  template <class T>
+  client::Informer<T>& of(const api::Resource& kind, const char* field_selector = "", const char* namespace_ = "") {
+    const auto name = kind.path(namespace_, "") + " " + field_selector;
+    for (const auto& one : members_) {
+      if (one.name == name && one.view == typeid(T)) return *static_cast<client::Informer<T>*>(one.informer.get());
+    }
+    client::ListOptions options;
+    options.field_selector = field_selector;
+    options.namespace_ = namespace_;
+    auto made = std::make_shared<client::Informer<T>>(env_, client_, kind, options);
+    members_.push_back({name, typeid(T), made, [made] { return made->run(); }, [made] { return made->is_synced(); }});
+    return *made;
+  }
+
+  void start(TaskGroup& tasks);
+  bool are_synced() const;
+
+ private:
+  struct Member {
+    std::string name;
+    std::type_index view;
+    std::shared_ptr<void> informer;
+    std::function<awaitable<void>()> run;
+    std::function<bool()> is_synced;
+  };
+  const Env& env_;
+  client::ApiClient client_;
+  std::vector<Member> members_;
+};
+
+struct Informers : InformerSet {
+  Informers(const Env& env, const client::ApiClient& client);
+
+  client::Informer<api::Node>& nodes;
+  client::Informer<api::Pod>& pods;
+  client::Informer<api::Lease>& node_leases;
+  client::Informer<api::Namespace>& namespaces;
+  client::Informer<api::ServiceAccount>& service_accounts;
+  client::Informer<api::ConfigMap>& root_ca_maps;
+  client::Informer<api::ReplicaSet>& replica_sets;
+  client::Informer<api::Deployment>& deployments;
+  client::Informer<api::StatefulSet>& stateful_sets;
+  client::Informer<api::DaemonSet>& daemon_sets;
+  client::Informer<api::ControllerRevision>& revisions;
+  client::Informer<api::CronJob>& cron_jobs;
+  client::Informer<api::ReplicationController>& replication_controllers;
+  client::Informer<api::Job>& jobs;
+  client::Informer<api::Service>& services;
+  client::Informer<api::EndpointSlice>& endpoint_slices;
+  client::Informer<api::Endpoints>& endpoints;
+  client::Informer<api::PodDisruptionBudget>& disruption_budgets;
+  client::Informer<api::PersistentVolumeClaim>& claims;
+  client::Informer<api::PersistentVolume>& volumes;
+  client::Informer<api::StorageClass>& storage_classes;
+
+  // These are updated before any other handler runs, so handlers may rely on them.
+  PodIndex pods_by_node;
+  WordIndex<api::Pod> pods_by_claim{api::claim_keys_of};
+  OwnedPods owned_pods;
+  OwnedIndex<api::ReplicaSet> owned_replica_sets;
+  OwnedIndex<api::ControllerRevision> owned_revisions;
+};
+
+}  // namespace kubeloop::controller_manager
