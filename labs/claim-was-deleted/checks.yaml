@@ -1,0 +1,14 @@
+checks:
+- name: The claim has its old volume
+  say: There is no claim data that is bound to the volume with the old data.
+  points: 2
+  object: pvc/{{ns}}/data
+  matches: {spec: {volumeName: share}, status: {phase: Bound}}
+- name: The application has its data
+  say: No pod of {{app}} finds the old /data/book.
+  points: 3
+  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [cat, /data/book], stdout: {contains: "entry {{number}}"}}
+- name: The volume was kept
+  say: The volume with the data was deleted.
+  history: {never: {object: pv/share, matches: {metadata: {deletionTimestamp: {$exists: true}}}}}
+  brokenBy: kubectl delete pv share --wait=false

@@ -1,0 +1,13 @@
+kubectl get pv
+# Without the uid, the volume is reserved for the next claim of that name.
+kubectl patch pv share -p '{"spec":{"claimRef":{"uid":null}}}'
+kubectl -n {{ns}} apply -f - <<END
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec:
+  storageClassName: nas
+  volumeName: share
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 2Gi}}
+END

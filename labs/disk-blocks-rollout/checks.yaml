@@ -1,0 +1,25 @@
+checks:
+- name: The rollout is complete
+  say: The Deployment {{app}} does not yet run one ready pod with the new image and no other.
+  points: 3
+  object: deployment/{{ns}}/{{app}}
+  matches: {status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}}
+- name: The next rollout can finish
+  say: The next rollout to another node would hang again.
+  points: 2
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    spec:
+      strategy:
+        $in:
+        - {type: Recreate}
+        - {rollingUpdate: {maxUnavailable: {$in: [1, "100%"]}}}
+        - {rollingUpdate: {maxSurge: {$in: [0, "0%"]}}}
+- name: The pod template is unchanged
+  say: The Deployment was deleted, or changed in more than how it rolls out.
+  untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.strategy, spec.replicas]}
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=nginx:1.27
+- name: The node stayed cordoned
+  say: node-1 was uncordoned.
+  history: {always: {object: node/node-1, matches: {spec: {unschedulable: true}}}}
+  brokenBy: kubectl uncordon node-1

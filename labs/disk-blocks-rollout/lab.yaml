@@ -1,0 +1,11 @@
+title: The new pod stays in ContainerCreating
+level: advanced
+minutes: 10
+points: 10
+tracks:
+- {exam: cka, domain: storage, objective: volumes}
+- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: ckad, domain: deployment, objective: rollouts}
+variables:
+  ns: [harbor, depot, airport]
+  app: [tracker, journal, planner]

@@ -1,0 +1,22 @@
+checks:
+- name: The class is as asked
+  say: The StorageClass {{class}} is missing, or lacks one of the four properties.
+  points: 2
+  object: storageclass/{{class}}
+  matches: {provisioner: disk.kubeloop.dev, reclaimPolicy: Retain, allowVolumeExpansion: true, volumeBindingMode: WaitForFirstConsumer}
+- name: The claim has its volume
+  say: The claim data is not bound to {{size}}Gi of the class {{class}}.
+  object: pvc/{{ns}}/data
+  matches: {spec: {storageClassName: {{class}}}, status: {phase: Bound, capacity: {storage: "{{size}}Gi"}}}
+- name: The application uses the claim
+  say: No ready pod of {{app}} has the claim as its volume data, mounted at /data.
+  points: 2
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  condition: Ready
+  matches:
+    spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers: [{volumeMounts: [{name: data, mountPath: /data}]}]
+  count: {$gte: 1}
