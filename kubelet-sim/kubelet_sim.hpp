@@ -92,9 +92,6 @@ class KubeletSim {
 // 404. `sim` must outlive the handler and its responses.
 // With a `key`, all but the list, stop and start of nodes must begin with "/KEY", or the answer is 401.
 http::Handler node_control_handler(KubeletSim& sim, std::string key = "");
-// Any local user can connect to the port of kubelet-sim, and containers hold Secrets. So it wants a key, which only
-// those know who can read its kubeconfig, or a Node.
-std::string access_key(const std::string& kubeconfig_path);
 // GET /containerLogs/NAMESPACE/POD/CONTAINER, with the query parameters of the kubelet. `may_follow`: the answer to
 // `follow=true` may be a stream, which `sim` must outlive.
 http::Response serve_log(const KubeletSim& sim, const http::Request& request, bool may_follow = true);

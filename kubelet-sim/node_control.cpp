@@ -74,10 +74,6 @@ awaitable<http::Response> serve(KubeletSim* sim, std::string key, http::Request 
 
 }  // namespace
 
-std::string access_key(const std::string& kubeconfig_path) {
-  return crypto::sha256_hex(read_text_file(kubeconfig_path).value_or("")).substr(0, 24);
-}
-
 http::Handler node_control_handler(KubeletSim& sim, std::string key) {
   KubeletSim* target = &sim;
   return [target, key](http::Request request) { return serve(target, key, std::move(request)); };

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "scheduler/explain/question.hpp"
+
 namespace kubeloop::cli {
 
 // The cluster of the lab that $KUBECONFIG names, else "kubeloop".
@@ -23,8 +25,9 @@ struct UpCommand {
   std::string kubeconfig;      // "": found by client-go's rules
   bool keeps_context = false;  // do not switch the current context
   bool is_insecure = false;
-  bool serves = false;   // node ports and Ingresses answer on 127.0.0.1
-  int ingress_port = 0;  // 0: a free one
+  bool serves = false;           // node ports and Ingresses answer on 127.0.0.1
+  int ingress_port = 0;          // 0: a free one
+  std::string scheduler_config;  // a file
 };
 int run_up(const UpCommand& command);
 
@@ -71,6 +74,7 @@ struct RunCommand {
   bool keeps_cluster = false;        // real time: do not stop the cluster after the run
   std::string on;                    // real time: the name of a running cluster to use instead of a new one
   std::vector<std::string> reports;  // as given to --report
+  std::string scheduler_config;      // a file that replaces the scenarios' own
 };
 int run_run(const RunCommand& command);
 
@@ -108,6 +112,14 @@ struct ReachCommand {
 };
 // Returns 4 when the pod does not reach the target.
 int run_reach(const ReachCommand& command);
+
+// `explain`, or with a file `capacity`.
+struct ExplainCommand {
+  std::string name = default_cluster();
+  std::string file;
+  scheduler::Question question;
+};
+int run_explain(const ExplainCommand& command);
 
 struct SshCommand {
   std::string name = default_cluster();

@@ -25,6 +25,7 @@ int main(int argc, char** argv) {
   if (line.has_command("run")) return run_run(commands.run);
   if (line.has_command("check")) return run_check(commands.check);
   if (line.has_command("reach")) return run_reach(commands.reach);
+  if (line.has_command("explain") || line.has_command("capacity")) return run_explain(commands.explain);
   if (line.has_command("ssh")) return run_ssh(commands.ssh);
   if (line.has_command("lint")) return run_lint(commands.lint);
   if (line.has_command("logs")) return run_logs(commands.logs);

@@ -62,6 +62,10 @@ void define_up(CommandLine& line, UpCommand& up) {
   command.add("--kubeconfig", up.kubeconfig,
               "file for the context kubeloop-NAME (default: $KUBECONFIG, else ~/.kube/config)");
   command.add("--no-switch-context", up.keeps_context, "do not make the new context the current one");
+  command
+      .add("--scheduler-config", up.scheduler_config,
+           "a KubeSchedulerConfiguration; a running scheduler restarts with it")
+      .named("FILE");
   command.add("--insecure", up.is_insecure, "plain HTTP without authentication");
   command.add("--serve", up.serves, "let node ports and Ingresses answer on 127.0.0.1");
   command.add("--ingress-port", up.ingress_port, "like --serve, with Ingresses at this port instead of a free one")
@@ -113,7 +117,10 @@ void define_run(CommandLine& line, RunCommand& run) {
   command.add("--twice", run.is_twice,
               "virtual time: run it twice and compare the histories (exit code 6 if they differ)");
   auto keep = command.add("--keep", run.keeps_cluster, "real time: keep the cluster running after the run");
-  command.add("--on", run.on, "real time: use this running cluster instead of a new one").excludes(keep);
+  auto on = command.add("--on", run.on, "real time: use this running cluster instead of a new one").excludes(keep);
+  command.add("--scheduler-config", run.scheduler_config, "a KubeSchedulerConfiguration, instead of the scenario's own")
+      .named("FILE")
+      .excludes(on);
   command
       .add("--report", run.reports,
            "text, json=FILE, html=FILE (a self-contained page), mermaid=FILE (a sequence diagram; "
@@ -154,6 +161,25 @@ void define_reach(CommandLine& line, ReachCommand& reach) {
   command.add("-n,--namespace", reach.namespace_, "namespace of the pod").shows_default();
   command.add("--name", reach.name, "name of the cluster").shows_default();
   command.add("-o,--output", reach.output, "text or json").one_of({"text", "json"}).shows_default();
+}
+
+void define_explain(CommandLine& line, ExplainCommand& command) {
+  auto& question = command.question;
+  auto explain = line.add_command("explain", "say why a pod is on its node, or why it is Pending");
+  explain.add("POD", question.pod, "name of the pod").required();
+  explain.add("--node", question.node, "only this node, beside the winner");
+  explain.add("--all-filters", question.wants_all_filters, "every filter that refuses a node, not only the first");
+  explain.add("--would-fit", question.wants_changes, "the smallest single changes that would place a Pending pod");
+  auto capacity = line.add_command("capacity", "say how many more pods like this fit, and what stops the next one");
+  capacity.add("FILE", command.file, "the manifest of a pod, or of a workload such as a Deployment").required();
+  capacity.add("--max", question.max_pods, "stop counting here").in_range(1, scheduler::kMaxCapacity).shows_default();
+  for (auto* both : {&explain, &capacity}) {
+    both->add("-n,--namespace", question.namespace_, "namespace of the pod").shows_default();
+    both->add("--name", command.name, "name of the cluster").shows_default();
+    both->add("-o,--output", question.output, "table (or text), json or yaml")
+        .one_of({"table", "text", "json", "yaml"})
+        .shows_default();
+  }
 }
 
 void define_ssh(CommandLine& line, SshCommand& ssh) {
@@ -198,6 +224,7 @@ void define_commands(CommandLine& line, Commands& commands) {
   define_check(line, commands.check);
   define_flow(line, commands.flow);
   define_reach(line, commands.reach);
+  define_explain(line, commands.explain);
   define_ssh(line, commands.ssh);
   define_logs(line, commands.logs);
   define_completion(line, commands.completion);

@@ -21,6 +21,7 @@ struct Commands {
   CheckCommand check;
   FlowCommand flow;
   ReachCommand reach;
+  ExplainCommand explain;
   SshCommand ssh;
   LogsCommand logs;
   CompletionCommand completion;

@@ -32,6 +32,7 @@ std::string fidelity_options(const RunCommand& command) {
   std::string text;
   if (command.is_wire) text += " --wire";
   if (command.has_sqlite) text += " --sqlite";
+  if (!command.scheduler_config.empty()) text += " --scheduler-config " + shell_word(command.scheduler_config);
   return text;
 }
 

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "libs/api/selectors/label_selector.hpp"
+#include "simulator/cluster/component_options.hpp"
 #include "simulator/scenario/engine.hpp"
 #include "simulator/scenario/input_files.hpp"
 
@@ -123,6 +124,11 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
                                files->size() == 1 ? "1 file" : fmt::format("{} files", files->size()),
                                command.selector));
     return std::unexpected(kUsage);
+  }
+  if (!command.scheduler_config.empty()) {
+    auto config = load_scheduler_config(command.scheduler_config);
+    if (!config) return std::unexpected(terminal.fail(config.error()));
+    for (auto& run : *runs) run.scenario.components["scheduler"].config = *config;
   }
   std::vector<SelectedRun> chosen;
   for (auto& run : *runs) {

@@ -12,6 +12,7 @@
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run.hpp"
 #include "libs/http/server.hpp"
+#include "simulator/cluster/component_options.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/credentials.hpp"
 #include "simulator/launcher/user_kubeconfig.hpp"
@@ -49,6 +50,11 @@ Result<UpOptions> describe_cluster(const UpCommand& command) {
     options = up_options_of(*scenario);
   }
   for (const auto& name : command.without) options.components[name].is_off = true;
+  if (!command.scheduler_config.empty()) {
+    auto config = load_scheduler_config(command.scheduler_config);
+    if (!config) return failure(config.error());
+    options.components["scheduler"].config = std::move(*config);
+  }
   return options;
 }
 

@@ -1,7 +1,9 @@
-// The main() of the scheduler: parses the flags and runs the Scheduler.
+// The main() of the scheduler: reads the flags and the configuration, and runs the Scheduler.
 #include <memory>
 
+#include "libs/base/text.hpp"
 #include "libs/client/component_main.hpp"
+#include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 
 using namespace kubeloop;
@@ -10,25 +12,40 @@ int main(int argc, char** argv) {
   client::ComponentOptions options;
   options.program = "scheduler";
   options.secure_port = 10259;
-  auto election = scheduler::default_election();
-  bool is_elected = true;
+  scheduler::Configuration config;
+  config.election = scheduler::default_election();
+  std::string path;
 
   CommandLine line("kubeloop's scheduler: assigns pods to nodes");
+  line.add("--config", path, "a KubeSchedulerConfiguration (v1); the flags of leader election take precedence");
   client::add_component_flags(line, options);
-  client::add_election_flags(line, election, is_elected);
+  client::add_election_flags(line, config.election, config.is_elected);
   if (auto code = line.parse(argc, argv)) return *code;
-  if (auto problem = client::check_election(election, is_elected); !problem.empty()) return line.refuse(problem);
+  if (!path.empty()) {
+    auto text = read_text_file(path);
+    auto read = text ? scheduler::parse_configuration(*text, path) : failure(text.error());
+    if (!read) {
+      fmt::print(stderr, "scheduler: {}\n", read.error().message);
+      return 1;
+    }
+    config = std::move(*read);
+    line.parse(argc, argv);  // sets the flags again
+  }
+  if (auto problem = client::check_election(config.election, config.is_elected); !problem.empty())
+    return line.refuse(problem);
 
-  election.identity = client::process_identity();
+  config.election.identity = client::process_identity();
   return client::run_component(options, [&](Env env, http::Transport& hub) {
-    scheduler::SchedulerOptions chosen;
-    if (is_elected) chosen.election = election;
-    auto scheduler = std::make_shared<scheduler::Scheduler>(std::move(env), hub, std::move(chosen));
+    auto scheduler = std::make_shared<scheduler::Scheduler>(std::move(env), hub, scheduler::options_of(config));
     client::Component component;
     component.run = [scheduler] { return scheduler->run(); };
     component.stop = [scheduler] { return scheduler->stop(); };
     component.is_ready = [scheduler] { return scheduler->is_ready(); };
     component.metrics = [scheduler] { return scheduler->metrics(); };
+    component.handler = [scheduler, &hub, key = client::access_key(options.kubeconfig)](http::Request request) {
+      return serve_question(scheduler->explainer(), client::ApiClient(hub, {.actor = "scheduler"}), key,
+                            std::move(request));
+    };
     component.owner = scheduler;
     return component;
   });

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "scheduler/extenders/extender_round.hpp"
 #include "scheduler/run_plugins.hpp"
 
 namespace kubeloop::scheduler {
@@ -26,12 +27,14 @@ std::optional<std::size_t> heap_root(const std::vector<std::int64_t>& totals, st
 // The state of one decision. Steps that return bool return false if they have ended it.
 class Decision {
  public:
-  Decision(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, Rng& rng, std::size_t start)
+  Decision(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, Rng& rng, std::size_t start,
+           ExtenderRound* extenders)
       : profile_(profile),
         snapshot_(snapshot),
         pod_(pod),
         rng_(rng),
         start_(start),
+        extenders_(extenders),
         filters_(profile, snapshot, pod, verdict_.state) {
     verdict_.node_count = snapshot.nodes.size();
     verdict_.next_start = start;
@@ -80,7 +83,15 @@ class Decision {
     if (!status.is_success()) return fail(status.message());
     if (try_nominated_node()) return verdict_.message.empty();
     const auto& narrowed = filters_.narrowed_nodes();
-    return narrowed ? search(named_nodes(*narrowed)) : search(snapshot_.nodes);
+    return (narrowed ? search(named_nodes(*narrowed)) : search(snapshot_.nodes)) && filter_by_extenders(false);
+  }
+
+  bool filter_by_extenders(bool is_nominated) {
+    if (extenders_ == nullptr) return true;
+    std::vector<NodeVerdict> refused;
+    const auto status = extenders_->filter(feasible_, is_nominated, refused);
+    for (auto& one : refused) note_rejection(*one.node, std::move(one.status));
+    return status.is_success() || fail(status.message());
   }
 
   // Returns true if this ends the search: the nominated node is feasible (and then the only candidate), or a filter
@@ -91,7 +102,7 @@ class Decision {
     auto status = filters_.filter(*node);
     if (status.is_success()) {
       feasible_.push_back(node);
-      return true;
+      return !filter_by_extenders(true) || !feasible_.empty();
     }
     if (!status.is_rejected()) return !fail(status.message());
     note_rejection(*node, std::move(status));
@@ -109,7 +120,8 @@ class Decision {
   }
 
   bool search(const Feasible& nodes) {
-    const std::size_t wanted = profile_.score.empty() ? 1 : nodes_to_find(nodes.size(), profile_.percentage_of_nodes);
+    const bool wants_choice = !profile_.score.empty() || (extenders_ && extenders_->wants_choice());
+    const std::size_t wanted = wants_choice ? nodes_to_find(nodes.size(), profile_.percentage_of_nodes) : 1;
     bool is_ok = true;
     feasible_.reserve(wanted);
     std::size_t next = nodes.empty() ? 0 : start_ % nodes.size();
@@ -148,7 +160,8 @@ class Decision {
     const std::function<PluginStatus(const NodeInfo&)> run_filters = [this](const NodeInfo& node) {
       return filters_.filter(node);
     };
-    const PostFilterInput input{verdict_.state, pod_, snapshot_, diagnosis, run_filters, rng_};
+    PostFilterInput input{verdict_.state, pod_, snapshot_, diagnosis, run_filters, rng_};
+    if (extenders_) input.review = [this](auto& candidates) { return extenders_->review(candidates); };
     PluginStatus summary;
     for (const auto& entry : profile_.post_filter) {
       auto result = entry.point->post_filter(input);
@@ -196,7 +209,8 @@ class Decision {
     for (std::size_t column = 0; column < points.size(); ++column) {
       if (!score_column(*points[column], column)) return false;
     }
-    return true;
+    const auto status = extenders_ ? extenders_->score(table) : PluginStatus::success();
+    return status.is_success() || fail(status.message());
   }
 
   bool score_column(const ScorePlugin& point, std::size_t column) {
@@ -243,6 +257,7 @@ class Decision {
   const PodInfo& pod_;
   Rng& rng_;
   std::size_t start_;
+  ExtenderRound* extenders_;
   Verdict verdict_;
   FilterRun filters_;
   Feasible feasible_;
@@ -258,9 +273,9 @@ std::size_t nodes_to_find(std::size_t node_count, int percentage) {
   return std::max(kMinimum, node_count * static_cast<std::size_t>(share) / 100);
 }
 
-Verdict schedule_pod(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, Rng& rng,
-                     std::size_t start) {
-  return Decision(profile, snapshot, pod, rng, start).run();
+Verdict schedule_pod(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, Rng& rng, std::size_t start,
+                     ExtenderRound* extenders) {
+  return Decision(profile, snapshot, pod, rng, start, extenders).run();
 }
 
 }  // namespace kubeloop::scheduler

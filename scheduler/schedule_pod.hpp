@@ -49,11 +49,14 @@ struct Verdict {
   CycleState state;               // for Reserve, Permit and binding
 };
 
+class ExtenderRound;
+
 // Filters nodes in snapshot order from index `start` until enough are feasible (nodes_to_find), scores them, and takes
 // the one with the highest total. A single feasible node is not scored. Among equals it takes the one that v1.35 takes:
 // the root of a binary heap of the feasible nodes, which is the first node if that is one of them. `rng` says where
-// preemption begins its search.
-Verdict schedule_pod(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, Rng& rng, std::size_t start);
+// preemption begins its search. If `extenders` has an open call afterwards, the verdict is void.
+Verdict schedule_pod(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, Rng& rng, std::size_t start,
+                     ExtenderRound* extenders = nullptr);
 
 // How many feasible nodes to find before the search stops: all of them below 100 nodes; otherwise `percentage` of them,
 // but at least 100. A `percentage` of 0 means 50 % minus 1 % per 125 nodes, at least 5 %. Source:

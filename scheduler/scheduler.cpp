@@ -10,6 +10,7 @@
 #include "libs/base/planted.hpp"
 #include "libs/client/health_service.hpp"
 #include "scheduler/explain.hpp"
+#include "scheduler/extenders/extender_round.hpp"
 #include "scheduler/run_plugins.hpp"
 
 namespace kubeloop::scheduler {
@@ -155,7 +156,7 @@ awaitable<void> Scheduler::schedule_pods() {
       continue;
     }
     if (auto queued = queue_.pop()) {
-      attempt(std::move(queued));
+      co_await attempt(std::move(queued));
       co_await yield(env_);
       continue;
     }
@@ -180,20 +181,35 @@ bool Scheduler::should_skip(const QueuedPod& queued) {
   return true;
 }
 
-void Scheduler::attempt(QueuedPtr queued) {
-  if (should_skip(*queued)) {
-    queue_.done(queued->pod->uid());
-    return;
+// Waits only for extenders. As in kube-scheduler, no other pod is scheduled meanwhile.
+awaitable<void> Scheduler::attempt(QueuedPtr queued) {
+  const PodInfoPtr pod = queued->pod;
+  ExtenderRound round(options_.extenders, *pod);
+  while (!should_skip(*queued)) {
+    // A separate random stream for each attempt, so that one pod's draws do not influence another pod's.
+    Rng rng = env_.rng.fork(fmt::format("{}#{}", pod->key, queued->attempts));
+    Verdict verdict =
+        schedule_pod(*queued->profile, cache_.snapshot(&queue_.nominator()), *pod, rng, next_start_, &round);
+    if (!round.open_call()) co_return carry_out(std::move(queued), std::move(verdict));
+    round.answer(co_await extenders_.send(*round.open_call()));
+    const PodPtr present = present_version(*pod);
+    if (!present || !present->spec.nodeName.empty()) break;
   }
+  queue_.done(pod->uid());
+}
+
+void Scheduler::carry_out(QueuedPtr queued, Verdict verdict) {
   const PodInfo& pod = *queued->pod;
   client::Cause cause;
   cause.revision = std::max(pod.pod->metadata.revision(), queued->cause_revision);
-  // A separate random stream for each attempt, so that one pod's draws do not influence another pod's.
-  Rng rng = env_.rng.fork(fmt::format("{}#{}", pod.key, queued->attempts));
-  Verdict verdict = schedule_pod(*queued->profile, cache_.snapshot(&queue_.nominator()), pod, rng, next_start_);
   next_start_ = verdict.next_start;
   if (options_.on_decision) options_.on_decision(pod, verdict);
   spawn_note(post_note(explain(pod, queued->attempts, verdict), cause));
+  DecisionRecord record(pod, verdict, cache_.snapshot(&queue_.nominator()));
+  record.attempt = queued->attempts;
+  record.time = env_.clock.wall();
+  record.woken_by = queued->woken_by;
+  decisions_.add(pod.uid(), std::move(record));
   if (verdict.outcome == Verdict::Outcome::kScheduled) {
     assume_and_bind(std::move(queued), std::move(verdict), cause);
     return;
@@ -285,29 +301,41 @@ awaitable<void> Scheduler::bind(std::shared_ptr<Binding> binding) {
     fail_binding(*binding, error);
     co_return;
   }
-  Status error(500, "InternalError", "no Bind plugin binds this pod");
-  for (const auto& entry : profile.bind) {
+  co_await env_.faults.reach("before-bind");
+  auto bound = co_await send_binding(binding);
+  co_await env_.faults.reach("after-bind");
+  bool is_bound = bound.has_value();
+  if (!is_bound && bound.error().code >= 500) is_bound = co_await is_bound_after_all(binding);
+  if (!is_bound) co_return fail_binding(*binding, bound.error());
+  binding->reservation.commit();
+  ++attempts_[{profile.scheduler_name, "scheduled"}];
+  PodEvent event(*pod.pod, "Normal", "Scheduled", "Binding",
+                 fmt::format("Successfully assigned {} to {}", pod.key, binding->node));
+  events_.write(event, binding->cause);
+  env_.log.info("{} goes to {}", pod.key, binding->node);
+}
+
+awaitable<Result<void>> Scheduler::send_binding(std::shared_ptr<Binding> binding) {
+  const PodInfo& pod = *binding->queued->pod;
+  if (const auto* binder = ExtenderRound(options_.extenders, pod).binder()) {
+    // The fence stands only before the hub.
+    if (!is_leading()) co_return failure(503, "ServiceUnavailable", "the scheduler has lost its lease");
+    ExtenderCall call(*binder, ExtenderCall::Verb::kBind, pod.pod);
+    call.nodes.push_back(binding->node);
+    auto answer = co_await extenders_.send(std::move(call));
+    if (answer) co_return Result<void>();
+    if (!binder->ignorable) co_return failure(answer.error());
+  }
+  for (const auto& entry : binding->queued->profile->bind) {
     auto write = entry.point->bind(pod, binding->node);
     if (!write) continue;
-    co_await env_.faults.reach("before-bind");
     auto answer = co_await send(std::move(*write), binding->cause);
-    co_await env_.faults.reach("after-bind");
-    bool is_bound = answer.has_value();
-    if (!is_bound && answer.error().code >= 500) is_bound = co_await is_bound_after_all(binding);
-    if (is_bound) {
-      binding->reservation.commit();
-      ++attempts_[{profile.scheduler_name, "scheduled"}];
-      PodEvent event(*pod.pod, "Normal", "Scheduled", "Binding",
-                     fmt::format("Successfully assigned {} to {}", pod.key, binding->node));
-      events_.write(event, binding->cause);
-      env_.log.info("{} goes to {}", pod.key, binding->node);
-      co_return;
-    }
-    error = answer.error();
-    error.message = fmt::format("running Bind plugin \"{}\": {}", entry.plugin->name(), error.message);
-    break;
+    if (answer) co_return Result<void>();
+    answer.error().message =
+        fmt::format("running Bind plugin \"{}\": {}", entry.plugin->name(), answer.error().message);
+    co_return failure(answer.error());
   }
-  fail_binding(*binding, error);
+  co_return failure(500, "InternalError", "no Bind plugin binds this pod");
 }
 
 // Perhaps only the answer to the binding was lost. Until that is known, the pod's room must not go to another pod.
@@ -360,6 +388,7 @@ Scheduler::PodPtr Scheduler::put_back(const QueuedPtr& queued) {
 void Scheduler::fail_attempt(const QueuedPtr& queued, FailureStatus failure, client::Cause cause) {
   ++attempts_[{queued->profile->scheduler_name, failure.reason == kReasonUnschedulable ? "unschedulable" : "error"}];
   const PodPtr tried = queued->pod->pod;
+  decisions_.note_failure(tried->metadata.uid, failure.message);
   if (failure.is_nomination_cleared) queue_.nominate(queued->pod, "", env_.clock.now());
   const PodPtr present = put_back(queued);
   const PodPtr namesake = pods_.find(queued->pod->key);

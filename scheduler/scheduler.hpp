@@ -15,6 +15,8 @@
 #include "scheduler/cache.hpp"
 #include "scheduler/event_writer.hpp"
 #include "scheduler/explain.hpp"
+#include "scheduler/explain/explainer.hpp"
+#include "scheduler/extenders/extender_client.hpp"
 #include "scheduler/object_changes.hpp"
 #include "scheduler/object_informers.hpp"
 #include "scheduler/schedule_pod.hpp"
@@ -26,6 +28,8 @@ struct SchedulerOptions {
   std::string host = "kubeloop";  // part of the events' reportingInstance
   QueueOptions queue;
   std::vector<Profile> profiles = {make_default_profile()};  // at least one
+  std::vector<ExtenderSpec> extenders;
+  ConnectExtender connect_extender = scheduler::connect_extender;
   // Without a value there is no leader election: it schedules immediately.
   std::optional<client::LeaderElectionOptions> election;
   // Limits of concurrent requests: bindings and pod statuses (writes), and entries for the hub's flow log (notes). When
@@ -59,6 +63,9 @@ class Scheduler {
 
   const Cache& cache() const { return cache_; }
   const SchedulingQueue& queue() const { return queue_; }
+  Explainer explainer() {
+    return {env_, options_.profiles, cache_, queue_.nominator(), decisions_, is_ready(), is_leading()};
+  }
 
  private:
   struct Binding;
@@ -72,11 +79,13 @@ class Scheduler {
   void spawn_note(awaitable<void> task);
   awaitable<void> count_down(std::size_t* count, awaitable<void> task);
   awaitable<void> schedule_pods();
-  void attempt(QueuedPtr queued);
+  awaitable<void> attempt(QueuedPtr queued);
+  void carry_out(QueuedPtr queued, Verdict verdict);
   bool should_skip(const QueuedPod& queued);
   void assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause cause);
   awaitable<void> bind(std::shared_ptr<Binding> binding);
   awaitable<Result<void>> prepare_binding(std::shared_ptr<Binding> binding, const PreBindPlugin* plugin);
+  awaitable<Result<void>> send_binding(std::shared_ptr<Binding> binding);
   awaitable<Result<std::string>> send(ApiWrite write, client::Cause cause);
   void fail_attempt(const QueuedPtr& queued, FailureStatus failure, client::Cause cause);
   PodPtr put_back(const QueuedPtr& queued);
@@ -104,6 +113,8 @@ class Scheduler {
   ObjectChanges changes_;
   ObjectInformers objects_;
   EventWriter events_;
+  ExtenderClient extenders_{env_, client_, options_.connect_extender};
+  DecisionLog decisions_;
   Signal wake_;
   std::size_t next_start_ = 0;
   std::map<std::pair<std::string, std::string>, std::uint64_t> attempts_;  // their number by profile and result

@@ -247,7 +247,10 @@ SchedulingQueue::Strategy SchedulingQueue::judge(const QueuedPod& pod, const Clu
   // An update of a pending pod matters only to that pod; the room that a pod gives up matters only to the others.
   const bool is_about_itself = event.pod_before && event.pod_before->uid() == pod.pod->uid();
   if (is_about_itself != (event.source == EventSource::kPendingPod)) return Strategy::kSkip;
-  Strategy strategy = Strategy::kSkip;
+  // An extender may wait for any change except the status in which the scheduler has just quoted it.
+  const bool is_own_status = is_about_itself && event.actions == action::kUpdateOther &&
+                             event.pod_before->pod->metadata.annotations == event.pod_after->pod->metadata.annotations;
+  Strategy strategy = is_rejector(pod, kExtenderName) && !is_own_status ? Strategy::kAfterBackoff : Strategy::kSkip;
   for (const auto& entry : pod.profile->requeue) {
     const auto name = entry.plugin->name();
     if (!is_rejector(pod, name) || !is_interested(*entry.point, event)) continue;

@@ -3,7 +3,6 @@
 
 #include <fmt/core.h>
 
-#include <charconv>
 #include <nlohmann/json.hpp>
 #include <optional>
 
@@ -162,37 +161,20 @@ std::string write_kubeconfig(const KubeConfig& config) {
 
 Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& context, Env env,
                                                      const KubeConfig& config) {
-  std::string_view rest = config.server;
-  bool is_tls = rest.starts_with("https://");
-  if (!is_tls && !rest.starts_with("http://")) {
-    return failure(400, "BadRequest", fmt::format("server {} is not an http or https address", config.server));
+  auto server = http::server_of(config.server);
+  if (!server) return failure(std::move(server.error()));
+  if (server->tls) {
+    server->tls->ca_pem = config.ca_pem;
+    server->tls->certificate_pem = config.client_certificate_pem;
+    server->tls->key_pem = config.client_key_pem;
   }
-  rest.remove_prefix(rest.find("//") + 2);
-  rest = rest.substr(0, rest.find('/'));
-  int port = is_tls ? 443 : 80;
-  auto colon = rest.rfind(':');
-  if (colon != std::string_view::npos && rest.back() != ']') {
-    auto text = rest.substr(colon + 1);
-    auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-    if (error != std::errc() || end != text.data() + text.size() || port <= 0 || port > 65535) {
-      return failure(400, "BadRequest", fmt::format("server {} has a bad port", config.server));
-    }
-    rest = rest.substr(0, colon);
-  }
-  if (rest.starts_with('[') && rest.ends_with(']')) rest = rest.substr(1, rest.size() - 2);
-  http::HttpTransportOptions options;
-  options.host = rest;
-  options.port = static_cast<std::uint16_t>(port);
-  if (is_tls) {
-    http::ClientTls tls;
-    tls.ca_pem = config.ca_pem;
-    tls.certificate_pem = config.client_certificate_pem;
-    tls.key_pem = config.client_key_pem;
-    options.tls = std::move(tls);
-  }
-  auto transport = http::HttpTransport::make(context, std::move(env), std::move(options));
+  auto transport = http::HttpTransport::make(context, std::move(env), std::move(*server));
   if (!transport) return failure(std::move(transport.error()));
   return std::unique_ptr<http::Transport>(std::move(*transport));
+}
+
+std::string access_key(const std::string& kubeconfig_path) {
+  return crypto::sha256_hex(read_text_file(kubeconfig_path).value_or("")).substr(0, 24);
 }
 
 }  // namespace kubeloop::client

@@ -37,4 +37,8 @@ std::string write_kubeconfig(const KubeConfig& config);
 Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& context, Env env,
                                                      const KubeConfig& config);
 
+// Any local user can connect to a component's own port. For requests that show objects or containers, the component
+// wants this key, which is derived from its kubeconfig.
+std::string access_key(const std::string& kubeconfig_path);
+
 }  // namespace kubeloop::client

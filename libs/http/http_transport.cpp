@@ -1,6 +1,10 @@
 // Resolves the server's address once, when the transport is created, and sends requests through an HttpClient.
 #include "libs/http/http_transport.hpp"
 
+#include <fmt/core.h>
+
+#include <charconv>
+
 #include "libs/http/socket_stream.hpp"
 
 namespace kubeloop::http {
@@ -21,6 +25,32 @@ Result<tcp::endpoint> find_address(asio::io_context& context, const std::string&
 }
 
 }  // namespace
+
+Result<HttpTransportOptions> server_of(std::string_view url) {
+  std::string_view rest = url;
+  bool is_tls = rest.starts_with("https://");
+  if (!is_tls && !rest.starts_with("http://")) {
+    return failure(400, "BadRequest", fmt::format("server {} is not an http or https address", url));
+  }
+  rest.remove_prefix(rest.find("//") + 2);
+  rest = rest.substr(0, rest.find('/'));
+  int port = is_tls ? 443 : 80;
+  auto colon = rest.rfind(':');
+  if (colon != std::string_view::npos && rest.back() != ']') {
+    auto text = rest.substr(colon + 1);
+    auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
+    if (error != std::errc() || end != text.data() + text.size() || port <= 0 || port > 65535) {
+      return failure(400, "BadRequest", fmt::format("server {} has a bad port", url));
+    }
+    rest = rest.substr(0, colon);
+  }
+  if (rest.starts_with('[') && rest.ends_with(']')) rest = rest.substr(1, rest.size() - 2);
+  HttpTransportOptions options;
+  options.host = rest;
+  options.port = static_cast<std::uint16_t>(port);
+  if (is_tls) options.tls.emplace();
+  return options;
+}
 
 Result<std::unique_ptr<HttpTransport>> HttpTransport::make(asio::io_context& context, Env env,
                                                            HttpTransportOptions options) {

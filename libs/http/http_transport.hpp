@@ -20,6 +20,9 @@ struct HttpTransportOptions {
   ClientOptions client;  // `client.host` is set by make()
 };
 
+// The host and port of an http or https URL; for https, `tls` is set but empty. 400 for any other text.
+Result<HttpTransportOptions> server_of(std::string_view url);
+
 class HttpTransport final : public Transport {
  public:
   // Returns an error when the host has no address or the TLS certificates are unusable. Connects with the first

@@ -19,6 +19,7 @@ struct ClientTls {
   std::string key_pem;
   // The name or IP address that the server's certificate must be valid for. Empty: the host that is connected to.
   std::string server_name;
+  bool trusts_any_server = false;  // the server's certificate is not checked
 };
 
 }  // namespace kubeloop::http

@@ -92,9 +92,11 @@ Result<TlsContext> make_server_context(const ServerTls& tls) {
 Result<TlsContext> make_client_context(const ClientTls& tls) {
   auto context = make_context();
   error_code error;
-  (*context)->add_certificate_authority(bytes_of(tls.ca_pem), error);
-  if (error) return unreadable("the server authority", error);
-  (*context)->set_verify_mode(ssl::verify_peer, error);
+  if (!tls.trusts_any_server) {
+    (*context)->add_certificate_authority(bytes_of(tls.ca_pem), error);
+    if (error) return unreadable("the server authority", error);
+    (*context)->set_verify_mode(ssl::verify_peer, error);
+  }
   if (!tls.certificate_pem.empty()) {
     auto used = use_credential(**context, tls.certificate_pem, tls.key_pem);
     if (!used) return failure(used.error());

@@ -87,6 +87,9 @@ struct PluginStatus {
   }
 };
 
+// Stands for all extenders among the plugins that rejected a pod.
+inline constexpr std::string_view kExtenderName = "Extender";
+
 struct NodeVerdict {
   const NodeInfo* node;
   PluginStatus status;

@@ -115,6 +115,8 @@ class FilterPlugin {
   virtual PluginStatus filter(const CycleState& state, const PodInfo& pod, const NodeInfo& node) const = 0;
 };
 
+struct PreemptionCandidate;
+
 struct PostFilterInput {
   const CycleState& state;
   const PodInfo& pod;
@@ -123,6 +125,8 @@ struct PostFilterInput {
   // Runs all filters of this decision on a node, including the pods nominated to it.
   const std::function<PluginStatus(const NodeInfo&)>& run_filters;
   Rng& rng;
+  // Lets the extenders drop candidates and change their victims; empty without extenders.
+  std::function<PluginStatus(std::vector<PreemptionCandidate>&)> review;
 };
 
 // A node on which the pod fits when the victims are gone.

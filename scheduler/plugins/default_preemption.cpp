@@ -25,6 +25,10 @@ class DefaultPreemption final : public Plugin, public PostFilterPlugin, public R
     dry_run.absent_nodes = PluginStatus::unresolvable("Preemption is not helpful for scheduling");
     auto& candidates = result.preemption.candidates = find_candidates(input, dry_run);
     if (!candidates.empty()) {
+      if (auto status = review(input, candidates); !status.is_success()) {
+        result.requeue_plugins.emplace(kExtenderName);
+        return {.status = std::move(status), .requeue_plugins = std::move(result.requeue_plugins)};
+      }
       std::iter_swap(candidates.begin(), std::ranges::min_element(candidates, does_less_harm));
       return result;
     }
@@ -55,6 +59,14 @@ class DefaultPreemption final : public Plugin, public PostFilterPlugin, public R
   }
 
  private:
+  static PluginStatus review(const PostFilterInput& input, std::vector<PreemptionCandidate>& candidates) {
+    if (!input.review) return PluginStatus::success();
+    const auto status = input.review(candidates);
+    if (!status.is_success()) return PluginStatus::error("preemption: " + status.message());
+    for (auto& candidate : candidates) std::ranges::stable_sort(candidate.victims, is_more_important);
+    return candidates.empty() ? PluginStatus::unschedulable("preemption: no candidate node for preemption") : status;
+  }
+
   static std::string ineligibility(const PostFilterInput& input) {
     const auto& pod = *input.pod.pod;
     if (pod.spec.preemptionPolicy == "Never") return "not eligible due to preemptionPolicy=Never.";

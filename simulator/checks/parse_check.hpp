@@ -47,6 +47,10 @@ LatencyCheck parse_latency(Source& source, const nlohmann::json& value, const st
 ContainerCheck parse_logs(Source& source, const nlohmann::json& value, const std::string& pointer);
 ContainerCheck parse_exec_in(Source& source, const nlohmann::json& value, const std::string& pointer);
 ContainerCheck parse_reaches(Source& source, const nlohmann::json& value, const std::string& pointer);
+// The keys pod, selector and namespace.
+ContainerCheck parse_pod_choice(Source& source, Fields& fields, const std::string& pointer);
+// The keys contains, lacks, equals and matches.
+TextCheck parse_text_check(Source& source, Fields& fields);
 // The keys command, stdin, within, exitCode, stdout and stderr.
 CommandCheck parse_command_check(Source& source, Fields& fields);
 

@@ -40,6 +40,24 @@ std::vector<std::string> parse_texts(Fields& fields, const std::string& key) {
   return is_list ? value->get<std::vector<std::string>>() : std::vector{fields.text(key)};
 }
 
+TextCheck parse_output(Source& source, Fields& fields, const std::string& key) {
+  const json* value = fields.get(key);
+  if (!value) return {};
+  Fields inner(source, *value, fields.pointer(key), "a check of output");
+  TextCheck check = parse_text_check(source, inner);
+  inner.finish();
+  return check;
+}
+
+ContainerCheck parse_container_choice(Source& source, Fields& fields, const std::string& pointer) {
+  ContainerCheck check = parse_pod_choice(source, fields, pointer);
+  if (check.pod.empty() && check.selector.empty()) source.fail("KL107", pointer, "\"pod\" or \"selector\" is missing");
+  check.container = fields.text("container");
+  return check;
+}
+
+}  // namespace
+
 TextCheck parse_text_check(Source& source, Fields& fields) {
   TextCheck check;
   check.contains = parse_texts(fields, "contains");
@@ -60,16 +78,6 @@ TextCheck parse_text_check(Source& source, Fields& fields) {
   return check;
 }
 
-TextCheck parse_output(Source& source, Fields& fields, const std::string& key) {
-  const json* value = fields.get(key);
-  if (!value) return {};
-  Fields inner(source, *value, fields.pointer(key), "a check of output");
-  TextCheck check = parse_text_check(source, inner);
-  inner.finish();
-  return check;
-}
-
-// The keys pod, selector and namespace.
 ContainerCheck parse_pod_choice(Source& source, Fields& fields, const std::string& pointer) {
   ContainerCheck check;
   check.pod = fields.text("pod");
@@ -85,15 +93,6 @@ ContainerCheck parse_pod_choice(Source& source, Fields& fields, const std::strin
     source.fail("KL107", pointer, "write either \"pod\" or \"selector\"");
   return check;
 }
-
-ContainerCheck parse_container_choice(Source& source, Fields& fields, const std::string& pointer) {
-  ContainerCheck check = parse_pod_choice(source, fields, pointer);
-  if (check.pod.empty() && check.selector.empty()) source.fail("KL107", pointer, "\"pod\" or \"selector\" is missing");
-  check.container = fields.text("container");
-  return check;
-}
-
-}  // namespace
 
 CommandCheck parse_command_check(Source& source, Fields& fields) {
   CommandCheck check;

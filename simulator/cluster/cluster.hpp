@@ -17,6 +17,8 @@ class Cluster {
 
   // A connection to the hub as an administrator.
   virtual http::Transport& admin() = 0;
+  // The scheduler's answer to a GET of scheduler/explain/question.hpp; 503 while it is dead.
+  virtual awaitable<Result<std::string>> ask_scheduler(std::string target) = 0;
 
   virtual awaitable<Result<void>> start_node(std::string name) = 0;
   virtual awaitable<Result<void>> stop_node(std::string name) = 0;

@@ -3,6 +3,7 @@
 
 #include "controller-manager/controller_manager.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/cluster/virtual_cluster.hpp"
@@ -23,7 +24,12 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     scheduler::SchedulerOptions chosen;
     chosen.on_decision = options.on_decision;
     chosen.election = scheduler::default_election();
-    chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
+    if (auto setup = options.components.find(name);
+        setup != options.components.end() && !setup->second.config.empty()) {
+      chosen = scheduler::options_of(scheduler::parse_configuration(setup->second.config).value());
+    }
+    chosen.connect_extender = connect_real_extender;
+    if (chosen.election) chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_scheduler_flags(options.flags_of(name), chosen.election);
     scheduler = std::make_unique<scheduler::Scheduler>(std::move(component_env), hub, std::move(chosen));
     return scheduler->run();

@@ -12,7 +12,8 @@
 
 namespace kubeloop::scheduler {
 class Scheduler;
-}
+struct ExtenderSpec;
+}  // namespace kubeloop::scheduler
 namespace kubeloop::controller_manager {
 class ControllerManager;
 }
@@ -52,5 +53,8 @@ struct ComponentInstance {
   // Where kubelet-sim answers the hub. Only bytes pass, so no stream of a client points into an instance that has died.
   std::unique_ptr<http::WireTransport> kubelet_port;
 };
+
+// A transport from virtual time to a real extender. Both arguments must outlive it.
+std::unique_ptr<http::Transport> connect_real_extender(const Env& env, const scheduler::ExtenderSpec& extender);
 
 }  // namespace kubeloop::simulator

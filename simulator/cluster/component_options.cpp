@@ -9,6 +9,8 @@
 #include "controller-manager/options.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election_plan.hpp"
+#include "scheduler/config/configuration.hpp"
+#include "simulator/scenario/input_files.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -148,6 +150,13 @@ int node_count(const Scenario& scenario) {
   int count = scenario.nodes;
   for (const auto& pool : scenario.node_pools) count += pool.count;
   return count;
+}
+
+Result<std::string> load_scheduler_config(const std::string& path) {
+  auto text = read_input_file(path);
+  if (!text) return text;
+  auto parsed = scheduler::parse_configuration(*text, path);
+  return parsed ? text : failure(parsed.error());
 }
 
 std::set<std::string> known_flags(const std::string& component) {

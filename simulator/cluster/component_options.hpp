@@ -1,6 +1,6 @@
 // Translates the part spec.cluster of a scenario into the options of the components: nodes and images for kubelet-sim,
 // and flags for all of them. Also validates flags. They have the names that the real programs use, so that they mean
-// the same in real and in virtual time. Pure.
+// the same in real and in virtual time.
 #pragma once
 #include <set>
 #include <string>
@@ -26,6 +26,9 @@ bool has_own_machines(const Scenario& scenario);
 
 // The number of all nodes.
 int node_count(const Scenario& scenario);
+
+// The text of a file with a valid KubeSchedulerConfiguration, for ComponentSetup::config. Errors name the file.
+Result<std::string> load_scheduler_config(const std::string& path);
 
 // The names of a component's flags; empty when there is no such component.
 std::set<std::string> known_flags(const std::string& component);

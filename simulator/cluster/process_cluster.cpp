@@ -40,6 +40,10 @@ awaitable<Result<void>> ProcessCluster::call_daemon(std::string daemon, std::str
   co_return Result<void>();
 }
 
+awaitable<Result<std::string>> ProcessCluster::ask_scheduler(std::string target) {
+  return ask_scheduler_of(env_, context_, directory_, http::Request("GET", std::move(target)));
+}
+
 awaitable<Result<void>> ProcessCluster::start_node(std::string name) {
   co_return co_await call_daemon("kubelet-sim", "POST", "/kubeloop/v1/nodes/" + name + "/start", "");
 }

@@ -21,6 +21,7 @@ class ProcessCluster final : public Cluster {
                  std::unique_ptr<http::Transport> admin, bool owns_daemons);
 
   http::Transport& admin() override { return *admin_; }
+  awaitable<Result<std::string>> ask_scheduler(std::string target) override;
   awaitable<Result<void>> start_node(std::string name) override;
   awaitable<Result<void>> stop_node(std::string name) override;
   awaitable<Result<void>> kill_component(std::string name, std::string place) override;

@@ -286,6 +286,16 @@ std::string VirtualCluster::history_hash() const {
   return state_->hub ? history_with(state_->past_history, *state_->hub->flow_log()) : state_->past_history;
 }
 
+awaitable<Result<std::string>> VirtualCluster::ask_scheduler(std::string target) {
+  const auto question = scheduler::Question::in(http::parse_url(target));
+  client::ApiClient client(admin(), {.actor = "kubeloop"});
+  // Not by the scheduler itself, which a fault may kill while it waits for the hub.
+  auto pod = co_await scheduler::fetch_pod(client, question);
+  if (!pod) co_return failure(pod.error());
+  if (!scheduler()) co_return failure(503, "ServiceUnavailable", "the scheduler does not run");
+  co_return scheduler()->explainer().explain(*pod, question);
+}
+
 awaitable<Result<void>> VirtualCluster::start_node(std::string name) {
   auto* kubelets = kubelet_sim();
   if (!kubelets) co_return failure(503, "ServiceUnavailable", "kubelet-sim is dead: it runs no nodes");

@@ -76,6 +76,7 @@ class VirtualCluster final : public Cluster {
   // The number of events that the hubs of this cluster have recorded, and a hash of them: the same seed gives the same.
   std::uint64_t flow_events() const;
   std::string history_hash() const;
+  awaitable<Result<std::string>> ask_scheduler(std::string target) override;
   awaitable<Result<void>> start_node(std::string name) override;
   awaitable<Result<void>> stop_node(std::string name) override;
   awaitable<Result<void>> kill_component(std::string name, std::string place) override;

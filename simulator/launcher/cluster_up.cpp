@@ -27,6 +27,7 @@ constexpr int kInUseCode = 7;  // the exit code of a daemon whose port or data i
 constexpr int kRounds = 3;     // how often `up` starts what has ended in the meantime
 // The reason of an error when it may help to start the daemon again.
 constexpr const char* kEnded = "Ended";
+constexpr const char* kSchedulerFile = "scheduler-config.yaml";
 
 std::string last_line(const std::string& path) {
   auto text = read_file(path);
@@ -107,6 +108,9 @@ std::vector<std::string> component_argv(const ClusterDirectory& directory, const
       add_timing(argv, record, options, timing);
     }
   }
+  if (name == "scheduler" && std::filesystem::exists(directory.file(kSchedulerFile))) {
+    argv.push_back("--config=" + directory.file(kSchedulerFile));
+  }
   if (name == "kubelet-sim") {
     argv.push_back(record.has_machines ? "--config=" + directory.file(kMachinesFile)
                                        : fmt::format("--nodes={}", record.nodes));
@@ -133,6 +137,8 @@ class ClusterStarter {
 
   awaitable<Result<void>> run() {
     if (auto prepared = prepare(); !prepared) co_return prepared;
+    auto configured = co_await configure_scheduler();
+    if (!configured) co_return configured;
     for (int round = 1;; ++round) {
       auto up = co_await start_missing();
       if (up) up = co_await wait_until_serving();
@@ -196,6 +202,18 @@ class ClusterStarter {
     if (record.is_insecure) return {};
     if (is_new_) progress_("Creating certificates");
     return make_credentials(directory_, env_.clock.wall());
+  }
+
+  // Stops a scheduler that runs with another configuration; start_missing() starts it again.
+  awaitable<Result<void>> configure_scheduler() {
+    auto setup = options_.components.find("scheduler");
+    const std::string wanted = setup == options_.components.end() ? "" : setup->second.config;
+    const std::string path = directory_.file(kSchedulerFile);
+    if (wanted.empty() || read_file(path).value_or("") == wanted) co_return Result<void>();
+    ClusterRecord outdated;
+    if (is_daemon_alive(record, "scheduler")) outdated.daemons["scheduler"] = record.daemons["scheduler"];
+    co_await stop_daemons(env_, outdated);
+    co_return write_file(path, wanted, 0600);
   }
 
   awaitable<Result<void>> start_missing() {

@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <vector>
 
-#include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/signing.hpp"
 #include "libs/client/kubeconfig.hpp"
@@ -143,8 +142,27 @@ Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost
 }
 
 std::string node_control_path(const ClusterDirectory& directory, const std::string& node) {
-  const std::string key = kubelet_sim::access_key(directory.file("credentials/kubelet-sim.conf"));
+  const std::string key = client::access_key(directory.file("credentials/kubelet-sim.conf"));
   return "/" + key + "/kubeloop/v1/nodes/" + http::url_encode(node);
+}
+
+awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_context& context,
+                                                const ClusterDirectory& directory, http::Request request) {
+  auto record = directory.read();
+  if (!record) co_return failure(record.error());
+  const Daemon& daemon = record->daemons["scheduler"];
+  if (state_of(daemon.process) != ProcessState::kRunning) {
+    co_return failure(503, "ServiceUnavailable",
+                      "the scheduler does not run, so it gives no pod a node; see `kubeloop status`, and start it with "
+                      "`kubeloop up`");
+  }
+  auto transport = connect_to_daemon(env, context, daemon.port);
+  if (!transport) co_return failure(transport.error());
+  request.headers.add("Authorization", "Bearer " + client::access_key(directory.file("credentials/scheduler.conf")));
+  auto response = co_await (*transport)->send(std::move(request));
+  if (!response) co_return failure(response.error());
+  if (response->code != 200) co_return failure(response->code, "", response->text());
+  co_return response->text();
 }
 
 }  // namespace kubeloop::simulator

@@ -38,4 +38,8 @@ Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost
 // The path at which the cluster's kubelet-sim controls that node, with the key that it wants.
 std::string node_control_path(const ClusterDirectory& directory, const std::string& node);
 
+// Sends a request of scheduler/explain/question.hpp to the cluster's scheduler. 503 when it does not run.
+awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_context& context,
+                                                const ClusterDirectory& directory, http::Request request);
+
 }  // namespace kubeloop::simulator

@@ -49,6 +49,8 @@ std::string step_row(std::size_t number, const std::string& state, const std::st
                      const std::string& took, const std::string& message) {
   std::string mark = state == "passed" ? "ok" : state == "not run" ? "not run" : "failed";
   std::string extra = message.empty() ? "" : fmt::format("<p class=\"why\">{}</p>", escape_markup(message));
+  // The answer to `explain` has tables.
+  if (message.contains('\n')) extra = fmt::format("<pre>{}</pre>", escape_markup(message));
   return fmt::format(
       "<tr data-step=\"{0}\" data-state=\"{1}\"><td class=\"number\">{0}</td><td class=\"mark\"><span>{1}</span></td>"
       "<td class=\"what\">{2}{3}</td><td class=\"number line\">{4}</td><td class=\"number\">{5}</td></tr>\n",

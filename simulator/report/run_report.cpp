@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -87,7 +88,7 @@ std::string steps_text(const RunReport& report) {
     double took = static_cast<double>((step.ended - step.started).count()) / 1e9;
     out += fmt::format("  {} {:<6} {} ({:.3f}s)\n", is_passed ? "ok  " : "FAIL", fmt::format("l.{}", step.line),
                        step.text, took);
-    if (!is_passed) out += fmt::format("       {}\n", step.message);
+    if (!step.message.empty()) out += fmt::format("       {}\n", fmt::join(split(step.message, '\n'), "\n       "));
   }
   for (const auto& check : report.checks) out += "  " + to_line(check) + "\n";
   if (!report.checks.empty()) out += "  " + summary(report.checks) + "\n";

@@ -166,6 +166,16 @@ class Runner {
     co_return Outcome();
   }
 
+  awaitable<Outcome> run(const ExplainStep& step) {
+    auto answer = co_await cluster_.ask_scheduler(step.target);
+    if (!answer) co_return Outcome(Verdict::kError, answer.error().message);
+    if (answer->ends_with('\n')) answer->pop_back();
+    // A scheduler that a fault has restarted has forgotten its decisions.
+    std::string problem = wait_policy_.is_lenient ? "" : check_text(step.expected, *answer, "the explanation");
+    if (problem.empty()) co_return Outcome(Verdict::kPassed, *answer);
+    co_return Outcome(Verdict::kAssertion, problem + "\n" + *answer);
+  }
+
   awaitable<Outcome> run(const DeleteStep& step) {
     if (step.is_bulk) {
       auto gone = co_await background_.remove(step);
@@ -301,6 +311,7 @@ awaitable<Outcome> run_step(Runner& runner, const Step& step, std::size_t number
   if (auto* create = std::get_if<CreateStep>(&step.action)) co_return co_await runner.run(*create);
   if (auto* load = std::get_if<LoadStep>(&step.action)) co_return co_await runner.run(*load);
   if (auto* exec = std::get_if<ExecStep>(&step.action)) co_return co_await runner.run(*exec);
+  if (auto* explain = std::get_if<ExplainStep>(&step.action)) co_return co_await runner.run(*explain);
   if (auto* fault = std::get_if<FaultStep>(&step.action)) co_return co_await runner.run(*fault);
   if (auto* heal = std::get_if<HealStep>(&step.action)) co_return co_await runner.run(*heal);
   co_return co_await runner.run(std::get<BarrierStep>(step.action));

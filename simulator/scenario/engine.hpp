@@ -34,7 +34,7 @@ struct StepOutcome {
   std::string text;  // Step::text
   int line = 0;
   Verdict verdict = Verdict::kPassed;
-  std::string message;  // why the step failed
+  std::string message;  // why the step failed, or the answer to `explain`
   WallTime started{}, ended{};
 };
 

@@ -46,6 +46,7 @@ Step parse_never(Source& source, const nlohmann::json& value, const std::string&
 Step parse_eventually(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_exec(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_exec_in_step(Source& source, const nlohmann::json& value, const std::string& pointer);
+Step parse_explain(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_sustained(Source& source, const nlohmann::json& value, const std::string& pointer);
 
 // parse_bulk_steps.cpp: steps that create many objects, and the templates for them.

@@ -1,6 +1,7 @@
 // Parses the steps that check the cluster: wait, assert, always, never, eventually, sustained, exec, exec-in.
 #include "simulator/scenario/parse.hpp"
 
+#include "scheduler/explain/question.hpp"
 #include "simulator/checks/parse_check.hpp"
 
 namespace kubeloop::simulator {
@@ -97,6 +98,22 @@ Step parse_exec(Source& source, const json& value, const std::string& pointer) {
   step.text = "run " + describe(exec) + ", within " + format_duration(exec.within);
   step.time = StepTime::kReal;
   step.action = std::move(exec);
+  return step;
+}
+
+Step parse_explain(Source& source, const json& value, const std::string& pointer) {
+  Fields fields(source, value, pointer, "an explain step");
+  const auto chosen = parse_pod_choice(source, fields, pointer);
+  if (chosen.pod.empty() && chosen.selector.empty())
+    source.fail("KL107", pointer, "\"pod\" or \"selector\" is missing");
+  scheduler::Question question{
+      chosen.namespace_,         chosen.pod, chosen.selector, fields.text("node"), fields.boolean("allFilters"),
+      fields.boolean("wouldFit")};
+  if (fields.has("output")) question.output = fields.one_of("output", {"table", "json", "yaml"});
+  Step step;
+  step.text = chosen.pod.empty() ? "explain a pod with " + chosen.selector : "explain pod " + chosen.pod;
+  step.action = ExplainStep{question.target(scheduler::kExplainPath), parse_text_check(source, fields)};
+  fields.finish();
   return step;
 }
 

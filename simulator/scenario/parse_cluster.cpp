@@ -3,7 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <filesystem>
+
 #include "kubelet-sim/runtime/behaviour.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "scheduler/config/configuration.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
 
@@ -67,6 +71,18 @@ void parse_flags(Source& source, const json& flags, const std::string& pointer, 
   if (!problem.empty()) source.fail(pointer, problem);
 }
 
+// A KubeSchedulerConfiguration, or the name of its file relative to the scenario.
+std::string parse_scheduler_config(Source& source, const json& value, const std::string& pointer) {
+  Result<std::string> text = api::json_text(value);
+  if (value.is_string()) {
+    text = load_scheduler_config(std::filesystem::path(source.path).parent_path() / value.get<std::string>());
+  } else if (auto parsed = scheduler::parse_configuration(*text); !parsed) {
+    text = failure(parsed.error());
+  }
+  if (!text) source.fail(pointer, text.error().message);
+  return text.value_or("");
+}
+
 // "off", which YAML reads as false, or {start: false, flags: {...}}.
 void parse_component_setup(Source& source, const json& value, const std::string& pointer, const std::string& component,
                            Scenario& scenario) {
@@ -78,6 +94,11 @@ void parse_component_setup(Source& source, const json& value, const std::string&
     if (fields.has("start")) setup.is_off = !fields.boolean("start");
     if (const json* flags = fields.get("flags")) {
       parse_flags(source, *flags, fields.pointer("flags"), component, setup);
+    }
+    if (const json* config = fields.get("config"); config && component == "scheduler") {
+      setup.config = parse_scheduler_config(source, *config, fields.pointer("config"));
+    } else if (config) {
+      source.fail_key(fields.pointer("config"), "only the scheduler has a \"config\"");
     }
     fields.finish();
   } else {

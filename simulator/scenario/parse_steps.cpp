@@ -335,14 +335,18 @@ void restrict_time(Source& source, const std::string& pointer, const std::string
 using StepParser = Step (*)(Source&, const json&, const std::string&);
 const std::map<std::string, StepParser>& step_parsers() {
   static const std::map<std::string, StepParser> kParsers = {
-      {"apply", parse_apply},         {"wait", parse_wait},           {"assert", parse_assert},
-      {"node", parse_node},           {"component", parse_component}, {"sleep", parse_sleep},
-      {"delete", parse_delete},       {"barrier", parse_barrier},     {"patch", parse_patch},
-      {"scale", parse_scale},         {"undo", parse_undo},           {"drain", parse_drain},
-      {"create", parse_create},       {"load", parse_load},           {"exec", parse_exec},
-      {"always", parse_always},       {"never", parse_never},         {"eventually", parse_eventually},
-      {"sustained", parse_sustained}, {"fault", parse_fault_step},    {"heal", parse_heal_step},
-      {"exec-in", parse_exec_in_step}};
+      {"apply", parse_apply},         {"wait", parse_wait},
+      {"assert", parse_assert},       {"node", parse_node},
+      {"component", parse_component}, {"sleep", parse_sleep},
+      {"delete", parse_delete},       {"barrier", parse_barrier},
+      {"patch", parse_patch},         {"scale", parse_scale},
+      {"undo", parse_undo},           {"drain", parse_drain},
+      {"create", parse_create},       {"load", parse_load},
+      {"exec", parse_exec},           {"always", parse_always},
+      {"never", parse_never},         {"eventually", parse_eventually},
+      {"sustained", parse_sustained}, {"fault", parse_fault_step},
+      {"heal", parse_heal_step},      {"exec-in", parse_exec_in_step},
+      {"explain", parse_explain}};
   return kParsers;
 }
 

@@ -192,6 +192,12 @@ json self_contained(const json& document, const Scenario& scenario, const Virtua
     const auto* apply = std::get_if<ApplyStep>(&scenario.steps[i].action);
     if (apply) spec["steps"][i]["apply"] = {{"inline", apply->objects}};
   }
+  if (auto setup = scenario.components.find("scheduler");
+      setup != scenario.components.end() && !setup->second.config.empty()) {
+    json& given = spec["cluster"]["components"]["scheduler"];
+    if (!given.is_object()) given = {{"start", !setup->second.is_off}};
+    given["config"] = api::parse_yaml(setup->second.config, "")->front().value;
+  }
   return out;
 }
 

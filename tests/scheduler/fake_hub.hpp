@@ -73,6 +73,10 @@ class FakeHub {
     if (request.method == "GET") {
       bool is_watch = request.target.find("watch=true") != std::string::npos;
       if (is_watch) co_return watch(parts.back(), request.target);
+      const auto& kind = objects_[parts[parts.size() - 2]];
+      for (const auto& key : {parts.back(), "default/" + parts.back()}) {
+        if (kind.contains(key)) co_return answer(200, kind.at(key));
+      }
       co_return list(parts.back());
     }
     bool is_binding = path.ends_with("/binding");

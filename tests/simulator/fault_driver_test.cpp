@@ -17,6 +17,7 @@ class RecordingCluster final : public Cluster {
   explicit RecordingCluster(const SimLoop& loop) : loop_(loop) {}
 
   http::Transport& admin() override { throw std::logic_error("the test sends no requests to the hub"); }
+  awaitable<Result<std::string>> ask_scheduler(std::string target) override { co_return ""; }
   awaitable<Result<void>> start_node(std::string) override { return refuse(); }
   awaitable<Result<void>> stop_node(std::string) override { return refuse(); }
   awaitable<Result<void>> kill_component(std::string, std::string) override { return refuse(); }

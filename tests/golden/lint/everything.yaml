@@ -22,7 +22,7 @@ spec:
       labels: {disk: ssd}
       taints: [{key: only, value: big, effect: NoSchedule}]
     components:
-      scheduler: {start: false, flags: {leader-elect: false}}
+      scheduler: {start: false, flags: {leader-elect: false}, config: {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}}
       kubelet-sim: {flags: {node-lease-renew-interval: 10s}}
       controller-manager: {flags: {node-monitor-period: 5s}}
       apiserver: {flags: {event-ttl: 1h}}
@@ -95,6 +95,8 @@ spec:
   - sustained: {object: deployment/default/web, condition: Available, for: 5s, within: 1m}
   - sustained: {reachable: {service: web}, for: 5s, within: 1m}
   - exec-in: {pod: small-1, namespace: default, container: main, command: [cat], stdin: a, within: 5s, exitCode: 0, stdout: {equals: a}, stderr: {lacks: b}}
+  - explain: {pod: small-1, namespace: default, node: node-1, allFilters: true, wouldFit: true, output: json}
+  - explain: {selector: app=web, contains: a, lacks: b, equals: a, matches: a}
   - wait: {exec-in: {selector: app=web, command: ["true"]}, within: 1m}
   - wait: {logs: {selector: app=web, container: main, previous: false, tail: 5, contains: a, lacks: [b], equals: a, matches: a}, within: 1m}
   - always: {reaches: {pod: small-1, to: "web:80", blocked: true, reason: NetworkPolicy}}

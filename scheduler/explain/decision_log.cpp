@@ -1,0 +1,67 @@
+// Copies from a verdict what must outlive its snapshot, and keeps these records within their limits.
+#include "scheduler/explain/decision_log.hpp"
+
+namespace kubeloop::scheduler {
+
+RefusedNode::RefusedNode(const NodeInfo& info, PluginStatus refusal, const PodInfo& pod, const Snapshot& snapshot)
+    : node(info.node), status(std::move(refusal)), free(info.allocatable) {
+  free.subtract(info.requested);
+  const auto* nominated = snapshot.nominator ? snapshot.nominator->pods_of(info.name) : nullptr;
+  if (nominated == nullptr) return;
+  for (const auto& other : *nominated) {
+    if (other->priority < pod.priority || other->uid() == pod.uid()) continue;
+    free.subtract(other->requests.real);
+    nominee = other;
+  }
+}
+
+DecisionRecord::DecisionRecord(const PodInfo& pod, Verdict& verdict, const Snapshot& snapshot)
+    : outcome(verdict.outcome),
+      node(verdict.node),
+      message(verdict.message),
+      went_to_nominated_node(!node.empty() && node == pod.pod->status.nominatedNodeName),
+      requests(pod.requests.real),
+      node_count(verdict.node_count),
+      feasible_count(verdict.feasible_count),
+      other_nodes(verdict.diagnosis.absent_nodes) {
+  refused.reserve(verdict.diagnosis.nodes.size());
+  for (const auto& one : verdict.diagnosis.nodes) refused.emplace_back(*one.node, one.status, pod, snapshot);
+  if (outcome == Verdict::Outcome::kScheduled) scores = std::move(verdict.scores);  // an error leaves half a table
+  scored.reserve(scores.nodes.size());
+  for (auto& one : scores.nodes) scored.push_back(std::exchange(one, nullptr)->name);
+  if (const auto* chosen = verdict.preemption.chosen()) {
+    eviction = Eviction{0, chosen->node->name, {}, chosen->budget_violations, verdict.preemption.candidates.size()};
+    for (const auto& victim : chosen->victims) eviction->victims.emplace_back(victim->key, victim->priority);
+  }
+}
+
+void DecisionLog::add(const std::string& uid, DecisionRecord record) {
+  if (record.eviction) record.eviction->attempt = record.attempt;
+  if (const auto earlier = by_uid_.find(uid); earlier != by_uid_.end()) {
+    if (!record.eviction) record.eviction = std::move(earlier->second->second.eviction);
+    erase(earlier->second);
+  }
+  node_count_ += record.refused.size() + record.scored.size();
+  by_uid_[uid] = records_.emplace(records_.end(), uid, std::move(record));
+  while (records_.size() > kMaxKeptDecisions || node_count_ > kMaxKeptNodes) erase(records_.begin());
+}
+
+void DecisionLog::note_failure(const std::string& uid, const std::string& message) {
+  const auto found = by_uid_.find(uid);
+  if (found == by_uid_.end() || found->second->second.outcome != Verdict::Outcome::kScheduled) return;
+  found->second->second.outcome = Verdict::Outcome::kError;
+  found->second->second.message = message;
+}
+
+const DecisionRecord* DecisionLog::find(const std::string& uid) const {
+  const auto found = by_uid_.find(uid);
+  return found == by_uid_.end() ? nullptr : &found->second->second;
+}
+
+void DecisionLog::erase(Records::iterator record) {
+  node_count_ -= record->second.refused.size() + record->second.scored.size();
+  by_uid_.erase(record->first);
+  records_.erase(record);
+}
+
+}  // namespace kubeloop::scheduler

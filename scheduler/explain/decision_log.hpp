@@ -1,0 +1,74 @@
+// The last decision about each pod, kept in the scheduler's memory for `kubeloop explain`. A record holds numbers and
+// shared data only; words are made when somebody asks. When a limit is reached, the oldest records go.
+#pragma once
+#include <list>
+#include <unordered_map>
+
+#include "libs/base/time.hpp"
+#include "scheduler/schedule_pod.hpp"
+
+namespace kubeloop::scheduler {
+
+inline constexpr std::size_t kMaxKeptDecisions = 5'000;
+inline constexpr std::size_t kMaxKeptNodes = 250'000;  // refused or scored, in all records; about 140 bytes each
+
+// A node as it was when a filter refused it.
+struct RefusedNode {
+  RefusedNode(const NodeInfo& info, PluginStatus refusal, const PodInfo& pod, const Snapshot& snapshot);
+
+  std::shared_ptr<const api::Node> node;
+  PluginStatus status;
+  ResourceAmounts free;  // without the room that is kept for nominated pods
+  PodInfoPtr nominee;    // one of these, or null
+};
+
+struct DecisionRecord {
+  DecisionRecord() = default;
+  // Moves the scores out of the verdict.
+  DecisionRecord(const PodInfo& pod, Verdict& verdict, const Snapshot& snapshot);
+
+  int attempt = 0;
+  WallTime time{};
+  std::string woken_by;
+
+  Verdict::Outcome outcome = Verdict::Outcome::kUnschedulable;
+  std::string node, message;
+  bool went_to_nominated_node = false;
+  ResourceAmounts requests;
+  std::size_t node_count = 0, feasible_count = 0;
+  std::vector<RefusedNode> refused;
+  PluginStatus other_nodes;         // why a PreFilter has ruled out the rest, if it has
+  ScoreTable scores;                // its `nodes` are null
+  std::vector<std::string> scored;  // their names
+
+  // Of the last attempt that has preempted.
+  struct Eviction {
+    int attempt = 0;
+    std::string node;
+    std::vector<std::pair<std::string, std::int64_t>> victims;  // with their priorities
+    std::int64_t budget_violations = 0;
+    std::size_t candidates = 0;
+  };
+  std::optional<Eviction> eviction;
+};
+
+class DecisionLog {
+ public:
+  // Replaces the pod's record.
+  void add(const std::string& uid, DecisionRecord record);
+  // The pod did not get to the node that was chosen.
+  void note_failure(const std::string& uid, const std::string& message);
+  // Null if there is none. Valid until the next add().
+  const DecisionRecord* find(const std::string& uid) const;
+
+ private:
+  using Records = std::list<std::pair<std::string, DecisionRecord>>;
+
+  void erase(Records::iterator record);
+
+  Records records_;  // the oldest first
+  std::unordered_map<std::string, Records::iterator> by_uid_;
+  std::size_t node_count_ = 0;
+};
+
+}  // namespace kubeloop::scheduler

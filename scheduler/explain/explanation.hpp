@@ -1,0 +1,40 @@
+// The parts of an explanation. An explanation is a JSON document (docs/scheduler.md lists its members), and its text
+// is made from that document alone. All functions are pure. For use inside this folder; others use explainer.hpp.
+#pragma once
+#include <nlohmann/json.hpp>
+
+#include "scheduler/cache.hpp"
+#include "scheduler/explain/decision_log.hpp"
+
+namespace kubeloop::scheduler {
+
+// causes.cpp: the refused nodes in groups with the same cause, the largest first:
+// [{"plugin", "reason", "detail", "remedy", "count", "nodes"}]. A node with several reasons is in several groups.
+// `now` is null for a past decision, whose details must not be taken from the present cluster.
+nlohmann::json group_refusals(const PodInfo& pod, const DecisionRecord& decision, const Snapshot* now);
+
+// scores.cpp: adds "scores", "equals", "margin" and "why" for a decision that has chosen a node. With `only`, that
+// node alone is compared with the winner.
+void add_choice(nlohmann::json& document, const DecisionRecord& decision, const std::string& only);
+
+// would_fit.cpp: the smallest changes of each kind that alone let the pod pass all filters, on any node or on `only`:
+// [{"change", "nodes"}]. Each is tried on `trial`, a copy of the cache.
+nlohmann::json find_single_changes(const Profile& profile, Cache& trial, const Nominator& nominator, const PodInfo& pod,
+                                   const std::string& only);
+
+// text.cpp: the document of `explain` or `capacity` as "json", "yaml", or else for people.
+std::string render_explanation(const nlohmann::json& document, std::string_view output);
+// "1.5" for 1500 of cpu, "2.25Gi" for memory.
+std::string amount_text(std::string_view resource, std::int64_t amount);
+// "dedicated=gpu:NoSchedule"
+std::string taint_text(const api::Taint& taint);
+// "zone In (a, b) and ssd Exists"; terms are joined by ", or ".
+std::string terms_text(const std::vector<api::NodeSelectorTerm>& terms);
+// "app=db in the same kubernetes.io/hostname"
+std::string term_text(const api::PodAffinityTerm& term);
+// "a, b, c and 12 more"
+std::string some_of(const std::vector<std::string>& names);
+// "1 node", "2 nodes"
+std::string counted(std::size_t count, std::string_view noun);
+
+}  // namespace kubeloop::scheduler

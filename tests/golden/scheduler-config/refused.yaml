@@ -1,0 +1,45 @@
+# Configurations that the scheduler refuses, and a part of the line that it says. The test adds apiVersion and kind.
+# `plugin` with `args` is short for one profile with this pluginConfig, `plugins` for one profile with these.
+- {config: {kind: Policy}, says: 'no kind "Policy" is registered for version "kubescheduler.config.k8s.io/v1"'}
+- {config: {apiVersion: kubescheduler.config.k8s.io/v1beta3}, says: 'is registered for version "kubescheduler.config.k8s.io/v1beta3"'}
+- {config: {kind: null}, says: "Object 'Kind' is missing"}
+- {config: {profile: []}, says: 'strict decoding error: unknown field "profile"'}
+- {config: {profiles: {}}, says: cannot unmarshal object into Go struct field KubeSchedulerConfiguration.profiles}
+- {config: {parallelism: 0}, says: "parallelism: Invalid value: 0: should be an integer value greater than zero"}
+- {config: {percentageOfNodesToScore: 101}, says: "percentageOfNodesToScore: Invalid value: 101: not in valid range [0-100]"}
+- {config: {podInitialBackoffSeconds: 0}, says: "podInitialBackoffSeconds: Invalid value: 0: must be greater than 0"}
+- {config: {podInitialBackoffSeconds: 11}, says: "podMaxBackoffSeconds: Invalid value: 10: must be greater than or equal to PodInitialBackoffSeconds"}
+- {config: {podMaxBackoffSeconds: 9000000000000000000}, says: must not be more than a year}
+- {config: {leaderElection: {resourceLock: endpoints}}, says: resourceLock value must be "leases"}
+- {config: {leaderElection: {leaseDuration: 1s}}, says: "leaderElection: "}
+- {config: {profiles: [{schedulerName: a}, {schedulerName: a}]}, says: "profiles[1].schedulerName: Duplicate value"}
+- {config: {profiles: [{schedulerName: a}, null]}, says: "profiles[1].schedulerName: Required value"}
+- {config: {profiles: [{pluginConfig: [{name: NodeAffinity}, {name: NodeAffinity}]}]}, says: 'profiles[0].pluginConfig[1]: Duplicate value: "NodeAffinity"'}
+- {plugins: {scoring: {}}, says: 'unknown field "profiles[0].plugins.scoring"'}
+- {plugins: {score: {enabled: [{name: Luck}]}}, says: 'initializing profiles: creating profile for scheduler name default-scheduler: ScorePlugin "Luck" does not exist'}
+- {plugins: {score: {disabled: [{name: ImageLocalty}]}}, says: 'score.disabled[0].name: Unsupported value: "ImageLocalty"'}
+- {plugins: {score: {enabled: [{name: NodePorts}]}}, says: plugin "NodePorts" does not extend ScorePlugin plugin}
+- {plugins: {score: {enabled: [{name: ImageLocality, weight: -1}]}}, says: "enabled[0].weight: Invalid value: -1"}
+- {plugins: {score: {enabled: [{name: ImageLocality, weight: heavy}]}}, says: cannot unmarshal string}
+- {plugins: {score: {enabled: [{name: ImageLocality, weight: 3000000000}]}}, says: of type int32}
+- {plugins: {bind: {disabled: [{name: "*"}]}}, says: at least one bind plugin is needed}
+- {plugin: Luck, args: {}, says: 'pluginConfig[0].name: Unsupported value: "Luck"'}
+- {plugin: NodeResourcesFit, args: {strategy: x}, says: 'decoding args for plugin NodeResourcesFit: strict decoding error: unknown field "strategy"'}
+- {plugin: NodeResourcesFit, args: {kind: NodeAffinityArgs}, says: were not of type NodeResourcesFitArgs}
+- {plugin: NodeResourcesFit, args: {scoringStrategy: {type: Most}}, says: 'args.scoringStrategy.type: Unsupported value: "Most"'}
+- {plugin: NodeResourcesFit, args: {scoringStrategy: {type: RequestedToCapacityRatio}}, says: "requestedToCapacityRatio: Required value"}
+- {plugin: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated, resources: [{name: cpu, weight: 101}]}}, says: "resource weight of cpu not in valid range (0, 100]"}
+- {plugin: NodeResourcesFit, args: {scoringStrategy: {type: RequestedToCapacityRatio, requestedToCapacityRatio: {shape: [{score: 1}, {score: 2}]}}}, says: sorted in increasing order}
+- {plugin: NodeResourcesFit, args: {ignoredResourceGroups: [a/b]}, says: "resource group name can't contain '/'"}
+- {plugin: NodeResourcesBalancedAllocation, args: {resources: [{name: cpu, weight: 2}]}, says: "Invalid value: 2: must be 1"}
+- {plugin: InterPodAffinity, args: {hardPodAffinityWeight: 101}, says: "not in valid range [0, 100]"}
+- {plugin: DefaultPreemption, args: {minCandidateNodesPercentage: 0, minCandidateNodesAbsolute: 0}, says: cannot be zero at the same time}
+- {plugin: PodTopologySpread, args: {defaultConstraints: [{maxSkew: 1, topologyKey: a, whenUnsatisfiable: DoNotSchedule}]}, says: when .defaultConstraints are not empty}
+- {plugin: PodTopologySpread, args: {defaultingType: List, defaultConstraints: [{}]}, says: "maxSkew: Invalid value: 0: not in valid range (0, inf)"}
+- {plugin: NodeAffinity, args: {addedAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: a, operator: Is}]}]}}}, says: not a valid selector operator}
+- {plugin: VolumeBinding, args: {bindTimeoutSeconds: -1}, says: should not be a negative value}
+- {config: {extenders: [{urlPrefix: "localhost:80"}]}, says: "extenders[0].urlPrefix: Invalid value"}
+- {config: {extenders: [{urlPrefix: "http://a", httpTimeout: soon}]}, says: soon}
+- {config: {extenders: [{urlPrefix: "http://a", prioritizeVerb: p}]}, says: "extenders[0].weight: Invalid value: 0: must have a positive weight applied to it"}
+- {config: {extenders: [{urlPrefix: "http://a", bindVerb: b}, {urlPrefix: "http://b", bindVerb: b}]}, says: only one extender can implement bind}
+- {config: {extenders: [{urlPrefix: "http://a", managedResources: [{name: cpu}]}]}, says: is an invalid extended resource name}
