@@ -13,8 +13,8 @@ PlanController::PlanController(ControllerContext context, Setup setup)
     : context_(std::move(context)),
       informers_(context_.informers),
       queue_(context_.env.child("queue"), setup.retry),
-      setup_(setup),
-      events_(context_.env.child("events"), context_.tasks, context_.client, setup.event_source, "") {
+      events_(context_.env.child("events"), context_.tasks, context_.client, setup.event_source, ""),
+      setup_(setup) {
   if (!setup.is_add_on) return;
   informers_.nodes.add_handler([this](const auto&, const auto& after, std::uint64_t) {
     if (after && has_kubelet(*after)) kubelet_seen_.notify();

@@ -68,13 +68,13 @@ class PlanController : public Controller, private client::Reconciler {
   ControllerContext context_;
   Informers& informers_;
   client::WorkQueue queue_;
+  client::EventRecorder events_;
 
  private:
   awaitable<Result<client::ReconcileResult>> reconcile(std::string key, client::Cause cause) final;
   void record(const std::string& key, const std::vector<Effects::Event>& events, client::Cause cause);
 
   Setup setup_;
-  client::EventRecorder events_;
   std::vector<std::function<awaitable<void>()>> prerequisites_;
   Signal kubelet_seen_;
   std::map<std::string, std::string> last_events_;  // by key, as one text

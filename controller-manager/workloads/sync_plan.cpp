@@ -48,9 +48,4 @@ bool check_available(const api::Pod& pod, std::int64_t min_ready_seconds, WallTi
   return missing <= 0s;
 }
 
-std::string_view value_or_empty(const api::StringMap& values, const std::string& key) {
-  auto it = values.find(key);
-  return it == values.end() ? std::string_view() : it->second;
-}
-
 }  // namespace kubeloop::controller_manager

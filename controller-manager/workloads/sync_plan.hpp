@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "controller-manager/effects.hpp"
 #include "controller-manager/owned_pods.hpp"
 #include "libs/api/views/apps.hpp"
 
@@ -58,8 +59,5 @@ nlohmann::json object_from_template(const api::Resource& kind, const std::string
 
 // Whether the pod has been ready for long enough. If only time is missing, asks `plan` for a sync at that time.
 bool check_available(const api::Pod& pod, std::int64_t min_ready_seconds, WallTime now, SyncPlan& plan);
-
-// The label or annotation; "" if it is absent.
-std::string_view value_or_empty(const api::StringMap& values, const std::string& key);
 
 }  // namespace kubeloop::controller_manager

@@ -16,24 +16,10 @@ constexpr Duration kWaitForOwnWrites = 1s;
 
 }  // namespace
 
-WorkloadController::WorkloadController(ControllerContext context, std::string name, api::Resource kind, int workers)
-    : context_(std::move(context)),
-      name_(std::move(name)),
-      kind_(kind),
-      workers_(workers),
-      events_(context_.env.child("events"), context_.tasks, context_.client, name_ + "-controller", ""),
-      queue_(context_.env.child("queue")) {}
-
-awaitable<void> WorkloadController::run() {
-  for (const auto& source : sources_) co_await source.second.wait_until_synced();
-  for (int i = 1; i < workers_; ++i) context_.tasks.spawn(name_, client::run_reconciler(context_.env, queue_, *this));
-  co_await client::run_reconciler(context_.env, queue_, *this);
-}
-
 void WorkloadController::enqueue(const std::string& key, client::Cause cause) {
   auto it = workloads_.find(key);
   if (it == workloads_.end()) return;
-  queue_.add_after(key, context_.informers.owned_pods.counts(it->second->metadata.uid).all * kBatchTimePerPod, cause);
+  queue_.add_after(key, informers_.owned_pods.counts(it->second->metadata.uid).all * kBatchTimePerPod, cause);
 }
 
 void WorkloadController::on_workload_change(const std::string& key, const api::ObjectMeta* workload,
@@ -62,17 +48,17 @@ void WorkloadController::on_object_change(const api::ObjectMeta* before, const a
   for (const auto& [key, workload] : in_namespace(workloads_, object.namespace_)) enqueue(key, cause);
 }
 
-awaitable<Result<client::ReconcileResult>> WorkloadController::reconcile(std::string key, client::Cause cause) {
-  client::ReconcileResult result;
+awaitable<Result<Effects>> WorkloadController::ask_and_plan(std::string key, client::Cause cause) {
+  Effects result;
   if (!workloads_.contains(key)) co_return result;
   Sync sync{workloads_[key], cause, std::nullopt};
   for (const auto& [plural, revision] : sync.workload->written) {
-    if (sources_.at(plural).revision() < revision) result.requeue_after = kWaitForOwnWrites;
+    if (seen_revisions_.at(plural)() < revision) result.again_after = kWaitForOwnWrites;
   }
-  if (result.requeue_after) co_return result;
+  if (result.again_after) co_return result;
 
-  SyncPlan planned = plan(key);
-  if (!planned.writes.empty()) result.requeue_after = kWaitForOwnWrites;
+  SyncPlan planned = plan_sync(key);
+  if (!planned.writes.empty()) result.again_after = kWaitForOwnWrites;
   if (planned.requeue_after) queue_.add_after(key, *planned.requeue_after, client::Cause());
   if (planned.adopts) {
     auto allowed = co_await check_may_adopt(context_.client, kind_, sync.workload->metadata, cause);
@@ -83,7 +69,7 @@ awaitable<Result<client::ReconcileResult>> WorkloadController::reconcile(std::st
   for (std::int64_t size : slow_start_batches(std::ssize(planned.writes))) {
     std::vector<awaitable<void>> batch;
     while (std::ssize(batch) < size) batch.push_back(send(std::move(*next++), &sync));
-    co_await run_all(context_.env, name_, std::move(batch));
+    co_await run_all(context_.env, "workload write", std::move(batch));
     if (sync.error) break;
   }
   if (!planned.status.is_null()) {
@@ -92,12 +78,12 @@ awaitable<Result<client::ReconcileResult>> WorkloadController::reconcile(std::st
   }
   if (!sync.error) co_return result;
   // The workload is deleted together with its namespace.
-  if (is_namespace_terminating(*sync.error)) co_return client::ReconcileResult();
+  if (is_namespace_terminating(*sync.error)) co_return Effects();
   co_return failure(std::move(*sync.error));
 }
 
-awaitable<void> WorkloadController::send(WriteSequence writes, Sync* sync) {
-  for (auto& write : writes) {
+awaitable<void> WorkloadController::send(WriteSequence sequence, Sync* sync) {
+  for (auto& write : sequence) {
     auto answer = co_await request(write, *sync);
     if (answer) {
       note_success(write, *answer, *sync);

@@ -92,7 +92,7 @@ struct CronJobPlanner {
   // Times in a status are in UTC, so they can be compared as text.
   void note_job(const api::Job& job) {
     const auto& metadata = job.metadata;
-    auto time = api::parse_time(value_or_empty(metadata.annotations, kScheduledAt));
+    auto time = api::parse_time(entry_of(metadata.annotations, kScheduledAt));
     bool is_latest = time && metadata.name == job_name(*time) && api::format_time(*time) >= status.lastScheduleTime;
     if (is_latest) status.lastScheduleTime = api::format_time(*time);
     status.lastSuccessfulTime = std::max(status.lastSuccessfulTime, job.status.completionTime);

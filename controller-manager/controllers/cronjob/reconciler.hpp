@@ -12,18 +12,18 @@ SyncPlan plan_cron_job(const api::CronJob& cron_job, const OwnedIndex<api::Job>:
 class CronJobs final : public WorkloadController {
  public:
   explicit CronJobs(const ControllerContext& context)
-      : WorkloadController(context, "cronjob", api::kCronJobs, context.options.concurrent_cron_job_syncs) {
-    auto& informers = context.informers;
-    manages(informers.cron_jobs);
-    owns(informers.jobs, api::kJobs);
-    informers.jobs.add_handler(
+      : WorkloadController(context, {"cronjob", "cronjob-controller", context.options.concurrent_cron_job_syncs},
+                           api::kCronJobs) {
+    manages(informers_.cron_jobs);
+    owns(informers_.jobs, api::kJobs);
+    informers_.jobs.add_handler(
         [this](const auto& before, const auto& after, std::uint64_t) { jobs_.apply(before, after); });
   }
 
  private:
-  SyncPlan plan(const std::string& key) override {
-    auto cron_job = context_.informers.cron_jobs.find(key);
-    return plan_cron_job(*cron_job, jobs_.of(cron_job->metadata.uid), context_.env.clock.wall());
+  SyncPlan plan_sync(const std::string& key) override {
+    auto cron_job = informers_.cron_jobs.find(key);
+    return plan_cron_job(*cron_job, jobs_.of(cron_job->metadata.uid), wall());
   }
 
   OwnedIndex<api::Job> jobs_;

@@ -31,7 +31,7 @@ DaemonPod::DaemonPod(const api::DaemonSet& set, std::string_view hash)
     : document_(owned_pod(api::parse_document(set.spec.template_.text), api::kDaemonSets, set.metadata)) {
   json &labels = document_["metadata"]["labels"], &tolerations = document_["spec"]["tolerations"];
   labels[kRevisionLabel] = hash;
-  auto generation = value_or_empty(set.metadata.annotations, "deprecated.daemonset.template.generation");
+  auto generation = entry_of(set.metadata.annotations, "deprecated.daemonset.template.generation");
   if (!generation.empty()) labels[kTemplateGenerationLabel] = generation;
   for (const char* trouble : {"not-ready", "unreachable"}) tolerate_always(tolerations, trouble, "NoExecute");
   for (const char* trouble : {"disk-pressure", "memory-pressure", "pid-pressure", "unschedulable"}) {
@@ -64,7 +64,7 @@ WorkloadWrite DaemonPod::create_on(const std::string& node) const {
 bool DaemonPod::is_same_version(const api::Pod& pod) const {
   auto has_same = [&](const std::string& label) {
     auto wanted = view_.metadata.labels.find(label);
-    return wanted != view_.metadata.labels.end() && wanted->second == value_or_empty(pod.metadata.labels, label);
+    return wanted != view_.metadata.labels.end() && wanted->second == entry_of(pod.metadata.labels, label);
   };
   return has_same(kRevisionLabel) || has_same(kTemplateGenerationLabel);
 }

@@ -137,14 +137,14 @@ struct DaemonSetPlanner {
     }
   }
 
-  void shorten_history(const RevisionOwner& owner, std::string_view hash, const OwnedPods::Pods& pods) {
+  void shorten_history(const RevisionOwner& owner, const std::string& hash, const OwnedPods::Pods& pods) {
     std::int64_t too_many = std::ssize(owner.history()) - 1 - set.spec.revisionHistoryLimit;
     if (too_many <= 0) return;
-    std::set<std::string_view> used = {hash};
-    for (const auto& [key, pod] : pods) used.insert(value_or_empty(pod->metadata.labels, kRevisionLabel));
+    std::set<std::string> used = {hash};
+    for (const auto& [key, pod] : pods) used.insert(entry_of(pod->metadata.labels, kRevisionLabel));
     for (const auto* revision : owner.history()) {
       const auto& metadata = revision->metadata;
-      if (used.contains(value_or_empty(metadata.labels, kRevisionLabel)) || too_many-- <= 0) continue;
+      if (used.contains(entry_of(metadata.labels, kRevisionLabel)) || too_many-- <= 0) continue;
       if (metadata.deletionTimestamp.empty()) plan.add(WorkloadWrite::remove(api::kControllerRevisions, metadata));
     }
   }
@@ -165,7 +165,7 @@ SyncPlan plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& clus
   if (!revision) return plan;
 
   std::erase_if(backoffs, [&](const auto& one) { return now - one.second.since > 2 * kLongestDaemonBackoff; });
-  auto hash = value_or_empty(revision->metadata.labels, kRevisionLabel);
+  auto hash = entry_of(revision->metadata.labels, kRevisionLabel);
   const auto& pods = cluster.pods.of(set.metadata.uid);
   DaemonSetPlanner planner{set, DaemonPod(set, hash), backoffs, now, plan};
   planner.find_places(nodes, pods);

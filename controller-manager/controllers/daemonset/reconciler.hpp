@@ -9,31 +9,39 @@ namespace kubeloop::controller_manager {
 class DaemonSets final : public WorkloadController {
  public:
   explicit DaemonSets(const ControllerContext& context)
-      : WorkloadController(context, "daemonset", api::kDaemonSets, context.options.concurrent_daemonset_syncs) {
-    auto& informers = context.informers;
-    manages(informers.daemon_sets);
-    owns(informers.pods, api::kPods);
-    owns(informers.revisions, api::kControllerRevisions);
-    reads(informers.nodes, api::kNodes);
-    informers.nodes.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      : WorkloadController(context, {"daemonset", "daemonset-controller", context.options.concurrent_daemonset_syncs},
+                           api::kDaemonSets) {
+    manages(informers_.daemon_sets);
+    owns(informers_.pods, api::kPods);
+    owns(informers_.revisions, api::kControllerRevisions);
+    read(informers_.nodes);
+    informers_.nodes.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       if (before && after && before->metadata.labels == after->metadata.labels &&
           before->spec.taints == after->spec.taints)
         return;
-      for (const auto& [key, set] : context_.informers.daemon_sets.objects()) enqueue(key, revision);
+      for (const auto& [key, set] : informers_.daemon_sets.objects()) {
+        // As in Kubernetes, a set goes on counting a deleted node until the pod garbage collector removes its pod.
+        if (after || !has_pod_on(*set, *before)) enqueue(key, revision);
+      }
     });
     // A changed set may no longer have the fault that made its pods fail.
-    informers.daemon_sets.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+    informers_.daemon_sets.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
       if (before && (!after || after->metadata.generation != before->metadata.generation))
         backoffs_.erase(client::key_of(*before));
     });
   }
 
  private:
-  SyncPlan plan(const std::string& key) override {
-    const auto& informers = context_.informers;
-    PodsAndRevisions cluster{informers.owned_pods, informers.owned_revisions, informers.revisions.objects()};
-    return plan_daemon_set(*informers.daemon_sets.find(key), cluster, informers.nodes.objects(), backoffs_[key],
-                           context_.env.clock.wall());
+  bool has_pod_on(const api::DaemonSet& set, const api::Node& node) const {
+    const auto& own = informers_.owned_pods.of(set.metadata.uid);
+    return std::ranges::any_of(informers_.pods_by_node.on(node.metadata.name),
+                               [&](const auto& pod) { return own.contains(pod.first); });
+  }
+
+  SyncPlan plan_sync(const std::string& key) override {
+    PodsAndRevisions cluster{informers_.owned_pods, informers_.owned_revisions, informers_.revisions.objects()};
+    return plan_daemon_set(*informers_.daemon_sets.find(key), cluster, informers_.nodes.objects(), backoffs_[key],
+                           wall());
   }
 
   std::map<std::string, DaemonBackoffs> backoffs_;  // by "namespace/name"

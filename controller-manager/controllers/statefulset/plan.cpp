@@ -27,9 +27,7 @@ struct StatefulSetPlanner {
   api::StatefulSetStatus status = set.status;
   SyncPlan plan{};
 
-  static std::string_view revision_of(const api::Pod& pod) {
-    return value_or_empty(pod.metadata.labels, kRevisionLabel);
-  }
+  static std::string revision_of(const api::Pod& pod) { return entry_of(pod.metadata.labels, kRevisionLabel); }
   SetMember member(std::int64_t ordinal) { return SetMember(set, ordinal, claims, plan); }
   bool is_available(const api::Pod& pod) {
     return pod.status.phase == "Running" && check_available(pod, set.spec.minReadySeconds, now, plan);
@@ -119,7 +117,7 @@ struct StatefulSetPlanner {
   }
 
   void shorten_history() {
-    std::set<std::string_view> used = {status.currentRevision, status.updateRevision};
+    std::set<std::string> used = {status.currentRevision, status.updateRevision};
     for (const auto& [key, pod] : cluster.pods.of(set.metadata.uid)) used.insert(revision_of(*pod));
     std::int64_t room = set.spec.revisionHistoryLimit;
     if (room < 0) return;

@@ -9,13 +9,14 @@ namespace kubeloop::controller_manager {
 class StatefulSets final : public WorkloadController {
  public:
   explicit StatefulSets(const ControllerContext& context)
-      : WorkloadController(context, "statefulset", api::kStatefulSets, context.options.concurrent_statefulset_syncs) {
-    auto& informers = context.informers;
-    manages(informers.stateful_sets);
-    owns(informers.pods, api::kPods);
-    owns(informers.revisions, api::kControllerRevisions);
-    reads(informers.claims, api::kPersistentVolumeClaims);
-    informers.claims.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      : WorkloadController(context,
+                           {"statefulset", "statefulset-controller", context.options.concurrent_statefulset_syncs},
+                           api::kStatefulSets) {
+    manages(informers_.stateful_sets);
+    owns(informers_.pods, api::kPods);
+    owns(informers_.revisions, api::kControllerRevisions);
+    writes(informers_.claims, api::kPersistentVolumeClaims);
+    informers_.claims.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       on_claim_change((after ? after : before)->metadata, revision);
     });
   }
@@ -29,11 +30,9 @@ class StatefulSets final : public WorkloadController {
     }
   }
 
-  SyncPlan plan(const std::string& key) override {
-    const auto& informers = context_.informers;
-    PodsAndRevisions cluster{informers.owned_pods, informers.owned_revisions, informers.revisions.objects()};
-    return plan_stateful_set(*informers.stateful_sets.find(key), cluster, informers.claims.objects(),
-                             context_.env.clock.wall());
+  SyncPlan plan_sync(const std::string& key) override {
+    PodsAndRevisions cluster{informers_.owned_pods, informers_.owned_revisions, informers_.revisions.objects()};
+    return plan_stateful_set(*informers_.stateful_sets.find(key), cluster, informers_.claims.objects(), wall());
   }
 };
 
