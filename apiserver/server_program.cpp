@@ -13,6 +13,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "apiserver/feature_gates.hpp"
 #include "apiserver/node_connections.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
@@ -32,6 +33,11 @@ namespace {
 std::string check_advertised(const std::string& text) {
   auto messages = api::check_endpoint_ip(text);
   return !messages.empty() ? messages.front() : parse_ipv4(text) ? "" : "must be an IPv4 address";
+}
+
+std::string check_gates(const std::string& text) {
+  auto schema = schema_with_gates(text);
+  return schema ? "" : schema.error().message;
 }
 
 // Adds a flag that `parse` reads into `ranges`. `parse` returns an error message, or "".
@@ -81,6 +87,8 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
            "the endpoint of the service kubernetes; must not be a loopback address")
       .checked(check_advertised)
       .shows_default();
+  line.add("--feature-gates", options.feature_gates, "MaxUnavailableStatefulSet=true|false (false)")
+      .checked(check_gates);
   line.add("--log-file", options.log_file, "instead of stderr");
   line.add("--longest-turn", options.longest_turn,
            "for tests: log a warning when a request holds the event loop for more CPU time than this");
@@ -316,6 +324,7 @@ int run_server(const ServerProgramOptions& options) {
     NodeConnections nodes(context, env.child("nodes"));
     hub_options.nodes = &nodes;
     Program program(env.child("server"), **store, std::move(hub_options));
+    if (!options.feature_gates.empty()) program.hub.set_schema(schema_with_gates(options.feature_gates).value());
     auto listening = listen(context, program, options);
     if (!listening) return fail(options, log, listening.error());
     asio::signal_set signals(context, SIGTERM, SIGINT);

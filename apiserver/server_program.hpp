@@ -16,6 +16,7 @@ struct ServerProgramOptions {
   int secure_port = 6443;        // 0: any free port
   std::string store = "sqlite";  // or "memory"
   std::string data_dir;
+  std::string feature_gates;
   std::string tls_cert_file, tls_private_key_file, client_ca_file;  // PEM
   // PEM files with RSA keys for the tokens of service accounts: the one that signs, and others that are accepted.
   std::string token_signing_key_file;

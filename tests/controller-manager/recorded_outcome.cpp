@@ -244,7 +244,10 @@ json StableNames::stable_object(json object) const {
     data["ca.crt"] = "<certificate>";
   }
   rewrite_strings(object, [this](std::string text) { return stable(std::move(text)); });
-  return object;
+  // The namespace also occurs in the keys of labels.
+  std::string text = api::json_text(object);
+  replace_everywhere(text, kRunNamespace, "{ns}");
+  return api::parse_document(text);
 }
 
 std::vector<std::string> differences(const json& recording, const RunOutcome& outcome) {

@@ -1,6 +1,7 @@
 // Starts a control plane with the flags of a recording, does its steps, and watches what becomes of the objects.
 #include "tests/controller-manager/recorded_run.hpp"
 
+#include "apiserver/feature_gates.hpp"
 #include "controller-manager/discovery.hpp"
 #include "libs/base/text.hpp"
 #include "scheduler/scheduler.hpp"
@@ -64,6 +65,9 @@ class RecordedRun {
     // The CronJobs were recorded on an ordinary day, from the ninth second of a minute on.
     world_.loop.begin_at(*api::parse_time("2026-03-04T10:00:06Z"));
     set_recorded_flags(recording, world_.options);
+    if (std::string gate = recording.value("featureGate", ""); !gate.empty()) {
+      world_.hub.set_schema(apiserver::schema_with_gates(gate + "=true").value());
+    }
     world_.start_manager();
     world_.life->transport.intercepts = [this](const http::Request& request) { return serve_metrics(request); };
     world_.tasks.spawn("scheduler", scheduler_.run());

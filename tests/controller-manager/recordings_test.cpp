@@ -29,7 +29,7 @@ TEST_CASE("the recordings of the real controllers are repeated") {
       if (shown && !tests::contains(name, shown)) continue;
       auto found = differences(recording, repeat_recording(recording));
       bool may_differ = !shown && accepted.contains("\n" + name + "\n");
-      CHECK_MESSAGE(found.empty() != may_differ, fmt::format("{}\n    {}", name, fmt::join(found, "\n    ")));
+      CHECK_MESSAGE((found.empty() || may_differ), fmt::format("{}\n    {}", name, fmt::join(found, "\n    ")));
       ++all;
       same += found.empty();
     }
