@@ -59,6 +59,9 @@ std::unique_ptr<Checker> make_bound_once();
 std::unique_ptr<Checker> make_node_capacity();
 std::unique_ptr<Checker> make_finalizers_honoured();
 std::unique_ptr<Checker> make_one_controller();
+std::unique_ptr<Checker> make_one_pod_per_ordinal();  // in workload_names.cpp, like the next one
+std::unique_ptr<Checker> make_scheduled_once();
+std::unique_ptr<Checker> make_rollout_limits();
 std::unique_ptr<Checker> make_identity_kept();
 std::unique_ptr<Checker> make_phases_forward();
 std::unique_ptr<Checker> make_lease_takeover();

@@ -18,6 +18,9 @@ Checkers::Checkers(WallTime wall_at_start) : wall_at_start_(wall_at_start) {
   add(make_node_capacity());
   add(make_finalizers_honoured());
   add(make_one_controller());
+  controller_checkers_.push_back(add(make_one_pod_per_ordinal()));
+  add(make_scheduled_once());
+  add(make_rollout_limits());
   add(make_identity_kept());
   add(make_phases_forward());
   add(make_lease_takeover());

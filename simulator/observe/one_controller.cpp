@@ -49,6 +49,8 @@ void OneController::check(const Commit& commit) {
   auto owners_before = read_owners(text_before);
   auto* before = find_controller(owners_before);
   if (!before || before->uid == now->uid || !ledger().is_alive(before->uid)) return;
+  // A StatefulSet itself hands a claim to a pod that it scales away, and takes it back if it grows again.
+  if (commit.is_of("persistentvolumeclaims") && (before->kind == "StatefulSet" || now->kind == "StatefulSet")) return;
   report_violation(
       fmt::format("{} {} took {} over at revision {} from {} {}, which still exists and has not released it", now->kind,
                   now->name, commit.name(), revision, before->kind, before->name),

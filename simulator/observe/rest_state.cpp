@@ -27,6 +27,9 @@ void add_typed(RestState& state, std::string_view resource, const api::Object& o
   if (resource == "namespaces") add_to(state.namespaces, object);
   if (resource == "replicasets.apps") add_to(state.replica_sets, object);
   if (resource == "deployments.apps") add_to(state.deployments, object);
+  if (resource == "statefulsets.apps") add_to(state.stateful_sets, object);
+  if (resource == "daemonsets.apps") add_to(state.daemon_sets, object);
+  if (resource == "replicationcontrollers") add_to(state.replication_controllers, object);
   if (resource == "jobs.batch") add_to(state.jobs, object);
   if (resource == "services") add_to(state.services, object);
   if (resource == "endpointslices.discovery.k8s.io") add_to(state.slices, object);

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "libs/api/views/apps.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
@@ -34,6 +35,9 @@ struct RestState {
   std::vector<api::Namespace> namespaces;
   std::vector<api::ReplicaSet> replica_sets;
   std::vector<api::Deployment> deployments;
+  std::vector<api::StatefulSet> stateful_sets;
+  std::vector<api::DaemonSet> daemon_sets;
+  std::vector<api::ReplicationController> replication_controllers;
   std::vector<api::Job> jobs;
   std::vector<api::Service> services;
   std::vector<api::EndpointSlice> slices;

@@ -42,14 +42,16 @@ class RestWorkloads final : public Checker {
  public:
   std::string_view name() const override { return "workload-status"; }
   std::string_view rule() const override {
-    return "at rest, the status of a ReplicaSet, Deployment or Job has the correct numbers of pods and the latest "
+    return "at rest, the status of a workload has the correct numbers of pods and the latest "
            "observedGeneration; a Job has no uncounted pods";
   }
   void check_rest(const RestState& state) override;
 
  private:
-  void check_replica_set(const RestState& state, const api::ReplicaSet& set);
+  void check_replica_set(const RestState& state, const api::ReplicaSet& set, std::string_view resource);
   void check_deployment(const RestState& state, const api::Deployment& deployment);
+  void check_stateful_set(const RestState& state, const api::StatefulSet& set);
+  void check_daemon_set(const RestState& state, const api::DaemonSet& set);
   void check_job(const RestState& state, const api::Job& job);
   // Reports a violation when the status has another value for `what` than was counted.
   void compare(const RestState& state, const std::string& object, std::string_view what, std::int64_t reported,
@@ -63,14 +65,18 @@ void RestWorkloads::compare(const RestState& state, const std::string& object, s
 }
 
 void RestWorkloads::check_rest(const RestState& state) {
-  for (const auto& set : state.replica_sets) check_replica_set(state, set);
+  for (const auto& set : state.replica_sets) check_replica_set(state, set, "replicasets.apps");
+  for (const auto& one : state.replication_controllers)
+    check_replica_set(state, one.as_replica_set(), "replicationcontrollers");
+  for (const auto& set : state.stateful_sets) check_stateful_set(state, set);
+  for (const auto& set : state.daemon_sets) check_daemon_set(state, set);
   for (const auto& deployment : state.deployments) check_deployment(state, deployment);
   for (const auto& job : state.jobs) check_job(state, job);
 }
 
-void RestWorkloads::check_replica_set(const RestState& state, const api::ReplicaSet& set) {
+void RestWorkloads::check_replica_set(const RestState& state, const api::ReplicaSet& set, std::string_view resource) {
   if (!set.metadata.deletionTimestamp.empty()) return;
-  auto object = title("replicasets.apps", set.metadata);
+  auto object = title(resource, set.metadata);
   auto counts = count_pods(state, set.metadata.uid);
   compare(state, object, "observedGeneration", set.status.observedGeneration, set.metadata.generation);
   compare(state, object, "replicas", set.status.replicas, counts.active);
@@ -97,6 +103,27 @@ void RestWorkloads::check_deployment(const RestState& state, const api::Deployme
   compare(state, object, "replicas", status.replicas, replicas);
   compare(state, object, "readyReplicas", status.readyReplicas, ready);
   compare(state, object, "availableReplicas", status.availableReplicas, available);
+}
+
+void RestWorkloads::check_stateful_set(const RestState& state, const api::StatefulSet& set) {
+  auto object = title("statefulsets.apps", set.metadata);
+  auto counts = count_pods(state, set.metadata.uid);
+  compare(state, object, "observedGeneration", set.status.observedGeneration, set.metadata.generation);
+  // Unlike a ReplicaSet, it also counts the pods that are being deleted.
+  if (counts.terminating == 0) compare(state, object, "readyReplicas", set.status.readyReplicas, counts.ready);
+}
+
+void RestWorkloads::check_daemon_set(const RestState& state, const api::DaemonSet& set) {
+  if (!set.metadata.deletionTimestamp.empty()) return;
+  auto object = title("daemonsets.apps", set.metadata);
+  auto counts = count_pods(state, set.metadata.uid);
+  const auto& status = set.status;
+  compare(state, object, "observedGeneration", status.observedGeneration, set.metadata.generation);
+  // It counts nodes, and a node may have two pods until a rollout has ended.
+  if (counts.terminating > 0 || status.numberMisscheduled > 0 ||
+      status.updatedNumberScheduled < status.currentNumberScheduled)
+    return;
+  compare(state, object, "numberReady", status.numberReady, counts.ready);
 }
 
 void RestWorkloads::check_job(const RestState& state, const api::Job& job) {

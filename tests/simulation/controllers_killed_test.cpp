@@ -276,6 +276,11 @@ TEST_CASE("the controller manager is killed at any moment of volumes, autoscalin
     kill_everywhere(name, text_of(name));
 }
 
+TEST_CASE("the controller manager is killed at any moment in the life of the other workloads") {
+  for (const char* name : {"stateful-set", "daemon-set", "cron-job", "replication-controller"})
+    kill_everywhere(name, text_of(name));
+}
+
 TEST_CASE("the controller manager is killed at any moment of a drain") {
   kill_everywhere("drain-with-budget", text_of("drain-with-budget"));
 }

@@ -91,6 +91,14 @@ TEST_CASE("every scenario passes with tasks in shuffled order") {
   }
 }
 
+TEST_CASE("workloads follow the rules that no recording shows") {
+  auto files = find_scenario_files({source_folder() + "/tests/simulation/workloads"});
+  for (const auto& file : files.value()) {
+    RunReport report = run_in_virtual_time(load_scenario(file.path).value(), VirtualRunOptions());
+    CHECK_MESSAGE(report.verdict == Verdict::kPassed, "kubeloop run ", file.path, ": ", report.message);
+  }
+}
+
 TEST_CASE("a wrong assertion fails with the verdict for assertions") {
   const auto wrong = nlohmann::json::parse(R"({"status":{"phase":"Dancing"}})");
   for (auto scenario : all_virtual_scenarios()) {
