@@ -1,0 +1,16 @@
+checks:
+- name: The agent runs on node-2
+  say: node-2 has no ready pod of {{app}}.
+  objects: pods
+  namespace: {{ns}}
+  matches: {metadata: {ownerReferences: [{kind: DaemonSet, name: {{app}}}]}, spec: {nodeName: node-2}}
+  condition: Ready
+  count: {$gte: 1}
+- name: The agent runs on all nodes
+  say: The DaemonSet {{app}} does not have three ready pods.
+  object: daemonset/{{ns}}/{{app}}
+  matches: {status: {numberReady: 3, updatedNumberScheduled: 3}}
+- name: The nodes are unchanged
+  say: A node was changed.
+  untouched: {objects: nodes}
+  brokenBy: kubectl taint node node-3 team-

@@ -1,0 +1,21 @@
+checks:
+- name: All members are ready
+  say: The StatefulSet {{app}} does not have three ready members with nginx:1.26.
+  points: 3
+  object: statefulset/{{ns}}/{{app}}
+  matches:
+    spec: {template: {spec: {containers: [{image: "nginx:1.26"}]}}}
+    status: {readyReplicas: 3, updatedReplicas: 3}
+- name: You know the cause
+  say: Your answer about the rollback is wrong or missing.
+  question:
+    ask: Why did the rollback not replace the broken pod?
+    right: The controller updates no member until all of them are ready.
+    wrong:
+    - The old revision had been deleted.
+    - A rollback changes only the pod with the ordinal 0.
+    - The node had cached the wrong image.
+- name: The majority was kept
+  say: For a moment, fewer than two members were ready.
+  history: {always: {noDowntime: {selector: app={{app}}, namespace: {{ns}}, minReady: 2}}}
+  brokenBy: kubectl -n {{ns}} delete pods --all

@@ -1,0 +1,10 @@
+title: A rollback does not repair a StatefulSet
+level: advanced
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: ckad, domain: deployment, objective: rollouts}
+variables:
+  ns: [orders, billing, search]
+  app: [store, index, ledger]

@@ -1,0 +1,13 @@
+checks:
+- name: A member reaches the other by name
+  say: A request from {{app}}-0 to {{app}}-1.{{peers}} does not arrive.
+  points: 2
+  reaches: {namespace: {{ns}}, pod: {{app}}-0, to: "{{app}}-1.{{peers}}:80"}
+- name: A lookup returns all members
+  say: A lookup of {{peers}} would not return all members while some are starting.
+  object: service/{{ns}}/{{peers}}
+  matches: {spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: {{app}}}}}
+- name: The StatefulSet is unchanged
+  say: The StatefulSet {{app}} was changed.
+  untouched: {object: statefulset/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} scale statefulset {{app}} --replicas=3

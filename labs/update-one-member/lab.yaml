@@ -1,0 +1,10 @@
+title: Try a new version on one member
+level: intermediate
+minutes: 6
+points: 10
+tracks:
+- {exam: ckad, domain: deployment, objective: strategies}
+- {exam: cka, domain: workloads, objective: rollouts}
+variables:
+  ns: [chat, maps, games]
+  app: [cache, queue, shard]

@@ -1,0 +1,2 @@
+kubectl -n {{ns}} patch statefulset {{app}} -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":2}}}}'
+kubectl -n {{ns}} set image statefulset/{{app}} main=nginx:1.27
