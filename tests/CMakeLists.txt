@@ -102,6 +102,7 @@ endfunction()
 kubeloop_benchmark(store_bench kubeloop_apiserver)
 kubeloop_benchmark(churn_bench kubeloop_simulator)
 kubeloop_benchmark(deployment_bench kubeloop_simulator kubeloop_malloc)
+kubeloop_benchmark(deployment_life_bench kubeloop_simulator kubeloop_malloc)
 kubeloop_benchmark(day_bench kubeloop_simulator kubeloop_malloc)
 kubeloop_benchmark(schedule_bench kubeloop_scheduler)
 

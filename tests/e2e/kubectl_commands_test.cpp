@@ -157,6 +157,15 @@ const std::vector<Row> kRows = {
      "kubectl rollout pause deploy/web && kubectl rollout resume deploy/web && kubectl rollout restart deploy/web && "
      "kubectl rollout undo deploy/web && kubectl rollout status deploy/web --timeout=60s",
      "paused\n[^]*resumed\n[^]*restarted\n[^]*rolled back\n[^]*successfully rolled out"},
+    {"rollout of StatefulSets and DaemonSets",
+     R"(for kind in StatefulSet DaemonSet; do
+          printf '#\n%s' "{apiVersion: apps/v1, kind: $kind, metadata: {name: set},
+            spec: {selector: {matchLabels: {a: $kind}},
+            template: {metadata: {labels: {a: $kind}}, spec: {containers: [{name: c, image: nginx}]}}}}" |
+            kubectl create -f - || exit
+          for verb in status restart status undo status history; do kubectl rollout $verb $kind/set || exit; done
+        done; kubectl get all -o name && kubectl delete sts,ds set)",
+     "(restarted\n[^]*rolled back\n[^]*CAUSE\n2 .*\n3 [^]*){2}daemonset.apps/set\n[^]*statefulset.apps/set\n"},
     {"scale, scale --current-replicas",
      "kubectl scale deploy/web --replicas=2 && kubectl scale deploy/web --current-replicas=2 --replicas=1 && "
      "! kubectl scale deploy/web --current-replicas=5 --replicas=1",
@@ -225,6 +234,7 @@ const std::vector<Row> kRows = {
      "kubectl delete --raw /api/v1/namespaces/default/configmaps/new",
      "replicaset[^]*deleted"},
     {"delete ns", "kubectl delete ns team && ! kubectl get ns team", "namespace \"team\" deleted"},
+    {"an application: apply, upgrade, undo, delete", "\"$SHOP\"/life", "nothing is left"},
 };
 
 // One column of the matrix: a version of kubectl, with a cluster of its own.
@@ -242,6 +252,7 @@ void fill(Column& column) {
   std::filesystem::create_symlink(column.kubectl.path, folder + "/kubectl");
   auto environment = cluster.home.environment();
   environment["KUBECONFIG"] = cluster.home.file("config");
+  environment["SHOP"] = source_folder() + "/tests/e2e/shop";
   environment["PATH"] = folder + ":" + std::getenv("PATH");
   if (column.is_watch_list) environment["KUBE_FEATURE_WatchListClient"] = "true";
   for (const Row& row : kRows) {
