@@ -330,8 +330,11 @@ TEST_CASE("scaling changes the only set with replicas, or the latest one; a comp
   scale_sets(subject, sets);
   CHECK(sizes(sets) == "a=0 c=5");
   sets.old = {set_of("a", 2, 2, 2)};
-  sets.current = set_of("b", 5, 5, 1);
+  sets.current = set_of("b", 5, 4, 1);
   set_size_annotations(*sets.current, subject);
+  scale_sets(subject, sets);
+  CHECK(sizes(sets) == "a=2 b=5");
+  sets.current->status.availableReplicas = 5;
   scale_sets(subject, sets);
   CHECK(sizes(sets) == "a=0 b=5");
 }

@@ -176,6 +176,7 @@ void scale_sets(const api::Deployment& deployment, SetStates& sets) {
     return;
   }
   bool is_saturated = sets.current && sets.current->replicas == wanted &&
+                      sets.current->status.availableReplicas == wanted &&
                       number_in(sets.current->annotations, kDesiredReplicas) == wanted;
   if (is_saturated) {
     scale_down_old_sets(deployment, sets);
