@@ -41,7 +41,8 @@ OptionFlag workers_flag(const char* name, int Options::* member, const char* obj
   return number_flag(name, member, 1, kMostWorkers, fmt::format("how many {} are synced at a time", objects));
 }
 
-OptionFlag switch_flag(const char* name, bool Options::* member, const char* help) {
+template <class Bool>
+OptionFlag switch_flag(const char* name, Bool Options::* member, const char* help) {
   const auto set = [=](Options& options, const std::string& text) {
     options.*member = text != "false";
     return text.empty() || text == "true" || text == "false" ? "" : "\"" + text + "\" is neither true nor false";
@@ -66,7 +67,8 @@ const std::vector<OptionFlag> kOptionFlags = {
     switch_flag("use-service-account-credentials", &Options::uses_service_accounts,
                 "each controller acts as its own service account (true; in virtual time false)"),
 
-    switch_flag("allocate-node-cidrs", &Options::allocates_node_cidrs, "give each node a network for its pods (true)"),
+    switch_flag("allocate-node-cidrs", &Options::allocates_node_cidrs,
+                "give each node a network for its pods (only nodes with a kubelet)"),
     time_flag("node-monitor-period", &Options::node_monitor_period, "how often the heartbeats of nodes are checked"),
     time_flag("node-monitor-grace-period", &Options::node_monitor_grace_period,
               "time without a heartbeat after which a node becomes Unknown"),

@@ -24,7 +24,7 @@ struct Options {
   std::string cluster_cidr = "10.128.0.0/9";
   std::string service_cluster_ip_range = "10.96.0.0/12";
   int node_cidr_mask_size = 24;
-  bool allocates_node_cidrs = true;
+  std::optional<bool> allocates_node_cidrs;  // no value: only for nodes that a kubelet has registered
 
   // PEM of the certificate authority that signed the hub's certificate; published in every namespace. Empty in a
   // cluster without TLS.

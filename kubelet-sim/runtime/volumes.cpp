@@ -121,12 +121,12 @@ FilePointer Volumes::machine(const std::string& node) {
 
 FilePointer Volumes::persistent(const std::string& name, const std::string& node) {
   const auto& all = links_.objects->volumes;
-  if (contents_.size() >= all.size())
-    std::erase_if(contents_, [&](const auto& one) { return !all.contains(one.first); });
   if (!all.contains(name)) return nullptr;
   const auto& [metadata, spec, status] = *all.at(name);
   const std::string claim_uid = spec.claimRef ? spec.claimRef->uid : "";
   auto& content = contents_[name];
+  if (contents_.size() > all.size())
+    std::erase_if(contents_, [&](const auto& one) { return !all.contains(one.first); });
   if (content.volume_uid != metadata.uid) {
     const auto& folder = spec.hostPath ? spec.hostPath : spec.local;
     content = {

@@ -93,6 +93,7 @@ struct HubWorld {
             admin_peer(), 100us),
         admin(direct, admin_identity()),
         tasks(env) {
+    options.allocates_node_cidrs = true;  // its nodes have no kubelets
     run(start_hub(&hub));
   }
 

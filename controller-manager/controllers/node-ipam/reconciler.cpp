@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "controller-manager/plan_controller.hpp"
 #include "controller-manager/references.hpp"
 
 namespace kubeloop::controller_manager {
@@ -49,7 +50,7 @@ std::vector<std::pair<std::string, const client::WorkQueue*>> NodeIpam::queues()
 }
 
 awaitable<void> NodeIpam::run() {
-  if (!pool_ || !context_.options.allocates_node_cidrs) co_return;
+  if (!pool_) co_return;
   co_await context_.informers.nodes.wait_until_synced();
   co_await client::run_reconciler(context_.env, queue_, *this);
 }
@@ -65,7 +66,10 @@ void NodeIpam::on_node_change(const std::shared_ptr<const api::Node>& before,
     failures_.erase(before->metadata.name);
     return;
   }
-  if (after->spec.podCIDRs.empty()) return queue_.add(after->metadata.name, cause);
+  if (after->spec.podCIDRs.empty()) {
+    if (context_.options.allocates_node_cidrs.value_or(has_kubelet(*after))) queue_.add(after->metadata.name, cause);
+    return;
+  }
   release_reserved(after->metadata.name);
   for (const auto& cidr : after->spec.podCIDRs) {
     auto network = parse_network(cidr);

@@ -18,6 +18,8 @@ namespace {
 
 constexpr const char *kAccountName = "kubernetes.io/service-account.name",
                      *kAccountUid = "kubernetes.io/service-account.uid";
+// Stands in for a token in virtual time. It is replaced when real processes take the cluster over, as in a lab.
+constexpr const char* kPlaceholderToken = "unsigned";
 constexpr std::int64_t kTokenSeconds = std::int64_t{100} * 365 * 24 * 3600;
 
 std::string token_request_for(const api::ObjectMeta& secret) {
@@ -66,12 +68,13 @@ class AccountTokens final : public PlanController {
       co_return effects.remove(api::kSecrets, metadata);
     }
     std::string token;
-    if (entry_of(secret->data, "token").empty()) {
+    if (const auto held = entry_of(secret->data, "token");
+        held.empty() || held == crypto::base64_encode(kPlaceholderToken)) {
       const auto issued = view_of_answer<IssuedToken>(co_await context_.client.create(
           api::kServiceAccounts, metadata.namespace_, token_request_for(metadata), cause, name, "token"));
       // In virtual time the hub has no key and does not serve this path.
       if (!issued && issued.error().message != api::unknown_path().message) co_return failure(issued.error());
-      token = issued ? entry_of(issued->status, "token") : "unsigned";
+      token = issued ? entry_of(issued->status, "token") : kPlaceholderToken;
     }
     co_return fill_token_secret(*secret, account->metadata.uid, token, context_.options.root_ca_pem);
   }
