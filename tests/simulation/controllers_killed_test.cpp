@@ -55,6 +55,7 @@ void drop_incidentals(json& value) {
                                       "finishedAt",
                                       "completionTime",
                                       "lastScaleTime",
+                                      "lastPhaseTransitionTime",
                                       "podIP",
                                       "podIPs",
                                       "hostIP",
