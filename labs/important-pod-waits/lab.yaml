@@ -1,0 +1,9 @@
+title: An important pod waits behind batch work
+level: intermediate
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: workloads, objective: scheduling}
+- {exam: cka, domain: troubleshooting, objective: pods}
+variables:
+  app: [payments, billing, alerts]

@@ -1,0 +1,20 @@
+checks:
+- name: The workers are packed
+  say: The three workers do not all run with the profile that packs pods.
+  objects: pods
+  selector: app=workers
+  condition: Ready
+  matches: {spec: {schedulerName: bin-packing}}
+  count: 3
+- name: The pod of {{app}} runs
+  say: The Deployment {{app}} has no ready pod.
+  object: deployment/default/{{app}}
+  matches: {status: {availableReplicas: 1}}
+- name: Only the profile of workers has changed
+  say: More than the profile of the Deployment workers was changed.
+  untouched: {object: deployment/default/workers, allow: [spec.template.spec.schedulerName]}
+  brokenBy: kubectl scale deployment workers --replicas=1
+- name: Only the profile of {{app}} has changed
+  say: More than the profile of the Deployment {{app}} was changed.
+  untouched: {object: deployment/default/{{app}}, allow: [spec.template.spec.schedulerName]}
+  brokenBy: kubectl set resources deployment {{app}} --requests=cpu=1

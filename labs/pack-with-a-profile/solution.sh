@@ -1,0 +1,3 @@
+kubeloop explain $(kubectl get pods -l app={{app}} -o name)
+kubectl patch deployment {{app}} -p '{"spec":{"template":{"spec":{"schedulerName":"bin-packing"}}}}'
+kubectl patch deployment workers -p '{"spec":{"template":{"spec":{"schedulerName":"bin-packing"}}}}'

@@ -1,0 +1,26 @@
+checks:
+- name: You predicted the victims
+  say: Your prediction of the victims is wrong or missing.
+  question:
+    ask: Which pods are evicted?
+    right: Only crawler and indexer
+    wrong:
+    - Only archive
+    - Only report
+    - All pods of node-3
+- name: You predicted the state of the pod while the victims stop
+  say: Your prediction of the state of the pod while the victims stop is wrong or missing.
+  question:
+    ask: What is true of {{pod}} while the victims stop?
+    right: It is Pending, and nominated to their node.
+    wrong:
+    - It is bound to their node, and waits there.
+    - It already runs beside them.
+- name: You predicted the power of the budget
+  say: Your prediction of the power of the budget is wrong or missing.
+  question:
+    ask: What would happen if node-1 were the only node?
+    right: archive would be evicted despite its budget.
+    wrong:
+    - The new pod would wait until the budget allows it.
+    - The API server would refuse the new pod.

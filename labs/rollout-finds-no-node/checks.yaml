@@ -1,0 +1,17 @@
+checks:
+- name: Both replicas run the new version
+  say: The rollout has not finished.
+  object: deployment/default/{{app}}
+  matches: {status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}}
+- name: Later rollouts will finish too
+  say: The next rollout would hang in the same way, or stop both pods at once.
+  object: deployment/default/{{app}}
+  matches: {spec: {strategy: {rollingUpdate: {maxUnavailable: {$in: [1, {$regex: "^[5-9][0-9]%$"}]}}}}}
+- name: The pod template and the number of replicas are unchanged
+  say: The pod template or the number of replicas was changed.
+  untouched: {object: deployment/default/{{app}}, allow: [spec.strategy]}
+  brokenBy: kubectl scale deployment {{app}} --replicas=3
+- name: One pod was always ready
+  say: For a while, no pod was ready.
+  history: {always: {noDowntime: {selector: app={{app}}, namespace: default}}}
+  brokenBy: kubectl delete pods --all

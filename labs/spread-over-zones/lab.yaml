@@ -1,0 +1,9 @@
+title: Survive the loss of a zone
+level: intermediate
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: workloads, objective: scheduling}
+- {exam: kcna, domain: architecture, objective: resilience}
+variables:
+  app: [checkout, orders, tickets]

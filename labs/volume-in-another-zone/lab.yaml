@@ -1,0 +1,10 @@
+title: The database cannot reach its disk
+level: intermediate
+minutes: 7
+points: 10
+tracks:
+- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: cka, domain: storage, objective: claims}
+- {exam: kcna, domain: orchestration, objective: storage}
+variables:
+  app: [ledger, stock, accounts]

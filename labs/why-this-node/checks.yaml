@@ -1,0 +1,21 @@
+checks:
+- name: The pod search has a node
+  say: The pod search does not exist, or has no node.
+  object: pod/default/search
+  condition: PodScheduled
+- name: You found the node that was refused
+  say: refused.txt does not name the node that a filter refused.
+  answer: {file: refused.txt, equals: {{pool}}-1}
+- name: You found the plugin that decided against plain-1
+  say: plugin.txt does not name the plugin that cost plain-1 the most points.
+  answer: {file: plugin.txt, equals: NodeAffinity}
+- name: You know why spare-1 lost
+  say: Your answer about spare-1 is wrong or missing.
+  question:
+    ask: spare-1 is empty and has an SSD. Why did it not get the pod?
+    right: Its taint lowers its score.
+    wrong: [Its taint forbids the pod., The scheduler did not look at it., It lost a random draw.]
+- name: The nodes are unchanged
+  say: A node was changed or deleted.
+  untouched: {objects: nodes}
+  brokenBy: kubectl cordon plain-1

@@ -1,0 +1,9 @@
+title: Why did the pod go to this node?
+level: beginner
+minutes: 6
+points: 10
+tracks:
+- {exam: kcna, domain: fundamentals, objective: scheduling}
+- {exam: cka, domain: workloads, objective: scheduling}
+variables:
+  pool: [amber, birch, cedar]

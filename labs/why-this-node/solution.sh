@@ -1,0 +1,6 @@
+kubectl apply -f search.yaml
+kubectl wait --for=condition=PodScheduled pod/search
+kubeloop explain search | awk '/Insufficient cpu/ {print $1}' | tr -d : > refused.txt
+kubeloop explain search --node plain-1
+echo NodeAffinity > plugin.txt
+kubeloop lab answer 1 lowers
