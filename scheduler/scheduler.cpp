@@ -190,7 +190,7 @@ awaitable<void> Scheduler::attempt(QueuedPtr queued) {
     Rng rng = env_.rng.fork(fmt::format("{}#{}", pod->key, queued->attempts));
     Verdict verdict =
         schedule_pod(*queued->profile, cache_.snapshot(&queue_.nominator()), *pod, rng, next_start_, &round);
-    if (!round.open_call()) co_return carry_out(std::move(queued), std::move(verdict));
+    if (!round.open_call()) co_return carry_out(std::move(queued), std::move(verdict), round);
     round.answer(co_await extenders_.send(*round.open_call()));
     const PodPtr present = present_version(*pod);
     if (!present || !present->spec.nodeName.empty()) break;
@@ -198,7 +198,7 @@ awaitable<void> Scheduler::attempt(QueuedPtr queued) {
   queue_.done(pod->uid());
 }
 
-void Scheduler::carry_out(QueuedPtr queued, Verdict verdict) {
+void Scheduler::carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound& round) {
   const PodInfo& pod = *queued->pod;
   client::Cause cause;
   cause.revision = std::max(pod.pod->metadata.revision(), queued->cause_revision);
@@ -209,6 +209,7 @@ void Scheduler::carry_out(QueuedPtr queued, Verdict verdict) {
   record.attempt = queued->attempts;
   record.time = env_.clock.wall();
   record.woken_by = queued->woken_by;
+  record.ignored_errors = round.ignored_errors();
   decisions_.add(pod.uid(), std::move(record));
   if (verdict.outcome == Verdict::Outcome::kScheduled) {
     assume_and_bind(std::move(queued), std::move(verdict), cause);
@@ -318,7 +319,7 @@ awaitable<void> Scheduler::bind(std::shared_ptr<Binding> binding) {
 awaitable<Result<void>> Scheduler::send_binding(std::shared_ptr<Binding> binding) {
   const PodInfo& pod = *binding->queued->pod;
   if (const auto* binder = ExtenderRound(options_.extenders, pod).binder()) {
-    // The fence stands only before the hub.
+    // The LeaderFence guards only requests to the hub.
     if (!is_leading()) co_return failure(503, "ServiceUnavailable", "the scheduler has lost its lease");
     ExtenderCall call(*binder, ExtenderCall::Verb::kBind, pod.pod);
     call.nodes.push_back(binding->node);

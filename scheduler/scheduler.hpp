@@ -80,7 +80,7 @@ class Scheduler {
   awaitable<void> count_down(std::size_t* count, awaitable<void> task);
   awaitable<void> schedule_pods();
   awaitable<void> attempt(QueuedPtr queued);
-  void carry_out(QueuedPtr queued, Verdict verdict);
+  void carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound& round);
   bool should_skip(const QueuedPod& queued);
   void assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause cause);
   awaitable<void> bind(std::shared_ptr<Binding> binding);

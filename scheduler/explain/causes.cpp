@@ -300,7 +300,7 @@ nlohmann::json group_of(const Evidence& of, std::string_view plugin, const std::
   const auto* cause = std::ranges::find_if(kCauses, [&](const KnownCause& one) { return text.contains(one.text); });
   Texts details;
   if (cause != std::end(kCauses)) {
-    if (cause->about_record) details.push_back(cause->about_record(of));
+    if (cause->about_record && !of.nodes.empty()) details.push_back(cause->about_record(of));
     if (cause->about_present && of.now) details.push_back(cause->about_present(of));
     if (of.decision.outcome == Verdict::Outcome::kUnschedulable) group["remedy"] = cause->remedy;
   }

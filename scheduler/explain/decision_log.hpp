@@ -30,6 +30,7 @@ struct DecisionRecord {
   int attempt = 0;
   WallTime time{};
   std::string woken_by;
+  std::vector<std::string> ignored_errors;  // of extenders
 
   Verdict::Outcome outcome = Verdict::Outcome::kUnschedulable;
   std::string node, message;

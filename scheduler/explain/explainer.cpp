@@ -28,6 +28,7 @@ class PodExplanation {
     if (kept_) {
       document_["attempt"] = {{"number", kept_->attempt}, {"time", api::format_time(kept_->time)}};
       if (!kept_->woken_by.empty()) document_["attempt"]["wokenBy"] = kept_->woken_by;
+      for (const auto& error : kept_->ignored_errors) note("It went on without an extender: " + error);
     }
     if (!node_.empty()) {
       explain_bound();
@@ -68,6 +69,11 @@ class PodExplanation {
 
   void explain_bound() {
     document_["node"] = node_;
+    const auto known = scheduler_.cache.nodes().find(node_);
+    if (given_.status.phase == "Pending" && (known == scheduler_.cache.nodes().end() || !known->second->node)) {
+      return conclude("Scheduled", "is Pending: its spec.nodeName is " + node_ + ", and there is no such node.",
+                      "create the pod again without nodeName");
+    }
     conclude("Scheduled", "is on " + node_ + ".");
     if (given_.status.phase == "Pending") explain_slow_start();
     if (kept_) return show(*kept_, nullptr);
@@ -78,11 +84,6 @@ class PodExplanation {
   }
 
   void explain_slow_start() {
-    const auto known = scheduler_.cache.nodes().find(node_);
-    if (known == scheduler_.cache.nodes().end() || !known->second->node) {
-      return conclude("Scheduled", "is Pending: its spec.nodeName is " + node_ + ", and there is no such node.",
-                      "create the pod again without nodeName");
-    }
     std::string state = "the kubelet has not started it";
     for (const auto* list : {&given_.status.containerStatuses, &given_.status.initContainerStatuses}) {
       for (const auto& container : *list) {
@@ -143,7 +144,7 @@ class PodExplanation {
     if (kept_) document_["message"] = kept_->message;
     if (decision.outcome == Outcome::kError) {
       return conclude("Error", "is Pending: the attempt failed: " + decision.message,
-                      "mend what the message names; the scheduler keeps trying");
+                      "fix what the message names; the scheduler keeps trying");
     }
     if (decision.outcome == Outcome::kScheduled) {
       conclude("Queued", "fits now, and waits for its next attempt.");

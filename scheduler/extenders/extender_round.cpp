@@ -85,6 +85,15 @@ void ExtenderRound::answer(Result<ExtenderAnswer> answer) {
   open_call_.reset();
 }
 
+std::vector<std::string> ExtenderRound::ignored_errors() const {
+  std::vector<std::string> errors;
+  for (const auto& [key, answer] : answers_) {
+    const auto& [extender, verb, is_nominated] = key;
+    if (!answer && (extender->ignorable || verb == Verb::kPrioritize)) errors.push_back(answer.error().message);
+  }
+  return errors;
+}
+
 PluginStatus ExtenderRound::filter(std::vector<const NodeInfo*>& feasible, bool is_nominated,
                                    std::vector<NodeVerdict>& refused) {
   for (const ExtenderSpec* extender : extenders_) {

@@ -29,6 +29,8 @@ class ExtenderRound {
 
   const std::optional<ExtenderCall>& open_call() const { return open_call_; }
   void answer(Result<ExtenderAnswer> answer);
+  // The errors of the calls that the decision can do without.
+  std::vector<std::string> ignored_errors() const;
 
  private:
   using Key = std::tuple<const ExtenderSpec*, ExtenderCall::Verb, bool>;  // true: about the nominated node alone

@@ -150,6 +150,10 @@ awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_
                                                 const ClusterDirectory& directory, http::Request request) {
   auto record = directory.read();
   if (!record) co_return failure(record.error());
+  if (record->off.contains("scheduler")) {
+    co_return failure(503, "ServiceUnavailable",
+                      "this cluster runs without kubeloop's scheduler: pods wait for another one");
+  }
   const Daemon& daemon = record->daemons["scheduler"];
   if (state_of(daemon.process) != ProcessState::kRunning) {
     co_return failure(503, "ServiceUnavailable",

@@ -104,6 +104,7 @@ TEST_CASE("nonsense fails the attempt with one line, unless the extender is igno
     CHECK_MESSAGE(strict.add_pod("web").ends_with(line), strict.fate_of("web"));
     CHECK(strict.explain("web").contains(line));
     CHECK(lenient.add_pod("web") == "n1");
+    CHECK(lenient.explain("web").contains(line));
     strict.answers["/filter"] = R"({"NodeNames": ["n2"]})";
     strict.run_for(5s);
     CHECK(strict.fate_of("web") == "n2");

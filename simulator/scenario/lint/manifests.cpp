@@ -176,6 +176,7 @@ void check_file(Source& source, const std::string& name, bool is_template) {
 void check_manifests(Source& source) {
   visit(source.document.value, "", [&source](const std::string& pointer, const json& value) {
     if (!value.is_object() || !pointer.starts_with("/spec/")) return true;
+    if (pointer == "/spec/cluster") return false;  // the scheduler's configuration only looks like a manifest
     if (pointer.starts_with("/spec/steps/") && value.contains("refused")) return false;  // it may be wrong
     bool is_template = !pointer.starts_with("/spec/steps/") || pointer.ends_with("/object");
     if (value.contains("apiVersion") && value.contains("kind")) {
