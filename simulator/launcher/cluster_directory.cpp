@@ -155,6 +155,7 @@ Result<void> ClusterDirectory::remove(const ClusterRecord& record) const {
   std::error_code ec;
   for (const char* part : {"pki", "credentials", "logs"}) fs::remove_all(file(part), ec);
   if (record.is_data_ours) fs::remove_all(file("data"), ec);
+  fs::remove(file("scheduler-config.yaml"), ec);
   fs::remove(file("machines.json"), ec);
   fs::remove(file("cluster.json"), ec);
   fs::remove(file("lock"), ec);

@@ -47,6 +47,7 @@ TEST_CASE("a running cluster takes another configuration, explains its pods and 
   expect_of_script(home, "kubeloop capacity pod.yaml", "^5 more pods[^]*3 nodes: Insufficient cpu: asks 2, free 0");
   const auto url = "http://127.0.0.1:" + home.record()["daemons"]["scheduler"]["port"].dump() + "/kubeloop/v1/explain";
   expect_of_script(home, "curl -s --noproxy '*' " + url, "^Unauthorized$");
+  expect_of_script(home, "kubeloop down > out 2>&1; find state -type f | wc -l", "^0\n$");
 }
 
 }  // namespace
