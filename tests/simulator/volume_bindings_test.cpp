@@ -24,6 +24,7 @@ struct BindingsWorld : CheckersWorld {
 
 TEST_CASE("a volume that two claims have, and a claim that two volumes have") {
   BindingsWorld world;
+  world.put("namespaces", {{"metadata", {{"name", "default"}}}, {"status", {{"phase", "Active"}}}});
   world.claim("a", "v");
   world.volume("v", "a");
   world.rest();
