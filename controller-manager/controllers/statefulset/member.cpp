@@ -1,6 +1,6 @@
 // Builds the pod and the claims of one ordinal. The controller never deletes a claim: it makes the set or the pod its
 // owner, and the garbage collector does the rest.
-#include "controller-manager/controllers/statefulset/member.hpp"
+#include "controller-manager/controllers/statefulset/plan.hpp"
 
 #include <fmt/core.h>
 
