@@ -278,8 +278,9 @@ TEST_CASE("the controller manager is killed at any moment of volumes, autoscalin
 }
 
 TEST_CASE("the controller manager is killed at any moment in the life of the other workloads") {
-  for (const char* name : {"stateful-set", "daemon-set", "cron-job", "replication-controller"})
-    kill_everywhere(name, text_of(name));
+  kill_everywhere("stateful-set", text_of("stateful-set"));
+  if (!is_thorough()) return;
+  for (const char* name : {"daemon-set", "cron-job", "replication-controller"}) kill_everywhere(name, text_of(name));
 }
 
 TEST_CASE("the controller manager is killed at any moment of a drain") {

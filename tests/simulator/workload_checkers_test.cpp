@@ -61,6 +61,7 @@ TEST_CASE("rollouts: too many replicas and too few ready pods are reported, unle
   resize("old", 2);
   for (const char* name : {"a", "b"}) world.put("pods", ready_member(name, "ReplicaSet", "old"));
   deployment["spec"]["template"]["metadata"]["labels"]["version"] = "2";
+  deployment["metadata"]["generation"] = 1;
   world.put("deployments.apps", deployment);
   resize("new", 1);
   CHECK(found_later() == "");
