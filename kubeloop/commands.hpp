@@ -78,6 +78,26 @@ struct RunCommand {
 };
 int run_run(const RunCommand& command);
 
+struct ImportCommand {
+  std::vector<std::string> files;
+  std::string folder = "imported";
+  bool redacts = false;
+};
+int run_import(const ImportCommand& command);
+
+struct SchedCommand {
+  RunCommand selection;  // its files, selector, settings and seed
+  // record
+  std::string file = "-", config, against;
+  // diff
+  std::vector<std::string> configs, builds, reports;
+  std::string format = "text";
+  bool lists_all = false;
+};
+// Both return 4 when a scenario fails; diff also when the two sides differ.
+int run_sched_record(const SchedCommand& command);
+int run_sched_diff(SchedCommand command);
+
 struct LintCommand {
   std::vector<std::string> files;
   std::string output = "text";         // or json

@@ -42,7 +42,8 @@ const std::vector<std::string>* values_of(const std::string& option, const std::
 
 bool takes_files(const std::string& option) {
   return option == "--kubeconfig" || option == "--data" || option == "FILE" || option == "FOLDER" ||
-         option == "--labs" || option == "--scheduler-config";
+         option == "--labs" || option.ends_with("-config") || option == "--build" || option == "--against" ||
+         option == "--out";
 }
 
 class Finder {

@@ -23,6 +23,9 @@ int main(int argc, char** argv) {
   if (line.has_command("repair")) return run_repair(commands.repair);
   if (line.has_command("lab") || line.has_command("exam")) return run_lab_command(line, commands.lab);
   if (line.has_command("run")) return run_run(commands.run);
+  if (line.has_command("import")) return run_import(commands.import);
+  if (line.has_command("sched record")) return run_sched_record(commands.sched);
+  if (line.has_command("sched diff")) return run_sched_diff(commands.sched);
   if (line.has_command("check")) return run_check(commands.check);
   if (line.has_command("reach")) return run_reach(commands.reach);
   if (line.has_command("explain") || line.has_command("capacity")) return run_explain(commands.explain);

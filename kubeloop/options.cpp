@@ -72,16 +72,20 @@ void define_up(CommandLine& line, UpCommand& up) {
       .in_range(1, 65535);
 }
 
-void define_run(CommandLine& line, RunCommand& run) {
-  auto command = line.add_command("run", "run scenario files, each on its own cluster, and report what happened");
+void define_selection(CommandLine& command, RunCommand& run) {
   command.add("FILE", run.files, "scenario files, or folders that contain them").required().named("FILE...");
   command.add("-l,--selector", run.selector, "run only scenarios whose labels match, like suite=flow,speed!=slow");
   command.add("--set", run.settings, "NAME=VALUE: use only this value of a parameter of the matrix").repeatable();
+  command.add("--seed", run.seed, "use this seed instead of the scenario's own").checked(check_seed, "SEED");
+}
+
+void define_run(CommandLine& line, RunCommand& run) {
+  auto command = line.add_command("run", "run scenario files, each on its own cluster, and report what happened");
+  define_selection(command, run);
   command
       .add("--time", run.time,
            "real: separate processes; virtual: one process and a simulated clock, reproducible by the seed")
       .one_of({"real", "virtual"});
-  command.add("--seed", run.seed, "use this seed instead of the scenario's own").checked(check_seed, "SEED");
   auto seeds = command.add("--seeds", run.seeds,
                            "virtual time: run each scenario with this many seeds, starting from --seed (or 1)");
   seeds.in_range(1, 1'000'000);
@@ -126,6 +130,40 @@ void define_run(CommandLine& line, RunCommand& run) {
            "text, json=FILE, html=FILE (a self-contained page), mermaid=FILE (a sequence diagram; "
            "Markdown when FILE ends in .md), junit=FILE; may be repeated (default: text)")
       .repeatable();
+}
+
+void define_import(CommandLine& line, ImportCommand& import) {
+  auto command = line.add_command("import", "make a start state from the dump of a real cluster; Secrets are left out");
+  command.add("FILE", import.files, "output of `kubectl get nodes,pods,... -A -o yaml` (or json); - is stdin")
+      .required()
+      .named("FILE...");
+  command.add("-o,--out", import.folder, "folder for state.json, cluster.yaml and replay.yaml").shows_default();
+  command.add("--redact", import.redacts, "replace all names and labels, so that the same things still match");
+}
+
+std::string check_diff_report(const std::string& text) {
+  const bool is_known = text.starts_with("json=") || text.starts_with("junit=") || text.starts_with("text=");
+  return is_known && !text.ends_with('=') ? "" : "use text=FILE, json=FILE or junit=FILE";
+}
+
+void define_sched(CommandLine& line, SchedCommand& sched) {
+  auto command = line.add_command("sched", "regression tests of scheduling: record and compare where pods go");
+  auto record = command.add_command("record", "run scenarios in virtual time, and record each pod's node and scores");
+  define_selection(record, sched.selection);
+  record.add("-o,--out", sched.file, "file for the recording (default: stdout)");
+  record.add("--config", sched.config, "a KubeSchedulerConfiguration");
+  record.add("--against", sched.against, "also rate the nodes that this recording has chosen, for an exact diff");
+  auto diff = command.add_command("diff",
+                                  "list the pods whose node differs (exit code 4): between two recordings, a recording "
+                                  "and scenarios, or two runs of scenarios");
+  define_selection(diff, sched.selection);
+  diff.add("--config", sched.configs, "a KubeSchedulerConfiguration: twice for A and B, once for B").repeatable();
+  diff.add("--build", sched.builds, "another kubeloop, or its folder: twice for A and B, once for B").repeatable();
+  diff.add("-o,--output", sched.format, "text, json or junit").one_of({"text", "json", "junit"}).shows_default();
+  diff.add("--report", sched.reports, "also write text=FILE, json=FILE or junit=FILE")
+      .checked(check_diff_report)
+      .repeatable();
+  diff.add("--all", sched.lists_all, "list all pods that changed, not only the first of each scenario");
 }
 
 void define_lint(CommandLine& line, LintCommand& lint) {
@@ -220,6 +258,8 @@ void define_commands(CommandLine& line, Commands& commands) {
   repair.add("--data-dir", commands.repair.data_dir, "the data directory (default: that of the cluster)");
   define_lab_commands(line, commands.lab);
   define_run(line, commands.run);
+  define_import(line, commands.import);
+  define_sched(line, commands.sched);
   define_lint(line, commands.lint);
   define_check(line, commands.check);
   define_flow(line, commands.flow);

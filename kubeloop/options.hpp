@@ -17,6 +17,8 @@ struct Commands {
   RepairCommand repair;
   LabCommand lab;
   RunCommand run;
+  ImportCommand import;
+  SchedCommand sched;
   LintCommand lint;
   CheckCommand check;
   FlowCommand flow;

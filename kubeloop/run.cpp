@@ -9,6 +9,7 @@
 #include "kubeloop/commands.hpp"
 #include "kubeloop/play.hpp"
 #include "kubeloop/run.hpp"
+#include "simulator/perf/workload.hpp"
 #include "simulator/run/run_scenario.hpp"
 
 namespace kubeloop::cli {
@@ -37,6 +38,7 @@ void report_ignored_settings(const RunCommand& command, const Scenario& scenario
   };
   add(!scenario.node_pools.empty(), "nodePools");
   add(!scenario.components.empty(), "components");
+  add(!scenario.state.path.empty(), "imported objects");
   add(!scenario.behaviours.empty(), "behaviours");
   if (!ignored.empty()) {
     terminal.line("note: " + scenario.name + ": its " + ignored +
@@ -71,6 +73,14 @@ RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Det
   is_interrupted = code == 130;
   report.verdict == Verdict::kPassed ? terminal.done() : terminal.failed();
   return report;
+}
+
+std::string measurements(const RunReport& report) {
+  std::string text;
+  for (const auto& step : report.steps) {
+    if (step.verdict == Verdict::kPassed && !step.message.empty()) text += "  " + step.message + "\n";
+  }
+  return text;
 }
 
 // "12 passed, 1 failed: NAME"
@@ -111,8 +121,11 @@ int run_run(const RunCommand& command) {
   bool has_several_runs = runs->size() > 1;
   for (const auto& [file, scenario, is_virtual] : *runs) {
     if (has_several_runs) terminal.line(fmt::format("[{}/{}] {}", reports.size() + 1, runs->size(), scenario.name));
-    reports.push_back(is_virtual ? run_virtual(command, scenario, wanted->detail())
-                                 : run_real_time(command, scenario, wanted->detail(), terminal, is_interrupted));
+    // A benchmark would spend most of its time on the story.
+    const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty();
+    const Detail detail = is_benchmark ? Detail::kSteps : wanted->detail();
+    reports.push_back(is_virtual ? run_virtual(command, scenario, detail)
+                                 : run_real_time(command, scenario, detail, terminal, is_interrupted));
     RunReport& report = reports.back();
     if (is_interrupted) return 130;
     report.command = repeating_command(command, file, scenario, report.is_virtual, report.seed, report.shuffle_seed);
@@ -120,7 +133,9 @@ int run_run(const RunCommand& command) {
     // With several runs, print the whole story only of those that failed, unless the user asked for reports.
     bool shows_story =
         wanted->has_text() && (!has_several_runs || !command.reports.empty() || report.verdict != Verdict::kPassed);
-    if (shows_story) {
+    if (is_benchmark) {
+      fmt::print("{}\n{}", verdict_line(report), measurements(report));
+    } else if (shows_story) {
       fmt::print("{}{}", reports.size() > 1 ? "\n" : "", to_text(report));
     } else if (wanted->has_text()) {
       fmt::print("{}\n", verdict_line(report));

@@ -68,6 +68,7 @@ Result<void> refuse_change(const std::string& cluster, const std::string& has) {
 Result<void> check_same_cluster(const ClusterDirectory& directory, const UpOptions& options) {
   auto record = directory.read();
   if (!record) return {};
+  if (!options.state.path.empty()) return refuse_change(record->name, "its objects already");
   if (!options.machines.empty() && read_file(directory.file(kMachinesFile)).value_or("") != options.machines) {
     return refuse_change(record->name, "other nodes or behaviours");
   }

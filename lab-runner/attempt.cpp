@@ -6,6 +6,7 @@
 
 #include "lab-runner/handover.hpp"
 #include "libs/client/api_client.hpp"
+#include "simulator/import/import.hpp"
 #include "simulator/launcher/credentials.hpp"
 
 namespace kubeloop::lab {
@@ -51,7 +52,7 @@ Result<void> write_situation(const Attempt& attempt, const Situation& situation)
     if (auto written = simulator::write_file(directory.file(name), text); !written) return written;
   }
   if (auto saved = attempt.save(); !saved) return saved;
-  return write_database(situation, directory.file("data"));
+  return simulator::write_database(situation.objects, directory.file("data"));
 }
 
 // The nodes are Ready from the start, but logs and exec work only when their kubelets have reported.

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "apiserver/storage/sqlite_disk.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/cluster/virtual_cluster.hpp"
@@ -144,14 +143,6 @@ Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
     if (took + 1s <= options.lasts) return situation;
     options.lasts = std::chrono::ceil<std::chrono::seconds>(took) + 5s;
   }
-}
-
-Result<void> write_database(const Situation& situation, const std::string& folder) {
-  apiserver::DiskContents contents;
-  const auto disk = apiserver::SqliteDisk::open(folder, apiserver::SqliteDiskOptions(), contents);
-  if (!disk) return failure(disk.error());
-  if (auto written = (*disk)->append(situation.objects); !written) return failure(written.error());
-  return {};
 }
 
 std::string start_text(const Situation& situation) {

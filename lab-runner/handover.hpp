@@ -36,9 +36,6 @@ struct Play {
 };
 Result<Play> run_play(const Lab& lab, std::uint64_t seed);
 
-// Writes the objects as a new database into the empty folder.
-Result<void> write_database(const Situation& situation, const std::string& folder);
-
 // The objects as text, which the checks later compare with the cluster.
 std::string start_text(const Situation& situation);
 // 500 when the text is damaged.

@@ -203,8 +203,11 @@ void Scheduler::carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound
   client::Cause cause;
   cause.revision = std::max(pod.pod->metadata.revision(), queued->cause_revision);
   next_start_ = verdict.next_start;
-  if (options_.on_decision) options_.on_decision(pod, verdict);
-  spawn_note(post_note(explain(pod, queued->attempts, verdict), cause));
+  if (options_.on_decision) {
+    options_.on_decision(pod, verdict);
+  } else {
+    spawn_note(post_note(explain(pod, queued->attempts, verdict), cause));
+  }
   DecisionRecord record(pod, verdict, cache_.snapshot(&queue_.nominator()));
   record.attempt = queued->attempts;
   record.time = env_.clock.wall();

@@ -177,7 +177,8 @@ std::vector<api::Condition> node_conditions(const std::vector<api::Condition>& p
     condition.message = text.message;
     condition.lastHeartbeatTime = now;
     const auto* before = api::find_condition(previous, text.type);
-    condition.lastTransitionTime = before && before->status == text.status ? before->lastTransitionTime : now;
+    const bool is_same = before && before->status == text.status && !before->lastTransitionTime.empty();
+    condition.lastTransitionTime = is_same ? before->lastTransitionTime : now;
     conditions.push_back(std::move(condition));
   }
   return conditions;

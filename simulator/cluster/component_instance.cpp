@@ -22,12 +22,12 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
   http::Transport& hub = *links.transport;
   if (name == "scheduler") {
     scheduler::SchedulerOptions chosen;
-    chosen.on_decision = options.on_decision;
     chosen.election = scheduler::default_election();
     if (auto setup = options.components.find(name);
         setup != options.components.end() && !setup->second.config.empty()) {
       chosen = scheduler::options_of(scheduler::parse_configuration(setup->second.config).value());
     }
+    chosen.on_decision = options.on_decision;
     chosen.connect_extender = connect_real_extender;
     if (chosen.election) chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_scheduler_flags(options.flags_of(name), chosen.election);

@@ -11,6 +11,7 @@
 
 #include "libs/client/component_main.hpp"
 #include "simulator/cluster/component_options.hpp"
+#include "simulator/import/import.hpp"
 #include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/credentials.hpp"
 
@@ -168,6 +169,14 @@ class ClusterStarter {
     return {};
   }
 
+  Result<void> write_imported_objects() {
+    progress_("Loading " + options_.state.path);
+    if (record.store != "sqlite") return failure(400, "BadRequest", "an imported cluster needs --store sqlite");
+    const auto start = load_start_state(options_.state);
+    if (!start) return failure(start.error());
+    return write_database(start->objects, record.data_dir);
+  }
+
   Result<void> prepare() {
     is_new_ = !directory_.exists();
     if (is_new_) {
@@ -198,6 +207,9 @@ class ClusterStarter {
     if (is_new_ && record.has_machines) {
       auto written = write_file(directory_.file(kMachinesFile), options_.machines);
       if (!written) return written;
+    }
+    if (is_new_ && !options_.state.path.empty()) {
+      if (auto written = write_imported_objects(); !written) return written;
     }
     if (record.is_insecure) return {};
     if (is_new_) progress_("Creating certificates");
@@ -343,7 +355,8 @@ class ClusterStarter {
   }
 
   awaitable<Result<void>> wait_until_serving() {
-    progress_(fmt::format("Waiting for {} {} to be Ready", record.nodes, record.nodes == 1 ? "node" : "nodes"));
+    const std::string count = options_.state.path.empty() ? std::to_string(record.nodes) : "the";
+    progress_(fmt::format("Waiting for {} {} to be Ready", count, count == "1" ? "node" : "nodes"));
     WallTime since = env_.clock.wall();
     Instant deadline = env_.clock.now() + kServeLimit;
     std::set<std::string> seen;  // a new obstacle is progress, such as one more node that is Ready

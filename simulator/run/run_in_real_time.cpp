@@ -12,6 +12,7 @@
 #include "simulator/cluster/process_cluster.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/perf/workload.hpp"
 #include "simulator/story/object_recorder.hpp"
 
 namespace kubeloop::simulator {
@@ -90,7 +91,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
   ProcessCluster cluster(env, context, started->directory, started->record, std::move(*admin), owns);
   WallTime since = options.on.empty() ? WallTime{} : report.began;  // a running cluster has a history before this run
   TaskGroup readers(env);
-  FlowRecord flow(env);
+  FlowRecord flow(env, is_perf_workload(scenario) ? FlowInterest::kCommits : FlowInterest::kEverything);
   ObjectRecord objects;
   ObjectRecorder recorder(env, cluster.admin(), objects);
   FaultDriver faults(env, cluster);

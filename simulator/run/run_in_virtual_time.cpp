@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "simulator/cluster/component_options.hpp"
+#include "simulator/import/import.hpp"
 #include "simulator/observe/observer.hpp"
 #include "simulator/run/virtual_run.hpp"
 #include "simulator/sim_loop.hpp"
@@ -60,7 +61,15 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   report.is_virtual = true;
   report.seed = options.seed;
   report.shuffle_seed = options.shuffle_seed;
+  const bool is_imported = !scenario.state.path.empty();
+  auto start = is_imported ? load_start_state(scenario.state) : StartState();
+  if (!start) {
+    report.verdict = Verdict::kError;
+    report.message = start.error().message;
+    return report;
+  }
   SimLoop loop(options.shuffle_seed);
+  if (start->taken_at > loop.wall()) loop.begin_at(start->taken_at);
   if (options.begins_at) loop.begin_at(*options.begins_at);
   NoFaults no_faults;
   Rng rng(options.seed);
@@ -69,11 +78,13 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   Checkers checkers(loop.wall());
   Recording recording;
   Observers observers;
-  if (options.has_checkers) observers.add(checkers);
+  // The checkers judge a history from its beginning, and a real cluster may well break their rules.
+  if (options.has_checkers && !is_imported) observers.add(checkers);
   if (options.detail != Detail::kSteps) observers.add(recording);
   if (options.observer) observers.add(*options.observer);
   {
     auto chosen = cluster_options(scenario, options);
+    chosen.objects = std::move(start->objects);
     bool is_observed = options.observer || options.has_checkers || options.detail != Detail::kSteps;
     if (is_observed) chosen.observer = &observers;
     VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));

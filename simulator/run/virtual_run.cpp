@@ -161,7 +161,7 @@ awaitable<void> VirtualRun::run_phases() {
     co_await healing_.join();
     co_await faults_.heal();
   }
-  bool must_rest = scenario_.comes_to_rest && options_.has_checkers && !at_end_;
+  bool must_rest = scenario_.comes_to_rest && options_.has_checkers && !at_end_ && scenario_.state.path.empty();
   if (must_rest) co_await wait_for_rest(env_.clock.now() + kRestWithin);
 }
 

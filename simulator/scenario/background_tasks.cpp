@@ -6,6 +6,7 @@ namespace kubeloop::simulator {
 BackgroundTasks::BackgroundTasks(const Env& env, Cluster& cluster, client::ClientIdentity identity,
                                  BulkProgress progress)
     : env_(env),
+      cluster_(cluster),
       client_(cluster.admin(), std::move(identity)),
       progress_(std::move(progress)),
       program_runner_(env, cluster),
@@ -34,6 +35,12 @@ awaitable<Result<std::string>> BackgroundTasks::exec(const ExecStep& step) {
   return program_runner_.run(step);
 }
 
+awaitable<Result<std::string>> BackgroundTasks::perf(const PerfStep& step) {
+  // Only a cluster in real time has a kubeconfig.
+  if (!workload_) workload_.emplace(env_, client_, cluster_.kubeconfig().has_value());
+  return workload_->run(*step.operation);
+}
+
 std::string BackgroundTasks::problem() const {
   for (const auto& load : loads_) {
     if (auto error = load->error()) return "a load in the background ended: " + error->message;
@@ -42,6 +49,7 @@ std::string BackgroundTasks::problem() const {
 }
 
 awaitable<void> BackgroundTasks::stop() {
+  if (workload_) co_await workload_->stop();
   co_await tasks_.stop_and_join();
 }
 

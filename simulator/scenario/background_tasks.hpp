@@ -10,6 +10,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
 #include "simulator/cluster/cluster.hpp"
+#include "simulator/perf/workload.hpp"
 #include "simulator/scenario/bulk.hpp"
 #include "simulator/scenario/load.hpp"
 #include "simulator/scenario/step_actions.hpp"
@@ -25,6 +26,8 @@ class BackgroundTasks {
   awaitable<Result<void>> remove(const DeleteStep& step);
   // Returns at once when the load runs in the background, else when no more objects arrive.
   awaitable<Result<void>> load(const LoadStep& step);
+  // See WorkloadRunner::run.
+  awaitable<Result<std::string>> perf(const PerfStep& step);
   // See ProgramRunner::run.
   awaitable<Result<std::string>> exec(const ExecStep& step);
 
@@ -35,10 +38,12 @@ class BackgroundTasks {
 
  private:
   const Env& env_;
+  Cluster& cluster_;
   client::ApiClient client_;
   BulkProgress progress_;
   ProgramRunner program_runner_;
   std::vector<std::unique_ptr<Load>> loads_;
+  std::optional<WorkloadRunner> workload_;
   TaskGroup tasks_;
 };
 

@@ -98,7 +98,7 @@ awaitable<Result<void>> delete_many(TaskGroup& tasks, client::ApiClient& client,
   auto resource = find_resource(step.object.kind);
   if (!resource) co_return failure(resource.error());
   client::ListOptions options;
-  options.namespace_ = resource->is_namespaced ? step.object.namespace_ : "";
+  options.namespace_ = resource->is_namespaced && step.object.namespace_ != "*" ? step.object.namespace_ : "";
   options.label_selector = step.selector;
   options.metadata_only = true;
   auto text = co_await client.list(*resource, options);

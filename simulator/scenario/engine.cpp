@@ -176,6 +176,11 @@ class Runner {
     co_return Outcome(Verdict::kAssertion, problem + "\n" + *answer);
   }
 
+  awaitable<Outcome> run(const PerfStep& step) {
+    auto measured = co_await background_.perf(step);
+    co_return measured ? Outcome(Verdict::kPassed, *measured) : outcome_of(failure(measured.error()));
+  }
+
   awaitable<Outcome> run(const DeleteStep& step) {
     if (step.is_bulk) {
       auto gone = co_await background_.remove(step);
@@ -312,6 +317,7 @@ awaitable<Outcome> run_step(Runner& runner, const Step& step, std::size_t number
   if (auto* load = std::get_if<LoadStep>(&step.action)) co_return co_await runner.run(*load);
   if (auto* exec = std::get_if<ExecStep>(&step.action)) co_return co_await runner.run(*exec);
   if (auto* explain = std::get_if<ExplainStep>(&step.action)) co_return co_await runner.run(*explain);
+  if (auto* perf = std::get_if<PerfStep>(&step.action)) co_return co_await runner.run(*perf);
   if (auto* fault = std::get_if<FaultStep>(&step.action)) co_return co_await runner.run(*fault);
   if (auto* heal = std::get_if<HealStep>(&step.action)) co_return co_await runner.run(*heal);
   co_return co_await runner.run(std::get<BarrierStep>(step.action));

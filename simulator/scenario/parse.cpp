@@ -7,6 +7,7 @@
 #include "libs/api/names.hpp"
 #include "libs/base/time.hpp"
 #include "simulator/checks/parse_check.hpp"
+#include "simulator/perf/workload.hpp"
 #include "simulator/scenario/input_files.hpp"
 #include "simulator/scenario/matrix.hpp"
 
@@ -91,6 +92,11 @@ Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::stri
   auto document = read_scenario_document(path, text);
   if (!document) return failure(400, "BadRequest", to_line(document.error()));
   Source as_written(path, *document);
+  if (is_workload_file(document->value)) {
+    auto workloads = parse_workloads(as_written, settings);
+    if (auto error = as_written.first_error()) return failure(*error);
+    return workloads;
+  }
   auto combinations = expand_matrix(as_written, settings);
   if (auto error = as_written.first_error()) return failure(*error);
   std::vector<Scenario> scenarios;

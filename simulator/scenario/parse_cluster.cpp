@@ -157,14 +157,35 @@ void parse_behaviours(Source& source, const json& list, const std::string& point
   }
 }
 
+// The file can be large, so it is read only when the cluster starts.
+void parse_state_file(Source& source, Fields& cluster, StateFile& state) {
+  if (cluster.has("state")) {
+    state.path = std::filesystem::path(source.path).parent_path() / cluster.text("state");
+    if (std::error_code error; !std::filesystem::is_regular_file(state.path, error)) {
+      source.fail("KL401", cluster.pointer("state"), "there is no file " + state.path);
+    }
+  }
+  const json* names = cluster.get("reschedule");
+  if (!names) return;
+  cluster.require("state");
+  if (names->is_array() && std::ranges::all_of(*names, &json::is_string)) {
+    names->get_to(state.rescheduled);
+  } else {
+    source.fail("KL103", cluster.pointer("reschedule"), "\"reschedule\" is a list of schedulers",
+                "[default-scheduler]");
+  }
+}
+
 }  // namespace
 
 void parse_cluster(Source& source, const json& value, const std::string& pointer, Scenario& scenario) {
   Fields cluster(source, value, pointer, "cluster");
   scenario.starts_cold = cluster.boolean("coldStart");
   const json* pools = cluster.get("nodePools");
-  // With node pools the default is to have no plain nodes.
-  scenario.nodes = static_cast<int>(cluster.integer("nodes", 0, kMaxNodes).value_or(pools ? 0 : 3));
+  parse_state_file(source, cluster, scenario.state);
+  // With node pools or imported nodes the default is to have no plain nodes.
+  scenario.nodes =
+      static_cast<int>(cluster.integer("nodes", 0, kMaxNodes).value_or(pools || cluster.has("state") ? 0 : 3));
   if (pools) parse_node_pools(source, *pools, cluster.pointer("nodePools"), scenario);
   if (const json* components = cluster.get("components")) {
     parse_components(source, *components, cluster.pointer("components"), scenario);

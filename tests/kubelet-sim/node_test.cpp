@@ -144,12 +144,12 @@ TEST_CASE("a Node that somebody else creates gets a kubelet, which keeps what th
   KubeletWorld world;
   const Json paper = Json::parse(R"({"metadata": {"name": "paper", "labels": {"kubernetes.io/arch": "arm64"}},
     "status": {"capacity": {"cpu": "32", "pods": "9"}, "allocatable": {"cpu": "31", "pods": "9"},
-               "images": [{"names": ["big:1"], "sizeBytes": 5}]}})");
+               "images": [{"names": ["big:1"], "sizeBytes": 5}], "conditions": [{"type": "Ready", "status": "True"}]}})");
   for (int life = 0; life < 2; ++life) {
     REQUIRE(world.hub.post("/api/v1/nodes", paper).code == 201);
     world.run_for(1s);
     const Json node = world.node("paper");
-    CHECK(KubeletWorld::condition(node, "Ready") == "True");
+    CHECK(KubeletWorld::condition(node, "DiskPressure") == "False");
     CHECK(node["metadata"]["labels"] == paper["metadata"]["labels"]);
     for (const char* fact : {"capacity", "allocatable", "images"}) CHECK(node["status"][fact] == paper["status"][fact]);
     REQUIRE(world.hub.remove("/api/v1/nodes/paper").code == 200);

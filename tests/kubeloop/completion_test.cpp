@@ -16,11 +16,11 @@ using Words = std::vector<std::string>;
 }  // namespace
 
 TEST_CASE("the first word is a command") {
-  CHECK(at({""}).words == Words{"capacity", "check", "completion", "down", "exam", "explain", "flow", "lab", "lint",
-                                "logs", "reach", "repair", "run", "ssh", "status", "up"});
+  CHECK(at({""}).words == Words{"capacity", "check", "completion", "down", "exam", "explain", "flow", "import", "lab",
+                                "lint", "logs", "reach", "repair", "run", "sched", "ssh", "status", "up"});
   CHECK(at({"st"}).words == Words{"status"});
   CHECK(at({"--v"}).words == Words{"--version"});
-  CHECK(at({}).words.size() == 16);
+  CHECK(at({}).words.size() == 18);
 }
 
 TEST_CASE("the options of a command, and their values") {

@@ -31,6 +31,8 @@ class InventoryBuilder {
   explicit InventoryBuilder(const Source& source) : source_(source) { inventory_.steps = list_steps(source); }
 
   Inventory build() {
+    const json* cluster = find_in_spec(source_, "cluster");
+    if (cluster && cluster->contains("state")) inventory_.unknown_from = 0;
     for (std::size_t i = 0; i < inventory_.steps.size(); ++i) {
       const auto& step = inventory_.steps[i];
       if (step.name == "exec") inventory_.unknown_from = std::min(inventory_.unknown_from, i);

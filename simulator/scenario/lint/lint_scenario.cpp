@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "simulator/checks/parse_check.hpp"
+#include "simulator/perf/workload.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
 #include "simulator/scenario/input_files.hpp"
 #include "simulator/scenario/lint/lint_passes.hpp"
@@ -50,6 +51,10 @@ std::vector<LintFinding> lint_scenario(const std::string& path, std::string_view
   auto document = read_scenario_document(path, text);
   if (!document) return {document.error()};
   Source as_written(path, *document);
+  if (is_workload_file(document->value)) {
+    parse_workloads(as_written, {});
+    return as_written.findings();
+  }
   if (is_served_manifest(document->value)) {
     as_written.fail("KL106", "/kind", "kind must be Scenario; this is a manifest",
                     "a scenario applies it: apply: {file: NAME}");

@@ -1,0 +1,53 @@
+// Makes the start state of a simulated cluster from a dump of a real one (`kubectl get ... -o yaml` or `-o json`).
+// The steps, one file each: read what matters for scheduling, make it consistent, redact it on request, and turn it
+// into the first contents of the store. docs/regression-testing.md says what is kept.
+#pragma once
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "apiserver/storage/store.hpp"
+#include "libs/base/result.hpp"
+#include "simulator/scenario/cluster_spec.hpp"
+
+namespace kubeloop::simulator {
+
+inline constexpr std::size_t kMaxDumpBytes = 1u << 30;
+inline constexpr std::size_t kMaxDumpObjects = 500'000;
+
+// Marks the pods of DaemonSets and static pods, which are never scheduled again.
+inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";
+
+struct Dump {
+  std::vector<nlohmann::json> objects;          // their fields have the types that the schema wants
+  std::map<std::string, std::size_t> left_out;  // how many, by kind or reason
+};
+
+// read_dump.cpp. Add the objects of a text or a file to `dump`. The error is one line that begins with the path.
+Result<void> parse_dump(std::string_view text, const std::string& path, Dump& dump);
+Result<void> read_dump(const std::string& path, Dump& dump);
+
+// settle_dump.cpp. Removes and adds what is needed so that no controller begins by undoing the dump, and sorts it.
+// A second call changes nothing. 400 when there is no node.
+Result<void> settle_dump(Dump& dump);
+// "Pod/shop/web", "Node//big-1"
+std::string dump_key(const nlohmann::json& object);
+std::string owner_key(const nlohmann::json& object, const nlohmann::json& reference);
+
+// redact.cpp. Replaces the words in all names, labels and selectors, so that the same things match as before.
+void redact(Dump& dump);
+
+// start_state.cpp.
+struct StartState {
+  std::vector<apiserver::Change> objects;
+  WallTime taken_at{};  // no time in the objects is later
+};
+// `dump` must be settled. 400 for an object that the API server would refuse.
+Result<StartState> make_start_state(Dump dump, const std::set<std::string>& rescheduled);
+// All steps but redaction.
+Result<StartState> load_start_state(const StateFile& file);
+// Writes the database with which a new API server starts. 409 when the folder has data already.
+Result<void> write_database(const std::vector<apiserver::Change>& objects, const std::string& folder);
+
+}  // namespace kubeloop::simulator

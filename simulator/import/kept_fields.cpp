@@ -1,0 +1,93 @@
+// Lists what is imported: what the scheduler reads, and what controllers need to replace a pod. Whatever is not listed
+// is dropped, so that Secrets, variables, commands and foreign annotations cannot get through.
+#include "simulator/import/kept_fields.hpp"
+
+#include <sstream>
+
+namespace kubeloop::simulator {
+namespace {
+
+// NAME { MEMBERS }. A name with a dollar sign stands for the members of its own entry above.
+constexpr const char* kKeptFields = R"(
+$object { apiVersion kind metadata {
+  name namespace labels creationTimestamp deletionTimestamp ownerReferences { apiVersion kind name controller }
+  annotations {
+    kubeloop.dev/kubelet kubeloop.dev/pinned deployment.kubernetes.io/revision pv.kubernetes.io/bind-completed
+    volume.kubernetes.io/selected-node storageclass.kubernetes.io/is-default-class
+    storage.alpha.kubernetes.io/migrated-plugins } } }
+$container { name image resources restartPolicy ports { containerPort hostPort hostIP protocol } }
+$claim { accessModes resources selector storageClassName volumeMode volumeName }
+$disk { awsElasticBlockStore { volumeID readOnly } gcePersistentDisk { pdName readOnly } }
+$pod {
+  nodeName nodeSelector affinity tolerations topologySpreadConstraints priority priorityClassName preemptionPolicy
+  schedulerName schedulingGates overhead resources resourceClaims runtimeClassName hostNetwork restartPolicy
+  terminationGracePeriodSeconds containers { $container } initContainers { $container }
+  volumes { name persistentVolumeClaim $disk ephemeral { volumeClaimTemplate { spec { $claim } } } } }
+$workload { replicas selector minReadySeconds template { metadata { labels } spec { $pod } } }
+
+Namespace { $object }
+Node { $object spec { taints unschedulable } status { capacity allocatable images conditions { type status } } }
+Pod { $object spec { $pod } status { phase startTime nominatedNodeName } }
+Deployment { $object spec { $workload strategy paused } }
+ReplicaSet { $object spec { $workload } }
+ReplicationController { $object spec { $workload } }
+DaemonSet { $object spec { $workload } }
+StatefulSet { $object spec {
+  $workload serviceName podManagementPolicy ordinals volumeClaimTemplates { metadata { name } spec { $claim } } } }
+Service { $object spec { selector } }
+PriorityClass { $object value globalDefault preemptionPolicy }
+RuntimeClass { $object handler overhead scheduling }
+PodDisruptionBudget { $object spec status { currentHealthy desiredHealthy disruptionsAllowed expectedPods } }
+PersistentVolumeClaim { $object spec { $claim } status { phase accessModes capacity } }
+PersistentVolume { $object status { phase } spec {
+  accessModes capacity nodeAffinity storageClassName volumeMode claimRef { apiVersion kind namespace name }
+  csi { driver volumeHandle } $disk } }
+StorageClass { $object provisioner volumeBindingMode allowedTopologies }
+CSINode { $object spec }
+CSIDriver { $object spec { attachRequired storageCapacity } }
+CSIStorageCapacity { $object storageClassName nodeTopology capacity maximumVolumeSize }
+)";
+
+void read_kept_fields(std::istream& words, const KeptFields& table, KeptFields& fields) {
+  for (std::string word, name; words >> word && word != "}"; name = word) {
+    if (word == "{") {
+      read_kept_fields(words, table, fields.members[name]);
+    } else if (word.starts_with('$') && &fields != &table) {
+      const auto& shared = table.members.at(word).members;
+      fields.members.insert(shared.begin(), shared.end());
+    } else {
+      fields.members[word];
+    }
+  }
+}
+
+}  // namespace
+
+const KeptFields* KeptFields::find(std::string_view name) const {
+  if (members.empty()) return this;
+  const auto found = members.find(name);
+  return found == members.end() ? nullptr : &found->second;
+}
+
+void KeptFields::prune(nlohmann::json& value) const {
+  if (members.empty() || !value.is_structured()) return;
+  for (auto part = value.begin(); part != value.end();) {
+    if (const KeptFields* inner = value.is_array() ? this : find(part.key())) {
+      inner->prune(*part++);
+    } else {
+      part = value.erase(part);
+    }
+  }
+}
+
+const KeptFields* kept_fields_of(std::string_view kind) {
+  static const KeptFields kTable = [] {
+    KeptFields table;
+    std::istringstream words(kKeptFields);
+    read_kept_fields(words, table, table);
+    return table;
+  }();
+  return kTable.find(kind);
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,112 @@
+// Hides the names in a dump. Each word gets a code, the same everywhere: "shop-db-0" becomes "kq-c-0". So selectors
+// still match, and so do names that are made from others. The codes are counted, not computed from the words, so
+// nobody can test a guess. Declared in import.hpp.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <functional>
+
+#include "libs/base/text.hpp"
+#include "simulator/import/import.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kLongestKeptNumber = 6;  // ordinals, and the values of Gt and Lt; not the ids of accounts
+constexpr std::size_t kDigestLength = 64;
+
+std::set<std::string_view> set_of_words(std::string_view words) {
+  const auto all = split(words, ' ');
+  return {all.begin(), all.end()};
+}
+
+// The words of the names that have a meaning to Kubernetes.
+const auto kPublicWords = set_of_words(
+    "0 1Gi 2Mi 32Mi 64Ki amd64 app apps arch arm64 attachable aws beta cluster com control controller cpu critical csi "
+    "default disk docker domain ebs ephemeral failure false gce generation gke gpu hash hostname hugepages index "
+    "instance io "
+    "k8s kube kubernetes latest lease library linux memory metadata name network no node none not nvidia os pd pid "
+    "plane pod "
+    "pods pressure provisioner public ready region revision role scheduler sha256 statefulset storage system template "
+    "topology true type unavailable unreachable unschedulable volumes windows yes zone");
+// Fields whose values are times, quantities or words of the API. The strings in all other fields are redacted.
+const auto kPublicFields = set_of_words(
+    "accessModes allocatable apiVersion capacity creationTimestamp effect kind limits maxSurge maxUnavailable "
+    "maximumVolumeSize minAvailable nodeAffinityPolicy nodeTaintsPolicy operator overhead phase podFixed "
+    "podManagementPolicy preemptionPolicy protocol requests restartPolicy startTime status timeAdded type "
+    "unhealthyPodEvictionPolicy volumeBindingMode volumeMode whenUnsatisfiable");
+// Fields whose keys are names too.
+const auto kNamedMaps =
+    set_of_words("allocatable capacity labels limits matchLabels nodeSelector overhead podFixed requests selector");
+
+using Rewrite = std::function<std::string(const std::string&)>;
+
+bool is_all_digits(const std::string& word) {
+  return std::ranges::all_of(word, is_digit);
+}
+
+std::string rewrite_words(const std::string& text, const Rewrite& rewrite) {
+  auto is_letter = [](unsigned char c) { return c >= 0x80 || std::isalnum(c); };
+  std::vector<std::string> parts;  // words, and what is between them
+  for (const char c : text) {
+    if (parts.empty() || is_letter(c) != is_letter(parts.back()[0])) parts.emplace_back();
+    parts.back() += c;
+  }
+  const bool may_be_address = std::ranges::count_if(parts, is_all_digits) >= 4;
+  std::string out;
+  for (const auto& part : parts) {
+    const bool is_kept_number = !may_be_address && part.size() <= kLongestKeptNumber && is_all_digits(part);
+    out += !is_letter(part[0]) || is_kept_number || kPublicWords.contains(part) ? part : rewrite(part);
+  }
+  return out;
+}
+
+void rewrite_names(json& value, std::string_view field, const Rewrite& rewrite) {
+  if (value.is_string()) {
+    if (!kPublicFields.contains(field)) value = rewrite_words(value.get_ref<std::string&>(), rewrite);
+  } else if (value.is_array()) {
+    for (json& entry : value) rewrite_names(entry, field, rewrite);
+  } else if (value.is_object()) {
+    json::object_t members;
+    for (auto& [key, inner] : value.get_ref<json::object_t&>()) {
+      const bool is_name = inner.is_string() && kNamedMaps.contains(field);
+      rewrite_names(inner, is_name ? field : key, rewrite);
+      members[is_name ? rewrite_words(key, rewrite) : key] = std::move(inner);
+    }
+    value = std::move(members);
+  }
+}
+
+// "b", "c", ..., "bb", ...: without vowels, so that no code looks like a real name.
+std::string next_code(std::size_t& count) {
+  constexpr std::string_view kLetters = "bcdfghjklmpqrstvwxz";
+  std::string code;
+  for (auto rest = ++count; rest > 0; rest = (rest - 1) / kLetters.size())
+    code += kLetters[(rest - 1) % kLetters.size()];
+  return kPublicWords.contains(code) ? next_code(count) : code;
+}
+
+}  // namespace
+
+void redact(Dump& dump) {
+  std::map<std::string, std::string> codes;
+  std::vector<std::string> words;
+  const Rewrite collect = [&](const std::string& word) {
+    if (codes.try_emplace(word).second) words.push_back(word);
+    return word;
+  };
+  for (json& object : dump.objects) rewrite_names(object, "", collect);
+  // Short words get the short codes, because names have a limited length.
+  std::ranges::stable_sort(words, {}, [](const std::string& word) { return word.size(); });
+  std::size_t count = 0;
+  for (const auto& word : words) {
+    codes[word] = word.size() == kDigestLength ? fmt::format("{:064x}", ++count) : next_code(count);
+  }
+  const Rewrite replace = [&](const std::string& word) { return codes.at(word); };
+  for (json& object : dump.objects) rewrite_names(object, "", replace);
+}
+
+}  // namespace kubeloop::simulator

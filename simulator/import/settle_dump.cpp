@@ -1,0 +1,126 @@
+// Makes a dump consistent. A dump is only a part of a cluster: as it is, the garbage collector would delete the pods
+// whose owners are missing, and admission would refuse pods without a namespace. Declared in import.hpp.
+#include <algorithm>
+
+#include "apiserver/strategies/strategy.hpp"
+#include "kubelet-sim/node/node_status.hpp"
+#include "simulator/import/import.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using apiserver::member;
+using apiserver::text_at;
+using nlohmann::json;
+using DumpIndex = std::map<std::string, json>;  // by dump_key()
+
+bool dump_has(const DumpIndex& index, const std::string& prefix) {
+  const auto next = index.lower_bound(prefix);
+  return next != index.end() && next->first.starts_with(prefix);
+}
+
+// "" = the object stays.
+std::string why_left_out(const json& object, const DumpIndex& index) {
+  const std::string& kind = text_at(object, "kind");
+  const json& spec = member(object, "spec");
+  if (kind == "Pod") {
+    const std::string& phase = text_at(member(object, "status"), "phase");
+    const std::string& node = text_at(spec, "nodeName");
+    if (phase == "Succeeded" || phase == "Failed") return "finished";
+    if (object["metadata"].contains("deletionTimestamp")) return "terminating";
+    if (!node.empty() && !index.contains("Node//" + node)) return "its node is missing";
+  }
+  if (kind == "Service" && member(spec, "selector").empty()) return "no selector";
+  if (kind == "ReplicaSet" && member(spec, "replicas") == 0) return "no replicas";
+  // It would not recognise its pods, and create them once more.
+  if (kind == "Deployment" && dump_has(index, "Pod/") && !dump_has(index, "ReplicaSet/")) return "no ReplicaSets";
+  return "";
+}
+
+void drop_entries(json& object, const char* list, const std::function<bool(const json&)>& is_dropped) {
+  if (!object.contains(list)) return;
+  std::erase_if(object[list].get_ref<json::array_t&>(), is_dropped);
+  if (object[list].empty()) object.erase(list);
+}
+
+void add_missing(DumpIndex& index, const char* version, const char* kind, const std::string& name, json object) {
+  if (name.empty()) return;
+  object["apiVersion"] = version;
+  object["kind"] = kind;
+  object["metadata"]["name"] = name;
+  index.emplace(dump_key(object), object);
+}
+
+// Of Secrets, ConfigMaps and other volumes that do not matter for scheduling, only the name is left.
+void drop_plain_volumes(json& pod) {
+  pod.emplace("spec", json::object());
+  drop_entries(pod["spec"], "volumes", [](const json& volume) { return volume.size() <= 1; });
+}
+
+void settle_pod(json& pod, DumpIndex& index) {
+  drop_plain_volumes(pod);
+  for (const json& owner : member(pod["metadata"], "ownerReferences")) {
+    const std::string& kind = text_at(owner, "kind");
+    if (kind == "DaemonSet" || kind == "Node") pod["metadata"]["annotations"][kPinnedAnnotation] = "true";
+  }
+  const std::string& name = text_at(pod["spec"], "priorityClassName");
+  if (name.empty() || name.starts_with("system-")) return;
+  add_missing(index, "scheduling.k8s.io/v1", "PriorityClass", name, {{"value", pod["spec"].value("priority", 0)}});
+  pod["spec"].emplace("priority", index["PriorityClass//" + name].value("value", 0));
+}
+
+// A kubelet would heal a node that is not Ready.
+void settle_node(json& node) {
+  node.emplace("status", json::object());
+  for (const json& condition : member(member(node, "status"), "conditions")) {
+    if (text_at(condition, "type") != "Ready" || text_at(condition, "status") == "True") continue;
+    node["metadata"]["annotations"][kubelet_sim::kKubeletAnnotation] = "none";
+  }
+  drop_entries(node["status"], "conditions", [](const json& condition) {
+    static const std::set<std::string> kKnown = {"Ready", "MemoryPressure", "DiskPressure", "PIDPressure",
+                                                 "NetworkUnavailable"};
+    return !kKnown.contains(text_at(condition, "type"));
+  });
+}
+
+}  // namespace
+
+std::string dump_key(const json& object) {
+  const json& metadata = object["metadata"];
+  return text_at(object, "kind") + "/" + text_at(metadata, "namespace") + "/" + text_at(metadata, "name");
+}
+
+std::string owner_key(const json& object, const json& reference) {
+  return text_at(reference, "kind") + "/" + text_at(object["metadata"], "namespace") + "/" + text_at(reference, "name");
+}
+
+Result<void> settle_dump(Dump& dump) {
+  DumpIndex index;
+  for (json& object : std::exchange(dump.objects, {})) {
+    const std::string key = dump_key(object);
+    if (!index.insert_or_assign(key, std::move(object)).second) ++dump.left_out["listed twice"];
+  }
+  if (!dump_has(index, "Node/")) {
+    return failure(400, "BadRequest", "the dump has no nodes; make it with: kubectl get nodes,pods -A -o yaml");
+  }
+  std::erase_if(index, [&](const auto& entry) {
+    const std::string why = why_left_out(entry.second, index);
+    if (!why.empty()) ++dump.left_out[text_at(entry.second, "kind") + " (" + why + ")"];
+    return !why.empty();
+  });
+  for (auto& entry : index) {
+    json& object = entry.second;
+    if (object["kind"] == "Pod") settle_pod(object, index);
+    if (object["kind"] == "Node") settle_node(object);
+    if (member(object, "spec").contains("template")) drop_plain_volumes(object["spec"]["template"]);
+    json& metadata = object["metadata"];
+    metadata.erase("deletionTimestamp");
+    drop_entries(metadata, "ownerReferences",
+                 [&](const json& owner) { return !index.contains(owner_key(object, owner)); });
+    add_missing(index, "v1", "Namespace", text_at(metadata, "namespace"), nullptr);
+  }
+  for (auto& [key, object] : index) dump.objects.push_back(std::move(object));
+  return {};
+}
+
+}  // namespace kubeloop::simulator
