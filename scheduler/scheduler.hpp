@@ -36,7 +36,7 @@ struct SchedulerOptions {
   // either limit is reached, no further pod is scheduled until a request has finished.
   std::size_t max_writes = 500;
   std::size_t max_notes = 500;
-  std::function<void(const PodInfo&, const Verdict&)> on_decision;  // may be null
+  std::function<void(const PodInfo&, const Verdict&)> on_decision;  // if set, it replaces the notes in the flow log
 };
 
 // Uses the same lease name as kube-scheduler. The caller must set `identity`.
