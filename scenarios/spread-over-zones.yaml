@@ -1,0 +1,40 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
+# No zone may have two replicas more than another, and no node may have two replicas. Zone b has a single node, so only
+# three of four replicas run, although a node in zone a is empty. The last one runs when a node moves to zone b.
+apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata:
+  name: spread-over-zones
+  description: A spread constraint and an anti-affinity together keep a replica Pending beside an empty node.
+  labels: {suite: scheduling}
+spec:
+  seed: 1
+  times: [real, virtual]
+  cluster:
+    nodePools:
+    - {name: east, count: 3, zones: [a]}
+    - {name: west, count: 1, zones: [b]}
+  steps:
+  - apply:
+      inline:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: web}
+        spec:
+          replicas: 4
+          selector: &web {matchLabels: {app: web}}
+          template:
+            metadata: {labels: {app: web}}
+            spec:
+              containers: [{name: nginx, image: "nginx:1.27"}]
+              topologySpreadConstraints:
+              - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, labelSelector: *web}
+              affinity:
+                podAntiAffinity:
+                  requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: *web}]
+  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 60s}
+  - underFaults: false  # the scheduler repeats a lost message only after 5 minutes
+    wait: {objects: pods, selector: app=web, count: 1, condition: PodScheduled=False, within: 10s}
+  - patch: {object: node/east-3, with: {metadata: {labels: {topology.kubernetes.io/zone: b}}}}
+  - wait: {objects: pods, selector: app=web, count: 4, condition: Ready, within: 60s}
+  - assert: {placement: {selector: app=web, spread: {topologyKey: kubernetes.io/hostname, maxSkew: 0}}}
