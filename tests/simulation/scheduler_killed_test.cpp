@@ -38,6 +38,8 @@ Scenario killed_scheduler(const std::string& place) {
             "}, spec: {containers: [{name: c, image: \"nginx:1.27\", resources: {requests: {cpu: 300m}}}]}}\n";
   }
   text += "  - component: {start: scheduler}\n";
+  // The next scheduler must choose another node, or a second binding would change nothing.
+  text += "  - patch: {object: node/node-1, with: {spec: {unschedulable: true}}}\n";
   for (int i = 1; i <= kPods; ++i) {
     text += "  - wait: {object: pod/default/p" + std::to_string(i) + ", condition: Ready, within: 60s}\n";
   }

@@ -1,5 +1,5 @@
 # The scheduler gets no responses to its bindings, and the watch events of the bound pods are late. It tries to bind the
-# pods again, perhaps to other nodes, and the hub must refuse that.
+# pods again, one of them to another node because its own is cordoned by then. The hub must refuse that.
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
@@ -14,11 +14,14 @@ spec:
   - wait: {objects: nodes, condition: Ready, count: 3, within: 60s}
   - wait: {object: serviceaccount/default/default, within: 60s}
   - barrier: {quiet: 500ms, within: 60s}
-  - fault: {api: scheduler, kind: lost-reply, resource: pods, for: 4s}
-  - fault: {watch: scheduler, kind: delay, resource: pods, by: 8s, for: 8s}
+  - fault: {api: scheduler, kind: lost-reply, resource: pods, for: 32s}
+  - fault: {watch: scheduler, kind: stale, resource: pods, events: 100, by: 20s, for: 60s}
   - apply:
       inline:
       - {apiVersion: v1, kind: Pod, metadata: {name: one, labels: {app: web}}, spec: {containers: [{name: app, image: "nginx:1.27"}]}}
       - {apiVersion: v1, kind: Pod, metadata: {name: two, labels: {app: web}}, spec: {containers: [{name: app, image: "nginx:1.27"}]}}
       - {apiVersion: v1, kind: Pod, metadata: {name: three, labels: {app: web}}, spec: {containers: [{name: app, image: "nginx:1.27"}]}}
+  - wait: {object: pod/default/one, condition: PodScheduled, within: 30s}
+  - patch: {object: node/node-1, with: {spec: {unschedulable: true}}}
   - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 90s}
+  - sleep: 20s
