@@ -117,11 +117,10 @@ std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict) {
   } else {
     note["verdict"] = verdict.message;
   }
-  if (!verdict.tied.empty()) {
+  if (auto nodes = verdict.tied(); !nodes.empty()) {
     auto& tie = note["tie"] = ordered_json::object();
-    std::vector<std::string> nodes(verdict.tied.begin(), verdict.tied.begin() + static_cast<std::ptrdiff_t>(std::min(
-                                                                                    verdict.tied.size(), kMaxNodes)));
-    tie["count"] = verdict.tied.size();
+    tie["count"] = nodes.size();
+    nodes.resize(std::min(nodes.size(), kMaxNodes));
     tie["nodes"] = std::move(nodes);
     tie["broken_by"] = "search order";
   }

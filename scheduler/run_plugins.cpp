@@ -24,7 +24,14 @@ std::string bracketed(const std::set<std::string>& names) {
 }
 
 FilterRun::FilterRun(const Profile& profile, const Snapshot& snapshot, const PodInfo& pod, CycleState& state)
-    : profile_(profile), snapshot_(snapshot), pod_(pod), state_(state), filters_(profile.filter) {}
+    : profile_(profile),
+      snapshot_(snapshot),
+      pod_(pod),
+      state_(state),
+      filters_(profile.filter),
+      open_node_filters_(profile.filter) {
+  std::erase_if(open_node_filters_, [&](const auto& entry) { return entry.point->passes_open_nodes(pod); });
+}
 
 PluginStatus FilterRun::pre_filter() {
   PluginStatus rejection;
@@ -34,7 +41,9 @@ PluginStatus FilterRun::pre_filter() {
     auto& status = result.status;
     status.plugin = name;
     if (status.is_skip()) {
-      std::erase_if(filters_, [&](const auto& filter) { return filter.index == entry.index; });
+      auto is_own = [&](const auto& filter) { return filter.index == entry.index; };
+      std::erase_if(filters_, is_own);
+      std::erase_if(open_node_filters_, is_own);
       continue;
     }
     if (status.code == PluginStatus::Code::kUnschedulableAndUnresolvable) return status;
@@ -63,7 +72,8 @@ PluginStatus FilterRun::pre_filter() {
 }
 
 PluginStatus FilterRun::run_filters(const NodeInfo& node) const {
-  for (const auto& entry : filters_) {
+  const bool is_open = !node.is_cordoned && node.taints.empty();
+  for (const auto& entry : is_open ? open_node_filters_ : filters_) {
     auto status = entry.point->filter(state_, pod_, node);
     if (status.is_success()) continue;
     const auto name = entry.plugin->name();

@@ -34,7 +34,8 @@ class FilterRun {
   const Snapshot& snapshot_;
   const PodInfo& pod_;
   CycleState& state_;
-  Profile::Entries<FilterPlugin> filters_;  // without those that their PreFilter has skipped
+  Profile::Entries<FilterPlugin> filters_;            // without those that their PreFilter has skipped
+  Profile::Entries<FilterPlugin> open_node_filters_;  // also without those that pass open nodes
   std::optional<std::set<std::string>> nodes_;
   std::set<std::string> narrowing_plugins_;
 };

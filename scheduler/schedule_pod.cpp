@@ -144,14 +144,15 @@ class Decision {
   }
 
   // The nominated node may be filtered twice: it keeps its position and takes the later status.
-  void note_rejection(const NodeInfo& node, PluginStatus status) {
+  void note_rejection(const NodeInfo& node, PluginStatus&& status) {
     auto& diagnosis = verdict_.diagnosis;
-    diagnosis.add_rejector(status);
+    if (diagnosis.nodes.empty()) diagnosis.nodes.reserve(snapshot_.nodes.size());
+    if (diagnosis.nodes.empty() || !status.is_copy_of(diagnosis.nodes.back().status)) diagnosis.add_rejector(status);
     bool is_first_nominated = !diagnosis.nodes.empty() && diagnosis.nodes.front().node == &node;
     if (is_first_nominated) {
       diagnosis.nodes.front().status = std::move(status);
     } else {
-      diagnosis.nodes.push_back(NodeVerdict{&node, std::move(status)});
+      diagnosis.nodes.emplace_back(&node, std::move(status));
     }
   }
 
@@ -244,12 +245,6 @@ class Decision {
     }
     const std::int64_t best = std::ranges::max(totals);
     verdict_.node = feasible_[*heap_root(totals, best, 0)]->name;
-    const auto ties = static_cast<std::size_t>(std::ranges::count(totals, best));
-    if (ties < 2) return;
-    verdict_.tied.reserve(ties);
-    for (std::size_t i = 0; i < totals.size(); ++i) {
-      if (totals[i] == best) verdict_.tied.push_back(feasible_[i]->name);
-    }
   }
 
   const Profile& profile_;
@@ -264,6 +259,16 @@ class Decision {
 };
 
 }  // namespace
+
+std::vector<std::string> Verdict::tied() const {
+  std::vector<std::string> names;
+  const auto best = std::ranges::max_element(scores.totals);
+  for (std::size_t i = 0; i < scores.totals.size(); ++i) {
+    if (scores.totals[i] == *best) names.push_back(scores.nodes[i]->name);
+  }
+  if (outcome != Outcome::kScheduled || names.size() < 2) names.clear();
+  return names;
+}
 
 std::size_t nodes_to_find(std::size_t node_count, int percentage) {
   constexpr std::size_t kMinimum = 100;

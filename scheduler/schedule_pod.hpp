@@ -45,8 +45,10 @@ struct Verdict {
   Diagnosis diagnosis;                 // points into the snapshot
   Preemption preemption;               // for kUnschedulable; points into the snapshot
   ScoreTable scores;
-  std::vector<std::string> tied;  // the nodes that share the highest total, if there are several
-  CycleState state;               // for Reserve, Permit and binding
+  CycleState state;  // for Reserve, Permit and binding
+
+  // The nodes that share the highest total, if there are several.
+  std::vector<std::string> tied() const;
 };
 
 class ExtenderRound;

@@ -12,14 +12,22 @@ Instant whole_second(Instant t) {
 }
 
 bool is_rejector(const QueuedPod& pod, std::string_view plugin) {
-  std::string name(plugin);
-  return pod.unschedulable_plugins.contains(name) || pod.pending_plugins.contains(name);
+  return std::ranges::count(pod.unschedulable_plugins, plugin) + std::ranges::count(pod.pending_plugins, plugin) > 0;
 }
 
 bool is_interested(const RequeuePlugin& point, const ClusterEvent& event) {
   auto interests = point.interests();
   return std::any_of(interests.begin(), interests.end(),
                      [&](const EventInterest& interest) { return interest.matches(event); });
+}
+
+bool is_of_any_interest(std::span<const Profile> profiles, const ClusterEvent& event) {
+  for (const auto& profile : profiles) {
+    for (const auto& entry : profile.requeue) {
+      if (is_interested(*entry.point, event)) return true;
+    }
+  }
+  return event.source == EventSource::kWildcard;
 }
 
 void note_waker(QueuedPod& pod, const ClusterEvent& event) {
@@ -275,8 +283,11 @@ SchedulingQueue::Strategy SchedulingQueue::judge_missed_events(QueuedPod& pod) c
 }
 
 void SchedulingQueue::move_all(const ClusterEvent& event, Instant now) {
+  // Most events are changes of a status, about which no plugin needs to be asked.
+  const bool is_for_plugins = is_of_any_interest(profiles_, event);
   std::vector<std::pair<PodPtr, Strategy>> moved;
   for (const auto& pod : unschedulable_) {
+    if (!is_for_plugins && !is_rejector(*pod, kExtenderName)) continue;
     if (pod->is_gated() && !is_gate_interested(*pod, event)) continue;
     auto strategy = judge(*pod, event);
     if (strategy != Strategy::kSkip) moved.emplace_back(pod, strategy);

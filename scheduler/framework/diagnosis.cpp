@@ -11,8 +11,10 @@ namespace {
 
 std::vector<std::string> counted_reasons(const Diagnosis& diagnosis, std::size_t node_count) {
   std::map<std::string_view, std::size_t> counts;
-  for (const auto& verdict : diagnosis.nodes) {
-    for (const auto& reason : verdict.status.reasons) ++counts[reason];
+  const auto& nodes = diagnosis.nodes;
+  for (std::size_t first = 0, end = 0; first < nodes.size(); first = end) {
+    while (end < nodes.size() && nodes[end].status.is_copy_of(nodes[first].status)) ++end;
+    for (const auto& reason : nodes[first].status.reasons) counts[reason] += end - first;
   }
   std::size_t absent = node_count - std::min(node_count, diagnosis.nodes.size());
   if (absent > 0) {

@@ -58,6 +58,10 @@ struct PluginStatus {
   bool is_rejected() const {
     return code == Code::kUnschedulable || code == Code::kUnschedulableAndUnresolvable || code == Code::kPending;
   }
+  // Compares no texts, so it is fast, but false for equal statuses that were made separately.
+  bool is_copy_of(const PluginStatus& other) const {
+    return reasons.begin() == other.reasons.begin() && code == other.code && plugin.data() == other.plugin.data();
+  }
   // The reasons joined with ", ".
   std::string message() const {
     std::string text;

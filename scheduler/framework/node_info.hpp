@@ -19,7 +19,7 @@ using NodeSlot = std::uint32_t;
 struct NodeInfo {
   explicit NodeInfo(std::string n) : name(std::move(n)) {}
 
-  // What every decision reads stands first, so that it takes few cache lines.
+  // The members that every decision reads come first, so that they take few cache lines.
   NodeSlot slot = 0;
   bool is_cordoned = false;
   std::span<const api::Taint> taints;  // of `node`

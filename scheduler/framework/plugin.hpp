@@ -113,6 +113,8 @@ class FilterPlugin {
  public:
   virtual ~FilterPlugin() = default;
   virtual PluginStatus filter(const CycleState& state, const PodInfo& pod, const NodeInfo& node) const = 0;
+  // True if the pod passes on every node that is neither cordoned nor tainted. That saves the call for most nodes.
+  virtual bool passes_open_nodes(const PodInfo& pod) const { return false; }
 };
 
 struct PreemptionCandidate;

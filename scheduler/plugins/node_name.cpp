@@ -7,6 +7,8 @@ class NodeName final : public Plugin, public FilterPlugin, public RequeuePlugin 
  public:
   std::string_view name() const override { return "NodeName"; }
 
+  bool passes_open_nodes(const PodInfo& pod) const override { return pod.pod->spec.nodeName.empty(); }
+
   PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
     const auto& wanted = pod.pod->spec.nodeName;
     if (wanted.empty() || wanted == node.name) return PluginStatus::success();

@@ -25,22 +25,22 @@ class NodeResourcesBalancedAllocation final : public Plugin, public PreScorePlug
 
   PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
     const auto resources = scored_resources(args_.resources, input.pod.requests.real);
-    std::vector<double> fractions;
+    std::vector<double> fractions(resources.size());
     for (std::size_t i = 0; i < scores.size(); ++i) {
-      fractions.clear();
+      std::size_t count = 0;
       for (const auto& resource : resources) {
         const auto capacity = static_cast<double>(resource.in(input.nodes[i]->allocatable));
         const auto requested = static_cast<double>(resource.in(input.nodes[i]->requested) + resource.wanted);
-        if (capacity != 0) fractions.push_back(std::min(1.0, requested / capacity));
+        if (capacity != 0) fractions[count++] = std::min(1.0, requested / capacity);
       }
-      scores[i] = static_cast<std::int64_t>((1 - deviation(fractions)) * static_cast<double>(kMaxNodeScore));
+      scores[i] = static_cast<std::int64_t>((1 - deviation(std::span(fractions).first(count))) * kMaxNodeScore);
     }
     return PluginStatus::success();
   }
 
  private:
   // The standard deviation. The order of the operations is upstream's, because it decides how a score is rounded.
-  static double deviation(const std::vector<double>& values) {
+  static double deviation(std::span<const double> values) {
     if (values.size() < 2) return 0;
     if (values.size() == 2) return std::abs((values[0] - values[1]) / 2);
     const auto count = static_cast<double>(values.size());

@@ -38,7 +38,7 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
         const std::int64_t capacity = resource.in(input.nodes[i]->allocatable);
         if (capacity == 0) continue;
         const std::int64_t used = std::min(capacity, resource.in(input.nodes[i]->non_zero_requested) + resource.wanted);
-        const std::int64_t percent = (is_curve || is_fuller_better ? used : capacity - used) * kMaxNodeScore / capacity;
+        const std::int64_t percent = percent_of(is_curve || is_fuller_better ? used : capacity - used, capacity);
         const std::int64_t score = is_curve ? on_curve(percent) : percent;
         if (is_curve && score == 0) continue;
         sum += score * resource.weight;
@@ -74,6 +74,11 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
   }
 
  private:
+  // Rounded down. For exabytes the product wraps around, as it does in kube-scheduler.
+  static std::int64_t percent_of(std::int64_t part, std::int64_t whole) {
+    return static_cast<std::int64_t>(static_cast<std::uint64_t>(part) * kMaxNodeScore) / whole;
+  }
+
   // The height of the line through the points of the shape, scaled from 0..10 to 0..100.
   std::int64_t on_curve(std::int64_t utilization) const {
     constexpr std::int64_t kScale = 10;

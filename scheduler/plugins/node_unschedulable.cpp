@@ -8,6 +8,8 @@ class NodeUnschedulable final : public Plugin, public FilterPlugin, public Reque
  public:
   std::string_view name() const override { return "NodeUnschedulable"; }
 
+  bool passes_open_nodes(const PodInfo&) const override { return true; }
+
   PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
     if (!node.is_cordoned || tolerates(pod)) return PluginStatus::success();
     return rejection_;

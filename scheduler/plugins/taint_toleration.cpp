@@ -16,8 +16,9 @@ class TaintToleration final : public Plugin,
  public:
   std::string_view name() const override { return "TaintToleration"; }
 
+  bool passes_open_nodes(const PodInfo&) const override { return true; }
+
   PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
-    if (node.taints.empty()) return PluginStatus::success();
     if (find_untolerated(node.node->spec.taints, pod.pod->spec.tolerations) == nullptr) return PluginStatus::success();
     return rejection_;
   }

@@ -49,7 +49,7 @@ void check(const json& golden) {
   const auto& expect = golden["expect"];
   if (expect.contains("message")) CHECK(verdict.message == expect["message"].get<std::string>());
   if (expect.contains("selected")) CHECK(verdict.node == expect["selected"].get<std::string>());
-  if (expect.contains("tied")) CHECK(verdict.tied == expect["tied"].get<std::vector<std::string>>());
+  if (expect.contains("tied")) CHECK(verdict.tied() == expect["tied"].get<std::vector<std::string>>());
   if (expect.contains("scores")) check_scores(verdict, expect["scores"]);
 }
 

@@ -89,7 +89,8 @@ void compare_choice(const Verdict& verdict, json& expected) {
   CHECK((feasible.empty() ? json::array({verdict.node}) : feasible) == expected["feasible"]);
   CHECK(scores == expected["scores"]);
   CHECK(json(table.totals) == expected.value("total", json::array()));
-  std::set<std::string> best(verdict.tied.begin(), verdict.tied.end());
+  std::set<std::string> best;
+  for (const auto& name : verdict.tied()) best.insert(name);
   best.insert(verdict.node);
   CHECK(best == expected.value("best", std::set<std::string>()));
   if (expected.contains("selected")) CHECK(expected["selected"] == verdict.node);

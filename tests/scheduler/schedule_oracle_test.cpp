@@ -303,7 +303,8 @@ void check_decision(const Oracle& oracle, Cache& cache, const OraclePod& pod, st
   for (const auto& [name, total] : totals) {
     if (total == best) best_nodes.insert(name);
   }
-  std::set<std::string> tied(verdict.tied.begin(), verdict.tied.end());
+  std::set<std::string> tied;
+  for (const auto& name : verdict.tied()) tied.insert(name);
   if (tied.empty()) tied.insert(verdict.node);
   CHECK(tied == best_nodes);
   CHECK(best_nodes.contains(verdict.node));

@@ -58,7 +58,7 @@ TEST_CASE("a single feasible node is chosen without scoring") {
   auto verdict = decide(cache, *make_pod("p"));
   CHECK(verdict.node == "open");
   CHECK(verdict.scores.columns.empty());
-  CHECK(verdict.tied.empty());
+  CHECK(verdict.tied().empty());
 }
 
 TEST_CASE("the highest weighted total wins") {
@@ -70,7 +70,7 @@ TEST_CASE("the highest weighted total wins") {
   // full: taint 100*3, fit (25+37)/2 = 31, balance |3/4-5/8|/2 -> 93; tainted: 0*3, fit 81, balance 93.
   CHECK(verdict.node == "full");
   CHECK(verdict.scores.totals == std::vector<std::int64_t>{424, 174});
-  CHECK(verdict.tied.empty());
+  CHECK(verdict.tied().empty());
 }
 
 TEST_CASE("among equals the root of the heap wins, whatever the seed") {
