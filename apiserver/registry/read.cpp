@@ -4,6 +4,8 @@
 
 #include <fmt/core.h>
 
+#include "apiserver/answer_format.hpp"
+#include "apiserver/negotiation.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/list_options.hpp"
 #include "apiserver/registry/verbs.hpp"
@@ -11,6 +13,7 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"
+#include "libs/http/message_encoding.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -123,17 +126,14 @@ class ListWriter {
  public:
   ListWriter(const Endpoint& endpoint, const Output& output, WallTime now, const Page& page)
       : endpoint_(endpoint), output_(output), now_(now) {
-    if (is_spliced()) {
-      // Enough for all objects with their revisions, because moving a long text costs as much as writing it.
-      std::size_t size = 1024;
-      for (const auto& object : page.objects) size += object->object->stored()->json.size() + 24;
-      out_.reserve(size);
-    }
     write_head(page);
   }
 
   // Whether the text of the objects is copied as it is stored, without decoding them.
   bool is_spliced() const { return output_.format.transform == Transform::kNone && !endpoint_.is_converted(); }
+
+  const std::string& text() const { return out_; }
+  void reserve(std::size_t bytes) { out_.reserve(bytes); }
 
   void add(const api::Object& object) {
     if (out_.back() != '[') out_ += ',';
@@ -206,6 +206,41 @@ class ListWriter {
   std::string out_;
 };
 
+// A list of objects as they are stored. Its parts are the head, each object, and the end.
+class SplicedList final : public http::LongContent {
+ public:
+  SplicedList(std::string head, std::shared_ptr<const Page> page, std::size_t item_bytes)
+      : head_(std::move(head)), page_(std::move(page)), item_bytes_(item_bytes) {}
+
+  std::size_t size() const override {
+    const std::size_t commas = std::max<std::size_t>(page_->objects.size(), 1) - 1;
+    return head_.size() + item_bytes_ + commas + kEnd.size();
+  }
+  std::size_t parts() const override { return page_->objects.size() + 2; }
+  void append_part(std::size_t index, std::string& out) const override {
+    if (index == 0) {
+      out += head_;
+    } else if (index == parts() - 1) {
+      out += kEnd;
+    } else {
+      if (index > 1) out += ',';
+      page_->objects[index - 1]->object->append_to(out, false);
+    }
+  }
+
+ private:
+  static constexpr std::string_view kEnd = "]}\n";
+
+  std::string head_;
+  std::shared_ptr<const Page> page_;
+  std::size_t item_bytes_;
+};
+
+// Whether the JSON of a response goes to the client as it is. Otherwise somebody needs the whole text.
+bool is_sent_unchanged(const RequestContext& ctx) {
+  return !wants_pretty(ctx.request, ctx.url) && !wants_other_format(ctx) && !http::gets_gzip(ctx.request);
+}
+
 }  // namespace
 
 awaitable<Result<Page>> take_page(HubPtr hub, Endpoint endpoint, std::string namespace_, ListOptions options) {
@@ -240,6 +275,13 @@ awaitable<Result<Page>> take_page(HubPtr hub, Endpoint endpoint, std::string nam
 awaitable<http::Response> page_response(HubPtr hub, RequestPtr ctx, Endpoint endpoint, Output output,
                                         std::shared_ptr<const Page> page) {
   ListWriter writer(endpoint, output, hub->env.clock.wall(), *page);
+  if (writer.is_spliced()) {
+    std::size_t item_bytes = 0;
+    for (const auto& stored : page->objects) item_bytes += stored->object->size_without_kind();
+    auto list = std::make_shared<const SplicedList>(writer.text(), page, item_bytes);
+    if (is_sent_unchanged(*ctx)) co_return http::Response(200, "application/json", http::Body(std::move(list)));
+    writer.reserve(list->size());
+  }
   std::size_t slice = writer.is_spliced() ? kSplicesPerSlice : kTreesPerSlice;
   for (std::size_t i = 0; i < page->objects.size(); ++i) {
     if (i % slice == slice - 1) co_await yield(hub->env);

@@ -145,6 +145,12 @@ void Object::append_to(std::string& out, bool with_kind) const {
   out += text.substr(hole);
 }
 
+std::size_t Object::size_without_kind() const {
+  const StoredText& stored = *this->stored();
+  if (stored.revision_at == 0) return stored.json.size();
+  return 1 + stored.json.size() - stored.metadata_at + Digits(revision_).text().size();
+}
+
 void Object::append_metadata_to(std::string& out, std::string_view version) const {
   out.append(R"({"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/)").append(version).append("\",");
   const StoredText& stored = *this->stored();

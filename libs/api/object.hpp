@@ -65,6 +65,8 @@ class Object final : public http::Content {
   // The object as clients see it. `with_kind` false leaves out apiVersion and kind.
   void append_to(std::string& out, bool with_kind) const;
   void append_to(std::string& out) const override { append_to(out, true); }
+  // How many bytes append_to(out, false) appends.
+  std::size_t size_without_kind() const;
   // The object as a PartialObjectMetadata of meta.k8s.io/`version`.
   void append_metadata_to(std::string& out, std::string_view version) const;
 

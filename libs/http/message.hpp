@@ -64,6 +64,18 @@ class Content {
   }
 };
 
+// Content of a known size that a server sends part by part, so that the whole text is never in memory.
+class LongContent : public Content {
+ public:
+  virtual std::size_t size() const = 0;  // of all parts, in bytes
+  virtual std::size_t parts() const = 0;
+  virtual void append_part(std::size_t index, std::string& out) const = 0;
+  void append_to(std::string& out) const final {
+    out.reserve(out.size() + size());
+    for (std::size_t i = 0; i < parts(); ++i) append_part(i, out);
+  }
+};
+
 // A body, or a piece of one: text, or an object that can be converted to text.
 class Body {
  public:

@@ -21,6 +21,11 @@ void append_field(std::string& out, std::string_view name, std::string_view valu
 bool has_token(std::string_view list, std::string_view token);
 // Whether Accept-Encoding lists gzip (or *) and does not refuse it with q=0.
 bool accepts_gzip(const Headers& headers);
+// Whether a large response to this request is compressed. Not for clients on the same machine: it would take more time
+// than it saves.
+inline bool gets_gzip(const Request& request) {
+  return !request.peer.address.starts_with("127.") && accepts_gzip(request.headers);
+}
 
 // Compresses `text` at the fastest level. Lets other coroutines run after every 64 KiB, so that a large response does
 // not block the thread. `env` and `text` must outlive the call.

@@ -13,9 +13,9 @@
 #include "libs/base/task_group.hpp"
 #include "libs/http/byte_stream.hpp"
 #include "libs/http/connection_input.hpp"
+#include "libs/http/joined_streams.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/message_encoding.hpp"
-#include "libs/http/joined_streams.hpp"
 #include "libs/http/streamed_body.hpp"
 
 namespace kubeloop::http {
@@ -35,6 +35,10 @@ DecoderLimits decoder_limits(const SessionLimits& limits) {
 
 bool has_no_body(int code) {
   return code / 100 == 1 || code == 204 || code == 304;
+}
+
+const LongContent* long_content(const Response& response) {
+  return dynamic_cast<const LongContent*>(std::get<Body>(response.body).content().get());
 }
 
 Response too_large(std::size_t limit) {
@@ -67,6 +71,7 @@ class Session {
   awaitable<Response> call(Request request);
   awaitable<bool> respond(Response response);
   awaitable<bool> respond_with_text(Response response);
+  awaitable<bool> respond_in_parts(Response response);
   awaitable<bool> respond_with_stream(Response response);
   awaitable<void> hand_over(Response response);
   Response decoder_refusal() const;
@@ -133,8 +138,7 @@ awaitable<void> Session::serve() {
     Request request = decoder_.take();
     is_head_ = request.method == "HEAD";
     request.peer = stream_->peer();
-    // Clients on the same machine get no compression: it would take more time than it saves.
-    accepts_gzip_ = !request.peer.address.starts_with("127.") && accepts_gzip(request.headers);
+    accepts_gzip_ = gets_gzip(request);
     Response response = co_await call(std::move(request));
     count_body(0);
     if (!co_await respond(std::move(response)) || !keeps_alive_) co_return;
@@ -249,6 +253,8 @@ awaitable<bool> Session::respond(Response response) {
   bool is_sent = false;
   if (response.is_stream()) {
     is_sent = co_await respond_with_stream(std::move(response));
+  } else if (long_content(response) && !is_head_ && !accepts_gzip_) {
+    is_sent = co_await respond_in_parts(std::move(response));
   } else {
     is_sent = co_await respond_with_text(std::move(response));
   }
@@ -280,6 +286,24 @@ awaitable<bool> Session::respond_with_text(Response response) {
   }
   bool is_sent = co_await send(out_, rest);
   co_return is_sent;
+}
+
+awaitable<bool> Session::respond_in_parts(Response response) {
+  const LongContent& content = *long_content(response);
+  std::string slice;
+  append_response_head(slice, response.code, response.headers);
+  append_field(slice, "Content-Length", std::to_string(content.size()));
+  append_connection_field(slice);
+  slice += "\r\n";
+  for (std::size_t i = 0; i < content.parts(); ++i) {
+    if (slice.size() >= kWriteSlice) {
+      if (!co_await send(slice, std::string_view())) co_return false;
+      slice.clear();
+      co_await asio::post(asio::use_awaitable);  // a client that reads fast takes turns with the others
+    }
+    content.append_part(i, slice);
+  }
+  co_return co_await send(slice, std::string_view());
 }
 
 awaitable<bool> Session::respond_with_stream(Response response) {

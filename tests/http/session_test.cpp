@@ -203,6 +203,28 @@ TEST_CASE("session: a line break in a header value cannot add a header") {
   CHECK(wire.take().find("\r\nWarning: 299 - \"a  X-Evil: b\"\r\n") != std::string::npos);
 }
 
+TEST_CASE("session: long content is made only as fast as the client reads it") {
+  struct Letters : LongContent {
+    std::size_t size() const override { return parts() * 100'000; }
+    std::size_t parts() const override { return 26; }
+    void append_part(std::size_t index, std::string& out) const override {
+      out.append(100'000, static_cast<char>('a' + index));
+      ++made;
+    }
+    mutable int made = 0;
+  };
+  auto letters = std::make_shared<Letters>();
+  auto answer = [&](Request) -> awaitable<Response> { co_return Response(200, "text/plain", Body(letters)); };
+  Wire wire(answer);
+  wire.is_reading = false;
+  wire.send("GET / HTTP/1.1\r\n\r\n");
+  CHECK(letters->made == 3);
+  wire.is_reading = true;
+  wire.resume_reading.notify();
+  wire.loop.run_ready();
+  CHECK(wire.take().ends_with("Content-Length: 2600000\r\n\r\n" + letters->text()));
+}
+
 TEST_CASE("session: an upgraded connection carries bytes in both directions until one side ends") {
   auto upgrade = [](Request) -> awaitable<Response> {
     Response response;
