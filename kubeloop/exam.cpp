@@ -61,12 +61,12 @@ std::string time_left(const LabCall& call, const Exam& exam) {
 }
 
 std::string cluster_of_task(int number) {
-  return fmt::format("exam-{}", number);
+  return lab::kExamPrefix + std::to_string(number);
 }
 
 awaitable<Result<void>> end_exam_clusters(LabCall& call) {
   for (const auto& cluster : lab::attempt_names()) {
-    if (!cluster.starts_with("exam-")) continue;
+    if (!cluster.starts_with(lab::kExamPrefix)) continue;
     const auto ended = co_await lab::end_attempt(call.host, cluster);
     if (!ended) co_return ended;
   }

@@ -35,7 +35,7 @@ std::optional<int> best_percent(const std::string& id) {
 
 std::vector<std::string> running_labs() {
   auto names = lab::attempt_names();
-  std::erase_if(names, [](const std::string& name) { return !name.starts_with("lab-"); });
+  std::erase_if(names, [](const std::string& name) { return !name.starts_with(lab::kLabPrefix); });
   return names;
 }
 
@@ -132,12 +132,12 @@ std::uint64_t seed_of(const LabCommand& command) {
 }
 
 Result<std::string> present_attempt(const LabCommand& command) {
-  if (!command.id.empty()) return "lab-" + command.id;
+  if (!command.id.empty()) return lab::kLabPrefix + command.id;
   if (auto cluster = lab::attempt_in_environment(); !cluster.empty()) return cluster;
   auto names = running_labs();
   if (names.size() == 1) return names[0];
   if (names.empty() &&
-      std::ranges::any_of(lab::attempt_names(), [](const auto& name) { return name.starts_with("exam-"); }))
+      std::ranges::any_of(lab::attempt_names(), [](const auto& name) { return name.starts_with(lab::kExamPrefix); }))
     return failure(404, "NotFound", "first paste the line that `kubeloop exam task N` prints");
   if (names.empty())
     return failure(404, "NotFound",
@@ -225,7 +225,7 @@ awaitable<Result<int>> lab_list(LabCall& call) {
       const auto best = best_percent(id);
       table.push_back({id, one.title, objective->domain, std::to_string(one.minutes), one.level,
                        (best ? fmt::format("{}%", *best) : "-") +
-                           (std::ranges::count(running, "lab-" + id) > 0 ? " (running)" : "")});
+                           (std::ranges::count(running, lab::kLabPrefix + id) > 0 ? " (running)" : "")});
     }
   }
   fmt::print("{}", lab::to_text(table));
@@ -247,14 +247,14 @@ awaitable<Result<int>> lab_start(LabCall& call) {
                       fmt::format("there is no lab \"{}\"; {}", id,
                                   meant.empty() ? "`kubeloop lab list` shows all" : "did you mean " + meant + "?"));
   }
-  if (const auto known = lab::load_attempt("lab-" + id); known && known->has_begun()) {
+  if (const auto known = lab::load_attempt(lab::kLabPrefix + id); known && known->has_begun()) {
     co_return failure(
         409, "Conflict",
         fmt::format(
             "that lab is running already: `kubeloop lab task {}` goes on with it, `reset` begins anew, `stop` ends it",
             id));
   }
-  auto attempt = lab::plan_attempt("lab-" + id, catalogue->labs.at(id).folder, seed_of(call.command));
+  auto attempt = lab::plan_attempt(lab::kLabPrefix + id, catalogue->labs.at(id).folder, seed_of(call.command));
   if (!attempt) co_return failure(attempt.error());
   call.terminal.begin(fmt::format("Starting {} with seed {}", id, attempt->progress.seed));
   const auto begun = co_await lab::begin_attempt(call.host, *attempt);
@@ -379,7 +379,7 @@ awaitable<Result<int>> lab_stop(LabCall& call) {
   if (!call.command.is_for_all) {
     const auto cluster = present_attempt(call.command);
     if (!cluster) co_return failure(cluster.error());
-    if (cluster->starts_with("exam-"))
+    if (cluster->starts_with(lab::kExamPrefix))
       co_return failure(403, "Forbidden", "this is a task of an exam; `kubeloop exam finish` ends that");
     if (std::ranges::count(clusters, *cluster) == 0)
       co_return failure(404, "NotFound", *cluster + " is not running; name the lab that you mean");

@@ -16,6 +16,10 @@
 
 namespace kubeloop::lab {
 
+// How the names of the clusters of labs and of exam tasks begin.
+inline constexpr const char* kLabPrefix = "lab-";
+inline constexpr const char* kExamPrefix = "exam-";
+
 // What the functions here need of the running program.
 struct Host {
   const Env& env;
@@ -38,7 +42,7 @@ struct Attempt {
   Lab lab;
   Progress progress;
 
-  bool is_in_exam() const { return directory.name().starts_with("exam-"); }
+  bool is_in_exam() const { return directory.name().starts_with(kExamPrefix); }
   bool is_trial() const { return directory.name().starts_with("lint-"); }
   std::string kubeconfig() const { return directory.file("kubeconfig"); }
   std::string work_folder() const { return directory.file("work"); }
