@@ -122,13 +122,17 @@ struct DaemonSetPlanner {
   void update_pods() {
     auto limit = int_or_percent(surges ? pace.maxSurge : pace.maxUnavailable, status.desiredNumberScheduled, true);
     std::int64_t budget = std::max<std::int64_t>(1, limit.value_or(1));
+    // A failed pod that waits for its back-off keeps its place, or new ones would pile up beside it.
+    auto has_successor = [&](const Place& one) {
+      return one.updated || (surges && std::ranges::any_of(one.pods, &api::Pod::is_terminal));
+    };
     for (const auto& [node, place] : places) {
       bool is_down =
           (place.should_start || !place.pods.empty()) && !is_available(place.updated) && !is_available(place.outdated);
-      budget -= surges ? place.updated && place.outdated : is_down && place.exists;
+      budget -= surges ? has_successor(place) && place.outdated : is_down && place.exists;
     }
     for (const auto& [node, place] : places) {
-      if (!place.outdated || place.updated) continue;
+      if (!place.outdated || has_successor(place)) continue;
       if (surges && !place.should_start) {
         if (status.numberUnavailable == 0) remove(place.outdated);
       } else if (!is_available(place.outdated) || budget-- > 0) {
