@@ -28,6 +28,7 @@ class AttachDetach final : public PlanController {
       const auto& node = (after ? after : before)->metadata.name;
       for (const auto& [name, one] : index_.of(kNodePrefix + node))
         queue_.add(one->spec.source.persistentVolumeName, revision);
+      if (!before && !index_.of(kNodePrefix + node).empty()) queue_.add(kNodePrefix + node, revision);
       if (before && has_kubelet(*before)) return;
       for (const auto& [key, pod] : informers_.pods_by_node.on(node)) enqueue_volumes_of(*pod, revision);
     });
