@@ -28,6 +28,8 @@ std::string token_field(const api::DataObject& secret, const char* key) {
 std::optional<Duration> token_time_left(const api::DataObject& secret, WallTime now) {
   const auto expiration = token_field(secret, "expiration");
   if (expiration.empty()) return std::nullopt;
+  // A WallTime ends in the year 2262.
+  if (expiration.find_first_not_of("0123456789") == 4 && expiration >= "2262") return std::nullopt;
   return std::clamp(api::parse_time(expiration).value_or(now), now, now + kLongestTokenWait) - now;
 }
 
