@@ -1,4 +1,4 @@
-// Plans each queued key and carries out the Effects.
+// The loop that controllers share: takes an object from the work queue, plans what to write, and writes it.
 #include "controller-manager/plan_controller.hpp"
 
 #include "controller-manager/object_writes.hpp"

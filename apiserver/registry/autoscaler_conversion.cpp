@@ -20,33 +20,33 @@ using nlohmann::ordered_json;
 const std::string kAnnotationPrefix = "autoscaling.alpha.kubernetes.io/";
 
 // Where a value of a metric is in v1 and in v2. "@" stands for `target` in the spec, and for `current` in the status.
-struct Place {
+struct FieldPaths {
   std::string_view source;
   const char* v1;
   const char* v2;
 };
-constexpr std::array kPlaces{
-    Place{"object", "/target/kind", "/describedObject/kind"},
-    Place{"object", "/target/name", "/describedObject/name"},
-    Place{"object", "/target/apiVersion", "/describedObject/apiVersion"},
-    Place{"object", "/metricName", "/metric/name"},
-    Place{"object", "/@Value", "/@/value"},
-    Place{"object", "/selector", "/metric/selector"},
-    Place{"object", "/averageValue", "/@/averageValue"},
-    Place{"pods", "/metricName", "/metric/name"},
-    Place{"pods", "/@AverageValue", "/@/averageValue"},
-    Place{"pods", "/selector", "/metric/selector"},
-    Place{"resource", "/name", "/name"},
-    Place{"resource", "/@AverageUtilization", "/@/averageUtilization"},
-    Place{"resource", "/@AverageValue", "/@/averageValue"},
-    Place{"containerResource", "/name", "/name"},
-    Place{"containerResource", "/@AverageUtilization", "/@/averageUtilization"},
-    Place{"containerResource", "/@AverageValue", "/@/averageValue"},
-    Place{"containerResource", "/container", "/container"},
-    Place{"external", "/metricName", "/metric/name"},
-    Place{"external", "/metricSelector", "/metric/selector"},
-    Place{"external", "/@Value", "/@/value"},
-    Place{"external", "/@AverageValue", "/@/averageValue"},
+constexpr std::array kFieldPaths{
+    FieldPaths{"object", "/target/kind", "/describedObject/kind"},
+    FieldPaths{"object", "/target/name", "/describedObject/name"},
+    FieldPaths{"object", "/target/apiVersion", "/describedObject/apiVersion"},
+    FieldPaths{"object", "/metricName", "/metric/name"},
+    FieldPaths{"object", "/@Value", "/@/value"},
+    FieldPaths{"object", "/selector", "/metric/selector"},
+    FieldPaths{"object", "/averageValue", "/@/averageValue"},
+    FieldPaths{"pods", "/metricName", "/metric/name"},
+    FieldPaths{"pods", "/@AverageValue", "/@/averageValue"},
+    FieldPaths{"pods", "/selector", "/metric/selector"},
+    FieldPaths{"resource", "/name", "/name"},
+    FieldPaths{"resource", "/@AverageUtilization", "/@/averageUtilization"},
+    FieldPaths{"resource", "/@AverageValue", "/@/averageValue"},
+    FieldPaths{"containerResource", "/name", "/name"},
+    FieldPaths{"containerResource", "/@AverageUtilization", "/@/averageUtilization"},
+    FieldPaths{"containerResource", "/@AverageValue", "/@/averageValue"},
+    FieldPaths{"containerResource", "/container", "/container"},
+    FieldPaths{"external", "/metricName", "/metric/name"},
+    FieldPaths{"external", "/metricSelector", "/metric/selector"},
+    FieldPaths{"external", "/@Value", "/@/value"},
+    FieldPaths{"external", "/@AverageValue", "/@/averageValue"},
 };
 
 template <class Tree>
@@ -59,11 +59,11 @@ typename Tree::json_pointer pointer(std::string text, std::string_view part) {
 ordered_json metric_to_v1(const json& metric, std::string_view part) {
   ordered_json out = ordered_json::object();
   if (metric.contains("type")) out["type"] = metric["type"];
-  for (const Place& place : kPlaces) {
-    auto source = metric.find(place.source);
+  for (const FieldPaths& paths : kFieldPaths) {
+    auto source = metric.find(paths.source);
     if (source == metric.end()) continue;
-    const auto from = pointer<json>(place.v2, part);
-    if (source->contains(from)) out[place.source][pointer<ordered_json>(place.v1, part)] = (*source)[from];
+    const auto from = pointer<json>(paths.v2, part);
+    if (source->contains(from)) out[paths.source][pointer<ordered_json>(paths.v1, part)] = (*source)[from];
   }
   return out;
 }
@@ -77,12 +77,12 @@ json metric_from_v1(const json& metric, std::string_view part) {
   if (!metric.is_object()) return metric;
   json out = json::object();
   if (auto type = metric.find("type"); type != metric.end()) out["type"] = *type;
-  for (const Place& place : kPlaces) {
-    auto source = metric.find(place.source);
+  for (const FieldPaths& paths : kFieldPaths) {
+    auto source = metric.find(paths.source);
     if (source == metric.end() || !source->is_object()) continue;
-    const auto from = pointer<json>(place.v1, part);
-    if (source->contains(from)) out[place.source][pointer<json>(place.v2, part)] = (*source)[from];
-    if (part == "target") out[place.source]["target"]["type"] = target_type(out[place.source]["target"], place.source);
+    const auto from = pointer<json>(paths.v1, part);
+    if (source->contains(from)) out[paths.source][pointer<json>(paths.v2, part)] = (*source)[from];
+    if (part == "target") out[paths.source]["target"]["type"] = target_type(out[paths.source]["target"], paths.source);
   }
   return out;
 }

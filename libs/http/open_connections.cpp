@@ -5,30 +5,30 @@
 
 namespace kubeloop::http {
 
-OpenConnections::Place::Place(OpenConnections& all, ByteStream& stream)
+OpenConnections::Slot::Slot(OpenConnections& all, ByteStream& stream)
     : all_(all), stream_(stream), list_(&all.strangers_), position_(list_->insert(list_->end(), this)) {
   if (all_.strangers_.size() > all_.max_strangers_) all_.drop_stranger();
 }
 
-OpenConnections::Place::~Place() {
+OpenConnections::Slot::~Slot() {
   move_to(all_.dropped_);
   list_->erase(position_);
 }
 
-void OpenConnections::Place::recognize(const std::string& client) {
+void OpenConnections::Slot::recognize(const std::string& client) {
   if (list_ != &all_.strangers_) return;
   client_ = client;
   move_to(all_.clients_[client]);
   if (++all_.known_ > all_.max_known_) all_.drop_known();
 }
 
-void OpenConnections::Place::begin_request() {
+void OpenConnections::Slot::begin_request() {
   is_busy_ = true;
   move_to(*list_);
 }
 
 // To the end of `list`, which may be the one in which it is.
-void OpenConnections::Place::move_to(std::list<Place*>& list) {
+void OpenConnections::Slot::move_to(std::list<Slot*>& list) {
   auto& before = *list_;
   list.splice(list.end(), before, position_);
   list_ = &list;
@@ -38,9 +38,9 @@ void OpenConnections::Place::move_to(std::list<Place*>& list) {
   if (before.empty()) all_.clients_.erase(client_);
 }
 
-void OpenConnections::drop(Place& place) {
-  place.move_to(dropped_);
-  place.stream_.close();
+void OpenConnections::drop(Slot& slot) {
+  slot.move_to(dropped_);
+  slot.stream_.close();
 }
 
 bool OpenConnections::drop_stranger() {
@@ -51,9 +51,9 @@ bool OpenConnections::drop_stranger() {
 
 void OpenConnections::drop_known() {
   auto count = [](const auto& client) { return client.second.size(); };
-  auto& places = std::ranges::max_element(clients_, {}, count)->second;
-  auto idle = std::ranges::find(places, false, &Place::is_busy_);
-  drop(idle != places.end() ? **idle : *places.front());
+  auto& slots = std::ranges::max_element(clients_, {}, count)->second;
+  auto idle = std::ranges::find(slots, false, &Slot::is_busy_);
+  drop(idle != slots.end() ? **idle : *slots.front());
 }
 
 }  // namespace kubeloop::http

@@ -1,5 +1,5 @@
-// The open connections of a server, and which of them makes room when there are too many. A connection begins as that
-// of a stranger. Strangers have a limit of their own, so that they cannot keep known clients out. Used by the sessions;
+// Tracks the open connections of a server, and closes one when there are too many. A client is a stranger until it has
+// authenticated. Strangers have a limit of their own, so that they cannot keep known clients out. Used by the sessions;
 // single-threaded.
 #pragma once
 #include <cstddef>
@@ -13,13 +13,13 @@ namespace kubeloop::http {
 
 class OpenConnections {
  public:
-  // The place of one connection in the list. Owned by its session.
-  class Place {
+  // The slot of one connection in the list. Owned by its session.
+  class Slot {
    public:
     // Beyond the limit for strangers, the oldest of them is closed.
-    Place(OpenConnections& all, ByteStream& stream);
-    ~Place();
-    Place(const Place&) = delete;
+    Slot(OpenConnections& all, ByteStream& stream);
+    ~Slot();
+    Slot(const Slot&) = delete;
 
     // From now on, the connection belongs to `client`. Beyond the limit for known clients, the client with the most
     // connections loses the one that has waited longest for a request or, when all are in use, the oldest.
@@ -32,12 +32,12 @@ class OpenConnections {
    private:
     friend class OpenConnections;
 
-    void move_to(std::list<Place*>& list);
+    void move_to(std::list<Slot*>& list);
 
     OpenConnections& all_;
     ByteStream& stream_;
-    std::list<Place*>* list_;
-    std::list<Place*>::iterator position_;
+    std::list<Slot*>* list_;
+    std::list<Slot*>::iterator position_;
     std::string client_;
     bool is_busy_ = false;
   };
@@ -51,16 +51,16 @@ class OpenConnections {
   bool is_full() const { return known_ >= max_known_ || strangers_.size() >= max_strangers_; }
 
  private:
-  void drop(Place& place);
+  void drop(Slot& slot);
   void drop_known();
 
   std::size_t max_known_;
   std::size_t max_strangers_;
   std::size_t known_ = 0;
   // In the order of their last request; those without one, in the order of their arrival.
-  std::list<Place*> strangers_;
-  std::map<std::string, std::list<Place*>> clients_;
-  std::list<Place*> dropped_;  // closed, but their sessions have not ended yet
+  std::list<Slot*> strangers_;
+  std::map<std::string, std::list<Slot*>> clients_;
+  std::list<Slot*> dropped_;  // closed, but their sessions have not ended yet
 };
 
 }  // namespace kubeloop::http

@@ -53,7 +53,7 @@ class Session {
         deadline_(host_->env.clock, *stream_),
         input_(*stream_),
         decoder_(decoder_limits(host_->limits)),
-        place_(host_->connections, *stream_),
+        slot_(host_->connections, *stream_),
         tasks_(host_->env) {}
   ~Session() { count_body(0); }
 
@@ -87,7 +87,7 @@ class Session {
   StreamDeadline deadline_;
   ConnectionInput input_;
   RequestDecoder decoder_;
-  OpenConnections::Place place_;
+  OpenConnections::Slot slot_;
   Signal changed_;
   TaskGroup tasks_;
   std::string out_;
@@ -112,7 +112,7 @@ awaitable<void> Session::run() {
     error = std::current_exception();
   }
   if (deadline_.is_expired()) ++host_->counters.expired;
-  if (place_.is_dropped()) ++host_->counters.dropped;
+  if (slot_.is_dropped()) ++host_->counters.dropped;
   deadline_.clear();
   stream_->close();
   co_await asio::this_coro::throw_if_cancelled(false);
@@ -129,8 +129,8 @@ awaitable<void> Session::serve() {
   }
   if (!stream_->peer().common_name.empty()) recognize_client();
   while (co_await read_request()) {
-    if (place_.is_dropped()) co_return;
-    place_.begin_request();
+    if (slot_.is_dropped()) co_return;
+    slot_.begin_request();
     deadline_.clear();
     is_first_ = false;
     keeps_alive_ = decoder_.keeps_alive();
@@ -142,7 +142,7 @@ awaitable<void> Session::serve() {
     Response response = co_await call(std::move(request));
     count_body(0);
     if (!co_await respond(std::move(response)) || !keeps_alive_) co_return;
-    place_.end_request();
+    slot_.end_request();
     // A client that sends many requests at once takes turns with the others.
     if (!input_.bytes().empty()) co_await asio::post(asio::use_awaitable);
   }
@@ -150,7 +150,7 @@ awaitable<void> Session::serve() {
 
 void Session::recognize_client() {
   is_known_ = true;
-  place_.recognize(stream_->peer().common_name);
+  slot_.recognize(stream_->peer().common_name);
 }
 
 Duration Session::limit_for_client(Duration limit) const {

@@ -11,25 +11,25 @@ class VolumeZone final : public Plugin, public PreFilterPlugin, public FilterPlu
   std::string_view name() const override { return "VolumeZone"; }
 
   PreFilterResult pre_filter(CycleState& state, const PodInfo& pod, const Snapshot& snapshot) const override {
-    std::vector<Place> places;
+    std::vector<AllowedZones> zones;
     for (const auto& claim : pod.claims) {
       if (claim.is_ephemeral) continue;
-      if (auto status = add_places(claim, snapshot.objects, places); !status.is_success()) return status;
+      if (auto status = add_zones(claim, snapshot.objects, zones); !status.is_success()) return status;
     }
-    if (places.empty()) return PluginStatus::skip();
-    state.put(std::move(places));
+    if (zones.empty()) return PluginStatus::skip();
+    state.put(std::move(zones));
     return PluginStatus::success();
   }
 
   PluginStatus filter(const CycleState& state, const PodInfo& pod, const NodeInfo& node) const override {
     if (pod.claims.empty()) return PluginStatus::success();
-    const auto* places = state.find<std::vector<Place>>();
-    if (places == nullptr) return missing_state("PreFilter", name());
+    const auto* zones = state.find<std::vector<AllowedZones>>();
+    if (zones == nullptr) return missing_state("PreFilter", name());
     const auto& labels = node.labels();
     // In a cluster with a single zone, nodes often have none of the labels.
     auto is_set = [&](const ZoneLabel& label) { return labels.contains(label.key); };
     if (std::ranges::none_of(labels_, is_set)) return PluginStatus::success();
-    for (const auto& [label, values] : *places) {
+    for (const auto& [label, values] : *zones) {
       const auto found = labels.find(is_set(*label) ? label->key : label->successor);
       if (found == labels.end() || !values.contains("__" + found->second + "__")) return rejection_;
     }
@@ -54,12 +54,13 @@ class VolumeZone final : public Plugin, public PreFilterPlugin, public FilterPlu
   struct ZoneLabel {
     std::string key, successor;  // a node may have the successor instead of a deprecated label
   };
-  struct Place {
+  struct AllowedZones {
     const ZoneLabel* label;
     std::string values;  // "__a__b__"; a volume's label joins several zones with two underscores
   };
 
-  PluginStatus add_places(const PodClaim& wanted, const ClusterObjects& objects, std::vector<Place>& places) const {
+  PluginStatus add_zones(const PodClaim& wanted, const ClusterObjects& objects,
+                         std::vector<AllowedZones>& zones) const {
     const auto* claim = objects.claims.find(wanted.key);
     if (claim == nullptr) return missing_object("persistentvolumeclaim", wanted.name);
     if (claim->spec.volumeName.empty()) return check_unbound(api::class_of(*claim), objects);
@@ -68,7 +69,7 @@ class VolumeZone final : public Plugin, public PreFilterPlugin, public FilterPlu
     for (const auto& label : labels_) {
       const auto found = volume->metadata.labels.find(label.key);
       if (found == volume->metadata.labels.end() || found->second.empty()) continue;
-      places.push_back({&label, "__" + found->second + "__"});
+      zones.push_back({&label, "__" + found->second + "__"});
     }
     return PluginStatus::success();
   }

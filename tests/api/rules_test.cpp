@@ -1,4 +1,4 @@
-// Tests the rules of the schema tables on a small table: each kind of rule, its conditions, the order of the errors.
+// Tests validation rules with a small sample schema: each kind of rule, its conditions, the order of the errors.
 #include <doctest/doctest.h>
 
 #include <fmt/format.h>

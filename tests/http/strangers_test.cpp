@@ -134,12 +134,12 @@ namespace {
 
 // A connection without a session.
 struct Guest {
-  explicit Guest(OpenConnections& all) : pipe(make_pipe(PipeOptions(), Peer())), place(all, *pipe.server) {}
-  Guest(OpenConnections& all, const std::string& name) : Guest(all) { place.recognize(name); }
+  explicit Guest(OpenConnections& all) : pipe(make_pipe(PipeOptions(), Peer())), slot(all, *pipe.server) {}
+  Guest(OpenConnections& all, const std::string& name) : Guest(all) { slot.recognize(name); }
   bool is_open() const { return pipe.client->is_idle(); }
 
   Pipe pipe;
-  OpenConnections::Place place;
+  OpenConnections::Slot slot;
 };
 
 }  // namespace
@@ -149,7 +149,7 @@ TEST_CASE("open connections: the oldest stranger makes room for the next one, kn
   Guest jane(all, "jane");
   Guest first(all), second(all), third(all);
   CHECK(!first.is_open());
-  CHECK(first.place.is_dropped());
+  CHECK(first.slot.is_dropped());
   CHECK(second.is_open());
   CHECK(third.is_open());
   CHECK(jane.is_open());
@@ -163,12 +163,12 @@ TEST_CASE("open connections: a client that opens thousands loses its own, idle o
   OpenConnections all(4, 2);
   Guest jane(all, "jane");
   Guest one(all, "greedy"), two(all, "greedy"), three(all, "greedy");
-  one.place.begin_request();
+  one.slot.begin_request();
   Guest four(all, "greedy");
   CHECK(one.is_open());
   CHECK(!two.is_open());
-  three.place.begin_request();
-  four.place.begin_request();
+  three.slot.begin_request();
+  four.slot.begin_request();
   Guest five(all, "greedy");  // all others are in use
   CHECK(!five.is_open());
   Guest carl(all, "carl");

@@ -1,4 +1,4 @@
-// Tests the checks always, never, eventually and sustained in running scenarios. They see every revision of the
+// Tests the checks `always`, `never`, `eventually` and `sustained` in scenarios. They see every revision of the
 // cluster, so they find even a violation that lasts for one revision only.
 #include <doctest/doctest.h>
 
@@ -132,8 +132,7 @@ TEST_CASE("sustained starts again when its condition becomes false") {
   auto report = run_standing(breaks("60s"));
   CHECK(report.verdict == Verdict::kTimeout);
   CHECK_MESSAGE(report.message.find("not for 30s without interruption within 1m: pod/default/late: status.phase is "
-                                    "\"Succeeded\"") !=
-                    std::string::npos,
+                                    "\"Succeeded\"") != std::string::npos,
                 report.message);
 }
 

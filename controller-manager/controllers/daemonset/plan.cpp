@@ -16,7 +16,7 @@ constexpr Duration kFirstDaemonBackoff = 1s, kLongestDaemonBackoff = 15min;
 
 struct DaemonSetPlanner {
   // A node with the set's pods on it.
-  struct Place {
+  struct NodeDaemons {
     bool exists = false, should_start = false, may_stay = false;
     std::vector<const api::Pod*> pods;                       // bound ones first, then the oldest
     const api::Pod *updated = nullptr, *outdated = nullptr;  // the pods that stay for now
@@ -30,7 +30,7 @@ struct DaemonSetPlanner {
   const bool is_rolling = set.spec.updateStrategy.type == "RollingUpdate";
   const api::RollingUpdate pace = set.spec.updateStrategy.rollingUpdate.value_or(api::RollingUpdate());
   const bool surges = is_rolling && int_or_percent(pace.maxSurge, 1, true) > 0;
-  std::map<std::string, Place> places{};
+  std::map<std::string, NodeDaemons> places{};
   api::DaemonSetStatus status{.observedGeneration = set.metadata.generation,
                               .collisionCount = set.status.collisionCount};
 
@@ -92,7 +92,7 @@ struct DaemonSetPlanner {
     remove(pod);
   }
 
-  void remove_unwanted(const std::string& node, Place& place) {
+  void remove_unwanted(const std::string& node, NodeDaemons& place) {
     for (const auto* pod : place.pods) {
       // The pod garbage collector removes the pods that were bound to a deleted node.
       if (!pod->metadata.deletionTimestamp.empty() || (!place.exists && !pod->spec.nodeName.empty())) continue;
@@ -123,7 +123,7 @@ struct DaemonSetPlanner {
     auto limit = int_or_percent(surges ? pace.maxSurge : pace.maxUnavailable, status.desiredNumberScheduled, true);
     std::int64_t budget = std::max<std::int64_t>(1, limit.value_or(1));
     // A failed pod that waits for its back-off keeps its place, or new ones would pile up beside it.
-    auto has_successor = [&](const Place& one) {
+    auto has_successor = [&](const NodeDaemons& one) {
       return one.updated || (surges && std::ranges::any_of(one.pods, &api::Pod::is_terminal));
     };
     for (const auto& [node, place] : places) {
