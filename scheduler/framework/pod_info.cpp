@@ -2,6 +2,7 @@
 #include "scheduler/framework/pod_info.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "libs/api/volume_rules.hpp"
 
@@ -106,12 +107,13 @@ PodInfo::PodInfo(std::shared_ptr<const api::Pod> p)
     collect_terms(affinity->podAffinity, AffinityTerm::Kind::kAffinity, affinity_terms);
     collect_terms(affinity->podAntiAffinity, AffinityTerm::Kind::kAntiAffinity, affinity_terms);
   }
+  std::set<std::string> claim_names;
   for (const auto& volume : pod->spec.volumes) {
     if (auto disk = disk_of(volume)) disks.push_back(std::move(*disk));
     const std::string name = api::claim_name_of(*pod, volume);
     if (name.empty()) continue;
     PodClaim claim{name, namespace_() + "/" + name, volume.ephemeral.has_value()};
-    if (!uses_claim(claim.key)) claims.push_back(std::move(claim));
+    if (claim_names.insert(name).second) claims.push_back(std::move(claim));
   }
 }
 

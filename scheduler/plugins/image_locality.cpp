@@ -11,17 +11,18 @@ class ImageLocality final : public Plugin, public ScorePlugin {
   std::string_view name() const override { return "ImageLocality"; }
 
   PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
+    const std::int64_t largest = kMaxPerContainer * std::ssize(input.pod.images);
     for (const auto& name : input.pod.images) {
       const auto found = input.snapshot.images.find(name);
       if (found == input.snapshot.images.end()) continue;
       const ImageState& image = found->second;
       const double spread = static_cast<double>(image.node_count) / static_cast<double>(input.snapshot.nodes.size());
-      const auto bytes = static_cast<std::int64_t>(static_cast<double>(image.size_bytes) * spread);
+      const auto bytes = static_cast<std::int64_t>(
+          std::clamp(static_cast<double>(image.size_bytes) * spread, 0.0, static_cast<double>(largest)));
       for (std::size_t i = 0; i < scores.size(); ++i) {
         if (image.is_on(input.nodes[i]->slot)) scores[i] += bytes;
       }
     }
-    const std::int64_t largest = kMaxPerContainer * std::ssize(input.pod.images);
     for (auto& score : scores) {
       score = score <= kMinimum ? 0 : kMaxNodeScore * (std::min(score, largest) - kMinimum) / (largest - kMinimum);
     }

@@ -90,18 +90,20 @@ class NodeAffinity final : public Plugin,
 
   // The API server does not check that Gt and Lt compare with a number.
   static PluginStatus check_numbers(Preferences terms) {
-    PluginStatus errors;
+    std::vector<std::string> texts;
     for (std::size_t i = 0; i < terms.size(); ++i) {
       const auto& expressions = terms[i].preference.matchExpressions;
       for (std::size_t j = 0; j < expressions.size(); ++j) {
         if (is_well_formed(expressions[j]) || expressions[j].values.empty()) continue;
-        errors.reasons.push_back(
+        texts.push_back(
             fmt::format("[{}].matchExpressions[{}].values[0]: Invalid value: \"{}\": "
                         "for 'Gt', 'Lt' operators, the value must be an integer",
                         i, j, expressions[j].values.front()));
       }
     }
-    if (errors.reasons.empty()) return PluginStatus::success();
+    if (texts.empty()) return PluginStatus::success();
+    PluginStatus errors;
+    errors.reasons = Reasons(std::move(texts));
     return PluginStatus::error(errors.reasons.size() == 1 ? errors.message() : "[" + errors.message() + "]");
   }
 

@@ -126,10 +126,13 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
     if (lacks(wanted.memory, allocatable.memory, requested.memory)) lacking |= 4;
     if (lacks(wanted.ephemeral_storage, allocatable.ephemeral_storage, requested.ephemeral_storage)) lacking |= 8;
     if (lacking != 0) status.reasons = reasons_[lacking];
+    std::vector<std::string> texts;
     for (const auto& [name, amount] : wanted.scalars) {
       if (is_ignored(name) || !lacks(amount, allocatable.scalar(name), requested.scalar(name))) continue;
-      status.reasons.push_back("Insufficient " + name);
+      if (texts.empty()) texts.assign(status.reasons.begin(), status.reasons.end());
+      texts.push_back("Insufficient " + name);
     }
+    if (!texts.empty()) status.reasons = Reasons(std::move(texts));
     if (status.reasons.empty()) return status;
     status.code =
         is_unresolvable ? PluginStatus::Code::kUnschedulableAndUnresolvable : PluginStatus::Code::kUnschedulable;
