@@ -69,8 +69,10 @@ void check_extenders(const FieldValue& at, Findings& findings) {
   for (const auto& extender : items_in(at)) {
     binders += extender.value->contains("bindVerb");
     const FieldValue url(extender, "urlPrefix"), resources(extender, "managedResources");
-    if (url.value->is_string() && !http::server_of(url.value->get<std::string>())) {
-      add_invalid(findings, url, "must be a URL like http://127.0.0.1:8888/scheduler");
+    if (url.value->is_string()) {
+      const auto server = http::server_of(url.value->get<std::string>());
+      if (!server || server->host.empty())
+        add_invalid(findings, url, "must be a URL like http://127.0.0.1:8888/scheduler");
     }
     for (const auto& resource : items_in(resources)) {
       const FieldValue field(resource, "name");

@@ -15,6 +15,7 @@ using nlohmann::json;
 
 constexpr std::size_t kMaxExtenderText = 500;  // of a reason or an error, which ends up in the pod's status
 constexpr std::size_t kMaxNonsenseShown = 40;
+constexpr std::ptrdiff_t kMaxAnswerBrackets = 4'000'000;  // each takes about 100 bytes when parsed
 
 class AnswerReader {
  public:
@@ -110,6 +111,10 @@ class AnswerReader {
 }  // namespace
 
 Result<ExtenderAnswer> parse_extender_answer(const ExtenderCall& call, std::string_view text) {
+  if (std::ranges::count(text, '[') + std::ranges::count(text, '{') > kMaxAnswerBrackets) {
+    return failure(502, "",
+                   fmt::format("extender \"{}\" answers with too many arrays and objects", call.extender->urlPrefix));
+  }
   const json body = json::parse(text, nullptr, false);
   if (!body.is_discarded()) return AnswerReader(call).read(body);
   return failure(502, "",
