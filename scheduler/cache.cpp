@@ -210,6 +210,10 @@ void Cache::erase_pod(std::map<std::string, CachedPod>::iterator it) {
   snapshot_.pods.remove(it->second.pod, info.slot);
   snapshot_.assumed_volumes.erase(it->first);
   info.remove_pod(it->first);
+  // A pod that came with a nodeName may have had the same host port as one that stays.
+  if (!it->second.pod->host_ports.empty()) {
+    for (const auto& other : info.pods) info.used_ports.insert(other->host_ports.begin(), other->host_ports.end());
+  }
   pods_.erase(it);
   erase_empty_ghost(node);
 }

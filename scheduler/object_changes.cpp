@@ -43,7 +43,7 @@ void ObjectChanges::on_assigned(const PodInfoPtr& before, const PodInfoPtr& afte
     event.actions = action::kAdd;
     // Another client has bound an assumed pod elsewhere.
     const bool has_moved = cache_.is_assumed(after->uid()) && cache_.node_of(after->uid()) != after->pod->spec.nodeName;
-    if (has_moved) queue_.move_all(departure_of(after, revision), now);
+    if (has_moved) queue_.move_all(departure_of(cache_.find_pod(after->uid()), revision), now);
     queue_.note_placed(after, after->pod->spec.nodeName, now);
     queue_.remove(after->uid());
   }

@@ -421,6 +421,9 @@ awaitable<void> Scheduler::write_status(PodPtr pod, std::string patch, client::C
     }
     co_await sleep_for(env_, delay);
     delay *= 5;
+    // By now the patch may be wrong: the pod has a node, or another pod has its name.
+    const PodPtr present = pods_.find(meta.namespace_ + "/" + meta.name);
+    if (!present || present->metadata.uid != meta.uid || !cache_.node_of(meta.uid).empty()) co_return;
   }
 }
 

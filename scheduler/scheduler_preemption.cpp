@@ -86,6 +86,7 @@ awaitable<Result<void>> Scheduler::make_room(std::shared_ptr<Preemptor> preempto
   for (const auto& victim : preemptor->victims) {
     const bool is_still_wanted = queue_.nominator().node_of(pod.uid()) == preemptor->status.nominated_node;
     if (!is_still_wanted) co_return failure(409, "Conflict", "it is no longer nominated");
+    if (!is_staying(preemptor->queued->pod)) co_return failure(409, "Conflict", "it is being deleted");
     if (!is_staying(victim)) continue;
     const auto evicted = co_await evict(preemptor, victim);
     if (!evicted && !client::is_gone(evicted.error())) co_return evicted;
