@@ -84,6 +84,7 @@ class AttachDetach final : public PlanController {
   }
 
   Effects plan(const std::string& key) override {
+    if (key.empty()) return {};  // from an unbound claim, or an attachment with an inline volume
     if (key.starts_with(kNodePrefix)) return report(key.substr(kNodePrefix.size()));
     const auto volume = informers_.volumes.find(key);
     const auto uses = uses_of(key, volume.get());

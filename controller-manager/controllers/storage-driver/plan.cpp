@@ -70,7 +70,7 @@ Effects plan_provisioning(const api::PersistentVolumeClaim& claim, const api::St
   const auto* provisioner = find_provisioner(entry_of(metadata.annotations, api::kStorageProvisioner));
   if (!provisioner || !metadata.deletionTimestamp.empty()) return {};
   if (class_.volumeBindingMode == "WaitForFirstConsumer" && !node) {
-    if (!metadata.annotations.contains(api::kSelectedNode)) return {};
+    if (entry_of(metadata.annotations, api::kSelectedNode).empty()) return {};
     // The selected node is gone. Without the annotation, the scheduler chooses again.
     Effects effects;
     effects.absent = {api::kNodes.path("", entry_of(metadata.annotations, api::kSelectedNode)), ""};
