@@ -16,7 +16,7 @@ using nlohmann::ordered_json;
 
 constexpr std::size_t kMaxNodes = 50;    // on larger clusters, equal reasons are grouped
 constexpr std::size_t kMaxExamples = 3;  // nodes named for each group
-constexpr std::size_t kMaxScores = 20;   // scores listed on larger clusters
+constexpr std::size_t kMaxScores = 5;    // scores listed on larger clusters; `kubeloop explain` has all
 
 ordered_json rejected_everywhere(const PluginStatus& status, std::size_t count) {
   ordered_json entry = ordered_json::object();

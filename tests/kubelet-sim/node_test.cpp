@@ -144,7 +144,8 @@ TEST_CASE("a Node that somebody else creates gets a kubelet, which keeps what th
   KubeletWorld world;
   const Json paper = Json::parse(R"({"metadata": {"name": "paper", "labels": {"kubernetes.io/arch": "arm64"}},
     "status": {"capacity": {"cpu": "32", "pods": "9"}, "allocatable": {"cpu": "31", "pods": "9"},
-               "images": [{"names": ["big:1"], "sizeBytes": 5}], "conditions": [{"type": "Ready", "status": "True"}]}})");
+               "images": [{"names": ["big:1"], "sizeBytes": 5}],
+               "conditions": [{"type": "Ready", "status": "True"}]}})");
   for (int life = 0; life < 2; ++life) {
     REQUIRE(world.hub.post("/api/v1/nodes", paper).code == 201);
     world.run_for(1s);

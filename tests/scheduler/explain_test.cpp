@@ -62,8 +62,8 @@ TEST_CASE("the explanation stays small in a large cluster") {
   REQUIRE(note["filtered"].size() == 1);
   CHECK(note["filtered"][0]["count"] == 1000);
   CHECK(note["filtered"][0]["examples"].size() == 3);
-  CHECK(note["scores"].size() == 20);
-  CHECK(note["scores_omitted"] == 40);
+  CHECK(note["scores"].size() == 5);
+  CHECK(note["scores_omitted"] == 55);
   CHECK(note["tie"]["nodes"].size() == 50);
   CHECK(note["tie"]["count"] == 60);
   CHECK(text.size() < 8192);
