@@ -81,7 +81,9 @@ TEST_CASE("every scenario in real time") {
   std::vector<std::string> names;
   for (const auto& entry : std::filesystem::directory_iterator(source_folder() + "/scenarios")) {
     if (!entry.is_regular_file()) continue;
-    if (contains(read_text(entry.path().string()), "kind: Scenario\n")) names.push_back(entry.path().stem().string());
+    const auto text = read_text(entry.path().string());
+    if (contains(text, "kind: Scenario\n") && !contains(text, "times: [virtual]"))
+      names.push_back(entry.path().stem().string());
   }
   REQUIRE(names.size() >= 12);
   std::vector<CommandResult> results(names.size());

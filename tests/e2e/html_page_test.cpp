@@ -75,7 +75,7 @@ TEST_CASE("one run can write all report formats, and a repeated run writes ident
     CHECK_MESSAGE(text == read_text(home.file("b." + std::string(format))), format);
   }
   CHECK(read_text(home.file("a.mermaid")).starts_with("sequenceDiagram\n"));
-  CHECK(contains(read_text(home.file("a.junit")), "tests=\"16\" failures=\"0\""));
+  CHECK(contains(read_text(home.file("a.junit")), "tests=\"11\" failures=\"0\""));
   // The other reports do not change the JSON report.
   auto alone = home.kubeloop({"run", scenario_path("pod-pending"), "--time", "virtual", "--seed", "3", "--report",
                               "json=" + home.file("c.json")});

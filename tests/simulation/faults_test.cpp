@@ -327,6 +327,7 @@ TEST_CASE("exit code 9: the cluster does not come to rest after a heal step, or 
 
 TEST_CASE("the report has the time of each planned fault and the time of the healing") {
   auto scenario = valid_scenario(kScenarioHead + kPlan + kBegin);
+  scenario.starts_cold = true;
   auto report = run_in_virtual_time(scenario, VirtualRunOptions());
   CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
   REQUIRE(report.faults.size() == 1);

@@ -117,7 +117,7 @@ TEST_CASE("components that are off or have flags") {
   check_scenario_error(components("controller-manager: {flags: {node-monitor-period: 5}}"), "7:57",
                        "is not a duration");
   check_scenario_error(components("controller-manager: {flags: {unhealthy-zone-threshold: 2}}"), "7:62",
-                       "is not a number in");
+                       "is not a number from 0 to 1");
   check_scenario_error(components("controller-manager: {flags: {controllers: '*,-nobody'}}"), "7:49",
                        "\"nobody\" is not in the list of known controllers");
   check_scenario_error(components("scheduler: {flags: {leader-elect-lease-duration: 1s}}"), "7:26",
