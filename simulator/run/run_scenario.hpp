@@ -29,6 +29,7 @@ struct Spectator {
   std::function<void(const std::string&)> on_step;  // when a step begins
   std::function<void(Duration)> on_jump;            // before the clock moves, with the length of the jump
   std::function<bool()> has_quit;                   // whether to abort the run
+  bool needs_only_commits = false;                  // then `on_event` may miss the other events
 };
 
 class Observer;

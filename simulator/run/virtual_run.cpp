@@ -39,8 +39,8 @@ std::string last_activity(const std::vector<FlowEvent>& events) {
 
 // Runs whose story is not needed read only the commits.
 FlowInterest interest_of(const Scenario& scenario, const VirtualRunOptions& options, bool shows_events) {
-  bool is_short =
-      options.detail == Detail::kSteps && scenario.checks.empty() && !shows_events && !options.spectator.on_event;
+  const bool is_watched = options.spectator.on_event && !options.spectator.needs_only_commits;
+  bool is_short = options.detail == Detail::kSteps && scenario.checks.empty() && !shows_events && !is_watched;
   return is_short ? FlowInterest::kCommits : FlowInterest::kEverything;
 }
 

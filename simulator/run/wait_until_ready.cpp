@@ -14,7 +14,7 @@ namespace {
 
 constexpr Duration kReadyPoll = 100ms;
 constexpr Duration kReadyLimit = 2min;  // without progress
-constexpr Duration kReadyNews = 10ms;   // for the scheduler to learn what we have just learnt
+constexpr Duration kWatchDelay = 10ms;  // for the scheduler to learn what we have just learnt
 
 struct ListedNodes {
   std::vector<api::Node> items;
@@ -67,7 +67,7 @@ awaitable<Result<void>> wait_until_ready(const Env& env, http::Transport& hub, c
     if (env.clock.now() >= deadline) co_return failure(504, "Timeout", "the cluster does not become ready: " + lack);
     co_await sleep_for(env, kReadyPoll);
   }
-  co_await sleep_for(env, kReadyNews);
+  co_await sleep_for(env, kWatchDelay);
   co_return Result<void>();
 }
 

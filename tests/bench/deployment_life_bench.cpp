@@ -68,6 +68,7 @@ int main(int argc, char** argv) {
     if (auto at = text.find("phase "); at != text.npos)
       phases.push_back({text.substr(at + 6, text.find(':', at) - at - 6)});
   };
+  options.spectator.needs_only_commits = true;  // all events would not fit into the record
   options.spectator.on_event = [&](const FlowEvent& event) {
     if (event.kind != FlowKind::kCommit) return;
     const std::string& object = event.object_name();
@@ -83,6 +84,7 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "failed: {}\n", scenario ? report.message : scenario.error().message);
     return 1;
   }
+  if (report.is_truncated) fmt::print(stderr, "warning: the record is full, so later writes were not counted\n");
   const double pods = deployments * kReplicas;
   fmt::print("for each of {} pods on {} nodes, without the writes of heartbeats:\n", pods, nodes);
   fmt::print("{:8} {:>8} {:>12} {:>12} {:>12}\n", "phase", "CPU ms", "pod writes", "events", "other writes");
