@@ -82,7 +82,7 @@ TEST_CASE("every scenario in real time") {
   for (const auto& entry : std::filesystem::directory_iterator(source_folder() + "/scenarios")) {
     if (!entry.is_regular_file()) continue;
     const auto text = read_text(entry.path().string());
-    if (contains(text, "kind: Scenario\n") && !contains(text, "times: [virtual]"))
+    if (contains(text, "kind: Scenario\n") && !text.contains("times: [virtual]"))
       names.push_back(entry.path().stem().string());
   }
   REQUIRE(names.size() >= 12);
