@@ -114,7 +114,7 @@ awaitable<void> Round::attack() {
 awaitable<void> Round::ask_whether_ready() {
   Connection connection(env_, server_);
   auto question = plain_request("GET", "/readyz", "");
-  for (;;) {
+  while (goes_on()) {
     auto outcome = co_await connection.send(question);
     if (outcome.code != 200) report(fmt::format("/readyz: {} {}", outcome.code, outcome.problem), question, 0);
     auto memory = server_.memory_bytes();
@@ -130,10 +130,8 @@ awaitable<RoundResult> Round::run() {
   co_await prepare();
   began_ = env_.clock.now();
   for (int i = 0; i < kConnections; ++i) tasks_.spawn("attack", attack());
-  TaskGroup watcher(env_);
-  watcher.spawn("ask whether ready", ask_whether_ready());
+  tasks_.spawn("ask whether ready", ask_whether_ready());
   co_await tasks_.join();
-  co_await watcher.stop_and_join();
   if (!server_.is_alive()) result_.problem = "the server has died: " + server_.log();
   auto problem = co_await server_.stop(env_);
   if (result_.problem.empty()) result_.problem = problem;
