@@ -31,12 +31,15 @@ class Headers {
   std::vector<std::pair<std::string, std::string>> fields_;
 };
 
+struct PeerCertificate;
+
 // The identity of the peer: from its verified client certificate, or given by the in-process transport. An empty name
 // means an anonymous peer.
 struct Peer {
   std::string common_name;
   std::vector<std::string> organizations;
   std::string address;  // "127.0.0.1:50312", or the actor's name within a process
+  std::shared_ptr<const PeerCertificate> certificate = nullptr;  // what the client presented; null without TLS
 };
 
 struct Request {
