@@ -12,6 +12,8 @@
 
 namespace kubeloop::apiserver {
 
+class Authorizer;  // authorization/authorizer.hpp
+
 // The state of request handling: the kinds that are served, and how many requests are running. `clock`, `options` and
 // `tokens` must outlive it.
 struct ServingState {
@@ -23,6 +25,7 @@ struct ServingState {
   const ServiceAccountTokens& tokens;
   api::SchemaPtr schema = api::Schema::builtin_snapshot();  // for new requests
   Rng audit_ids;
+  std::shared_ptr<Authorizer> authorizer;
   std::uint64_t last_request = 0;
   int reads_in_flight = 0, writes_in_flight = 0;
   bool is_started = false;

@@ -20,6 +20,7 @@ class WorkerThread;
 
 namespace kubeloop::apiserver {
 
+struct AuthorizationOptions;  // authorization/authorizer.hpp
 class FlowLog;
 class WaitingAdmission;  // admission/plugins.hpp
 
@@ -34,6 +35,8 @@ struct HubOptions {
   std::string store_name;  // "SQLite" or "memory", for reports
   // Allows everything to requests without a client certificate (tests, `up --insecure`).
   bool is_insecure = false;
+  // Who decides what users may do. Null: the Node authorizer, then RBAC.
+  std::shared_ptr<const AuthorizationOptions> authorization;
   // Whether every new object records who has set its fields (metadata.managedFields), as in Kubernetes. False saves an
   // eighth of the CPU of a write: then only objects do so that were created by server-side apply.
   bool tracks_managers = true;

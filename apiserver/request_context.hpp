@@ -32,6 +32,8 @@ struct RequestInfo {
 // Pure.
 RequestInfo read_request_info(const http::Request& request, const http::Url& url);
 
+struct Decision;  // authorization/decision.hpp
+
 struct User {
   std::string name;
   std::vector<std::string> groups;
@@ -47,7 +49,10 @@ struct RequestContext {
   RequestInfo info;
   User user;  // after impersonation
   User authenticated_user;
-  std::string id;  // the request's number in the flow log; "" for writes of the hub itself
+  // Whether `user` may send this request. Null if it was refused before an authorizer was asked.
+  std::shared_ptr<const Decision> decision;
+  std::string rule;  // the same in words, for the flow log
+  std::string id;    // the request's number in the flow log; "" for writes of the hub itself
   std::string audit_id;
   std::string actor;            // "scheduler", "kubelet-sim/node-1", "kubectl"
   bool is_actor_named = false;  // by a Kubeloop-Actor header, so it is one of our own components
