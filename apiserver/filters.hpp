@@ -5,24 +5,23 @@
 #include <cstdint>
 #include <optional>
 
-#include "apiserver/filters/service_account_tokens.hpp"
 #include "apiserver/hub.hpp"
 #include "apiserver/request_context.hpp"
 #include "libs/base/rng.hpp"
 
 namespace kubeloop::apiserver {
 
-class Authorizer;  // authorization/authorizer.hpp
+class Authentication;  // authentication/authentication.hpp
+class Authorizer;      // authorization/authorizer.hpp
 
-// The state of request handling: the kinds that are served, and how many requests are running. `clock`, `options` and
-// `tokens` must outlive it.
+// The state of request handling: the kinds that are served, and how many requests are running. `clock` and `options`
+// must outlive it.
 struct ServingState {
-  ServingState(const Clock& c, const HubOptions& o, const ServiceAccountTokens& t, Rng ids)
-      : clock(c), options(o), tokens(t), audit_ids(ids) {}
+  ServingState(const Clock& c, const HubOptions& o, Rng ids) : clock(c), options(o), audit_ids(ids) {}
 
   const Clock& clock;
   const HubOptions& options;
-  const ServiceAccountTokens& tokens;
+  std::shared_ptr<Authentication> authentication;
   api::SchemaPtr schema = api::Schema::builtin_snapshot();  // for new requests
   Rng audit_ids;
   std::shared_ptr<Authorizer> authorizer;
@@ -33,13 +32,23 @@ struct ServingState {
   std::vector<std::string_view> finished_checks;  // of the parts that the hub has created (kSystemParts)
 };
 
-// Asks all authenticators whose this bearer token is. It must be for one of `audiences`; empty: for the hub.
-TokenFinding authenticate_token(const ServingState& serving, std::string_view token,
-                                const std::vector<std::string>& audiences);
-
 namespace filters {
 
-using Verdict = std::optional<http::Response>;
+using Refusal = std::optional<http::Response>;  // nothing: the request may go on
+
+// A filter decides at once, or returns a coroutine that decides, for example after it has asked a webhook. The filter's
+// arguments outlive that coroutine; it may be destroyed without having been started.
+struct Verdict {
+  Verdict(std::nullopt_t) {}
+  Verdict(http::Response r) : refusal(std::move(r)) {}
+  Verdict(Refusal r) : refusal(std::move(r)) {}
+  Verdict(awaitable<Refusal> l) : later(std::move(l)) {}
+
+  bool must_wait() const { return later.valid(); }
+
+  Refusal refusal;
+  awaitable<Refusal> later;
+};
 
 // Reads verb, resource and names from the path, and actor and cause from the headers.
 Verdict read_info(ServingState& serving, RequestContext& ctx);
@@ -49,8 +58,8 @@ Verdict set_audit_id(ServingState& serving, RequestContext& ctx);
 Verdict check_serving(ServingState& serving, RequestContext& ctx);
 // Applies ?timeout= and the server's own limit. 400 when it cannot be parsed.
 Verdict set_deadline(ServingState& serving, RequestContext& ctx);
-// The user is the common name of the verified client certificate, the groups are its organizations. Without a
-// certificate: the user whose bearer token it is, or system:anonymous. 401 for an invalid token.
+// Finds the user by client certificate or bearer token. 401 for invalid credentials, and for none at all unless
+// anonymous requests are allowed.
 Verdict authenticate(ServingState& serving, RequestContext& ctx);
 // Applies Impersonate-User and Impersonate-Group. 403 for callers who may not impersonate.
 Verdict impersonate(ServingState& serving, RequestContext& ctx);

@@ -28,17 +28,32 @@ constexpr Filter kFilters[] = {
     {"authorization", filters::authorize},
 };
 
-filters::Verdict run_filters(const HubPtr& hub, const RequestPtr& ctx) {
-  bool is_first = true;
-  for (const auto& filter : kFilters) {
+// Runs the filters from the one with the number `next`, until one refuses or must wait.
+filters::Verdict run_filters(const HubPtr& hub, const RequestPtr& ctx, std::size_t& next) {
+  while (next < std::size(kFilters)) {
+    const auto& filter = kFilters[next++];
     bool is_recorded = filter.run != filters::impersonate || ctx->request.headers.has("Impersonate-User");
     StageTimer timer(hub->flow, *ctx, is_recorded ? filter.stage : "");
-    auto refusal = filter.run(hub->serving, *ctx);
-    if (is_first) hub->flow.record_arrival(*ctx);
-    is_first = false;
-    if (refusal) return refusal;
+    auto verdict = filter.run(hub->serving, *ctx);
+    if (next == 1) hub->flow.record_arrival(*ctx);
+    if (verdict.refusal || verdict.must_wait()) return verdict;
   }
   return std::nullopt;
+}
+
+http::Response timeout_response(const RequestContext& ctx) {
+  return status_response(ctx, Status(504, "Timeout", "Timeout: request did not complete within the allotted timeout"));
+}
+
+// Waits for the decision of a filter, then runs the remaining ones.
+awaitable<filters::Refusal> resume_filters(HubPtr hub, RequestPtr ctx, awaitable<filters::Refusal> later,
+                                           std::size_t next) {
+  auto decided = co_await with_deadline(hub->env, ctx->timeout, std::move(later));
+  if (!decided) co_return timeout_response(*ctx);
+  if (*decided) co_return std::move(*decided);
+  auto verdict = run_filters(hub, ctx, next);
+  if (!verdict.must_wait()) co_return std::move(verdict.refusal);
+  co_return co_await resume_filters(hub, ctx, std::move(verdict.later), next);
 }
 
 awaitable<http::Response> route_with_deadline(HubPtr hub, RequestPtr ctx) {
@@ -46,8 +61,7 @@ awaitable<http::Response> route_with_deadline(HubPtr hub, RequestPtr ctx) {
   auto routed = route(hub, ctx);
   auto response = co_await with_deadline(hub->env, ctx->timeout, std::move(routed));
   if (response) co_return std::move(*response);
-  Status status(504, "Timeout", "Timeout: request did not complete within the allotted timeout");
-  co_return status_response(*ctx, status);
+  co_return timeout_response(*ctx);
 }
 
 // The answer when a handler has thrown. Rethrows the exception of a cancelled request.
@@ -109,7 +123,11 @@ void finish(HubState& hub, const RequestContext& ctx, http::Response& response) 
 bool is_sender_refused(ServingState& serving, const http::Request& head) {
   RequestContext ctx(head);
   ctx.info = read_request_info(ctx.request, ctx.url);
-  return filters::authenticate(serving, ctx) || filters::impersonate(serving, ctx) || filters::authorize(serving, ctx);
+  for (auto filter : {filters::authenticate, filters::impersonate, filters::authorize}) {
+    auto verdict = filter(serving, ctx);
+    if (verdict.refusal || verdict.must_wait()) return !verdict.must_wait();
+  }
+  return false;
 }
 
 }  // namespace
@@ -118,7 +136,8 @@ std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Reque
   if (!is_sender_refused(hub->serving, head)) return std::nullopt;
   auto ctx = std::make_shared<RequestContext>(head);
   InFlight in_flight(ctx);
-  auto refusal = run_filters(hub, ctx);
+  std::size_t next = 0;
+  auto refusal = run_filters(hub, ctx, next).refusal;
   if (!refusal) return refusal;
   refusal = in_wanted_format_now(*ctx, std::move(*refusal));
   finish(*hub, *ctx, *refusal);
@@ -129,8 +148,11 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
   auto ctx = std::make_shared<RequestContext>(std::move(request));
   InFlight in_flight(ctx);
   http::Response response;
-  if (auto refusal = run_filters(hub, ctx)) {
-    response = std::move(*refusal);
+  std::size_t next = 0;
+  auto verdict = run_filters(hub, ctx, next);
+  if (verdict.must_wait()) verdict.refusal = co_await resume_filters(hub, ctx, std::move(verdict.later), next);
+  if (verdict.refusal) {
+    response = std::move(*verdict.refusal);
   } else {
     std::exception_ptr error;
     try {

@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/filters/service_account_tokens.hpp"
 #include "apiserver/registry/service_ranges.hpp"
 #include "apiserver/storage/store.hpp"
 #include "libs/api/schema/schema.hpp"
@@ -20,7 +19,8 @@ class WorkerThread;
 
 namespace kubeloop::apiserver {
 
-struct AuthorizationOptions;  // authorization/authorizer.hpp
+struct AuthorizationOptions;   // authorization/authorizer.hpp
+struct AuthenticationOptions;  // authentication/authentication.hpp
 class FlowLog;
 class WaitingAdmission;  // admission/plugins.hpp
 
@@ -50,8 +50,8 @@ struct HubOptions {
   // Computes what takes long, such as decoding a large body, while other requests are served; null: in place, as in
   // virtual time. Must outlive the hub.
   WorkerThread* worker = nullptr;
-  // The keys and the issuer of the tokens for service accounts.
-  TokenOptions tokens;
+  // Which certificates and tokens are accepted. Null: only the identities that in-process transports give.
+  std::shared_ptr<const AuthenticationOptions> authentication;
   // Carries requests to kubelets, pods and services, for `kubectl logs` and the like; their target is a whole URL. Must
   // outlive the hub. Null: nobody answers there, as in a simulated cluster.
   http::Transport* nodes = nullptr;
@@ -83,6 +83,8 @@ class Hub {
   // An http::HeadCheck: returns the response that handle() would give if the request is refused because of its sender,
   // whatever its body is.
   std::optional<http::Response> refuse(const http::Request& head);
+  // An http::ClientLookup: the name of the user who sends this request; "" for anybody who does not authenticate.
+  awaitable<std::string> identify(http::Request head);
   // Whether it has started and is not being stopped.
   bool is_serving() const;
   // For observers within the process. The pointer keeps the hub's state alive.

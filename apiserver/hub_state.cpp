@@ -2,13 +2,14 @@
 // revision.
 #include "apiserver/hub_state.hpp"
 
+#include "apiserver/authentication/authentication.hpp"
+
 namespace kubeloop::apiserver {
 
 HubState::HubState(Env e, Store& s, HubOptions o)
     : env(std::move(e)),
       options(std::move(o)),
-      tokens(options.tokens, objects, env.clock),
-      serving(env.clock, options, tokens, env.rng.fork("audit-id")),
+      serving(env.clock, options, env.rng.fork("audit-id")),
       flow(env.clock, options.stage_costs),
       store(s),
       decoded(options.decoded_objects),
@@ -17,7 +18,10 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       uids(env.rng.fork("uid")),
       names(env.rng.fork("name")),
       timeouts(env.rng.fork("watch-timeout")),
-      tasks(env, TaskGroup::OnException::kEnd) {}
+      tasks(env, TaskGroup::OnException::kEnd) {
+  serving.authentication =
+      std::make_shared<Authentication>(env.child("authentication"), options.authentication.get(), objects);
+}
 
 void HubState::start_random_streams() {
   auto life = env.rng.fork(std::to_string(objects.revision()));

@@ -34,7 +34,6 @@ struct HubState {
 
   Env env;
   HubOptions options;
-  ServiceAccountTokens tokens;
   ServingState serving;
   FlowRecorder flow;
   Metrics metrics;

@@ -13,6 +13,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/feature_gates.hpp"
 #include "apiserver/node_connections.hpp"
 #include "apiserver/storage/memory_store.hpp"
@@ -58,6 +59,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--tls-cert-file", options.tls_cert_file, "PEM, the server's certificate");
   line.add("--tls-private-key-file", options.tls_private_key_file, "PEM, the key of that certificate");
   line.add("--client-ca-file", options.client_ca_file, "PEM, the CA that signs the clients' certificates");
+  line.add("--token-auth-file", options.token_auth_file, "CSV, with lines of token,user,uid,groups");
   line.add("--service-account-signing-key-file", options.token_signing_key_file,
            "PEM, the RSA key that signs the tokens of service accounts (default: the server makes one)");
   line.add("--service-account-key-file", options.token_key_files, "PEM, a further key whose tokens are accepted")
@@ -163,8 +165,16 @@ Result<crypto::SigningKey> find_signing_key(const ServerProgramOptions& options)
   return key;
 }
 
-Result<TokenOptions> read_token_options(const ServerProgramOptions& options) {
-  TokenOptions tokens;
+Result<std::shared_ptr<AuthenticationOptions>> read_token_options(const ServerProgramOptions& options) {
+  auto all = std::make_shared<AuthenticationOptions>();
+  if (!options.token_auth_file.empty()) {
+    auto text = read_text_file(options.token_auth_file);
+    if (!text) return std::unexpected(text.error());
+    auto parsed = parse_token_file(*text, options.token_auth_file);
+    if (!parsed) return std::unexpected(parsed.error());
+    all->static_tokens = std::move(*parsed);
+  }
+  TokenOptions& tokens = all->service_accounts;
   auto signing = find_signing_key(options);
   if (!signing) return std::unexpected(signing.error());
   tokens.keys.push_back(std::move(*signing));
@@ -179,7 +189,7 @@ Result<TokenOptions> read_token_options(const ServerProgramOptions& options) {
   for (auto audience : split(options.api_audiences, ',')) {
     if (!audience.empty()) tokens.audiences.emplace_back(audience);
   }
-  return tokens;
+  return all;
 }
 
 Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& env,
@@ -320,7 +330,7 @@ int run_server(const ServerProgramOptions& options) {
     WorkerThread worker(context.get_executor());
     HubOptions hub_options = options.hub;
     hub_options.worker = &worker;
-    hub_options.tokens = std::move(*tokens);
+    hub_options.authentication = std::move(*tokens);
     NodeConnections nodes(context, env.child("nodes"));
     hub_options.nodes = &nodes;
     Program program(env.child("server"), **store, std::move(hub_options));

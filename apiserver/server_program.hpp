@@ -19,7 +19,7 @@ struct ServerProgramOptions {
   std::string feature_gates;
   std::string tls_cert_file, tls_private_key_file, client_ca_file;  // PEM
   // PEM files with RSA keys for the tokens of service accounts: the one that signs, and others that are accepted.
-  std::string token_signing_key_file;
+  std::string token_signing_key_file, token_auth_file;
   std::vector<std::string> token_key_files;
   std::string token_issuer, api_audiences;  // "": the default; audiences are joined by commas
   std::string log_file;                     // "": stderr

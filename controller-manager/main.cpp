@@ -6,9 +6,9 @@
 
 #include "controller-manager/controller.hpp"
 #include "controller-manager/controller_manager.hpp"
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/component_main.hpp"
-#include "libs/client/kubeconfig.hpp"
 
 using namespace kubeloop;
 using controller_manager::ControllerManager;
@@ -74,7 +74,7 @@ int main(int argc, char** argv) {
   if (!problem.empty()) return line.refuse(problem);
   if (options.root_ca_pem.empty()) {
     // An unreadable kubeconfig is reported when the component starts.
-    auto config = client::load_kubeconfig(component.kubeconfig);
+    auto config = api::load_kubeconfig(component.kubeconfig);
     if (config) options.root_ca_pem = config->ca_pem;
   }
   election.identity = client::process_identity();

@@ -55,7 +55,7 @@ int main(int argc, char** argv) {
     chosen.snapshot = read_text_file(snapshot_path).value_or("");
     if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());
     chosen.ingress_port = ingress_port;
-    const std::string key = client::access_key(options.kubeconfig);
+    const std::string key = api::access_key(options.kubeconfig);
     if (options.secure_port > 0) chosen.served_at = fmt::format("127.0.0.1:{}/{}", options.secure_port, key);
     auto sim = std::make_shared<kubelet_sim::KubeletSim>(std::move(env), hub, std::move(chosen));
     client::Component component;

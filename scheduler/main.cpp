@@ -42,7 +42,7 @@ int main(int argc, char** argv) {
     component.stop = [scheduler] { return scheduler->stop(); };
     component.is_ready = [scheduler] { return scheduler->is_ready(); };
     component.metrics = [scheduler] { return scheduler->metrics(); };
-    component.handler = [scheduler, &hub, key = client::access_key(options.kubeconfig)](http::Request request) {
+    component.handler = [scheduler, &hub, key = api::access_key(options.kubeconfig)](http::Request request) {
       return serve_question(scheduler->explainer(), client::ApiClient(hub, {.actor = "scheduler"}), key,
                             std::move(request));
     };

@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/api/codec/protobuf.hpp"
@@ -118,14 +119,15 @@ http::Response serve_paths(const HubState& hub, const RequestContext& ctx) {
 
 // The documents with which others can check the tokens of service accounts.
 std::optional<http::Response> serve_issuer(const HubState& hub, const RequestContext& ctx) {
-  if (hub.options.tokens.keys.empty()) return std::nullopt;
+  const auto& tokens = hub.serving.authentication->service_accounts();
+  if (tokens.options().keys.empty()) return std::nullopt;
   const auto& path = ctx.info.path;
   if (path == "/openid/v1/jwks") {
-    return http::Response(200, "application/jwk-set+json", hub.tokens.keys_document().dump());
+    return http::Response(200, "application/jwk-set+json", tokens.keys_document().dump());
   }
   if (path != "/.well-known/openid-configuration") return std::nullopt;
   const auto url = "https://" + std::string(ctx.request.headers.get("Host")) + "/openid/v1/jwks";
-  return http::Response(200, "application/json", hub.tokens.issuer_document(url).dump());
+  return http::Response(200, "application/json", tokens.issuer_document(url).dump());
 }
 
 }  // namespace

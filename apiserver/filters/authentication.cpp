@@ -1,5 +1,6 @@
 // The filter that finds out who sends a request: by its client certificate, else by its bearer token, else nobody.
 // The authenticators for tokens are beside this file; authenticate_token() asks them.
+#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/filters.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/base/text.hpp"
@@ -18,11 +19,6 @@ std::string_view bearer_token(std::string_view authorization) {
 
 }  // namespace
 
-TokenFinding authenticate_token(const ServingState& serving, std::string_view token,
-                                const std::vector<std::string>& audiences) {
-  return serving.tokens.check(token, audiences.empty() ? serving.tokens.audiences() : audiences);
-}
-
 filters::Verdict filters::authenticate(ServingState& serving, RequestContext& ctx) {
   const auto& peer = ctx.request.peer;
   const auto token = bearer_token(ctx.request.headers.get("Authorization"));
@@ -30,7 +26,7 @@ filters::Verdict filters::authenticate(ServingState& serving, RequestContext& ct
     ctx.user.name = peer.common_name;
     ctx.user.groups = peer.organizations;
   } else if (!token.empty()) {
-    auto finding = authenticate_token(serving, token, {});
+    auto finding = serving.authentication->check_token(token, {});
     if (!finding.is_valid) return status_response(ctx, api::unauthorized());
     ctx.user = std::move(finding.user);
   } else {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/responses.hpp"
@@ -32,7 +33,7 @@ Result<void> answer_token_review(const ServingState& serving, Json& review) {
   if (token.empty()) return failure(api::bad_request("token is required for TokenReview in authentication"));
   std::vector<std::string> audiences;
   for (const Json& audience : member(spec, "audiences")) audiences.push_back(audience.get<std::string>());
-  auto finding = authenticate_token(serving, token, audiences);
+  auto finding = serving.authentication->check_token(token, audiences);
   Json& status = review["status"] = Json::object();
   if (finding.is_valid) {
     finding.user.groups.push_back("system:authenticated");

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "apiserver/admission/chain.hpp"
+#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/responses.hpp"
@@ -65,7 +66,7 @@ class TokenMaker {
     metadata["uid"] = uid;
     metadata["creationTimestamp"] = api::format_time(now_);
     Json& spec = request["spec"];
-    if (member(spec, "audiences").empty()) spec["audiences"] = hub_->tokens.audiences();
+    if (member(spec, "audiences").empty()) spec["audiences"] = tokens().audiences();
     if (!spec.contains("boundObjectRef")) spec["boundObjectRef"] = nullptr;
     claims_["kubernetes.io"]["namespace"] = ctx_.info.namespace_;
     claims_["kubernetes.io"]["serviceaccount"] = Json{{"name", ctx_.info.name}, {"uid", uid}};
@@ -88,7 +89,7 @@ class TokenMaker {
     claims_["jti"] = hub_->uids.uuid();
     claims_["iat"] = claims_["nbf"] = now;
     claims_["exp"] = now + lifetime;
-    auto token = hub_->tokens.sign(std::move(claims_));
+    auto token = tokens().sign(std::move(claims_));
     if (!token) return std::unexpected(token.error());
     request["status"] = Json{{"token", std::move(*token)}};
     request["status"]["expirationTimestamp"] = api::format_time(now_ + std::chrono::seconds(asked));
@@ -96,6 +97,8 @@ class TokenMaker {
   }
 
  private:
+  const ServiceAccountTokens& tokens() const { return hub_->serving.authentication->service_accounts(); }
+
   Result<StoredObjectPtr> find(const char* plural, const std::string& name) const {
     auto endpoint = find_endpoint(api::Schema::builtin(), "", "v1", plural);
     auto object = endpoint ? hub_->objects.get(endpoint->key(ctx_.info.namespace_, name)) : nullptr;
@@ -104,7 +107,7 @@ class TokenMaker {
   }
 
   bool is_for_hub(const Json& audiences) const {
-    const auto& own = hub_->tokens.audiences();
+    const auto& own = tokens().audiences();
     return std::ranges::all_of(audiences, [&](const Json& one) {
       return std::ranges::any_of(own, [&](const std::string& known) { return one == known; });
     });

@@ -11,6 +11,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/rng.hpp"
@@ -18,7 +19,6 @@
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/health_service.hpp"
-#include "libs/client/kubeconfig.hpp"
 #include "libs/client/leader_election.hpp"
 #include "libs/http/server.hpp"
 
@@ -179,9 +179,9 @@ int run_component(const ComponentOptions& options, const MakeComponent& make) {
   std::uint64_t seed = options.seed ? *options.seed : random_seed();
   auto make_env = [&] { return Env(context.get_executor(), clock, Rng(seed), log, faults); };
 
-  auto config = load_kubeconfig(options.kubeconfig);
+  auto config = api::load_kubeconfig(options.kubeconfig);
   if (!config) return fail(options, log, config.error());
-  auto hub = connect_hub(context, make_env().child("http"), *config);
+  auto hub = api::connect_hub(context, make_env().child("http"), *config);
   if (!hub) return fail(options, log, hub.error());
 
   Program program(make_env(), hub->get(), options);

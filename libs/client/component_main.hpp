@@ -8,9 +8,9 @@
 #include <optional>
 #include <string>
 
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/command_line.hpp"
 #include "libs/base/env.hpp"
-#include "libs/client/kubeconfig.hpp"
 #include "libs/client/leader_election.hpp"
 #include "libs/http/transport.hpp"
 

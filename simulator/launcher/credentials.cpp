@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <vector>
 
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/signing.hpp"
-#include "libs/client/kubeconfig.hpp"
 #include "libs/http/url.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
 
@@ -49,9 +49,9 @@ Result<crypto::Credential> load_credential(const ClusterDirectory& directory, co
   return credential;
 }
 
-Result<client::KubeConfig> config_for(const ClusterDirectory& directory, const std::string& identity,
-                                      const std::string& server, bool is_insecure) {
-  client::KubeConfig config;
+Result<api::KubeConfig> config_for(const ClusterDirectory& directory, const std::string& identity,
+                                   const std::string& server, bool is_insecure) {
+  api::KubeConfig config;
   config.server = server;
   config.cluster_name = config.user_name = config.context_name = "kubeloop-" + directory.name();
   if (is_insecure) return config;
@@ -107,7 +107,7 @@ Result<void> write_component_configs(const ClusterDirectory& directory, const st
     auto config = config_for(directory, identity.file, server, is_insecure);
     if (!config) return std::unexpected(config.error());
     auto written = write_file(directory.file(std::string("credentials/") + identity.file + ".conf"),
-                              client::write_kubeconfig(*config));
+                              api::write_kubeconfig(*config));
     if (!written) return written;
   }
   return {};
@@ -116,14 +116,14 @@ Result<void> write_component_configs(const ClusterDirectory& directory, const st
 Result<std::string> admin_kubeconfig(const ClusterDirectory& directory, const std::string& server, bool is_insecure) {
   auto config = config_for(directory, "admin", server, is_insecure);
   if (!config) return std::unexpected(config.error());
-  return client::write_kubeconfig(*config);
+  return api::write_kubeconfig(*config);
 }
 
 Result<std::unique_ptr<http::Transport>> connect_to_hub(const Env& env, boost::asio::io_context& context,
                                                         const std::string& kubeconfig_path) {
-  auto config = client::load_kubeconfig(kubeconfig_path);
+  auto config = api::load_kubeconfig(kubeconfig_path);
   if (!config) return std::unexpected(config.error());
-  return client::connect_hub(context, env.child("transport"), *config);
+  return api::connect_hub(context, env.child("transport"), *config);
 }
 
 Result<std::unique_ptr<http::Transport>> connect_to_cluster(const Env& env, boost::asio::io_context& context,
@@ -136,13 +136,13 @@ Result<std::unique_ptr<http::Transport>> connect_to_cluster(const Env& env, boos
 }
 
 Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost::asio::io_context& context, int port) {
-  client::KubeConfig config;
+  api::KubeConfig config;
   config.server = "http://127.0.0.1:" + std::to_string(port);
-  return client::connect_hub(context, env.child("transport"), config);
+  return api::connect_hub(context, env.child("transport"), config);
 }
 
 std::string node_control_path(const ClusterDirectory& directory, const std::string& node) {
-  const std::string key = client::access_key(directory.file("credentials/kubelet-sim.conf"));
+  const std::string key = api::access_key(directory.file("credentials/kubelet-sim.conf"));
   return "/" + key + "/kubeloop/v1/nodes/" + http::url_encode(node);
 }
 
@@ -162,7 +162,7 @@ awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_
   }
   auto transport = connect_to_daemon(env, context, daemon.port);
   if (!transport) co_return failure(transport.error());
-  request.headers.add("Authorization", "Bearer " + client::access_key(directory.file("credentials/scheduler.conf")));
+  request.headers.add("Authorization", "Bearer " + api::access_key(directory.file("credentials/scheduler.conf")));
   auto response = co_await (*transport)->send(std::move(request));
   if (!response) co_return failure(response.error());
   if (response->code != 200) co_return failure(response->code, "", response->text());

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "apiserver/authentication/authentication.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 
@@ -148,7 +149,9 @@ const Json* find_path(const Json& value, const std::string& path) {
 HubOptions options_with_key() {
   static const crypto::SigningKey kKey = crypto::SigningKey::make().value();
   HubOptions options = HubFixture::default_options();
-  options.tokens.keys = {kKey};
+  auto authentication = std::make_shared<AuthenticationOptions>();
+  authentication->service_accounts.keys = {kKey};
+  options.authentication = authentication;
   return options;
 }
 

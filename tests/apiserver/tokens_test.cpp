@@ -2,6 +2,7 @@
 // valid.
 #include <doctest/doctest.h>
 
+#include "apiserver/authentication/authentication.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
@@ -16,7 +17,9 @@ const std::string kReviews = "/apis/authentication.k8s.io/v1/";
 HubOptions with_key() {
   static const crypto::SigningKey kKey = crypto::SigningKey::make().value();
   auto options = HubFixture::default_options();
-  options.tokens.keys = {kKey};
+  auto authentication = std::make_shared<AuthenticationOptions>();
+  authentication->service_accounts.keys = {kKey};
+  options.authentication = authentication;
   return options;
 }
 

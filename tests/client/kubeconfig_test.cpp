@@ -1,6 +1,6 @@
 // Tests reading and writing kubeconfig files: a written file is read back unchanged, and errors name their position in
 // the file.
-#include "libs/client/kubeconfig.hpp"
+#include "libs/api/kubeconfig.hpp"
 
 #include <doctest/doctest.h>
 #include <unistd.h>
@@ -11,7 +11,7 @@
 #include "libs/base/crypto/encoding.hpp"
 
 using namespace kubeloop;
-using namespace kubeloop::client;
+using namespace kubeloop::api;
 
 namespace {
 

@@ -9,10 +9,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/task_group.hpp"
-#include "libs/client/kubeconfig.hpp"
 #include "libs/http/http_transport.hpp"
 #include "tests/e2e/cluster_fixture.hpp"
 
@@ -28,7 +28,7 @@ class Front {
     files.rlim_cur = files.rlim_max;
     setrlimit(RLIMIT_NOFILE, &files);
     REQUIRE_MESSAGE(cluster_.up.code == 0, cluster_.up.all());
-    config_ = client::load_kubeconfig(cluster_.home.file("config")).value();
+    config_ = api::load_kubeconfig(cluster_.home.file("config")).value();
     port_ = static_cast<std::uint16_t>(std::stoi(config_.server.substr(config_.server.rfind(':') + 1)));
     auto record = nlohmann::json::parse(read_text(cluster_.home.file("state/kubeloop/cluster.json")));
     folder_ = "/proc/" + std::to_string(record["daemons"]["apiserver"]["pid"].get<int>());
@@ -108,7 +108,7 @@ class Front {
   double cpu_time() const { return std::stod(read_text(folder_ + "/schedstat")); }
 
   RunningCluster cluster_;
-  client::KubeConfig config_;
+  api::KubeConfig config_;
   std::uint16_t port_ = 0;
   std::string folder_;  // of the API server's process
   std::vector<int> sockets_;

@@ -37,6 +37,7 @@ class ServiceAccountTokens {
   ServiceAccountTokens(const TokenOptions& options, const ObjectMap& objects, const Clock& clock)
       : options_(options), objects_(objects), clock_(clock) {}
 
+  const TokenOptions& options() const { return options_; }
   const std::vector<std::string>& audiences() const {
     return options_.audiences.empty() ? options_.issuers : options_.audiences;
   }

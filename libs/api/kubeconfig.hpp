@@ -1,5 +1,5 @@
 // Reads and writes kubeconfig files, and connects to the API server that such a file names. Uses only the current
-// context with its cluster and user, and only client certificates: no tokens, passwords or exec plugins.
+// context with its cluster and user, and neither passwords nor exec plugins.
 #pragma once
 #include <boost/asio/io_context.hpp>
 
@@ -11,7 +11,11 @@
 #include "libs/base/result.hpp"
 #include "libs/http/transport.hpp"
 
-namespace kubeloop::client {
+namespace kubeloop::http {
+struct HttpTransportOptions;
+}
+
+namespace kubeloop::api {
 
 struct KubeConfig {
   std::string server;  // https://127.0.0.1:6443
@@ -20,6 +24,10 @@ struct KubeConfig {
   std::string client_key_pem;
   std::string cluster_name, user_name, context_name;
   std::string namespace_;  // of the context
+  // These are read, but not written.
+  std::string token;  // a bearer token, which connect_hub() does not send
+  std::string tls_server_name;
+  bool skips_tls_verify = false;
 };
 
 // Reads a kubeconfig file, including the certificate files that it names; relative paths start at its folder. Errors
@@ -32,6 +40,9 @@ Result<KubeConfig> parse_kubeconfig(std::string_view text, const std::string& na
 // become "kubeloop".
 std::string write_kubeconfig(const KubeConfig& config);
 
+// The server's host and port, and the TLS settings. 400 when the address is unusable.
+Result<http::HttpTransportOptions> transport_options(const KubeConfig& config);
+
 // Creates the Transport to the API server. Returns 400 when the address or the certificates are unusable. Connects with
 // the first request. `env` must run on `context`. For programs only; virtual time has its own transports.
 Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& context, Env env,
@@ -41,4 +52,4 @@ Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& co
 // wants this key, which is derived from its kubeconfig.
 std::string access_key(const std::string& kubeconfig_path);
 
-}  // namespace kubeloop::client
+}  // namespace kubeloop::api

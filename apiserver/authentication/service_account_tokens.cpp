@@ -1,5 +1,5 @@
 // Signs and checks the tokens of service accounts.
-#include "apiserver/filters/service_account_tokens.hpp"
+#include "apiserver/authentication/service_account_tokens.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

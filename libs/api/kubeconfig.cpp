@@ -1,5 +1,5 @@
 // Reads and writes kubeconfig files, and connects to the API server that the current context names.
-#include "libs/client/kubeconfig.hpp"
+#include "libs/api/kubeconfig.hpp"
 
 #include <fmt/core.h>
 
@@ -11,7 +11,7 @@
 #include "libs/base/text.hpp"
 #include "libs/http/http_transport.hpp"
 
-namespace kubeloop::client {
+namespace kubeloop::api {
 
 namespace {
 
@@ -23,9 +23,9 @@ std::string folder_of(const std::string& path) {
 }
 
 // Reads one document and remembers the first error.
-class Reader {
+class KubeConfigReader {
  public:
-  Reader(const api::YamlDocument& document, const std::string& name, const std::string& folder)
+  KubeConfigReader(const YamlDocument& document, const std::string& name, const std::string& folder)
       : document_(document), name_(name), folder_(folder) {}
 
   Result<KubeConfig> read() {
@@ -40,10 +40,13 @@ class Reader {
     config.server = text(cluster_at, cluster, "server");
     if (config.server.empty()) fail(cluster_at, "the cluster has no server");
     config.ca_pem = data(cluster_at, cluster, "certificate-authority");
+    config.tls_server_name = text(cluster_at, cluster, "tls-server-name");
+    config.skips_tls_verify = cluster["insecure-skip-tls-verify"] == true;
     if (!config.user_name.empty()) {
       auto [user_at, user] = entry("users", "user", config.user_name);
       config.client_certificate_pem = data(user_at, user, "client-certificate");
       config.client_key_pem = data(user_at, user, "client-key");
+      config.token = text(user_at, user, "token");
     }
     if (error_) return failure(400, "BadRequest", *error_);
     return config;
@@ -101,7 +104,7 @@ class Reader {
     return content.value_or("");
   }
 
-  const api::YamlDocument& document_;
+  const YamlDocument& document_;
   const std::string& name_;
   const std::string& folder_;
   std::optional<std::string> error_;
@@ -129,12 +132,12 @@ Result<KubeConfig> load_kubeconfig(const std::string& path) {
 }
 
 Result<KubeConfig> parse_kubeconfig(std::string_view text, const std::string& name, const std::string& folder) {
-  auto documents = api::parse_yaml(text, name);
+  auto documents = parse_yaml(text, name);
   if (!documents) return failure(std::move(documents.error()));
   if (documents->size() != 1 || !documents->front().value.is_object()) {
     return failure(400, "BadRequest", fmt::format("{}: is not a kubeconfig", name));
   }
-  return Reader(documents->front(), name, folder).read();
+  return KubeConfigReader(documents->front(), name, folder).read();
 }
 
 std::string write_kubeconfig(const KubeConfig& config) {
@@ -156,18 +159,26 @@ std::string write_kubeconfig(const KubeConfig& config) {
   document["users"] = named_entry(or_default(config.user_name), "user", std::move(user));
   document["contexts"] = named_entry(or_default(config.context_name), "context", std::move(context));
   document["current-context"] = or_default(config.context_name);
-  return api::to_yaml(document);
+  return to_yaml(document);
 }
 
-Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& context, Env env,
-                                                     const KubeConfig& config) {
+Result<http::HttpTransportOptions> transport_options(const KubeConfig& config) {
   auto server = http::server_of(config.server);
   if (!server) return failure(std::move(server.error()));
   if (server->tls) {
     server->tls->ca_pem = config.ca_pem;
     server->tls->certificate_pem = config.client_certificate_pem;
     server->tls->key_pem = config.client_key_pem;
+    server->tls->server_name = config.tls_server_name;
+    server->tls->trusts_any_server = config.skips_tls_verify;
   }
+  return server;
+}
+
+Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& context, Env env,
+                                                     const KubeConfig& config) {
+  auto server = transport_options(config);
+  if (!server) return failure(std::move(server.error()));
   auto transport = http::HttpTransport::make(context, std::move(env), std::move(*server));
   if (!transport) return failure(std::move(transport.error()));
   return std::unique_ptr<http::Transport>(std::move(*transport));
@@ -177,4 +188,4 @@ std::string access_key(const std::string& kubeconfig_path) {
   return crypto::sha256_hex(read_text_file(kubeconfig_path).value_or("")).substr(0, 24);
 }
 
-}  // namespace kubeloop::client
+}  // namespace kubeloop::api

@@ -1,0 +1,53 @@
+// The tokens of --token-auth-file, a CSV file that is read once at the start. They never expire.
+#include "apiserver/authentication/authentication.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::apiserver {
+namespace {
+
+// A field in quotes may contain commas, and quotes if they are doubled. Nothing when a quote is misplaced.
+std::optional<std::vector<std::string>> csv_fields(std::string_view line) {
+  std::vector<std::string> fields(1);
+  bool is_quoted = false;
+  char previous = ',';
+  for (char c : line) {
+    if (c == '"') {
+      if (!is_quoted && previous != ',' && previous != '"') return std::nullopt;
+      if (!is_quoted && previous == '"') fields.back() += c;
+      is_quoted = !is_quoted;
+    } else if (c == ',' && !is_quoted) {
+      fields.emplace_back();
+    } else {
+      fields.back() += c;
+    }
+    previous = c;
+  }
+  if (is_quoted) return std::nullopt;
+  return fields;
+}
+
+}  // namespace
+
+Result<StaticTokens> parse_token_file(std::string_view text, const std::string& name) {
+  StaticTokens tokens;
+  int number = 0;
+  for (auto line : split(text, '\n')) {
+    ++number;
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    if (line.empty()) continue;
+    auto refuse = [&](const char* why) {
+      return failure(400, "BadRequest", fmt::format("{}:{}: {}", name, number, why));
+    };
+    const auto fields = csv_fields(line);
+    if (!fields) return refuse("quotes must enclose a whole column");
+    if (fields->size() < 3) return refuse("must have at least 3 columns (token, user name, user uid)");
+    User user{.name = (*fields)[1], .uid = (*fields)[2]};
+    if (fields->size() > 3 && !(*fields)[3].empty()) {
+      for (auto group : split((*fields)[3], ',')) user.groups.emplace_back(group);
+    }
+    if (!fields->front().empty()) tokens[fields->front()] = std::move(user);
+  }
+  return tokens;
+}
+
+}  // namespace kubeloop::apiserver

@@ -1,0 +1,43 @@
+// One URL outside the cluster that the hub calls: a webhook for authentication, authorization or audit, or a document
+// of an OpenID provider. Calls are limited in time, size and number. It must outlive its calls.
+#pragma once
+#include <memory>
+#include <string>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "libs/api/kubeconfig.hpp"
+#include "libs/http/transport.hpp"
+
+namespace kubeloop::apiserver {
+
+class OutsideServer {
+ public:
+  // The URL is the `server` of the kubeconfig, including its path. 400 when the file or its certificates are unusable.
+  // Connects with the first call. `env` must run on `context`.
+  static Result<std::shared_ptr<OutsideServer>> open(asio::io_context& context, Env env,
+                                                     const std::string& kubeconfig_path);
+  static Result<std::shared_ptr<OutsideServer>> open(asio::io_context& context, Env env, const api::KubeConfig& config);
+
+  OutsideServer(Env env, std::unique_ptr<http::Transport> transport, std::string target, std::string token);
+  // A server within the process, for virtual time.
+  OutsideServer(Env env, http::Handler handler);
+
+  // Both try once, and return the body of the answer. An answer other than 2xx is an error with its code; 503 when the
+  // server cannot be reached, 504 after 30 seconds.
+  awaitable<Result<std::string>> get();
+  awaitable<Result<std::string>> post(std::string json);
+  // Posts a review and returns the answer, a JSON object. Tries five times in four seconds if the server fails or is
+  // busy.
+  awaitable<Result<nlohmann::json>> review(nlohmann::json question);
+
+ private:
+  awaitable<Result<std::string>> send(http::Request request);
+
+  Env env_;
+  std::unique_ptr<http::Transport> transport_;
+  std::string target_;
+  std::string token_;  // may be empty
+};
+
+}  // namespace kubeloop::apiserver
