@@ -61,6 +61,8 @@ Verdict set_deadline(ServingState& serving, RequestContext& ctx);
 // Finds the user by client certificate or bearer token. 401 for invalid credentials, and for none at all unless
 // anonymous requests are allowed.
 Verdict authenticate(ServingState& serving, RequestContext& ctx);
+// Asks the audit policy about the authenticated user's request, and records that it was received. Refuses nothing.
+Verdict audit(ServingState& serving, RequestContext& ctx);
 // Applies Impersonate-User and Impersonate-Group. 403 for callers who may not impersonate.
 Verdict impersonate(ServingState& serving, RequestContext& ctx);
 // 429 beyond 400 reads or 200 writes at a time.

@@ -21,6 +21,7 @@ namespace kubeloop::apiserver {
 
 struct AuthorizationOptions;   // authorization/authorizer.hpp
 struct AuthenticationOptions;  // authentication/authentication.hpp
+class Auditor;                 // audit/auditor.hpp
 class FlowLog;
 class WaitingAdmission;  // admission/plugins.hpp
 
@@ -37,6 +38,8 @@ struct HubOptions {
   bool is_insecure = false;
   // Who decides what users may do. Null: the Node authorizer, then RBAC.
   std::shared_ptr<const AuthorizationOptions> authorization;
+  // Keeps the audit log. Null: there is none.
+  std::shared_ptr<Auditor> auditor;
   // Whether every new object records who has set its fields (metadata.managedFields), as in Kubernetes. False saves an
   // eighth of the CPU of a write: then only objects do so that were created by server-side apply.
   bool tracks_managers = true;

@@ -32,7 +32,8 @@ struct RequestInfo {
 // Pure.
 RequestInfo read_request_info(const http::Request& request, const http::Url& url);
 
-struct Decision;  // authorization/decision.hpp
+class AuditedRequest;  // audit/auditor.hpp
+struct Decision;       // authorization/decision.hpp
 
 struct User {
   std::string name;
@@ -54,9 +55,10 @@ struct RequestContext {
   std::string rule;  // the same in words, for the flow log
   std::string id;    // the request's number in the flow log; "" for writes of the hub itself
   std::string audit_id;
-  std::string actor;            // "scheduler", "kubelet-sim/node-1", "kubectl"
-  bool is_actor_named = false;  // by a Kubeloop-Actor header, so it is one of our own components
-  std::string cause;            // from the Kubeloop-Cause header: a revision, "timer", or ""
+  std::shared_ptr<AuditedRequest> audited;  // null unless the audit policy selects the request
+  std::string actor;                        // "scheduler", "kubelet-sim/node-1", "kubectl"
+  bool is_actor_named = false;              // by a Kubeloop-Actor header, so it is one of our own components
+  std::string cause;                        // from the Kubeloop-Cause header: a revision, "timer", or ""
   Instant started{};
   Duration configured_costs{};  // the sum for the stages so far (HubOptions::stage_costs)
   Duration timeout{};           // not used by long-running requests

@@ -92,6 +92,10 @@ class Store {
   // readable. Returns when all are removed, but compacted() changes at the beginning.
   virtual awaitable<Result<void>> compact(Revision revision) = 0;
 
+  // Whether this change is encrypted otherwise than a new one would be. Then even an update that changes nothing is
+  // written.
+  virtual bool is_stale(Revision) const { return false; }
+
   virtual Revision current() const = 0;    // the last durable revision
   virtual Revision compacted() const = 0;  // reads and watches of earlier revisions get a 410
   // Why the store cannot write (disk full, I/O error), or "".
