@@ -144,6 +144,13 @@ std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Reque
   return refusal;
 }
 
+awaitable<std::string> identify_sender(HubPtr hub, http::Request head) {
+  RequestContext ctx(std::move(head));
+  auto verdict = filters::authenticate(hub->serving, ctx);
+  if (verdict.must_wait()) co_await with_deadline(hub->env, hub->options.request_timeout, std::move(verdict.later));
+  co_return ctx.user.is_in("system:authenticated") ? ctx.user.name : "";
+}
+
 awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
   auto ctx = std::make_shared<RequestContext>(std::move(request));
   InFlight in_flight(ctx);

@@ -13,6 +13,9 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request);
 // For a request whose body has not been read: returns the response of handle_request() if its sender may not send it.
 std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Request& head);
 
+// Only authenticates: returns the name of the user, or "".
+awaitable<std::string> identify_sender(HubPtr hub, http::Request head);
+
 // Calls the handler of a request that has passed the filters: a verb on a resource (registry/verbs.hpp) or one of the
 // other paths (endpoints/endpoints.hpp).
 awaitable<http::Response> route(HubPtr hub, RequestPtr ctx);

@@ -67,6 +67,10 @@ std::optional<http::Response> Hub::refuse(const http::Request& head) {
   return refuse_sender(state_->hub, head);
 }
 
+awaitable<std::string> Hub::identify(http::Request head) {
+  return identify_sender(state_->hub, std::move(head));
+}
+
 bool Hub::is_serving() const {
   return state_->hub->serving.is_started && !state_->hub->serving.is_stopping;
 }

@@ -2,10 +2,8 @@
 // stops them in order.
 #include "apiserver/server_program.hpp"
 
-#include <fcntl.h>
 #include <fmt/core.h>
 #include <sys/resource.h>
-#include <unistd.h>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
 
@@ -13,7 +11,6 @@
 #include <csignal>
 #include <cstdio>
 
-#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/feature_gates.hpp"
 #include "apiserver/node_connections.hpp"
 #include "apiserver/storage/memory_store.hpp"
@@ -58,15 +55,11 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--data-dir", options.data_dir, "the folder of the sqlite store");
   line.add("--tls-cert-file", options.tls_cert_file, "PEM, the server's certificate");
   line.add("--tls-private-key-file", options.tls_private_key_file, "PEM, the key of that certificate");
-  line.add("--client-ca-file", options.client_ca_file, "PEM, the CA that signs the clients' certificates");
-  line.add("--token-auth-file", options.token_auth_file, "CSV, with lines of token,user,uid,groups");
-  line.add("--service-account-signing-key-file", options.token_signing_key_file,
-           "PEM, the RSA key that signs the tokens of service accounts (default: the server makes one)");
-  line.add("--service-account-key-file", options.token_key_files, "PEM, a further key whose tokens are accepted")
-      .repeatable();
-  line.add("--service-account-issuer", options.token_issuer,
-           "who issues the tokens (https://kubernetes.default.svc.cluster.local)");
-  line.add("--api-audiences", options.api_audiences, "for whom tokens must be, separated by commas (the issuer)");
+  line.add("--tls-min-version", options.tls_min_version, "the oldest version of TLS")
+      .one_of({"VersionTLS12", "VersionTLS13"})
+      .shows_default();
+  line.add("--tls-cipher-suites", options.tls_cipher_suites, "for TLS 1.2: IANA's names, separated by commas");
+  add_authentication_flags(line, options.authentication);
   line.add("--insecure", options.hub.is_insecure, "no authentication; plain HTTP without --tls-cert-file");
   line.add("--event-ttl", options.hub.event_ttl, "how long events are kept (1h0m0s)");
   line.add("--request-timeout", options.hub.request_timeout, "the time limit for requests other than watches (1m0s)");
@@ -132,64 +125,16 @@ constexpr Duration kStopLimit = std::chrono::seconds(10);
 Result<std::optional<http::ServerTls>> read_tls(const ServerProgramOptions& options) {
   if (options.tls_cert_file.empty()) return std::optional<http::ServerTls>();
   http::ServerTls tls;
-  for (auto [path, text] :
-       {std::pair(&options.tls_cert_file, &tls.certificate_pem), std::pair(&options.tls_private_key_file, &tls.key_pem),
-        std::pair(&options.client_ca_file, &tls.client_ca_pem)}) {
-    if (path->empty()) continue;
+  tls.asks_for_certificate = options.authentication.uses_certificates();
+  tls.requires_tls_1_3 = options.tls_min_version == "VersionTLS13";
+  tls.cipher_suites = options.tls_cipher_suites;
+  for (auto [path, text] : {std::pair(&options.tls_cert_file, &tls.certificate_pem),
+                            std::pair(&options.tls_private_key_file, &tls.key_pem)}) {
     auto content = read_text_file(*path);
     if (!content) return std::unexpected(content.error());
     *text = std::move(*content);
   }
   return std::optional<http::ServerTls>(std::move(tls));
-}
-
-// The key of the flag, or one that the server makes itself and keeps in its data directory, if it has one.
-Result<crypto::SigningKey> find_signing_key(const ServerProgramOptions& options) {
-  const bool is_own = options.token_signing_key_file.empty();
-  const auto path = !is_own                     ? options.token_signing_key_file
-                    : options.store == "sqlite" ? options.data_dir + "/service-account.key"
-                                                : std::string();
-  if (!path.empty()) {
-    auto pem = read_text_file(path);
-    if (pem) return crypto::SigningKey::read(*pem);
-    if (!is_own) return std::unexpected(pem.error());
-  }
-  auto key = crypto::SigningKey::make();
-  if (!key || path.empty()) return key;
-  auto pem = key->private_pem();
-  if (!pem) return std::unexpected(pem.error());
-  const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  const bool is_written = file >= 0 && write(file, pem->data(), pem->size()) == static_cast<ssize_t>(pem->size());
-  if (file >= 0) close(file);
-  if (!is_written) return failure(500, "InternalError", path + ": cannot be written");
-  return key;
-}
-
-Result<std::shared_ptr<AuthenticationOptions>> read_token_options(const ServerProgramOptions& options) {
-  auto all = std::make_shared<AuthenticationOptions>();
-  if (!options.token_auth_file.empty()) {
-    auto text = read_text_file(options.token_auth_file);
-    if (!text) return std::unexpected(text.error());
-    auto parsed = parse_token_file(*text, options.token_auth_file);
-    if (!parsed) return std::unexpected(parsed.error());
-    all->static_tokens = std::move(*parsed);
-  }
-  TokenOptions& tokens = all->service_accounts;
-  auto signing = find_signing_key(options);
-  if (!signing) return std::unexpected(signing.error());
-  tokens.keys.push_back(std::move(*signing));
-  for (const auto& path : options.token_key_files) {
-    auto pem = read_text_file(path);
-    if (!pem) return std::unexpected(pem.error());
-    auto key = crypto::SigningKey::read(*pem);
-    if (!key) return failure(400, "BadRequest", path + ": " + key.error().message);
-    tokens.keys.push_back(std::move(*key));
-  }
-  if (!options.token_issuer.empty()) tokens.issuers = {options.token_issuer};
-  for (auto audience : split(options.api_audiences, ',')) {
-    if (!audience.empty()) tokens.audiences.emplace_back(audience);
-  }
-  return all;
 }
 
 Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& env,
@@ -287,6 +232,7 @@ Result<void> listen(asio::io_context& context, Program& program, const ServerPro
   fit_connections(server.limits);
   if (!options.hub.is_insecure) {
     server.check_head = [hub = &program.hub](const http::Request& head) { return hub->refuse(head); };
+    server.look_up_client = [hub = &program.hub](http::Request head) { return hub->identify(std::move(head)); };
   }
   auto handler = [hub = &program.hub](http::Request request) { return hub->handle(std::move(request)); };
   auto listening = http::HttpServer::listen(context, program.env.child("http"), handler, std::move(server));
@@ -323,14 +269,15 @@ int run_server(const ServerProgramOptions& options) {
 
   auto store = open_store(context, env, options);
   if (!store) return fail(options, log, store.error());
-  auto tokens = read_token_options(options);
-  if (!tokens) return fail(options, log, tokens.error());
+  auto authentication = read_authentication_flags(options.authentication,
+                                                  options.store == "sqlite" ? options.data_dir : "", context, env);
+  if (!authentication) return fail(options, log, authentication.error());
   int exit_code = 0;
   {
     WorkerThread worker(context.get_executor());
     HubOptions hub_options = options.hub;
     hub_options.worker = &worker;
-    hub_options.authentication = std::move(*tokens);
+    hub_options.authentication = *authentication;
     NodeConnections nodes(context, env.child("nodes"));
     hub_options.nodes = &nodes;
     Program program(env.child("server"), **store, std::move(hub_options));

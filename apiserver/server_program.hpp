@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "apiserver/authentication/flags.hpp"
 #include "apiserver/hub.hpp"
 
 namespace kubeloop::apiserver {
@@ -17,13 +18,11 @@ struct ServerProgramOptions {
   std::string store = "sqlite";  // or "memory"
   std::string data_dir;
   std::string feature_gates;
-  std::string tls_cert_file, tls_private_key_file, client_ca_file;  // PEM
-  // PEM files with RSA keys for the tokens of service accounts: the one that signs, and others that are accepted.
-  std::string token_signing_key_file, token_auth_file;
-  std::vector<std::string> token_key_files;
-  std::string token_issuer, api_audiences;  // "": the default; audiences are joined by commas
-  std::string log_file;                     // "": stderr
-  int verbosity = 0;                        // 4 and more shows debug lines
+  std::string tls_cert_file, tls_private_key_file;  // PEM
+  std::string tls_min_version = "VersionTLS12", tls_cipher_suites;
+  AuthenticationFlags authentication;
+  std::string log_file;  // "": stderr
+  int verbosity = 0;     // 4 and more shows debug lines
   std::optional<std::uint64_t> seed;
   Duration longest_turn{};  // 0: not measured
   HubOptions hub;

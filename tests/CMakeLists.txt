@@ -130,4 +130,7 @@ endif()
 find_package(Python3 COMPONENTS Interpreter)
 if(Python3_FOUND)
   add_test(NAME tools COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/tools/tidy_test.py)
+  add_test(NAME authentication COMMAND Python3::Interpreter -B -W ignore -m unittest credentials_test hostile_test)
+  set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
+                       "APISERVER=$<TARGET_FILE:apiserver>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication")
 endif()

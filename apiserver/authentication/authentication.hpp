@@ -1,43 +1,49 @@
-// The authenticators of one hub, and their options.
+// All authenticators of one hub. Remembers valid credentials, so that a repeated one costs no signature check, and
+// follows changes of the CA files and of the configuration. Used by filters/authentication.cpp and for TokenReviews.
 #pragma once
-#include <map>
-#include <string>
-#include <vector>
-
+#include "apiserver/authentication/client_certificates.hpp"
 #include "apiserver/authentication/service_account_tokens.hpp"
+#include "apiserver/expiring_cache.hpp"
 
 namespace kubeloop::apiserver {
-
-using StaticTokens = std::map<std::string, User, std::less<>>;
-
-// Reads the lines `token,user,uid,"group,group"` of --token-auth-file. Errors (400) begin with `name` and the line.
-Result<StaticTokens> parse_token_file(std::string_view text, const std::string& name);
-
-struct AuthenticationOptions {
-  StaticTokens static_tokens;
-  TokenOptions service_accounts;
-};
 
 class Authentication {
  public:
   // `objects` must outlive this. Null `options` are the defaults.
-  Authentication(Env env, const AuthenticationOptions* options, const ObjectMap& objects)
-      : options_(options ? *options : AuthenticationOptions()),
-        service_accounts_(options_.service_accounts, objects, env.clock) {}
+  Authentication(Env env, const AuthenticationOptions* options, const ObjectMap& objects);
 
-  const ServiceAccountTokens& service_accounts() const { return service_accounts_; }
+  const AuthenticationOptions& options() const { return options_; }
+  const ServiceAccountTokens& service_accounts() const { return *service_accounts_; }
 
-  // Asks all authenticators whose this bearer token is. It must be for one of `audiences`; empty: for the hub.
-  TokenFinding check_token(std::string_view token, const std::vector<std::string>& audiences) const {
-    const auto& wanted = audiences.empty() ? service_accounts_.audiences() : audiences;
-    auto found = options_.static_tokens.find(token);
-    if (found != options_.static_tokens.end() && audiences.empty()) return {true, found->second, wanted};
-    return service_accounts_.check(token, wanted);
-  }
+  // The user that a front proxy names, or else the owner of the request's client certificate.
+  Identification check_certificate(const http::Request& request);
+  // Whose token for the hub this is. If the answer is `must_wait`, call review_token().
+  Identification check_token(std::string_view token);
+  // The token must be for one of `audiences`; empty: for the hub.
+  awaitable<Identification> review_token(std::string token, Audiences audiences);
+
+  // Clients only learn "Unauthorized", so the log has the reason: at most one line each second.
+  void log_refusal(const http::Peer& peer, const std::string& reason);
 
  private:
+  static constexpr std::size_t kMaxKnownTokens = 10'000;
+
+  void list_token_authenticators();
+  void reload_files();
+  bool add_answer(Identification& result, Identification answer, const Audiences& wanted) const;
+
+  Env env_;
   AuthenticationOptions options_;
-  ServiceAccountTokens service_accounts_;
+  const ObjectMap& objects_;
+  ClientCertificates proxies_, clients_;
+  std::shared_ptr<ServiceAccountTokens> service_accounts_;
+  std::vector<TokenAuthenticatorPtr> token_authenticators_;
+  ExpiringCache<Identification> known_tokens_{kMaxKnownTokens};
+  int waiting_ = 0;  // for outside servers
+  Instant next_reload_{}, next_log_{};
 };
+
+// Removes the headers that prove or claim an identity, before a request is passed on to a kubelet or a pod.
+void remove_credentials(http::Headers& headers, const FrontProxyOptions& proxy);
 
 }  // namespace kubeloop::apiserver

@@ -1,5 +1,6 @@
 // The tokens of --token-auth-file, a CSV file that is read once at the start. They never expire.
-#include "apiserver/authentication/authentication.hpp"
+#include "apiserver/authentication/authenticator.hpp"
+#include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
@@ -26,7 +27,29 @@ std::optional<std::vector<std::string>> csv_fields(std::string_view line) {
   return fields;
 }
 
+class ListedTokens final : public TokenAuthenticator {
+ public:
+  explicit ListedTokens(const StaticTokens& tokens) {
+    for (const auto& [token, user] : tokens) users_[crypto::sha256(token)] = user;
+  }
+
+  Identification check(std::string_view token, const Audiences&) override {
+    const auto listed = users_.find(crypto::sha256(token));
+    if (listed == users_.end()) return {};
+    auto found = Identification::of(listed->second);
+    found.still_holds = [] { return true; };
+    return found;
+  }
+
+ private:
+  StaticTokens users_;  // by the hash of the token, so that the time of a lookup says nothing about the tokens
+};
+
 }  // namespace
+
+TokenAuthenticatorPtr make_static_tokens(const StaticTokens& tokens) {
+  return std::make_shared<ListedTokens>(tokens);
+}
 
 Result<StaticTokens> parse_token_file(std::string_view text, const std::string& name) {
   StaticTokens tokens;

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
@@ -286,7 +287,8 @@ awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint) {
   if (hub->options.nodes != nullptr) {
     http::Request forwarded(ctx->request.method, location.real_url());
     forwarded.headers = ctx->request.headers;
-    for (const char* name : {"Authorization", "Host"}) forwarded.headers.erase(name);
+    forwarded.headers.erase("Host");
+    remove_credentials(forwarded.headers, hub->serving.authentication->options().front_proxy);
     forwarded.body = ctx->request.body;
     auto answer = co_await hub->options.nodes->send(std::move(forwarded));
     // A simulated node whose kubelet is silent answers 503 in its place.

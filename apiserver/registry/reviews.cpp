@@ -27,22 +27,20 @@ Json user_info(const User& user) {
   return info;
 }
 
-Result<void> answer_token_review(const ServingState& serving, Json& review) {
-  const Json& spec = member(review, "spec");
+awaitable<Result<void>> answer_token_review(HubPtr hub, Json* review) {
+  const Json& spec = member(*review, "spec");
   const auto& token = text_at(spec, "token");
-  if (token.empty()) return failure(api::bad_request("token is required for TokenReview in authentication"));
-  std::vector<std::string> audiences;
-  for (const Json& audience : member(spec, "audiences")) audiences.push_back(audience.get<std::string>());
-  auto finding = serving.authentication->check_token(token, audiences);
-  Json& status = review["status"] = Json::object();
-  if (finding.is_valid) {
-    finding.user.groups.push_back("system:authenticated");
-    status = Json{{"authenticated", true}, {"user", user_info(finding.user)}, {"audiences", finding.audiences}};
+  if (token.empty()) co_return failure(api::bad_request("token is required for TokenReview in authentication"));
+  const auto audiences = string_or_list(member(spec, "audiences")).value_or(Audiences());
+  const auto found = co_await hub->serving.authentication->review_token(token, audiences);
+  Json& status = (*review)["status"] = Json::object();
+  if (found.user) {
+    status = Json{{"authenticated", true}, {"user", user_info(*found.user)}, {"audiences", found.audiences}};
   } else {
     status["user"] = Json::object();
-    status["error"] = finding.error.empty() ? "invalid bearer token" : "[invalid bearer token, " + finding.error + "]";
+    status["error"] = found.error.empty() ? "invalid bearer token" : "[invalid bearer token, " + found.error + "]";
   }
-  return {};
+  co_return Result<void>();
 }
 
 void answer_self_review(const User& sender, WallTime now, Json& review) {
@@ -144,7 +142,8 @@ awaitable<http::Response> review(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
   auto answered = co_await run_aside(hub->options.worker, ctx->request.body.size(), answer);
   if (!answered) co_return status_response(*ctx, answered.error());
   if (endpoint.kind->kind == "TokenReview") {
-    if (auto ok = answer_token_review(hub->serving, *answered); !ok) co_return status_response(*ctx, ok.error());
+    auto ok = co_await answer_token_review(hub, &*answered);
+    if (!ok) co_return status_response(*ctx, ok.error());
   }
   co_return object_tree_response(*ctx, *output, 201, endpoint.kind->group_resource(), std::move(*answered),
                                  hub->env.clock.wall());

@@ -77,10 +77,12 @@ class TokenMaker {
   Result<void> answer(Json& request) {
     const Json& spec = request["spec"];
     if (auto bound = bind_token(spec["boundObjectRef"]); !bound) return bound;
-    const auto asked = number_at(spec, "expirationSeconds");
+    const auto asked = std::min(number_at(spec, "expirationSeconds"), tokens().options().max_lifetime / 1s);
+    request["spec"]["expirationSeconds"] = asked;
     const auto now = unix_time(now_);
     auto lifetime = asked;
-    if (asked == kAskedByPods && member(claims_["kubernetes.io"], "pod").is_object() && is_for_hub(spec["audiences"])) {
+    if (tokens().options().extends_pod_tokens && asked == kAskedByPods &&
+        member(claims_["kubernetes.io"], "pod").is_object() && is_for_hub(spec["audiences"])) {
       claims_["kubernetes.io"]["warnafter"] = now + asked;
       lifetime = kForPods;
     }

@@ -21,7 +21,9 @@ struct HttpServer::State {
         host(std::make_shared<SessionHost>(std::move(env), std::move(handler), o.limits, std::move(o.check_head))),
         options(std::move(o)),
         sessions(host->env),
-        accepting(host->env) {}
+        accepting(host->env) {
+    host->look_up_client = options.look_up_client;
+  }
 
   tcp::acceptor acceptor;
   std::shared_ptr<SessionHost> host;

@@ -20,7 +20,8 @@ struct ServerOptions {
   std::uint16_t port = 0;  // 0: any free port
   std::optional<ServerTls> tls;
   SessionLimits limits;
-  HeadCheck check_head;  // see session.hpp; null: clients without a certificate are treated as all others
+  HeadCheck check_head;  // see session.hpp; null: there are no strangers
+  ClientLookup look_up_client;
   // If set, the server speaks no HTTP itself: it joins each connection to what this returns, or closes it for null.
   std::function<std::unique_ptr<Duplex>()> relay_to;
 };

@@ -62,7 +62,8 @@ class Session {
  private:
   awaitable<void> serve();
   awaitable<bool> read_request();
-  void recognize_client();
+  void recognize_client(const std::string& name);
+  awaitable<void> look_up_client(Headers headers);
   void set_read_deadline();
   // The time limit for a phase that may take as long as `limit` for known clients.
   Duration limit_for_client(Duration limit) const;
@@ -127,7 +128,8 @@ awaitable<void> Session::serve() {
     host_->env.log.debug("a connection from {} was not set up: {}", stream_->peer().address, error.message());
     co_return;
   }
-  if (!stream_->peer().common_name.empty()) recognize_client();
+  if (!stream_->peer().common_name.empty()) recognize_client(stream_->peer().common_name);
+  if (stream_->peer().certificate) co_await look_up_client(Headers());
   while (co_await read_request()) {
     if (slot_.is_dropped()) co_return;
     slot_.begin_request();
@@ -148,9 +150,20 @@ awaitable<void> Session::serve() {
   }
 }
 
-void Session::recognize_client() {
+void Session::recognize_client(const std::string& name) {
   is_known_ = true;
-  slot_.recognize(stream_->peer().common_name);
+  slot_.recognize(name);
+}
+
+awaitable<void> Session::look_up_client(Headers headers) {
+  if (!host_->check_head) recognize_client("");
+  if (is_known_ || !host_->look_up_client) co_return;
+  Request head("GET", "/");
+  head.headers = std::move(headers);
+  head.peer = stream_->peer();
+  deadline_.clear();  // the next read sets it again
+  const auto name = co_await host_->look_up_client(std::move(head));
+  if (!name.empty()) recognize_client(name);
 }
 
 Duration Session::limit_for_client(Duration limit) const {
@@ -162,14 +175,16 @@ Duration Session::limit_for_client(Duration limit) const {
 awaitable<bool> Session::read_request() {
   reading_ = Reading::kNothing;
   has_checked_head_ = false;
-  bool has_continued = false;
+  bool has_continued = false, has_looked_up = false;
   for (bool is_waiting = false;; is_waiting = true) {
     if (is_waiting || input_.bytes().empty()) {
       set_read_deadline();
       if (!co_await input_.fill()) co_return false;
     }
     input_.consume(decoder_.feed(input_.bytes()));
-    if (!is_known_ && !host_->check_head && decoder_.is_header_done()) recognize_client();
+    if (!is_known_ && decoder_.is_header_done() && !std::exchange(has_looked_up, true)) {
+      co_await look_up_client(decoder_.unfinished().headers);
+    }
     if (decoder_.is_done()) co_return true;
     std::optional<Response> refusal;
     if (decoder_.failure_code() != 0) {

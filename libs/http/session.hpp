@@ -2,8 +2,8 @@
 // Works with any ByteStream and executor, also in virtual time. One coroutine per connection, owned by the server's
 // TaskGroup; when it returns, everything that it started has ended.
 //
-// A server with a HeadCheck knows its clients by their certificates. All others are strangers: they get less time, and
-// their connections are the first to be closed when there are many.
+// For a server with a HeadCheck, a client is a stranger until its ClientLookup has named it. Strangers get less time,
+// and their connections are the first to be closed when there are many.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -64,6 +64,10 @@ struct SessionCounters {
 // whatever its body is; the handler is not called then.
 using HeadCheck = std::function<std::optional<Response>(const Request& head)>;
 
+// Called with the headers of each request of a stranger, and with none after a handshake with a certificate.
+// Returns the name of the client if it has proved one, otherwise "". It must limit its own time.
+using ClientLookup = std::function<awaitable<std::string>(Request head)>;
+
 // Shared by all sessions of one server, which keep it alive.
 struct SessionHost {
   SessionHost(Env e, Handler h, SessionLimits l, HeadCheck c = nullptr)
@@ -74,7 +78,8 @@ struct SessionHost {
         connections(l.connections, l.strangers) {}
   Env env;
   Handler handler;
-  HeadCheck check_head;  // null: there are no strangers, and every body is read
+  HeadCheck check_head;         // null: there are no strangers, and every body is read
+  ClientLookup look_up_client;  // may be null
   SessionLimits limits;
   SessionCounters counters;
   OpenConnections connections;

@@ -25,8 +25,7 @@ Result<TlsContext> make_client_context(const ClientTls& tls);
 // Call before the client's handshake: requires the server's certificate to be valid for `name` (a DNS name or IP
 // address).
 void expect_server_name(SSL* ssl, const std::string& name);
-// Call after the server's handshake: reads common name and organizations from the verified client certificate, if there
-// is one.
+// Call after the server's handshake: reads the client's certificate, if there is one.
 void read_peer(SSL* ssl, Peer& peer);
 
 // Wraps an accepted socket. With a `context`, open() does the TLS handshake and then knows the peer.

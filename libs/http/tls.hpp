@@ -1,19 +1,27 @@
 // TLS settings for servers and clients, as PEM text: certificates created by libs/base/crypto or read from files.
 #pragma once
 #include <string>
+#include <vector>
 
 namespace kubeloop::http {
 
 struct ServerTls {
   std::string certificate_pem;  // the server's certificate, then any intermediate ones
   std::string key_pem;
-  // If set, clients are asked for a certificate signed by this authority. They may have none, but an invalid one ends
-  // the handshake.
-  std::string client_ca_pem;
+  // Clients may present any certificate, or none. The handler finds it in Peer::certificate, and must verify it.
+  bool asks_for_certificate = false;
+  bool requires_tls_1_3 = false;
+  std::string cipher_suites;  // for TLS 1.2: IANA's names, separated by commas; "": OpenSSL's choice
+};
+
+// A certificate whose private key the client has. Nobody has checked yet who signed it.
+struct PeerCertificate {
+  std::vector<std::string> chain;  // DER: the client's own, then any intermediate ones
+  std::string hash;                // of the whole chain
 };
 
 struct ClientTls {
-  std::string ca_pem;  // authorities that may have signed the server's certificate
+  std::string ca_pem;  // authorities that may have signed the server's certificate; "": those of the system
   // The client's certificate and key; both empty: the client stays anonymous.
   std::string certificate_pem;
   std::string key_pem;

@@ -1,10 +1,13 @@
 // Implements the TLS functions of socket_stream.hpp with OpenSSL: loads certificates and keys, and reads the client's
-// name and groups from its certificate.
+// certificate.
 #include "libs/http/socket_stream.hpp"
 
-#include <openssl/pem.h>
+#include <openssl/core_names.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
+
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::http {
 namespace {
@@ -43,15 +46,32 @@ Result<void> use_credential(ssl::context& context, const std::string& certificat
   return Result<void>();
 }
 
-// Tells clients which authorities may have signed their certificates.
-void announce_authorities(SSL_CTX* context, const std::string& pem) {
-  BIO* bio = BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size()));
-  while (X509* certificate = PEM_read_bio_X509(bio, nullptr, nullptr, nullptr)) {
-    SSL_CTX_add_client_CA(context, certificate);
-    X509_free(certificate);
+// Replaces the verification of a client's certificate, which is left to the handler. Only refuses keys that are made to
+// waste the server's time; Go has the same limits.
+int check_client_key(X509_STORE_CTX* check, void*) {
+  constexpr int kMaxBits = 8192;
+  const EVP_PKEY* key = X509_get0_pubkey(X509_STORE_CTX_get0_cert(check));
+  if (key == nullptr || EVP_PKEY_get_bits(key) > kMaxBits) return 0;
+  const bool is_rsa = EVP_PKEY_is_a(key, "RSA") || EVP_PKEY_is_a(key, "RSA-PSS");
+  BIGNUM* exponent = nullptr;
+  const bool is_cheap =
+      !is_rsa || (EVP_PKEY_get_bn_param(key, OSSL_PKEY_PARAM_RSA_E, &exponent) == 1 && BN_num_bits(exponent) < 32);
+  BN_free(exponent);
+  return is_cheap;
+}
+
+Result<void> use_cipher_suites(SSL_CTX* context, const std::string& names) {
+  if (names.empty()) return {};
+  std::string list;
+  for (auto name : split(names, ',')) {
+    const std::string known = OPENSSL_cipher_name(std::string(name).c_str());
+    if (known == "(NONE)") return failure(400, "BadRequest", "TLS: unknown cipher suite " + std::string(name));
+    list += known + ":";
   }
+  // This fails if all of them are for TLS 1.3, whose suites are always on.
+  if (SSL_CTX_set_cipher_list(context, list.c_str()) != 1) SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION);
   ERR_clear_error();
-  BIO_free_all(bio);
+  return {};
 }
 
 int select_http_1_1(SSL*, const unsigned char** out, unsigned char* out_size, const unsigned char* offered,
@@ -63,15 +83,12 @@ int select_http_1_1(SSL*, const unsigned char** out, unsigned char* out_size, co
   return result == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
 }
 
-// One entry of a subject as UTF-8. Empty when it contains a NUL, which some readers would take for the end.
-std::string entry_text(const X509_NAME_ENTRY* entry) {
-  unsigned char* text = nullptr;
-  int size = ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(entry));
-  if (size < 0) return {};
-  std::string out(reinterpret_cast<char*>(text), static_cast<std::size_t>(size));
-  OPENSSL_free(text);
-  if (out.find('\0') != std::string::npos) return {};
-  return out;
+std::string der_of(const X509* certificate) {
+  unsigned char* bytes = nullptr;
+  const int size = i2d_X509(certificate, &bytes);
+  std::string der(bytes, bytes + std::max(size, 0));
+  OPENSSL_free(bytes);
+  return der;
 }
 
 }  // namespace
@@ -79,13 +96,15 @@ std::string entry_text(const X509_NAME_ENTRY* entry) {
 Result<TlsContext> make_server_context(const ServerTls& tls) {
   auto context = make_context();
   if (auto used = use_credential(**context, tls.certificate_pem, tls.key_pem); !used) return failure(used.error());
-  SSL_CTX_set_alpn_select_cb((*context)->native_handle(), select_http_1_1, nullptr);
-  if (tls.client_ca_pem.empty()) return context;
-  error_code error;
-  (*context)->add_certificate_authority(bytes_of(tls.client_ca_pem), error);
-  if (error) return unreadable("the client authority", error);
-  announce_authorities((*context)->native_handle(), tls.client_ca_pem);
-  (*context)->set_verify_mode(ssl::verify_peer, error);
+  auto* native = (*context)->native_handle();
+  SSL_CTX_set_alpn_select_cb(native, select_http_1_1, nullptr);
+  if (tls.requires_tls_1_3) SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION);
+  if (auto used = use_cipher_suites(native, tls.cipher_suites); !used) return failure(used.error());
+  if (!tls.asks_for_certificate) return context;
+  constexpr long kMaxChainBytes = 10 * 1024;
+  SSL_CTX_set_max_cert_list(native, kMaxChainBytes);
+  SSL_CTX_set_verify(native, SSL_VERIFY_PEER, nullptr);
+  SSL_CTX_set_cert_verify_callback(native, check_client_key, nullptr);
   return context;
 }
 
@@ -93,7 +112,11 @@ Result<TlsContext> make_client_context(const ClientTls& tls) {
   auto context = make_context();
   error_code error;
   if (!tls.trusts_any_server) {
-    (*context)->add_certificate_authority(bytes_of(tls.ca_pem), error);
+    if (tls.ca_pem.empty()) {
+      (*context)->set_default_verify_paths(error);
+    } else {
+      (*context)->add_certificate_authority(bytes_of(tls.ca_pem), error);
+    }
     if (error) return unreadable("the server authority", error);
     (*context)->set_verify_mode(ssl::verify_peer, error);
   }
@@ -113,15 +136,15 @@ void expect_server_name(SSL* ssl, const std::string& name) {
 }
 
 void read_peer(SSL* ssl, Peer& peer) {
-  const X509* certificate = SSL_get0_peer_certificate(ssl);
-  if (certificate == nullptr || SSL_get_verify_result(ssl) != X509_V_OK) return;
-  X509_NAME* subject = X509_get_subject_name(certificate);
-  for (int i = 0; i < X509_NAME_entry_count(subject); ++i) {
-    const X509_NAME_ENTRY* entry = X509_NAME_get_entry(subject, i);
-    int nid = OBJ_obj2nid(X509_NAME_ENTRY_get_object(entry));
-    if (nid == NID_commonName) peer.common_name = entry_text(entry);
-    if (nid == NID_organizationName) peer.organizations.push_back(entry_text(entry));
-  }
+  const X509* own = SSL_get0_peer_certificate(ssl);
+  if (own == nullptr) return;
+  auto certificate = std::make_shared<PeerCertificate>();
+  certificate->chain.push_back(der_of(own));
+  const auto* others = SSL_get_peer_cert_chain(ssl);
+  for (int i = 0; i < sk_X509_num(others); ++i) certificate->chain.push_back(der_of(sk_X509_value(others, i)));
+  for (const auto& der : certificate->chain)
+    certificate->hash = crypto::sha256(certificate->hash + crypto::sha256(der));
+  peer.certificate = std::move(certificate);
 }
 
 }  // namespace kubeloop::http

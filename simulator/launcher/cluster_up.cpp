@@ -86,6 +86,10 @@ std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const
     argv.push_back("--tls-private-key-file=" + directory.file("pki/apiserver.key"));
     argv.push_back("--client-ca-file=" + directory.file("pki/ca.crt"));
     argv.push_back("--service-account-signing-key-file=" + directory.file("pki/sa.key"));
+    const bool has_own_config = has_flag(record, "authentication-config") || has_flag(record, "oidc-issuer-url") ||
+                                has_flag(record, "anonymous-auth");
+    if (!has_own_config) argv.push_back("--authentication-config=" + directory.file("pki/authentication.yaml"));
+    argv.push_back("--enable-bootstrap-token-auth");
   }
   add_seconds(argv, record, options, "default-not-ready-toleration-seconds");
   add_seconds(argv, record, options, "default-unreachable-toleration-seconds");

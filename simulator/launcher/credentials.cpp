@@ -69,6 +69,18 @@ Result<api::KubeConfig> config_for(const ClusterDirectory& directory, const std:
 
 namespace {
 
+// Users may add OpenID providers to this file, so it is written only once.
+Result<void> write_authentication_config(const ClusterDirectory& directory) {
+  const auto path = directory.file("pki/authentication.yaml");
+  if (std::filesystem::exists(path)) return {};
+  return write_file(path, R"(apiVersion: apiserver.config.k8s.io/v1
+kind: AuthenticationConfiguration
+anonymous:
+  enabled: true
+  conditions: [{path: /healthz}, {path: /livez}, {path: /readyz}, {path: /version}]
+)");
+}
+
 // The key that signs the tokens of service accounts.
 Result<void> make_token_key(const ClusterDirectory& directory) {
   const auto path = directory.file("pki/sa.key");
@@ -84,6 +96,7 @@ Result<void> make_token_key(const ClusterDirectory& directory) {
 
 Result<void> make_credentials(const ClusterDirectory& directory, WallTime now) {
   if (auto made = make_token_key(directory); !made) return made;
+  if (auto written = write_authentication_config(directory); !written) return written;
   if (std::filesystem::exists(directory.file("pki/complete"))) return {};
   crypto::Validity validity(now - std::chrono::hours(1), kLifetime);
   auto ca = crypto::make_ca("kubeloop-" + directory.name(), validity);

@@ -25,7 +25,7 @@ TEST_CASE("the flags of a secure server") {
   CHECK(options.secure_port == 7000);
   CHECK(options.store == "sqlite");
   CHECK(options.data_dir == "/d");
-  CHECK(options.client_ca_file == "ca");
+  CHECK(options.authentication.options.client_ca.path == "ca");
   CHECK(options.hub.event_ttl == std::chrono::minutes(30));
   CHECK(options.hub.store_name == "SQLite");
   CHECK(options.hub.not_ready_toleration_seconds == 5);

@@ -77,12 +77,12 @@ TEST_CASE("certificates: they are returned as PEM, and invalid input gives an er
 TEST_CASE("a signing key signs, and its public part checks") {
   const auto key = crypto::SigningKey::make().value();
   const auto signature = key.sign("text").value();
-  CHECK(key.is_signed("text", signature));
-  CHECK_FALSE(key.is_signed("other", signature));
-  CHECK_FALSE(key.is_signed("text", ""));
+  CHECK(key.is_signed("text", signature, "RS256"));
+  CHECK_FALSE(key.is_signed("other", signature, "RS256"));
+  CHECK_FALSE(key.is_signed("text", "", "RS256"));
   const auto again = crypto::SigningKey::read(key.private_pem().value()).value();
   CHECK(again.id() == key.id());
-  CHECK(again.is_signed("text", signature));
+  CHECK(again.is_signed("text", signature, "RS256"));
   CHECK(crypto::SigningKey::make().value().id() != key.id());
   CHECK_FALSE(crypto::SigningKey::read("nonsense").has_value());
 }

@@ -58,11 +58,48 @@ class StagedReader final : public BodyReader {
   std::shared_ptr<Stage> stage_;
 };
 
+// A CA with a server and a client certificate, created once for the whole test program.
+struct Certificates {
+  crypto::Credential ca, server, client;
+  crypto::Credential stranger;  // a client certificate of another CA
+
+  static const Certificates& get(WallTime now) {
+    static const Certificates all = make(now);
+    return all;
+  }
+  static Certificates make(WallTime now) {
+    crypto::Validity validity(now - std::chrono::hours(1));
+    Certificates all;
+    all.ca = crypto::make_ca("kubeloop-ca", validity).value();
+    std::vector<std::string> names = {"localhost", "kubernetes"};
+    all.server = crypto::make_server_certificate(all.ca, "hub", names, {"127.0.0.1"}, validity).value();
+    all.client = crypto::make_client_certificate(all.ca, "tester", {"system:masters", "lab"}, validity).value();
+    auto other_ca = crypto::make_ca("another-ca", validity).value();
+    all.stranger = crypto::make_client_certificate(other_ca, "tester", {"system:masters"}, validity).value();
+    return all;
+  }
+  ServerTls server_tls() const { return ServerTls{server.certificate_pem, server.key_pem, true}; }
+  ClientTls client_tls() const { return ClientTls{ca.certificate_pem, client.certificate_pem, client.key_pem, {}}; }
+};
+
+// The peer with the names in its certificate, if the CA of Certificates has signed that.
+inline Peer verified(Peer peer) {
+  if (!peer.certificate) return peer;
+  boost::asio::io_context context;
+  const auto now = RealClock(context).wall();
+  static const auto kTrusted = crypto::Authorities::read(Certificates::get(now).ca.certificate_pem).value();
+  const auto client = kTrusted.verify_client(peer.certificate->chain, now).value_or(crypto::CertifiedClient());
+  peer.common_name = client.common_name;
+  peer.organizations = client.organizations;
+  return peer;
+}
+
 inline awaitable<Response> echo(std::shared_ptr<Stage> stage, Request request) {
   Response response(200, "text/plain", "");
   if (request.target.starts_with("/echo")) {
     response.headers.add("X-Method", request.method);
     response.headers.add("X-Target", request.target);
+    request.peer = verified(request.peer);
     response.headers.add("X-Peer", request.peer.common_name);
     for (const auto& group : request.peer.organizations) response.headers.add("X-Group", group);
     response.headers.add("X-Sent", std::string(request.headers.get("x-test")));
@@ -161,30 +198,6 @@ struct WireBench : SimBench {
     wire.cut();
     co_return;
   }
-};
-
-// A CA with a server and a client certificate, created once for the whole test program.
-struct Certificates {
-  crypto::Credential ca, server, client;
-  crypto::Credential stranger;  // a client certificate of another CA
-
-  static const Certificates& get(WallTime now) {
-    static const Certificates all = make(now);
-    return all;
-  }
-  static Certificates make(WallTime now) {
-    crypto::Validity validity(now - std::chrono::hours(1));
-    Certificates all;
-    all.ca = crypto::make_ca("kubeloop-ca", validity).value();
-    std::vector<std::string> names = {"localhost", "kubernetes"};
-    all.server = crypto::make_server_certificate(all.ca, "hub", names, {"127.0.0.1"}, validity).value();
-    all.client = crypto::make_client_certificate(all.ca, "tester", {"system:masters", "lab"}, validity).value();
-    auto other_ca = crypto::make_ca("another-ca", validity).value();
-    all.stranger = crypto::make_client_certificate(other_ca, "tester", {"system:masters"}, validity).value();
-    return all;
-  }
-  ServerTls server_tls() const { return ServerTls{server.certificate_pem, server.key_pem, ca.certificate_pem}; }
-  ClientTls client_tls() const { return ClientTls{ca.certificate_pem, client.certificate_pem, client.key_pem, {}}; }
 };
 
 // Runs a test with TLS over the loopback, in real time.

@@ -140,7 +140,7 @@ TEST_CASE("large bodies of strangers take no memory") {
   int before = front.memory();
   http::Request large("POST", "/api/v1/namespaces/default/pods");
   large.body.assign(3'000'000, ' ');
-  CHECK(front.ask_all(strangers, large, 403) == 150);
+  CHECK(front.ask_all(strangers, large, 401) == 150);
   CHECK(front.memory() < before + 50);
 }
 

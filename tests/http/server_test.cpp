@@ -27,7 +27,7 @@ struct ServerWorld {
   // Its responses have the caller's name and the target, then the body of the request, as often as X-Copies says.
   std::unique_ptr<HttpServer> listen(ServerOptions options) {
     auto who = [](Request request) -> awaitable<Response> {
-      auto text = "[" + request.peer.common_name + "] " + request.target;
+      auto text = "[" + verified(request.peer).common_name + "] " + request.target;
       int copies = request.headers.has("X-Copies") ? std::stoi(std::string(request.headers.get("X-Copies"))) : 0;
       for (int i = 0; i < copies; ++i) text += request.body;
       co_return Response(200, "text/plain", text);
@@ -137,7 +137,7 @@ TEST_CASE("server: with TLS, large bodies arrive unchanged in both directions") 
   world.stop(*server);
 }
 
-TEST_CASE("server: the TLS handshake fails for a client certificate of another CA, and for plain HTTP") {
+TEST_CASE("server: a client certificate of another CA names nobody; plain HTTP fails") {
   ServerWorld world;
   const auto& certificates = world.certificates();
   ServerOptions options;
@@ -146,13 +146,13 @@ TEST_CASE("server: the TLS handshake fails for a client certificate of another C
   auto tls = certificates.client_tls();
   tls.certificate_pem = certificates.stranger.certificate_pem;
   tls.key_pem = certificates.stranger.key_pem;
-  CHECK(world.ask_once(server->port(), tls).starts_with("error 503 "));
+  CHECK(world.ask_once(server->port(), tls) == "[] /once");
   // A server certificate is not valid for a client.
   tls.certificate_pem = certificates.server.certificate_pem;
   tls.key_pem = certificates.server.key_pem;
-  CHECK(world.ask_once(server->port(), tls).starts_with("error 503 "));
+  CHECK(world.ask_once(server->port(), tls) == "[] /once");
   CHECK(world.ask_once(server->port(), std::nullopt).starts_with("error 503 "));
-  CHECK(server->counters().requests == 0);
+  CHECK(server->counters().requests == 2);
   CHECK(world.ask_once(server->port(), certificates.client_tls()) == "[tester] /once");
   world.stop(*server);
 }
@@ -258,6 +258,7 @@ TEST_CASE("server: silent clients and unfinished TLS handshakes keep no client w
   options.limits.connections = 10;
   options.limits.strangers = 10;
   options.check_head = [](const Request&) { return std::nullopt; };
+  options.look_up_client = [](Request head) -> awaitable<std::string> { co_return verified(head.peer).common_name; };
   auto server = world.listen(options);
   HttpTransportOptions client;
   client.port = server->port();

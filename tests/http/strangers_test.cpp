@@ -72,6 +72,31 @@ TEST_CASE("strangers: a known client's large body is read, after 100 Continue if
   CHECK(wire.host->bodies_bytes == 0);
 }
 
+TEST_CASE("strangers: one whose headers prove a name is a known client, even if it takes long to find that out") {
+  StrangerWire wire;
+  wire.host->look_up_client = [&wire](Request head) -> awaitable<std::string> {
+    co_await sleep_for(wire.host->env, 15s);
+    co_return std::string(head.headers.get("Token"));
+  };
+  wire.send("GET /large HTTP/1.1\r\nToken: jane\r\nContent-Length: 1000000\r\n\r\n");
+  wire.pass(16s);
+  wire.send(std::string(1'000'000, 'x'));
+  CHECK(wire.take().ends_with("\r\n\r\n/large 1000000"));
+  wire.pass(1min);
+  CHECK(!wire.has_ended);
+}
+
+TEST_CASE("strangers: a body that arrives byte by byte gets no more time than any other") {
+  StrangerWire wire;
+  wire.host->look_up_client = [](Request) -> awaitable<std::string> { co_return ""; };
+  wire.send("GET /version HTTP/1.1\r\nContent-Length: 100\r\n\r\n");
+  for (int i = 0; i < 12; ++i) {
+    wire.send("x");
+    wire.pass(1s);
+  }
+  CHECK(wire.has_ended);
+}
+
 TEST_CASE("strangers: their connections end after 10 s without progress, those of known clients later") {
   const std::string slow = "GET / HTTP/1.1\r\nX: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa";
   for (bool is_known : {false, true}) {

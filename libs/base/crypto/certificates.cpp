@@ -1,4 +1,4 @@
-// Creates and signs X.509 certificates with OpenSSL.
+// Creates, signs and verifies X.509 certificates with OpenSSL.
 #include "libs/base/crypto/certificates.hpp"
 
 #include <openssl/bio.h>
@@ -190,13 +190,28 @@ Names alternative_names(X509_REQ* request) {
   return names;
 }
 
-std::vector<std::string> name_entries(const X509_NAME* name, int nid) {
+// As UTF-8, whatever their encoding: a request must not mean somebody else than the certificate that is made from it.
+std::vector<std::string> name_entries(const X509_NAME* name, const char* attribute) {
+  const std::unique_ptr<ASN1_OBJECT, Freer<ASN1_OBJECT_free>> id(OBJ_txt2obj(attribute, 0));
   std::vector<std::string> entries;
-  for (int at = -1; (at = X509_NAME_get_index_by_NID(name, nid, at)) >= 0;) {
-    const auto* text = X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, at));
-    entries.emplace_back(reinterpret_cast<const char*>(ASN1_STRING_get0_data(text)), ASN1_STRING_length(text));
+  for (int at = -1; (at = X509_NAME_get_index_by_OBJ(name, id.get(), at)) >= 0;) {
+    unsigned char* text = nullptr;
+    const int size = ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, at)));
+    entries.emplace_back(text, text + std::max(size, 0));
+    OPENSSL_free(text);
   }
   return entries;
+}
+
+WallTime expiry_of(const X509* certificate) {
+  constexpr time_t kLatest = 9'000'000'000;  // the year 2255; WallTime ends soon after
+  tm date{};
+  ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &date);
+  return WallTime(std::chrono::seconds(std::min(timegm(&date), kLatest)));
+}
+
+void free_chain(STACK_OF(X509) * chain) {
+  sk_X509_pop_free(chain, X509_free);
 }
 
 bool add_usages(Draft& draft, const std::vector<std::string>& usages, X509* issuer) {
@@ -233,10 +248,10 @@ Result<RequestedSubject> read_request(const std::string& pem) {
   const auto request = verified_request(pem);
   if (!request) return failure(request.error());
   const auto* name = X509_REQ_get_subject_name(request->get());
-  const auto common_names = name_entries(name, NID_commonName);
+  const auto common_names = name_entries(name, "CN");
   // Programs disagree on which of several counts.
   if (common_names.size() > 1) return failure(400, "BadRequest", "the certificate request has several common names");
-  RequestedSubject subject{common_names.empty() ? "" : common_names[0], name_entries(name, NID_organizationName), {}};
+  RequestedSubject subject{common_names.empty() ? "" : common_names[0], name_entries(name, "O"), {}};
   const auto names = alternative_names(request->get());
   for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
     const int type = sk_GENERAL_NAME_value(names.get(), i)->type;
@@ -308,6 +323,58 @@ Result<Credential> make_client_certificate(const Credential& ca, const std::stri
                draft->add_extension(NID_ext_key_usage, "clientAuth", issuer);
   if (!is_ok) return openssl_failure("make a client certificate");
   return sign_draft(std::move(*draft), issuer, authority->key.get());
+}
+
+Result<Authorities> Authorities::read(const std::string& pem) {
+  const std::shared_ptr<X509_STORE> store(X509_STORE_new(), X509_STORE_free);
+  const Bio text(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
+  int count = 0;
+  while (Certificate one{PEM_read_bio_X509(text.get(), nullptr, nullptr, nullptr)}) {
+    count += X509_STORE_add_cert(store.get(), one.get());
+  }
+  const bool is_at_end = ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
+  ERR_clear_error();
+  if (count == 0 || !is_at_end) return failure(400, "BadRequest", "is not a list of PEM-encoded certificates");
+  // As in Go, an intermediate authority in the list is trusted without its root.
+  X509_STORE_set_flags(store.get(), X509_V_FLAG_PARTIAL_CHAIN);
+  Authorities authorities;
+  authorities.store_ = store;
+  return authorities;
+}
+
+Result<CertifiedClient> Authorities::verify_client(const std::vector<std::string>& chain, WallTime now) const {
+  auto refuse = [](const std::string& why) {
+    ERR_clear_error();
+    return failure(401, "Unauthorized", "x509: " + why);
+  };
+  const std::unique_ptr<STACK_OF(X509), Freer<free_chain>> given(sk_X509_new_null());
+  for (const auto& der : chain) {
+    const auto* bytes = reinterpret_cast<const unsigned char*>(der.data());
+    X509* one = d2i_X509(nullptr, &bytes, std::ssize(der));
+    if (one == nullptr) return refuse("malformed certificate");
+    sk_X509_push(given.get(), one);
+  }
+  X509* own = sk_X509_value(given.get(), 0);
+  const std::unique_ptr<X509_STORE_CTX, Freer<X509_STORE_CTX_free>> check(X509_STORE_CTX_new());
+  if (!check || X509_STORE_CTX_init(check.get(), static_cast<X509_STORE*>(store_.get()), own, given.get()) != 1) {
+    return openssl_failure("verify a certificate");
+  }
+  X509_STORE_CTX_set_purpose(check.get(), X509_PURPOSE_SSL_CLIENT);
+  X509_STORE_CTX_set_time(check.get(), 0, now.time_since_epoch() / 1s);
+  X509_VERIFY_PARAM_set_auth_level(X509_STORE_CTX_get0_param(check.get()), 2);  // no SHA-1, no RSA below 2048 bits
+  if (X509_verify_cert(check.get()) != 1)
+    return refuse(X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get())));
+
+  const auto* subject = X509_get_subject_name(own);
+  const auto names = name_entries(subject, "CN"), uids = name_entries(subject, "1.3.6.1.4.1.57683.2");
+  if (uids.size() > 1) return refuse("the certificate has several UIDs");
+  CertifiedClient client{names.empty() ? "" : names.back(), name_entries(subject, "O"), uids.empty() ? "" : uids[0],
+                         WallTime::max()};
+  const auto* verified = X509_STORE_CTX_get0_chain(check.get());
+  for (int i = 0; i < sk_X509_num(verified); ++i) {
+    client.not_after = std::min(client.not_after, expiry_of(sk_X509_value(verified, i)));
+  }
+  return client;
 }
 
 }  // namespace kubeloop::crypto

@@ -1,7 +1,8 @@
-// Creates certificates: a cluster's own certificate authority, and the server and client certificates that it signs.
+// Creates and verifies certificates: a cluster's own authority, and the server and client certificates that it signs.
 // Keys are ECDSA P-256; everything is PEM text. They use the operating system's randomness, so code that runs in
 // virtual time may only sign requests with practice_ca().
 #pragma once
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -52,6 +53,26 @@ Result<RequestedSubject> read_request(const std::string& pem);
 // serial number is a hash of `unique`.
 Result<std::string> sign_request(const Credential& ca, const std::string& pem, const std::vector<std::string>& usages,
                                  Validity validity, std::string_view unique);
+
+// Whom a verified client certificate names.
+struct CertifiedClient {
+  std::string common_name;
+  std::vector<std::string> organizations;
+  std::string uid;     // Kubernetes' attribute 1.3.6.1.4.1.57683.2
+  WallTime not_after;  // when the first certificate of its chain expires
+};
+
+// The certificate authorities that somebody trusts.
+class Authorities {
+ public:
+  // 400 BadRequest unless the text has at least one certificate, and no broken one.
+  static Result<Authorities> read(const std::string& pem);
+  // `chain` is DER: the client's certificate, then any intermediate ones. The error (401) has the reason.
+  Result<CertifiedClient> verify_client(const std::vector<std::string>& chain, WallTime now) const;
+
+ private:
+  std::shared_ptr<void> store_;  // an X509_STORE
+};
 
 // An authority whose key is no secret, so nobody must trust it. It signs without randomness (Ed25519).
 const Credential& practice_ca();
