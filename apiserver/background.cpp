@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/strategies/system_priority_classes.hpp"
@@ -25,6 +26,7 @@ void apply_change(HubState& hub, const Change& change, bool is_live) {
   auto entry = std::make_shared<WatchChange>();
   entry->change = change;
   entry->before = hub.objects.apply(change);
+  hub.serving.authorizer->apply(change);
   if (is_live || !is_planted("hub-forgets-addresses")) hub.addresses.apply(change);
   if (is_live) hub.flow.record_commit(change);
   if (is_live) hub.decoded.keep(change.object);
@@ -54,6 +56,7 @@ awaitable<Result<void>> load(HubPtr hub) {
   for (const auto& change : base->changes) {
     hub->objects.apply(change);
     hub->addresses.apply(change);
+    hub->serving.authorizer->apply(change);
   }
   hub->objects.compact(base->revision);
   hub->watches.set_oldest(base->revision);

@@ -27,9 +27,26 @@ awaitable<Result<void>> ensure_system_priority_classes(HubPtr hub);
 
 // Creates the other objects of a fresh API server that are missing (system_objects.cpp): FlowSchemas,
 // PriorityLevelConfigurations, the ServiceCIDR `kubernetes`, an APIService for each group and version, and the
-// ClusterRoles of default_roles.cpp.
+// aggregated ClusterRoles.
 awaitable<Result<void>> ensure_system_objects(HubPtr hub);
-std::vector<Json> default_cluster_roles();
+
+struct SystemObject {
+  const char *group, *plural;
+  Json object;
+  Json (*repair)(Json stored, const Json& wanted) = nullptr;  // null: an object that exists is left alone
+};
+// Creates or repairs them, without admission and validation.
+awaitable<Result<void>> write_system_objects(HubPtr hub, std::vector<SystemObject> all);
+
+// Adds view, edit, admin and their parts (system_roles.cpp, like the next three).
+void add_aggregated_roles(std::vector<SystemObject>& all);
+// Creates or repairs all default roles and bindings.
+awaitable<Result<void>> store_default_roles(HubPtr hub);
+// The same, unless AuthorizationOptions defers it.
+awaitable<Result<void>> ensure_default_roles(HubPtr hub);
+// Whether it was deferred, and must be done before this request is answered.
+bool needs_default_roles(const HubState& hub, const RequestContext& ctx);
+
 // Endless. Keeps the condition Dangling of FlowSchemas and Available of APIServices right.
 awaitable<void> maintain_conditions(HubPtr hub);
 // Whether a change of the object with this key can change such a condition.
@@ -59,6 +76,7 @@ inline const std::vector<SystemPart> kSystemParts{
      {"poststarthook/priority-and-fairness-config-producer", "poststarthook/start-kubernetes-service-cidr-controller",
       "poststarthook/apiservice-registration-controller", "poststarthook/kube-apiserver-autoregistration",
       "autoregister-completion"}},
+    {ensure_default_roles, {"poststarthook/rbac/bootstrap-roles"}},
 };
 
 // The context for a write by the hub itself. The resource is in core/v1 unless the caller sets another group; `part` is

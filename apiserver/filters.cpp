@@ -1,14 +1,11 @@
 // The filters that every request passes before it is routed, in running order: request info, audit ID, readiness,
-// deadline, impersonation, limits on concurrent requests, authorization. Authentication is in filters/.
+// deadline, limits on concurrent requests. The larger ones are in filters/.
 #include "apiserver/filters.hpp"
-
-#include <fmt/core.h>
 
 #include <algorithm>
 
 #include "apiserver/responses.hpp"
 #include "libs/api/time.hpp"
-#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver::filters {
 namespace {
@@ -77,72 +74,6 @@ Verdict set_deadline(ServingState& serving, RequestContext& ctx) {
 
 namespace {
 
-constexpr std::string_view kKubeletSim = "system:kubeloop:kubelet-sim";
-constexpr std::string_view kNodeUser = "system:node:";
-
-// kubelet-sim simulates many nodes: it may impersonate any node, but nobody else.
-bool is_node_of_kubelet_sim(const User& caller, std::string_view user, const std::vector<std::string_view>& groups) {
-  return caller.name == kKubeletSim && user.starts_with(kNodeUser) && user.size() > kNodeUser.size() &&
-         groups.size() == 1 && groups[0] == "system:nodes";
-}
-
-// The controller manager acts as the service accounts of its controllers, whose tokens it could request anyway.
-bool is_controller_account(const User& caller, std::string_view user, const std::vector<std::string_view>& groups) {
-  return caller.name == "system:kube-controller-manager" && user.starts_with("system:serviceaccount:kube-system:") &&
-         groups.empty();
-}
-
-User impersonated_user(const http::Headers& headers, std::string_view name,
-                       const std::vector<std::string_view>& groups) {
-  constexpr std::string_view kAccount = "system:serviceaccount:", kExtra = "impersonate-extra-";
-  User user;
-  user.name = name;
-  user.uid = headers.get("Impersonate-Uid");
-  user.groups.assign(groups.begin(), groups.end());
-  if (groups.empty() && name.starts_with(kAccount)) {
-    const auto rest = name.substr(kAccount.size());
-    user.groups = {"system:serviceaccounts", "system:serviceaccounts:" + std::string(rest.substr(0, rest.find(':')))};
-  }
-  for (const auto& [header, value] : headers.fields()) {
-    const auto lower = to_lower(header);
-    if (lower.starts_with(kExtra)) user.extra[lower.substr(kExtra.size())].push_back(value);
-  }
-  return user;
-}
-
-}  // namespace
-
-Verdict impersonate(ServingState& serving, RequestContext& ctx) {
-  const auto& headers = ctx.request.headers;
-  auto user = headers.get("Impersonate-User");
-  auto groups = headers.all("Impersonate-Group");
-  if (user.empty()) {
-    if (groups.empty() && !headers.has("Impersonate-Uid")) return std::nullopt;
-    std::string listed;
-    for (auto group : groups) listed += fmt::format("{}{{Group  {}    }}", listed.empty() ? "" : " ", group);
-    return status_response(ctx, api::bad_request(fmt::format("requested [{}] without impersonating a user", listed)));
-  }
-  bool is_trusted = ctx.user.is_in("system:masters") || serving.options.is_insecure;
-  if (!is_trusted && !is_node_of_kubelet_sim(ctx.user, user, groups) &&
-      !is_controller_account(ctx.user, user, groups)) {
-    Status status(
-        403, "Forbidden",
-        fmt::format(R"(users "{}" is forbidden: User "{}" cannot impersonate resource "users" in API group "" at )"
-                    "the cluster scope",
-                    user, ctx.user.name));
-    status.name = user;
-    status.kind = "users";
-    return status_response(ctx, status);
-  }
-  ctx.user = impersonated_user(headers, user, groups);
-  if (user != "system:anonymous" && !ctx.user.is_in("system:authenticated")) {
-    ctx.user.groups.push_back("system:authenticated");
-  }
-  return std::nullopt;
-}
-
-namespace {
-
 // kube-apiserver's --max-requests-inflight and --max-mutating-requests-inflight.
 constexpr int kMaxReads = 400;
 constexpr int kMaxWrites = 200;
@@ -162,49 +93,6 @@ Verdict limit_concurrency(ServingState& serving, RequestContext& ctx) {
   ++in_flight;
   ctx.in_flight = &in_flight;
   return std::nullopt;
-}
-
-namespace {
-
-// The paths that the role system:public-info-viewer allows to everybody.
-bool is_public(std::string_view path) {
-  auto is_check = [&](std::string_view root) {
-    return path == root || (path.starts_with(root) && path.substr(root.size()).starts_with('/'));
-  };
-  return is_check("/healthz") || is_check("/livez") || is_check("/readyz") || is_check("/version");
-}
-
-std::string quoted_resource(const RequestInfo& info) {
-  return info.subresource.empty() ? info.resource : info.resource + "/" + info.subresource;
-}
-
-Status forbidden(const RequestContext& ctx) {
-  const auto& info = ctx.info;
-  if (!info.is_resource) {
-    return Status(403, "Forbidden",
-                  fmt::format(R"(forbidden: User "{}" cannot {} path "{}")", ctx.user.name, info.verb, info.path));
-  }
-  auto group_resource = info.group.empty() ? info.resource : info.resource + "." + info.group;
-  auto subject = info.name.empty() ? group_resource : fmt::format(R"({} "{}")", group_resource, info.name);
-  auto scope = info.namespace_.empty() ? std::string("at the cluster scope")
-                                       : fmt::format(R"(in the namespace "{}")", info.namespace_);
-  Status status(403, "Forbidden",
-                fmt::format(R"({} is forbidden: User "{}" cannot {} resource "{}" in API group "{}" {})", subject,
-                            ctx.user.name, info.verb, quoted_resource(info), info.group, scope));
-  status.name = info.name;
-  status.group = info.group;
-  status.kind = info.resource;
-  return status;
-}
-
-}  // namespace
-
-Verdict authorize(ServingState& serving, RequestContext& ctx) {
-  if (serving.options.is_insecure || ctx.user.is_in("system:authenticated") || is_public(ctx.info.path))
-    return std::nullopt;
-  auto response = status_response(ctx, forbidden(ctx));
-  response.headers.set("X-Content-Type-Options", "nosniff");
-  return response;
 }
 
 }  // namespace kubeloop::apiserver::filters

@@ -67,7 +67,7 @@ Verdict audit(ServingState& serving, RequestContext& ctx);
 Verdict impersonate(ServingState& serving, RequestContext& ctx);
 // 429 beyond 400 reads or 200 writes at a time.
 Verdict limit_concurrency(ServingState& serving, RequestContext& ctx);
-// Authenticated callers may do everything; anonymous ones may only read health and version.
+// 403 unless an authorizer allows the request.
 Verdict authorize(ServingState& serving, RequestContext& ctx);
 
 }  // namespace filters

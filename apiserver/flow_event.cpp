@@ -43,12 +43,16 @@ void append_number(std::string& out, std::string_view name, std::int64_t value) 
   out.append(digits, end);
 }
 
-// `name` comes with its punctuation: `,"actor":`.
-void append_text(std::string& out, std::string_view name, std::string_view value) {
+}  // namespace
+
+void append_flow_text(std::string& out, std::string_view name, std::string_view value) {
   if (value.empty()) return;
   out += name;
   out += '"';
-  for (char c : value) {
+  auto is_plain = [](char c) { return c >= 0x20 && c < 0x7f && c != '"' && c != '\\'; };
+  const auto plain = static_cast<std::size_t>(std::ranges::find_if_not(value, is_plain) - value.begin());
+  out += value.substr(0, plain);
+  for (char c : value.substr(plain)) {
     auto byte = static_cast<unsigned char>(c);
     if (c == '"' || c == '\\') {
       out += '\\';
@@ -61,8 +65,6 @@ void append_text(std::string& out, std::string_view name, std::string_view value
   }
   out += '"';
 }
-
-}  // namespace
 
 std::string_view flow_kind_name(FlowKind kind) {
   return kFlowKindNames[static_cast<std::size_t>(kind)];
@@ -144,12 +146,12 @@ void FlowLines::append_time(std::string& out, WallTime time) {
 void FlowLines::append(std::string& out, const FlowEvent& event) {
   append_number(out, R"({"seq":)", static_cast<std::int64_t>(event.seq));
   if (event.kind != FlowKind::kGap) append_time(out, event.time);
-  append_text(out, R"(,"kind":)", flow_kind_name(event.kind));
-  append_text(out, R"(,"id":)", event.id());
-  append_text(out, R"(,"actor":)", event.actor());
-  append_text(out, R"(,"verb":)", event.verb());
-  append_text(out, R"(,"object":)", event.object_name());
-  append_text(out, R"(,"stage":)", event.stage);
+  append_flow_text(out, R"(,"kind":)", flow_kind_name(event.kind));
+  append_flow_text(out, R"(,"id":)", event.id());
+  append_flow_text(out, R"(,"actor":)", event.actor());
+  append_flow_text(out, R"(,"verb":)", event.verb());
+  append_flow_text(out, R"(,"object":)", event.object_name());
+  append_flow_text(out, R"(,"stage":)", event.stage);
   if (event.revision != 0) append_number(out, R"(,"revision":)", static_cast<std::int64_t>(event.revision));
   if (event.previous != 0) append_number(out, R"(,"previous":)", static_cast<std::int64_t>(event.previous));
   if (const auto& cause = event.cause(); !cause.empty()) {

@@ -46,6 +46,7 @@ using FlowRequestPtr = std::shared_ptr<const FlowRequest>;
 // Its line of JSON is {"seq":N,"time":"...","kind":K,...}; empty fields are left out. The fields of each kind:
 //   request   id, actor, verb, object, cause; recorded on arrival
 //   stage     id, actor, object, stage, duration_us, code; the last stage, "response", covers the whole request
+//             and has data {"rule","user"}: what allowed or refused it, and for whom
 //   commit    id, actor, verb, object, revision, previous, cause; recorded before any delivery of that revision
 //   delivery  id, actor (the watcher), object, revision
 //   note      actor, cause, data (as posted)
@@ -71,6 +72,9 @@ struct FlowEvent {
   // A hash of the event without its number.
   std::uint64_t digest() const;
 };
+
+// Appends a member of JSON, unless `value` is empty. `name` comes with its punctuation: `,"actor":`.
+void append_flow_text(std::string& out, std::string_view name, std::string_view value);
 
 // Writes events as lines of JSON. Caches the formatted time of the last event up to the second, because the next event
 // usually has the same.

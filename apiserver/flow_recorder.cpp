@@ -23,6 +23,18 @@ bool is_named_by(const RequestInfo& info, const Header& header) {
   return info.namespace_ == header.namespace_ || info.resource == "namespaces";
 }
 
+std::shared_ptr<const std::string> access_data(const RequestContext& ctx) {
+  constexpr std::size_t kMaxBytes = 512, kPunctuation = 24;
+  const auto user = std::string_view(ctx.user.name).substr(0, kMaxBytes);
+  const auto rule = std::string_view(ctx.rule).substr(0, kMaxBytes);
+  auto data = std::make_shared<std::string>();
+  data->reserve(user.size() + rule.size() + kPunctuation);
+  append_flow_text(*data, R"({"rule":)", rule);
+  append_flow_text(*data, R"(,"user":)", user);
+  data->push_back('}');
+  return data;
+}
+
 }  // namespace
 
 void FlowRecorder::record_arrival(const RequestContext& ctx) {
@@ -41,6 +53,7 @@ void FlowRecorder::record_response(const RequestContext& ctx, int code) {
   event.stage = "response";
   event.duration_us = microseconds(clock_.now() - ctx.started + ctx.configured_costs);
   event.code = code;
+  if (!ctx.rule.empty()) event.data = access_data(ctx);
   add(std::move(event));
 }
 

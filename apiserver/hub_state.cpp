@@ -3,6 +3,7 @@
 #include "apiserver/hub_state.hpp"
 
 #include "apiserver/authentication/authentication.hpp"
+#include "apiserver/authorization/authorizer.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -19,6 +20,7 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       names(env.rng.fork("name")),
       timeouts(env.rng.fork("watch-timeout")),
       tasks(env, TaskGroup::OnException::kEnd) {
+  serving.authorizer = std::make_shared<Authorizer>(options, objects, env.clock);
   serving.authentication =
       std::make_shared<Authentication>(env.child("authentication"), options.authentication.get(), objects);
 }

@@ -3,6 +3,8 @@
 
 #include <charconv>
 
+#include "libs/api/kubeconfig.hpp"
+
 namespace kubeloop::apiserver {
 
 awaitable<Result<http::Response>> NodeConnections::send(http::Request request) {
@@ -15,16 +17,17 @@ awaitable<Result<http::Response>> NodeConnections::send(http::Request request) {
     co_return failure(503, "ServiceUnavailable", "");
   }
   std::string address = url.substr(kScheme.size(), path - kScheme.size());
+  http::HttpTransportOptions options;
+  std::from_chars(address.data() + kHost.size(), address.data() + address.size(), options.port);
   auto& pool = pools_[address];
   if (!pool) {
-    http::HttpTransportOptions options;
-    const char* end = address.data() + address.size();
-    std::from_chars(address.data() + kHost.size(), end, options.port);
-    auto made = http::HttpTransport::make(context_, env_.child(address), std::move(options));
+    auto made = http::HttpTransport::make(context_, env_.child(address), options);
     if (!made) co_return std::unexpected(made.error());
     pool = std::move(*made);
   }
   request.target = url.substr(path);
+  // Read each time: `kubeloop up` writes the file after the hub has started.
+  if (!key_file_.empty()) request.target.insert(0, "/" + api::access_key(key_file_, options.port));
   co_return co_await pool->send(std::move(request));
 }
 

@@ -14,13 +14,16 @@ namespace kubeloop::apiserver {
 
 class NodeConnections final : public http::Transport {
  public:
-  NodeConnections(boost::asio::io_context& context, Env env) : context_(context), env_(std::move(env)) {}
+  // `key_file` is the kubeconfig of kubelet-sim, from which the key of its port is derived; "": the URLs have the key.
+  NodeConnections(boost::asio::io_context& context, Env env, std::string key_file)
+      : context_(context), env_(std::move(env)), key_file_(std::move(key_file)) {}
   // 503 when nobody answers there, or the address is not on this machine.
   awaitable<Result<http::Response>> send(http::Request request) override;
 
  private:
   boost::asio::io_context& context_;
   Env env_;
+  std::string key_file_;
   std::map<std::string, std::unique_ptr<http::HttpTransport>> pools_;  // by "127.0.0.1:PORT"
 };
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "apiserver/background.hpp"
 #include "apiserver/endpoints/endpoints.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/registry/verbs.hpp"
@@ -67,7 +68,8 @@ awaitable<http::Response> route_verb(HubPtr hub, RequestPtr ctx, Endpoint endpoi
 // Whether the path has a namespace for a cluster-scoped kind, or names a namespaced object without its namespace.
 bool is_misplaced(const RequestInfo& info, const api::KindInfo& kind) {
   if (kind.is_namespaced) return info.namespace_.empty() && !info.name.empty();
-  return !info.namespace_.empty() && info.resource != "namespaces";
+  // With namespaces/A/namespaces/B, a role in A would give rights over B.
+  return !info.namespace_.empty() && (info.resource != "namespaces" || info.name != info.namespace_);
 }
 
 bool is_group_served(const api::Schema& schema, std::string_view group) {
@@ -77,7 +79,11 @@ bool is_group_served(const api::Schema& schema, std::string_view group) {
 // Turns a watch on the path of one object into a watch on the collection with a field selector.
 void select_name(RequestContext& ctx) {
   if (ctx.info.verb != "watch" || ctx.info.name.empty()) return;
-  ctx.url.query.emplace_back("fieldSelector", "metadata.name=" + ctx.info.name);
+  // The request was authorized for this name, so neither the name nor the client's selector may select another one.
+  std::string selector = "metadata.name=";
+  for (char c : ctx.info.name) selector.append(c == ',' || c == '=' || c == '\\' ? "\\" : "").push_back(c);
+  if (auto given = ctx.url.get("fieldSelector"); !given.empty()) selector.append(",").append(given);
+  ctx.url.query.emplace(ctx.url.query.begin(), "fieldSelector", std::move(selector));
 }
 
 awaitable<http::Response> route_resource(HubPtr hub, RequestPtr ctx) {
@@ -104,6 +110,10 @@ awaitable<http::Response> route_resource(HubPtr hub, RequestPtr ctx) {
       !endpoint->kind->is_namespaced || !info.namespace_.empty() || info.verb == "list" || info.verb == "watch";
   if (!fits_path(info) || !is_writable_path || !is_listed(endpoint->kind->verbs, info.verb)) {
     co_return status_response(*ctx, api::method_not_allowed());
+  }
+  if (needs_default_roles(*hub, *ctx)) {
+    auto stored = co_await store_default_roles(hub);
+    if (!stored) co_return status_response(*ctx, stored.error());
   }
   select_name(*ctx);
   if (auto warning = endpoint->strategy->deprecation; !warning.empty()) ctx->warnings.emplace_back(warning);

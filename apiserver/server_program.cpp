@@ -38,6 +38,11 @@ std::string check_gates(const std::string& text) {
   return schema ? "" : schema.error().message;
 }
 
+std::string check_plugins(const std::string& names) {
+  HubOptions tried;
+  return disable_admission_plugins(tried, names);
+}
+
 // Adds a flag that `parse` reads into `ranges`. `parse` returns an error message, or "".
 void add_range(CommandLine& line, const std::string& name, std::string (*parse)(std::string_view, ServiceRanges&),
                ServiceRanges& ranges, const std::string& help) {
@@ -61,12 +66,17 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--tls-cipher-suites", options.tls_cipher_suites, "for TLS 1.2: IANA's names, separated by commas");
   add_authentication_flags(line, options.authentication);
   line.add("--insecure", options.hub.is_insecure, "no authentication; plain HTTP without --tls-cert-file");
+  options.authorization.add_to(line);
+  line.add("--kubelet-key-file", options.kubelet_key_file, "the kubeconfig of a kubelet-sim that runs with --hide-key");
   line.add("--event-ttl", options.hub.event_ttl, "how long events are kept (1h0m0s)");
   line.add("--request-timeout", options.hub.request_timeout, "the time limit for requests other than watches (1m0s)");
   line.add("--etcd-compaction-interval", options.hub.compaction_interval, "how often old revisions are dropped (5m0s)");
   auto disable = [&options](const std::string& names) { return disable_admission_plugins(options.hub, names); };
   line.add_reader("--disable-admission-plugins", disable, "admission plugins that do not run, separated by commas")
       .checked(disable, "NAME,...");
+  line.add_reader("--enable-admission-plugins", check_plugins,
+                  "changes nothing: all run by default, even NodeRestriction")
+      .checked(check_plugins, "NAME,...");
   line.add("--default-not-ready-toleration-seconds", options.hub.not_ready_toleration_seconds,
            "how long pods stay on a node that is not ready")
       .at_least(0)
@@ -99,7 +109,7 @@ std::string check_combinations(const ServerProgramOptions& options) {
   }
   if (options.tls_cert_file.empty() && !options.hub.is_insecure)
     return "--tls-cert-file is required without --insecure";
-  return "";
+  return options.authorization.check();
 }
 
 }  // namespace
@@ -278,7 +288,10 @@ int run_server(const ServerProgramOptions& options) {
     HubOptions hub_options = options.hub;
     hub_options.worker = &worker;
     hub_options.authentication = *authentication;
-    NodeConnections nodes(context, env.child("nodes"));
+    auto authorization = options.authorization.open(context, env.child("authorization"));
+    if (!authorization) return fail(options, log, authorization.error());
+    hub_options.authorization = std::move(*authorization);
+    NodeConnections nodes(context, env.child("nodes"), options.kubelet_key_file);
     hub_options.nodes = &nodes;
     Program program(env.child("server"), **store, std::move(hub_options));
     if (!options.feature_gates.empty()) program.hub.set_schema(schema_with_gates(options.feature_gates).value());

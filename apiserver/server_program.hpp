@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "apiserver/authentication/flags.hpp"
+#include "apiserver/authorization/flags.hpp"
 #include "apiserver/hub.hpp"
 
 namespace kubeloop::apiserver {
@@ -17,6 +18,8 @@ struct ServerProgramOptions {
   int secure_port = 6443;        // 0: any free port
   std::string store = "sqlite";  // or "memory"
   std::string data_dir;
+  AuthorizationFlags authorization;
+  std::string kubelet_key_file;  // see NodeConnections
   std::string feature_gates;
   std::string tls_cert_file, tls_private_key_file;  // PEM
   std::string tls_min_version = "VersionTLS12", tls_cipher_suites;

@@ -108,11 +108,6 @@ constexpr std::array<GroupPriority, 20> kGroupPriorities{{
     {"metrics.k8s.io", 100, 100},
 }};
 
-struct NewObject {
-  const char *group, *plural;
-  Json object;
-};
-
 Json named_object(const std::string& api_version, const char* kind, const std::string& name) {
   return Json{{"apiVersion", api_version}, {"kind", kind}, {"metadata", Json{{"name", name}}}};
 }
@@ -123,7 +118,7 @@ Json flow_control_object(const char* kind, const char* name) {
   return object;
 }
 
-void add_priority_levels(std::vector<NewObject>& all) {
+void add_priority_levels(std::vector<SystemObject>& all) {
   auto add = [&](const char* name, Json spec) {
     Json object = flow_control_object("PriorityLevelConfiguration", name);
     object["spec"] = std::move(spec);
@@ -142,7 +137,7 @@ void add_priority_levels(std::vector<NewObject>& all) {
   }
 }
 
-void add_flow_schemas(std::vector<NewObject>& all, WallTime now) {
+void add_flow_schemas(std::vector<SystemObject>& all, WallTime now) {
   for (const auto& schema : kFlowSchemas) {
     Json object = flow_control_object("FlowSchema", schema.name);
     Json& spec = object["spec"];
@@ -157,7 +152,7 @@ void add_flow_schemas(std::vector<NewObject>& all, WallTime now) {
   }
 }
 
-void add_service_network(std::vector<NewObject>& all, const ServiceRanges& ranges, WallTime now) {
+void add_service_network(std::vector<SystemObject>& all, const ServiceRanges& ranges, WallTime now) {
   Json object = named_object("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
   object["spec"]["cidrs"] = Json::array({ranges.network_text()});
   Json ready{{"type", "Ready"}, {"status", "True"}, {"reason", ""}, {"lastTransitionTime", api::format_time(now)}};
@@ -167,14 +162,14 @@ void add_service_network(std::vector<NewObject>& all, const ServiceRanges& range
 }
 
 // One for each group and version that the schema serves, except that of the APIServices themselves.
-void add_api_services(std::vector<NewObject>& all, const api::Schema& schema, WallTime now) {
+void add_api_services(std::vector<SystemObject>& all, const api::Schema& schema, WallTime now) {
   constexpr const char* kGroup = "apiregistration.k8s.io";
   std::string last = kGroup + std::string("/v1");
   for (const auto& kind : schema.kinds()) {
     if (!kind->is_served || kind->group == kGroup || kind->api_version() == last) continue;
     auto known = std::ranges::find(kGroupPriorities, kind->group, &GroupPriority::group);
     const auto name = kind->version + "." + kind->group;
-    const bool is_added = std::ranges::any_of(all, [&](const NewObject& one) {
+    const bool is_added = std::ranges::any_of(all, [&](const SystemObject& one) {
       return one.group == kGroup && text_at(one.object["metadata"], "name") == name;
     });
     if (known == kGroupPriorities.end() || is_added) continue;
@@ -203,18 +198,25 @@ awaitable<void> write_new_object(HubPtr hub, RequestPtr ctx, Write write, std::s
   if (--writes->left == 0) writes->done.notify();
 }
 
-// Admission and validation are left out, because the objects are those above.
-Result<void> start_write(const HubPtr& hub, NewObject one, const std::shared_ptr<Writes>& writes) {
+Result<void> start_write(const HubPtr& hub, SystemObject one, const std::shared_ptr<Writes>& writes) {
   auto endpoint = find_endpoint(api::Schema::builtin(), one.group, "v1", one.plural);
   if (!endpoint) return failure(api::internal_error(std::string("the schema has no ") + one.plural));
-  auto key = endpoint->key("", text_at(one.object["metadata"], "name"));
-  if (hub->objects.get(key)) return {};
-  auto ctx = make_internal_request("create", one.plural, "", "apiserver");
+  const auto namespace_ = text_at(one.object["metadata"], "namespace");
+  auto key = endpoint->key(namespace_, text_at(one.object["metadata"], "name"));
+  const auto current = hub->objects.get(key);
+  if (current && !one.repair) return {};
+  auto ctx = make_internal_request(current ? "update" : "create", one.plural, namespace_, "apiserver");
   ctx->info.group = one.group;
   const WallTime now = hub->env.clock.wall();
-  fill_system_fields(one.object, *endpoint->strategy, now, hub->uids);
-  record_managers(*ctx, *endpoint, now, hub->options.tracks_managers, one.object, nullptr);
-  auto write = make_put(*hub, *endpoint, std::move(key), nullptr, std::move(one.object));
+  const Json old = current ? current->object->copy_document() : Json();
+  if (current) {
+    one.object = one.repair(old, one.object);
+    if (one.object == old) return {};
+  } else {
+    fill_system_fields(one.object, *endpoint->strategy, now, hub->uids);
+  }
+  record_managers(*ctx, *endpoint, now, hub->options.tracks_managers, one.object, current ? &old : nullptr);
+  auto write = make_put(*hub, *endpoint, std::move(key), current, std::move(one.object));
   ++writes->left;
   hub->tasks.spawn("system object", write_new_object(hub, ctx, std::move(write), writes));
   return {};
@@ -224,13 +226,16 @@ Result<void> start_write(const HubPtr& hub, NewObject one, const std::shared_ptr
 
 awaitable<Result<void>> ensure_system_objects(HubPtr hub) {
   const WallTime now = hub->env.clock.wall();
-  std::vector<NewObject> all;
+  std::vector<SystemObject> all;
   add_priority_levels(all);
   add_flow_schemas(all, now);
   add_service_network(all, hub->options.service_ranges, now);
   add_api_services(all, api::Schema::builtin(), now);
-  for (auto& role : default_cluster_roles())
-    all.push_back({"rbac.authorization.k8s.io", "clusterroles", std::move(role)});
+  add_aggregated_roles(all);
+  return write_system_objects(std::move(hub), std::move(all));
+}
+
+awaitable<Result<void>> write_system_objects(HubPtr hub, std::vector<SystemObject> all) {
   // They are written at the same time, so that the store makes them durable together.
   auto writes = std::make_shared<Writes>();
   for (auto& one : all) {

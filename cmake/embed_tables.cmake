@@ -29,3 +29,5 @@ embed_tables(kubeloop_kubelet_sim kubelet-sim/console/*.files kubelet-sim/consol
              EmbeddedNodeFiles embedded_node_files)
 embed_tables(kubeloop_scheduler scheduler/config/*.schema scheduler/config/configuration.hpp kubeloop::scheduler
              NamedTable configuration_tables)
+embed_tables(kubeloop_apiserver apiserver/authorization/tables/*.roles apiserver/authorization/default_policy.hpp
+             kubeloop::apiserver RoleTable embedded_roles)

@@ -4,9 +4,11 @@
 
 #include <fmt/core.h>
 
+#include <list>
 #include <set>
 
 #include "controller-manager/controller.hpp"
+#include "controller-manager/patches_as_updates.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"
@@ -45,9 +47,11 @@ struct ControllerManager::State {
       auto who = identity(fmt::format("{}/{}", kActor, registration.actor));
       if (options.uses_service_accounts && !registration.account.empty()) {
         who.impersonate_user = fmt::format("system:serviceaccount:kube-system:{}", registration.account);
-        accounts.emplace(registration.account);
+        if (options.creates_service_accounts) accounts.emplace(registration.account);
       }
-      ControllerContext context{*envs.back(), tasks, client.as(std::move(who)), informers, options};
+      http::Transport* hub = &fence;
+      if (options.uses_service_accounts) hub = &links.emplace_back(fence, registration.account);
+      ControllerContext context{*envs.back(), tasks, client::ApiClient(*hub, std::move(who)), informers, options};
       controllers.emplace_back(registration.name, registration.make(std::move(context)));
     }
     if (!options.election) return;
@@ -82,6 +86,7 @@ struct ControllerManager::State {
   Env env;
   Options options;
   client::LeaderFence fence;
+  std::list<PatchesAsUpdates> links;  // one per controller
   client::ApiClient client;
   TaskGroup tasks;
   Informers informers;

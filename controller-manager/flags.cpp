@@ -65,7 +65,7 @@ std::string choose_controllers(Options& options, const std::string& text) {
 const std::vector<OptionFlag> kOptionFlags = {
     {"controllers", "comma-separated: * enables all, NAME enables one, -NAME disables one (*)", choose_controllers},
     switch_flag("use-service-account-credentials", &Options::uses_service_accounts,
-                "each controller acts as its own service account (true; in virtual time false)"),
+                "each controller acts as its own service account (true)"),
 
     switch_flag("allocate-node-cidrs", &Options::allocates_node_cidrs,
                 "give each node a network for its pods (only nodes with a kubelet)"),

@@ -33,8 +33,11 @@ struct Options {
   crypto::Credential signing_ca;
   Duration cluster_signing_duration = std::chrono::hours(365 * 24);
 
-  // Each controller acts as its own service account in kube-system.
+  // Each controller acts as its own service account in kube-system. Otherwise the controller manager's own user
+  // needs the rights of all controllers.
   bool uses_service_accounts = false;
+  // Roles apply to an account even without its object, so a simulation saves these writes.
+  bool creates_service_accounts = true;
 
   Duration node_monitor_period = std::chrono::seconds(5);
   Duration node_monitor_grace_period = std::chrono::seconds(50);

@@ -97,9 +97,9 @@ constexpr Registration kRegistrations[] = {
     {"volumeattributesclass-protection-controller", "vac-protection", "vac-protection",
      "volumeattributesclass-protection-controller", &make_attributes_class_protection},
     // Kubernetes leaves these to add-ons.
-    {"default-storage-class", "", "default-storage-class", "", &make_default_storage_class},
-    {"ingress-address", "", "ingress-address", "", &make_ingress_addresses},
-    {"storage-driver", "", "storage-driver", "", &make_storage_driver},
+    {"default-storage-class", "", "default-storage-class", "storage-driver", &make_default_storage_class},
+    {"ingress-address", "", "ingress-address", "ingress-address", &make_ingress_addresses},
+    {"storage-driver", "", "storage-driver", "storage-driver", &make_storage_driver},
 };
 
 }  // namespace

@@ -90,7 +90,7 @@ class KubeletSim {
 // Handles POST /kubeloop/v1/nodes/NAME/stop and .../start (which adds an unknown node), GET /kubeloop/v1/nodes (names,
 // and whether they run), and what is asked of containers (serve_log, serve_command, ...). Any other path is answered
 // 404. `sim` must outlive the handler and its responses.
-// With a `key`, all but the list, stop and start of nodes must begin with "/KEY", or the answer is 401.
+// With a `key`, every path must begin with "/KEY", or the answer is 401.
 http::Handler node_control_handler(KubeletSim& sim, std::string key = "");
 // GET /containerLogs/NAMESPACE/POD/CONTAINER, with the query parameters of the kubelet. `may_follow`: the answer to
 // `follow=true` may be a stream, which `sim` must outlive.

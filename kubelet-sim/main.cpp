@@ -7,8 +7,9 @@
 #include "libs/base/text.hpp"
 #include "libs/client/component_main.hpp"
 
+using namespace kubeloop;
+
 int main(int argc, char** argv) {
-  using namespace kubeloop;
   client::ComponentOptions options;
   options.program = "kubelet-sim";
   options.secure_port = 10250;
@@ -36,6 +37,8 @@ int main(int argc, char** argv) {
            "how often a node computes its status (default 10s)");
   line.add("--node-lease-renew-interval", timings.lease_renew,
            "time between two renewals of a node's lease (default 10s)");
+  bool hides_key = false;
+  line.add("--hide-key", hides_key, "keep the key of its port out of the Nodes; the hub needs --kubelet-key-file");
   int ingress_port = 0;
   line.add("--serve", ingress_port, "serve Ingresses at this port of 127.0.0.1, and node ports at their own")
       .in_range(1, 65535);
@@ -55,8 +58,9 @@ int main(int argc, char** argv) {
     chosen.snapshot = read_text_file(snapshot_path).value_or("");
     if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());
     chosen.ingress_port = ingress_port;
-    const std::string key = api::access_key(options.kubeconfig);
-    if (options.secure_port > 0) chosen.served_at = fmt::format("127.0.0.1:{}/{}", options.secure_port, key);
+    const std::string key = api::access_key(options.kubeconfig, options.secure_port);
+    if (options.secure_port > 0)
+      chosen.served_at = fmt::format("127.0.0.1:{}{}", options.secure_port, hides_key ? "" : "/" + key);
     auto sim = std::make_shared<kubelet_sim::KubeletSim>(std::move(env), hub, std::move(chosen));
     client::Component component;
     component.run = [sim] { return sim->run(); };

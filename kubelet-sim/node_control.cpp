@@ -63,12 +63,10 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
 awaitable<http::Response> serve(KubeletSim* sim, std::string key, http::Request request) {
   const std::string prefix = key.empty() ? "" : "/" + key;
   // The time that comparing hashes takes says nothing about the key.
-  if (key.empty() || crypto::sha256(request.target.substr(0, prefix.size())) == crypto::sha256(prefix)) {
-    request.target.erase(0, prefix.size());
-  } else if (!request.target.starts_with("/kubeloop/v1/nodes") ||
-             std::ranges::count(http::parse_url(request.target).segments, "console") > 0) {
+  if (!key.empty() && crypto::sha256(request.target.substr(0, prefix.size())) != crypto::sha256(prefix)) {
     co_return answer(401, "Unauthorized");
   }
+  request.target.erase(0, prefix.size());
   co_return route(*sim, request);
 }
 

@@ -68,8 +68,9 @@ awaitable<Result<int>> run_on_node(const Env& env, boost::asio::io_context& cont
   if (!command.words.empty()) words = {"bash", "-c", fmt::format("{}", fmt::join(command.words, " "))};
   std::optional<RawTerminal> raw;
   if (isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1) raw.emplace();
-  const auto target = fmt::format("{}/console?input=1&output=1&{}=1",
-                                  simulator::node_control_path(*directory, command.node), raw ? "tty" : "error");
+  const auto target =
+      fmt::format("{}/console?input=1&output=1&{}=1",
+                  simulator::node_control_path(*directory, daemon->second.port, command.node), raw ? "tty" : "error");
   simulator::ExecStreams streams;
   streams.read_input = [&env] { return read_stdin(env); };
   streams.take_output = print_remote;

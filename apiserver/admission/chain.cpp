@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "apiserver/authorization/authorizer.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
 
@@ -36,6 +37,7 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_limit_ranger());
     out.push_back(make_claim_limits());
     out.push_back(make_service_account());
+    out.push_back(make_node_restriction());
     out.push_back(make_taint_nodes_by_condition());
     out.push_back(make_priority());
     out.push_back(make_default_toleration_seconds());
@@ -43,6 +45,9 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_storage_object_in_use_protection());
     out.push_back(make_persistent_volume_claim_resize());
     out.push_back(make_runtime_class());
+    out.push_back(make_certificate_approval());
+    out.push_back(make_certificate_signing());
+    out.push_back(make_certificate_subject_restriction());
     out.push_back(make_pod_topology_labels());
     out.push_back(make_pod_security());
     out.push_back(make_resource_quota());
@@ -82,8 +87,11 @@ Result<void> run_mutating_plugins(const HubPtr& hub, const RequestPtr& ctx, Admi
   return {};
 }
 
-Result<void> run_validating_plugins(const HubPtr& hub, const AdmissionAttributes& attributes) {
+Result<void> run_validating_plugins(const HubPtr& hub, const AdmissionAttributes& attributes,
+                                    std::vector<NeededRight>& needed) {
   AdmissionContext context(hub->objects, hub->names, hub->options);
+  context.needed_rights = &needed;
+  check_escalation(attributes, hub->serving.authorizer->policy(), needed);
   for (const auto& plugin : admission_plugins()) {
     if (is_plugin_disabled(hub, *plugin)) continue;
     if (auto ok = plugin->validate(attributes, context); !ok) return ok;
@@ -114,7 +122,9 @@ awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, Admis
 
 awaitable<Result<void>> run_validating_admission(HubPtr hub, RequestPtr ctx, const AdmissionAttributes* attributes) {
   StageTimer timer(hub->flow, *ctx, "validating-admission");
-  auto outcome = run_validating_plugins(hub, *attributes);
+  std::vector<NeededRight> needed;
+  auto outcome = run_validating_plugins(hub, *attributes, needed);
+  if (outcome && !needed.empty()) outcome = co_await hub->serving.authorizer->require(std::move(needed));
   for (std::size_t i = 0; outcome && i < hub->options.waiting_admission.size(); ++i) {
     outcome = co_await hub->options.waiting_admission[i]->validate(attributes);
   }

@@ -18,6 +18,9 @@
 
 namespace kubeloop::apiserver {
 
+class Policy;        // authorization/policy.hpp
+struct NeededRight;  // authorization/authorizer.hpp
+
 enum class Operation { kCreate, kUpdate, kDelete };
 
 struct AdmissionAttributes {
@@ -43,6 +46,8 @@ struct AdmissionContext {
   const ObjectMap& objects;
   Rng& rng;
   const HubOptions& options;
+  // validate() adds the rights that the user needs for this write. The chain asks the authorizers, which may wait.
+  std::vector<NeededRight>* needed_rights = nullptr;
 
   AdmissionContext(const ObjectMap& o, Rng& r, const HubOptions& h) : objects(o), rng(r), options(h) {}
 };
@@ -66,11 +71,15 @@ class WaitingAdmission {
   virtual awaitable<Result<void>> validate(const AdmissionAttributes* attributes) { co_return Result<void>(); }
 };
 
+// Adds `escalate` or `bind` to `needed` if a role or binding grants more than its writer has (escalation.cpp).
+void check_escalation(const AdmissionAttributes& attributes, const Policy& policy, std::vector<NeededRight>& needed);
+
 // One for each plugin; chain.cpp lists them in running order.
 std::unique_ptr<AdmissionPlugin> make_namespace_lifecycle();
 std::unique_ptr<AdmissionPlugin> make_limit_ranger();
 std::unique_ptr<AdmissionPlugin> make_claim_limits();
 std::unique_ptr<AdmissionPlugin> make_service_account();
+std::unique_ptr<AdmissionPlugin> make_node_restriction();
 std::unique_ptr<AdmissionPlugin> make_taint_nodes_by_condition();
 std::unique_ptr<AdmissionPlugin> make_priority();
 std::unique_ptr<AdmissionPlugin> make_default_toleration_seconds();
@@ -78,6 +87,9 @@ std::unique_ptr<AdmissionPlugin> make_default_storage_class();
 std::unique_ptr<AdmissionPlugin> make_storage_object_in_use_protection();
 std::unique_ptr<AdmissionPlugin> make_persistent_volume_claim_resize();
 std::unique_ptr<AdmissionPlugin> make_runtime_class();
+std::unique_ptr<AdmissionPlugin> make_certificate_approval();
+std::unique_ptr<AdmissionPlugin> make_certificate_signing();
+std::unique_ptr<AdmissionPlugin> make_certificate_subject_restriction();
 std::unique_ptr<AdmissionPlugin> make_pod_topology_labels();
 std::unique_ptr<AdmissionPlugin> make_pod_security();
 std::unique_ptr<AdmissionPlugin> make_resource_quota();

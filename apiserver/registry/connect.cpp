@@ -10,6 +10,7 @@
 #include <charconv>
 
 #include "apiserver/authentication/authentication.hpp"
+#include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
@@ -93,6 +94,8 @@ class Locator {
     out.port = std::to_string(port > 0 ? port : 10250);
     const Json& annotations = member(member(node, "metadata"), "annotations");
     out.served_at = text_at(annotations, "kubeloop.dev/served-at");
+    // Whoever may annotate a node must not choose what its kubelet is asked.
+    if (out.served_at.find_first_not_of("0123456789abcdef.:/") != std::string::npos) out.served_at.clear();
     return out;
   }
 
@@ -203,7 +206,7 @@ std::string kubelet_query(const RequestContext& ctx) {
                                                     : name == "stdout" ? "output"
                                                                        : "error")
                                                  : name;
-    query += (query.empty() ? "?" : "&") + sent + "=" + http::url_encode(is_stream ? "1" : value);
+    query += (query.empty() ? "?" : "&") + http::url_encode(sent) + "=" + http::url_encode(is_stream ? "1" : value);
   }
   return query;
 }
@@ -276,6 +279,10 @@ Result<std::string> kubelet_url(const Json& node) {
 
 awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint) {
   const bool is_proxy = ctx->info.subresource == "proxy", is_log = ctx->info.subresource == "log";
+  if (!is_proxy && !is_log && ctx->info.verb != "create") {  // a WebSocket begins with GET
+    auto allowed = co_await require_create(*hub->serving.authorizer, *ctx);
+    if (!allowed) co_return status_response(*ctx, allowed.error());
+  }
   auto found = is_proxy ? locate_proxied(*hub, *ctx) : locate_on_kubelet(*hub, *ctx);
   if (!found) co_return status_response(*ctx, found.error());
   if (!*found) co_return http::Response(204, "text/plain", "");

@@ -1,5 +1,4 @@
-// Answers the reviews, which ask who somebody is and what they may do. As long as there are no roles, every
-// authenticated user may do everything, so the answers about access are the same for all resources.
+// Answers the reviews, which ask who somebody is and what they may do. access_reviews.cpp has the latter.
 #include "apiserver/registry/verbs.hpp"
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
+#include "apiserver/registry/managers.hpp"
 #include "apiserver/responses.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
 #include "libs/api/rules/internal_form.hpp"
@@ -48,37 +48,24 @@ void answer_self_review(const User& sender, WallTime now, Json& review) {
   review["status"]["userInfo"] = user_info(sender);
 }
 
-Result<void> answer_rules_review(Json& review) {
-  if (text_at(review["spec"], "namespace").empty()) return failure(api::bad_request("no namespace on request"));
-  review["spec"] = Json::object();
-  const Json all = Json::array({"*"});
-  Json& status = review["status"] = Json{{"incomplete", false}};
-  status["resourceRules"] = Json::array({Json{{"verbs", all}, {"apiGroups", all}, {"resources", all}}});
-  status["nonResourceRules"] = Json::array({Json{{"verbs", all}, {"nonResourceURLs", all}}});
-  return {};
-}
-
 // The metadata must be empty, apart from the namespace of a LocalSubjectAccessReview.
-void check_no_metadata(const api::KindInfo& kind, const Json& metadata, FieldErrors& errors) {
+void check_no_metadata(const api::KindInfo& kind, const api::FieldManager& manager, Json& review, FieldErrors& errors) {
+  const Json& metadata = review["metadata"];
   const bool is_empty = std::ranges::all_of(metadata.items(), [&](const auto& one) {
     return (kind.is_namespaced && one.key() == "namespace") || one.value().is_null();
   });
   if (is_empty) return;
-  errors.push_back(field::invalid("metadata", metadata,
-                                  kind.is_namespaced ? "must be empty except for namespace" : "must be empty"));
+  api::record_creation(kind, manager, review);  // Kubernetes shows the managers too
+  errors.push_back(field::invalid_text("metadata", api::shown_value(kind.type->find("metadata"), metadata),
+                                       kind.is_namespaced ? "must be empty except for namespace" : "must be empty"));
 }
 
-// `sender` asks about itself unless the review names somebody else.
-Result<void> answer_access_review(const api::KindInfo& kind, Json& review) {
+Result<void> check_access_review(const api::KindInfo& kind, const api::FieldManager& manager, Json& review) {
   api::Findings findings;
   api::validate_object(*kind.type, review, nullptr, api::ObjectPart::kAllButStatus, rule_functions(), findings);
-  check_no_metadata(kind, review["metadata"], findings.errors);
+  check_no_metadata(kind, manager, review, findings.errors);
   // Kubernetes leaves out the kind here.
   if (!findings.errors.empty()) return failure(api::invalid("." + kind.group, "", std::move(findings.errors)));
-  const Json& groups = member(review["spec"], "groups");
-  const bool is_known = std::ranges::any_of(
-      groups, [](const Json& group) { return group == "system:authenticated" || group == "system:masters"; });
-  review["status"] = Json{{"allowed", is_known || kind.kind == "SelfSubjectAccessReview"}};
   return {};
 }
 
@@ -92,9 +79,10 @@ Result<Json> answer_review(const HubPtr& hub, const RequestPtr& ctx, const api::
   } else if (kind.kind == "SelfSubjectReview") {
     answer_self_review(ctx->user, hub->env.clock.wall(), *review);
   } else if (kind.kind == "SelfSubjectRulesReview") {
-    answered = answer_rules_review(*review);
+    if (text_at(member(*review, "spec"), "namespace").empty())
+      return failure(api::bad_request("no namespace on request"));
   } else {
-    answered = answer_access_review(kind, *review);
+    answered = check_access_review(kind, manager_of(*ctx, hub->env.clock.wall()), *review);
   }
   if (!answered) return std::unexpected(answered.error());
   return review;
@@ -145,6 +133,10 @@ awaitable<http::Response> review(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
     auto ok = co_await answer_token_review(hub, &*answered);
     if (!ok) co_return status_response(*ctx, ok.error());
   }
+  const auto& kind = endpoint.kind->kind;
+  const User* sender = kind.starts_with("Self") ? &ctx->user : nullptr;
+  if (kind.ends_with("AccessReview")) co_await answer_access_review(*hub->serving.authorizer, sender, *answered);
+  if (kind.ends_with("RulesReview")) answer_rules_review(*hub->serving.authorizer, ctx->user, *answered);
   co_return object_tree_response(*ctx, *output, 201, endpoint.kind->group_resource(), std::move(*answered),
                                  hub->env.clock.wall());
 }

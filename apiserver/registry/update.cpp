@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "apiserver/admission/chain.hpp"
+#include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/commit.hpp"
@@ -23,6 +24,14 @@
 namespace kubeloop::apiserver {
 namespace {
 
+Status other_uid(const UpdateCall& call, const std::string& wanted, const std::string& found) {
+  auto detail = fmt::format(
+      "StorageError: invalid object, Code: 4, Key: {}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: "
+      "UID in precondition: {}, UID in object meta: {}",
+      call.endpoint.key(call.namespace_, call.name), wanted, found);
+  return api::conflict(call.endpoint.kind->group_resource(), call.name, detail);
+}
+
 // Checks the uid and resourceVersion in the wanted object, which are preconditions on the current one. The uid in a
 // patch is a change instead, which validation refuses.
 Result<void> check_update_preconditions(const UpdateCall& call, const StoredObject& current, const Json& wanted) {
@@ -31,11 +40,7 @@ Result<void> check_update_preconditions(const UpdateCall& call, const StoredObje
   auto resource = endpoint.kind->group_resource();
   const auto& uid = text_at(metadata, "uid");
   if (!call.is_patch && !call.is_apply && !uid.empty() && uid != current.header->uid) {
-    auto detail = fmt::format(
-        "StorageError: invalid object, Code: 4, Key: {}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: "
-        "UID in precondition: {}, UID in object meta: {}",
-        current.key, uid, current.header->uid);
-    return failure(api::conflict(resource, call.name, detail));
+    return failure(other_uid(call, uid, current.header->uid));
   }
   const auto& revision = text_at(metadata, "resourceVersion");
   if (revision.empty() || revision == "0") {
@@ -229,9 +234,14 @@ awaitable<Result<Updated>> run_update(HubPtr hub, RequestPtr ctx, std::shared_pt
       if (!call->may_create || !(endpoint.strategy->creates_on_update || call->is_apply)) {
         co_return failure(api::not_found(endpoint.kind->group_resource(), call->name));
       }
+      auto allowed = co_await require_create(*hub->serving.authorizer, *ctx);
+      if (!allowed) co_return std::unexpected(allowed.error());
       auto wanted = call->make_wanted(nullptr);
       if (!wanted) co_return std::unexpected(wanted.error());
       auto& metadata = (*wanted)["metadata"];
+      // The update of an object that has just been deleted must not bring it back.
+      const auto& uid = text_at(metadata, "uid");
+      if (!call->is_apply && !uid.empty()) co_return failure(other_uid(*call, uid, ""));
       Json managers = call->is_apply ? member(metadata, "managedFields") : Json();
       metadata.erase("resourceVersion");
       wipe_system_fields(*wanted);

@@ -68,5 +68,8 @@ bool is_review(const api::KindInfo& kind);
 // POST of a review, such as `kubectl auth can-i` and `kubectl auth whoami` send: returns it with the answer as its
 // status. Source: k8s.io/kubernetes/pkg/registry/authentication and authorization.
 awaitable<http::Response> review(HubPtr hub, RequestPtr ctx, Endpoint endpoint);
+// Set the status of a valid review. An access review is about `sender`, or if that is null, about the user in its spec.
+awaitable<void> answer_access_review(Authorizer& authorizer, const User* sender, nlohmann::json& review);
+void answer_rules_review(const Authorizer& authorizer, const User& sender, nlohmann::json& review);
 
 }  // namespace kubeloop::apiserver

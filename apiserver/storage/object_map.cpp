@@ -45,7 +45,7 @@ Status too_large(Revision wanted, Revision current) {
 }
 
 // The spec.nodeName of an object, if field selectors can use it for this kind; otherwise nothing.
-std::optional<std::string_view> node_of(const StoredObjectPtr& object) {
+std::optional<std::string_view> assigned_node(const StoredObjectPtr& object) {
   return object && object->header ? object->header->fields.find("spec.nodeName") : std::nullopt;
 }
 
@@ -119,7 +119,7 @@ StoredObjectPtr ObjectMap::apply(const Change& change) {
     if (before->expires_at_ms != 0) s.expiries.erase({before->expires_at_ms, change.key});
     s.keep(change.key, Past{before->revision, before->create_revision}, change.revision);
   }
-  auto node_before = node_of(before);
+  auto node_before = assigned_node(before);
   if (change.kind == Change::Kind::kDelete) {
     if (it != s.current.end()) {
       s.move_to_node(it->first, node_before, std::nullopt);
@@ -142,7 +142,7 @@ StoredObjectPtr ObjectMap::apply(const Change& change) {
       it = s.current.emplace(change.key, std::move(object)).first;
       s.current_index.emplace(it->first, it);
     }
-    s.move_to_node(it->first, node_before, node_of(it->second));
+    s.move_to_node(it->first, node_before, assigned_node(it->second));
   }
   s.revision = std::max(s.revision, change.revision);
   return before;

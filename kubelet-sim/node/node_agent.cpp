@@ -76,11 +76,16 @@ awaitable<void> NodeAgent::register_node() {
 }
 
 awaitable<bool> NodeAgent::try_register() {
+  // A kubelet may not give its node labels such as node-role.kubernetes.io/worker. kubelet-sim then does it under its
+  // own name, as the installer of a real cluster would.
+  auto installer = context_.client.as({.actor = context_.client.identity().actor});
   const auto& name = context_.profile.name;
   if (!context_.profile.is_adopted) {
     auto& clock = context_.env.clock;
     std::string body = node_object(context_.profile, context_.runtime.images(name), clock.now(), clock.wall());
-    auto created = co_await context_.client.create(api::kNodes, "", std::move(body), client::Cause());
+    auto created = co_await context_.client.create(api::kNodes, "", body, client::Cause());
+    if (!created && created.error().code == 403)
+      created = co_await installer.create(api::kNodes, "", body, client::Cause());
     if (created) {
       reported_facts_ = node_facts(context_.profile, context_.runtime.images(name), clock.now());
       update_node(*created);
@@ -98,8 +103,12 @@ awaitable<bool> NodeAgent::try_register() {
   std::string missing = node_labels_patch(context_.profile, *node_);
   if (missing.empty()) co_return true;
   client::Cause cause(node_->metadata.revision());
-  auto patched = co_await context_.client.patch(api::kNodes, "", name, client::PatchType::kStrategicMerge,
-                                                std::move(missing), cause, "status");
+  auto patched = co_await context_.client.patch(api::kNodes, "", name, client::PatchType::kStrategicMerge, missing,
+                                                cause, "status");
+  if (!patched && patched.error().code == 403) {
+    patched =
+        co_await installer.patch(api::kNodes, "", name, client::PatchType::kStrategicMerge, missing, cause, "status");
+  }
   if (patched) update_node(*patched);
   co_return patched.has_value();
 }

@@ -184,8 +184,8 @@ Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& co
   return std::unique_ptr<http::Transport>(std::move(*transport));
 }
 
-std::string access_key(const std::string& kubeconfig_path) {
-  return crypto::sha256_hex(read_text_file(kubeconfig_path).value_or("")).substr(0, 24);
+std::string access_key(const std::string& kubeconfig_path, int port) {
+  return crypto::sha256_hex(std::to_string(port) + read_text_file(kubeconfig_path).value_or("")).substr(0, 24);
 }
 
 }  // namespace kubeloop::api

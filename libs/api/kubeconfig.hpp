@@ -49,7 +49,8 @@ Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& co
                                                      const KubeConfig& config);
 
 // Any local user can connect to a component's own port. For requests that show objects or containers, the component
-// wants this key, which is derived from its kubeconfig.
-std::string access_key(const std::string& kubeconfig_path);
+// wants this key, which is derived from its kubeconfig. Whoever reads the port from an object includes it, so that
+// a false one does not give the key away.
+std::string access_key(const std::string& kubeconfig_path, int port = 0);
 
 }  // namespace kubeloop::api

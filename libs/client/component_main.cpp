@@ -190,6 +190,7 @@ int run_component(const ComponentOptions& options, const MakeComponent& make) {
   facts.is_stopping = [&program] { return program.is_stopping; };
   facts.metrics = [&program] { return program.component.metrics ? program.component.metrics() : std::string(); };
   facts.faults = &faults;
+  if (config->server.starts_with("https:")) facts.key = api::access_key(options.kubeconfig);
   program.component = make(make_env(), **hub);
   auto served = serve_health(context, program, facts, options);
   if (!served) return fail(options, log, served.error());

@@ -4,6 +4,7 @@
 #include <csignal>
 #include <stdexcept>
 
+#include "libs/base/crypto/encoding.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/url.hpp"
 
@@ -53,6 +54,9 @@ http::Response answer_health(const http::Request& request, const HealthFacts& fa
   auto url = http::parse_url(request.target);
   std::string_view path = url.path;
   if (path.starts_with(kFaults) && path.size() > kFaults.size() && facts.faults) {
+    // The time that comparing hashes takes says nothing about the key.
+    const bool has_key = crypto::sha256(request.headers.get("Authorization")) == crypto::sha256("Bearer " + facts.key);
+    if (!facts.key.empty() && !has_key) return http::status_response(401, "Unauthorized", "Unauthorized");
     return answer_fault(request, path.substr(kFaults.size()), *facts.faults);
   }
   bool is_health = path == "/livez" || path == "/healthz" || path == "/readyz";

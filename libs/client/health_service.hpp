@@ -35,6 +35,7 @@ struct HealthFacts {
   std::function<bool()> is_stopping;     // then it is not ready any more
   std::function<std::string()> metrics;  // Prometheus text
   ProcessFaults* faults = nullptr;
+  std::string key;  // the bearer token that faults need; "" = none
 };
 
 // Answers GET /livez and /healthz (200 while the process runs), /readyz (500 until ready and while it stops) and

@@ -36,6 +36,8 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
   }
   if (name == "controller-manager") {
     controller_manager::Options chosen;
+    chosen.uses_service_accounts = true;
+    chosen.creates_service_accounts = false;
     chosen.election = controller_manager::default_election();
     chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_flags(options.flags_of(name), chosen);

@@ -4,9 +4,18 @@
 
 #include <signal.h>
 
+#include "libs/api/kubeconfig.hpp"
 #include "simulator/launcher/credentials.hpp"
 
 namespace kubeloop::simulator {
+namespace {
+
+std::string node_path(const ClusterDirectory& directory, const ClusterRecord& record, const std::string& node) {
+  const auto kubelets = record.daemons.find("kubelet-sim");
+  return kubelets == record.daemons.end() ? "" : node_control_path(directory, kubelets->second.port, node);
+}
+
+}  // namespace
 namespace {
 
 constexpr Duration kProcessDeathWait = std::chrono::minutes(1);
@@ -33,6 +42,7 @@ awaitable<Result<void>> ProcessCluster::call_daemon(std::string daemon, std::str
   if (!transport) co_return failure(transport.error());
   http::Request request(std::move(method), std::move(target));
   request.headers.add("Content-Type", "text/plain");
+  request.headers.add("Authorization", "Bearer " + api::access_key(directory_.file("credentials/" + daemon + ".conf")));
   request.body = std::move(body);
   auto response = co_await (*transport)->send(std::move(request));
   if (!response) co_return failure(response.error());
@@ -45,11 +55,11 @@ awaitable<Result<std::string>> ProcessCluster::ask_scheduler(std::string target)
 }
 
 awaitable<Result<void>> ProcessCluster::start_node(std::string name) {
-  co_return co_await call_daemon("kubelet-sim", "POST", "/kubeloop/v1/nodes/" + name + "/start", "");
+  co_return co_await call_daemon("kubelet-sim", "POST", node_path(directory_, record_, name) + "/start", "");
 }
 
 awaitable<Result<void>> ProcessCluster::stop_node(std::string name) {
-  co_return co_await call_daemon("kubelet-sim", "POST", "/kubeloop/v1/nodes/" + name + "/stop", "");
+  co_return co_await call_daemon("kubelet-sim", "POST", node_path(directory_, record_, name) + "/stop", "");
 }
 
 awaitable<Result<void>> ProcessCluster::kill_component(std::string name, std::string place) {

@@ -78,6 +78,7 @@ std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const
                                         const UpOptions& options) {
   std::vector<std::string> argv = {options.bin_dir + "/apiserver", fmt::format("--secure-port={}", record.port),
                                    "--store=" + record.store};
+  argv.push_back("--kubelet-key-file=" + directory.file("credentials/kubelet-sim.conf"));
   if (record.store == "sqlite") argv.push_back("--data-dir=" + record.data_dir);
   if (record.is_insecure) {
     argv.push_back("--insecure");
@@ -117,6 +118,7 @@ std::vector<std::string> component_argv(const ClusterDirectory& directory, const
     argv.push_back("--config=" + directory.file(kSchedulerFile));
   }
   if (name == "kubelet-sim") {
+    argv.push_back("--hide-key");
     argv.push_back(record.has_machines ? "--config=" + directory.file(kMachinesFile)
                                        : fmt::format("--nodes={}", record.nodes));
     add_timing(argv, record, options, "node-lease-renew-interval");

@@ -154,8 +154,8 @@ Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost
   return api::connect_hub(context, env.child("transport"), config);
 }
 
-std::string node_control_path(const ClusterDirectory& directory, const std::string& node) {
-  const std::string key = api::access_key(directory.file("credentials/kubelet-sim.conf"));
+std::string node_control_path(const ClusterDirectory& directory, int port, const std::string& node) {
+  const std::string key = api::access_key(directory.file("credentials/kubelet-sim.conf"), port);
   return "/" + key + "/kubeloop/v1/nodes/" + http::url_encode(node);
 }
 

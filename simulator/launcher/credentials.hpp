@@ -36,7 +36,7 @@ Result<std::unique_ptr<http::Transport>> connect_to_cluster(const Env& env, boos
 Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost::asio::io_context& context, int port);
 
 // The path at which the cluster's kubelet-sim controls that node, with the key that it wants.
-std::string node_control_path(const ClusterDirectory& directory, const std::string& node);
+std::string node_control_path(const ClusterDirectory& directory, int port, const std::string& node);
 
 // Sends a request of scheduler/explain/question.hpp to the cluster's scheduler. 503 when it does not run.
 awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_context& context,

@@ -66,6 +66,7 @@ std::unique_ptr<Checker> make_identity_kept();
 std::unique_ptr<Checker> make_phases_forward();
 std::unique_ptr<Checker> make_lease_takeover();
 std::unique_ptr<Checker> make_unique_addresses();
+std::unique_ptr<Checker> make_within_rights();
 std::unique_ptr<Checker> make_quiet();
 std::unique_ptr<Checker> make_rest_workloads();
 std::unique_ptr<Checker> make_rest_services();

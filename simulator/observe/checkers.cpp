@@ -25,6 +25,7 @@ Checkers::Checkers(WallTime wall_at_start) : wall_at_start_(wall_at_start) {
   add(make_phases_forward());
   add(make_lease_takeover());
   add(make_unique_addresses());
+  add(make_within_rights());
   quiet_checker_ = add(make_quiet());
   controller_checkers_.push_back(add(make_rest_workloads()));
   controller_checkers_.push_back(add(make_rest_services()));

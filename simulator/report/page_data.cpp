@@ -42,6 +42,7 @@ class RunPage {
     add_pods(out);
     add_objects(out);
     out["actors"] = actors_.all();
+    out["accesses"] = accesses_.all();
     out["keys"] = keys_.all();
     out["paths"] = paths_.all();
     return out;
@@ -102,6 +103,7 @@ class RunPage {
     if (!line.cause.empty()) out["cause"] = line.cause;
     if (line.seen != 0) out["seen"] = line.seen;
     if (line.code != 0) out["code"] = line.code;
+    if (!line.access.empty()) out["access"] = accesses_.number_of(line.access);
     if (!line.details.empty()) out["details"] = details_json(line.details);
     for (const auto& stage : line.stages) out["stages"].push_back({stage.name, stage.duration_us});
     return out;
@@ -206,7 +208,7 @@ class RunPage {
 
   const RunReport& report_;
   PageLimits limits_;
-  NumberedNames actors_, keys_, paths_;
+  NumberedNames actors_, accesses_, keys_, paths_;
   std::size_t bytes_ = 0;
 };
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <sstream>
 
 #include "libs/api/time.hpp"
@@ -43,6 +44,7 @@ std::string story_text(const RunReport& report, std::size_t max_lines) {
   std::size_t actor_width = 5;
   for (const auto& line : report.story) actor_width = std::max(actor_width, line.actor.size());
   std::size_t shown = std::min(report.story.size(), max_lines);
+  std::set<std::string_view> told;  // the rule that allows a kind of request is shown once
   for (std::size_t i = 0; i < shown; ++i) {
     const auto& line = report.story[i];
     double at = static_cast<double>((line.time - report.began).count()) / 1e9;
@@ -51,6 +53,9 @@ std::string story_text(const RunReport& report, std::size_t max_lines) {
                        line.object, written, cause_text(line));
     if (!line.stages.empty()) out += wrapped(stages_text(line), 19 + actor_width);
     for (const auto& detail : line.details) out += wrapped(detail, 19 + actor_width);
+    if (!line.access.empty() && (told.insert(line.access).second || line.code == 403)) {
+      out += wrapped(line.access, 19 + actor_width);
+    }
   }
   if (report.story.size() > shown) {
     out += fmt::format(" ... {} more lines (--report json=FILE has all)\n", report.story.size() - shown);
@@ -110,6 +115,7 @@ ordered story_json(const std::vector<StoryLine>& story) {
     if (line.revision != 0) entry["revision"] = line.revision;
     if (!line.cause.empty()) entry["cause"] = line.cause;
     if (line.code != 0) entry["code"] = line.code;
+    if (!line.access.empty()) entry["access"] = line.access;
     auto details = line.details;
     if (!line.stages.empty()) details.insert(details.begin(), stages_text(line));
     if (!details.empty()) entry["details"] = details;

@@ -21,6 +21,11 @@ BOOST_DESCRIBE_STRUCT(FlowLine, (),
                       (seq, revision, previous, duration_us, code, time, kind, id, actor, verb, object, cause, stage,
                        data))
 
+struct FlowAccess {
+  std::string user, rule;
+};
+BOOST_DESCRIBE_STRUCT(FlowAccess, (), (user, rule))
+
 namespace {
 
 using nlohmann::json;
@@ -78,6 +83,11 @@ json data_of(const FlowEvent& event) {
   return event.data ? json::parse(*event.data, nullptr, false) : json();
 }
 
+std::string access_text(const FlowEvent& response) {
+  const auto access = response.data ? api::decode_view<FlowAccess>(*response.data) : FlowAccess();
+  return access && !access->rule.empty() ? fmt::format("as {}, {}", access->user, access->rule) : "";
+}
+
 std::string flow_line(const FlowEvent& event) {
   const auto& object = event.object_name();
   std::string what;
@@ -88,6 +98,7 @@ std::string flow_line(const FlowEvent& event) {
     case FlowKind::kStage:
       what = fmt::format("  {} {} us{}", event.stage, event.duration_us,
                          event.code ? fmt::format(" ({})", event.code) : "");
+      if (event.data) what += "  " + access_text(event);
       break;
     case FlowKind::kCommit:
       what = fmt::format("wrote {} -> rev {}", object, event.revision);
@@ -115,9 +126,9 @@ Result<FlowEvent> parse_flow_event(std::string_view text) {
   event.kind = *kind;
   event.seq = static_cast<std::uint64_t>(line->seq);
   event.time = api::parse_time(line->time).value_or(WallTime{});
-  event.request = std::make_shared<const apiserver::FlowRequest>(std::move(line->id), std::move(line->actor),
-                                                                 std::move(line->verb), std::move(line->object),
-                                                                 std::move(line->cause));
+  event.request =
+      std::make_shared<const apiserver::FlowRequest>(std::move(line->id), std::move(line->actor), std::move(line->verb),
+                                                     std::move(line->object), std::move(line->cause));
   event.revision = static_cast<std::uint64_t>(line->revision);
   event.previous = static_cast<std::uint64_t>(line->previous);
   event.duration_us = line->duration_us;

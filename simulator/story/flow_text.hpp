@@ -25,6 +25,8 @@ std::string object_key(std::string_view object);
 
 // The data of a note; null for other events.
 nlohmann::json data_of(const FlowEvent& event);
+// "as jane, RoleBinding dev/readers -> Role reader: get pods"; "" if the request was not authenticated.
+std::string access_text(const FlowEvent& response);
 // The event as a line of text, without the time and the newline: "scheduler    wrote pods/default/web/binding -> rev 59
 // (because of rev 58)".
 std::string flow_line(const FlowEvent& event);

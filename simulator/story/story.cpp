@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <unordered_map>
 
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
@@ -39,7 +40,7 @@ class StoryBuilder {
       } else if (event.kind == FlowKind::kNote) {
         add_decision(event);
       } else if (event.kind == FlowKind::kRequest && !is_opening) {
-        add_rejected_write(event);
+        add_rejected(event);
       } else if (event.kind == FlowKind::kDelivery && !is_opening) {
         add_delivery(event);
       }
@@ -69,7 +70,15 @@ class StoryBuilder {
 
   void index_stage(const FlowEvent& event) {
     if (event.actor() == kUser) stages_[event.id()].push_back(&event);
-    if (std::string_view(event.stage) == "response" && event.code >= 400) rejected_[event.id()] = event.code;
+    if (event.code != 0) responses_[event.id()].push_back(&event);
+  }
+
+  // The next one with the event's id, which a restarted hub uses again. Null if there is none.
+  const FlowEvent* response_to(const FlowEvent& event) const {
+    const auto same_id = responses_.find(event.id());
+    if (same_id == responses_.end()) return nullptr;
+    const auto next = std::ranges::upper_bound(same_id->second, &event);
+    return next != same_id->second.end() && (*next)->actor() == event.actor() ? *next : nullptr;
   }
 
   StoryLine line_of(const FlowEvent& event, std::string action) const {
@@ -81,6 +90,9 @@ class StoryBuilder {
     line.about = object_key(event.object_name());
     line.revision = event.kind == FlowKind::kCommit ? event.revision : 0;
     if (event.actor() != kUser) line.cause = event.cause();  // the user's own actions have no recorded cause
+    // The response to a watch precedes its deliveries.
+    const auto* response = event.kind == FlowKind::kDelivery ? nullptr : response_to(event);
+    if (response) line.access = access_text(*response);
     return line;
   }
 
@@ -129,6 +141,7 @@ class StoryBuilder {
       line.actor = "kubelet-sim";
       line.object = "nodes";
       line.about.clear();
+      line.access.clear();
       line.revision = 0;
       line.cause.clear();
       lines_.push_back(std::move(line));
@@ -166,13 +179,14 @@ class StoryBuilder {
     }
   }
 
-  // A rejected write has no commit, so the request itself is shown.
-  void add_rejected_write(const FlowEvent& event) {
-    auto rejected = rejected_.find(event.id());
+  // A rejected write has no commit, so the request itself is shown. Reads are shown only if they were forbidden.
+  void add_rejected(const FlowEvent& event) {
+    const auto* response = response_to(event);
+    if (!response || response->code < 400) return;
     auto parts = object_parts(event.object_name());
-    if (rejected == rejected_.end() || is_read(event.verb()) || parts.resource == "leases") return;
+    if (response->code != 403 && (is_read(event.verb()) || parts.resource == "leases")) return;
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
-    line.code = rejected->second;
+    line.code = response->code;
     line.details.push_back(fmt::format("refused with code {}{}", line.code, meaning_of(line.code)));
     lines_.push_back(std::move(line));
   }
@@ -296,8 +310,8 @@ class StoryBuilder {
   const ObjectRecord& objects_;
   const std::string& store_;
   std::vector<StoryLine> lines_;
-  std::map<std::string, std::vector<const FlowEvent*>> stages_;  // of the user's requests
-  std::map<std::string, int> rejected_;                          // request id -> code
+  std::map<std::string, std::vector<const FlowEvent*>> stages_;                    // of the user's requests
+  std::unordered_map<std::string_view, std::vector<const FlowEvent*>> responses_;  // by request id
   std::uint64_t first_user_seq_ = 0;
   std::string first_node_;
   int other_nodes_ = 0;

@@ -31,6 +31,7 @@ struct StoryLine {
   std::uint64_t seen = 0;            // for "sees": the revision that the watch delivered
   int code = 0;                      // HTTP code with which the hub rejected the request; 0 = it did not
   std::vector<RequestStage> stages;  // only for the user's writes
+  std::string access;                // for a request: who sent it, and which rule allowed or refused it
 };
 
 // "authentication 2 us > authorization 2 us > ..."; "" when there are no stages.

@@ -16,8 +16,7 @@ HeaderList as(const std::string& user, const std::vector<std::string>& groups) {
 TEST_CASE("anonymous callers see health and version, nothing else") {
   HubFixture hub;
   hub.peer = http::Peer();
-  for (const char* path : {"/healthz", "/livez", "/readyz", "/readyz/ping", "/version"})
-    CHECK(hub.get(path).code == 200);
+  for (const char* path : {"/healthz", "/livez", "/readyz", "/version"}) CHECK(hub.get(path).code == 200);
   auto refused = hub.get(kMaps);
   CHECK(refused.code == 403);
   CHECK(refused.header("X-Content-Type-Options") == "nosniff");
@@ -80,7 +79,7 @@ TEST_CASE("an insecure hub accepts requests without authentication") {
 
 TEST_CASE("impersonation: system:masters may impersonate everybody, kubelet-sim only nodes") {
   HubFixture hub;
-  CHECK(hub.get(kMaps, as("jane", {"devs"})).code == 200);
+  CHECK(hub.get("/api", as("jane", {"devs"})).code == 200);
   HeaderList groups_only;
   groups_only.emplace_back("Impersonate-Group", "devs");
   auto without_user = hub.get(kMaps, groups_only);
@@ -88,11 +87,11 @@ TEST_CASE("impersonation: system:masters may impersonate everybody, kubelet-sim 
   CHECK(without_user.json()["message"] == "requested [{Group  devs    }] without impersonating a user");
 
   hub.peer = HubFixture::make_peer("system:kubeloop:kubelet-sim", {});
-  CHECK(hub.get(kMaps, as("system:node:node-1", {"system:nodes"})).code == 200);
+  CHECK(hub.get("/api", as("system:node:node-1", {"system:nodes"})).code == 200);
   for (const auto& headers : {as("system:node:node-1", {}), as("system:node:node-1", {"system:masters"}),
                               as("system:node:node-1", {"system:nodes", "system:masters"}),
                               as("jane", {"system:nodes"}), as("system:node:", {"system:nodes"})}) {
-    CHECK(hub.get(kMaps, headers).code == 403);
+    CHECK(hub.get("/api", headers).code == 403);
   }
   hub.peer = HubFixture::make_peer("system:kube-scheduler", {});
   auto refused = hub.get(kMaps, as("jane", {}));
@@ -131,7 +130,7 @@ TEST_CASE("a request that takes too long is answered 504") {
 
 TEST_CASE("more than 400 concurrent reads are refused with 429 in plain text") {
   HubFixture hub;
-  hub.peer = HubFixture::make_peer("somebody", {});
+  hub.peer = HubFixture::make_peer("system:kube-controller-manager", {});
   constexpr std::size_t kReaders = 401;
   std::vector<std::optional<http::Response>> answers(kReaders);
   TaskGroup readers(hub.env);

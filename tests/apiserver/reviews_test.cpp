@@ -38,19 +38,6 @@ TEST_CASE("the sender of a request learns its name and groups") {
   CHECK(answer.json()["status"]["userInfo"]["groups"] == Json{"dev", "system:authenticated"});
 }
 
-TEST_CASE("every authenticated user may do everything, others nothing") {
-  HubFixture hub;
-  Json review;
-  review["spec"]["resourceAttributes"] = {{"verb", "delete"}, {"resource", "pods"}};
-  auto itself = hub.post("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review);
-  CHECK(itself.json()["status"] == Json{{"allowed", true}});
-  const std::string about_others = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
-  review["spec"]["user"] = "jane";
-  CHECK(hub.post(about_others, review).json()["status"]["allowed"] == false);
-  review["spec"]["groups"] = {"system:authenticated"};
-  CHECK(hub.post(about_others, review).json()["status"]["allowed"] == true);
-}
-
 TEST_CASE("a review can only be created") {
   HubFixture hub;
   CHECK(hub.get("/apis/authentication.k8s.io/v1/tokenreviews").code == 405);

@@ -41,6 +41,9 @@ class FragileTransport final : public http::Transport {
     if (is_dead && (!is_last || dies_before)) co_await never_.wait();
     auto response = co_await inner_.send(std::move(request));
     if (is_dead) co_await never_.wait();
+    if (response && response->code == 403 && response->text().contains("forbidden: User ")) {
+      FAIL_CHECK("a controller has exceeded its role: ", response->text());
+    }
     co_return response;
   }
 
@@ -68,6 +71,10 @@ struct HubWorld {
   apiserver::MemoryStore store;
   apiserver::Hub hub;
   http::DirectTransport direct;
+  http::DirectTransport as_manager{env.child("manager-transport"),
+                                   [this](http::Request request) { return hub.handle(std::move(request)); },
+                                   {.common_name = "system:kube-controller-manager"},
+                                   100us};
   client::ApiClient admin;
   TaskGroup tasks;
   Options options;
@@ -76,7 +83,7 @@ struct HubWorld {
   // One instance of the controller manager, with its connection to the hub.
   struct Life {
     Life(HubWorld& world, const std::string& name)
-        : transport(world.direct), manager(world.env.child(name), transport, world.options) {}
+        : transport(world.as_manager), manager(world.env.child(name), transport, world.options) {}
     FragileTransport transport;
     ControllerManager manager;
   };
@@ -94,6 +101,8 @@ struct HubWorld {
         admin(direct, admin_identity()),
         tasks(env) {
     options.allocates_node_cidrs = true;  // its nodes have no kubelets
+    options.uses_service_accounts = true;
+    options.creates_service_accounts = false;
     run(start_hub(&hub));
   }
 
@@ -109,7 +118,6 @@ struct HubWorld {
 
   static apiserver::HubOptions hub_options() {
     apiserver::HubOptions options;
-    options.is_insecure = true;
     options.store_name = "memory";
     return options;
   }

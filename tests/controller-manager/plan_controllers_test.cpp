@@ -14,7 +14,7 @@ const std::string kVolumePath = "/api/v1/persistentvolumes/", kInDefault = "/api
 // Objects are written in YAML, and the controllers get a second after each write.
 struct YamlWorld : HubWorld {
   YamlWorld() {
-    options.uses_service_accounts = true;
+    options.creates_service_accounts = true;
     start_manager();
     run_for(1s);
   }
@@ -197,7 +197,7 @@ TEST_CASE("a controller acts as its service account, and its queue has metrics")
   YamlWorld world;
   std::string user;
   world.life->transport.intercepts = [&](const http::Request& request) {
-    if (request.method == "PATCH") user = request.headers.get("Impersonate-User");
+    if (request.method == "PUT") user = request.headers.get("Impersonate-User");
     return std::nullopt;
   };
   world.volume("v", "hostPath: {path: /v}");

@@ -80,5 +80,17 @@ TEST_CASE("rollouts: too many replicas and too few ready pods are reported, unle
   }
 }
 
+TEST_CASE("within-rights: a component is refused by the authorizer, not by admission") {
+  CheckersWorld world;
+  auto refuse = [&](const char* actor, const std::string& why) {
+    const auto status = json{{"kind", "Status"}, {"message", "pods is forbidden: " + why}}.dump();
+    world.checkers.answered({actor, "POST", "/api/v1/pods", 403, status}, world.now);
+  };
+  refuse("controller-manager/job", "exceeded quota");
+  refuse("kubeloop", "User \"jane\" cannot");
+  refuse("scheduler", "User \"s\" cannot");
+  CHECK(world.found() == "within-rights: scheduler was refused: pods is forbidden: User \"s\" cannot\n");
+}
+
 }  // namespace
 }  // namespace kubeloop::simulator

@@ -17,6 +17,7 @@ function makeRun(data, place) {
   const latest = new Map();  // actor and object -> the line before
   for (const line of run.lines) {
     line.who = run.actors[line.actor] || 'apiserver';
+    line.rule = run.accesses[line.access];
     line.lane = run.lanes[run.places[line.actor]];
     line.key = line.about === undefined ? '' : run.keys[line.about];
     line.namespace = line.key ? partsOf(line.key, run).namespace : '';

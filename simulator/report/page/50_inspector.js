@@ -78,7 +78,7 @@ class Inspector {
       h('h3', {class: 'inspector-title'}, h('span', {class: 'who', 'data-family': line.lane.family}, line.who), ' ',
           h('b', {class: 'verb', 'data-verb': line.code ? 'refused' : line.action}, line.action), ' ',
           h('span', {class: 'object'}, line.object), line.rev ? h('span', {class: 'rev'}, ' → rev ' + line.rev) : null),
-      this.causes(line), this.effects(line), this.details(line), this.stages(line), this.changes(line),
+      this.causes(line), this.effects(line), this.details(line), this.access(line), this.stages(line), this.changes(line),
     ];
   }
 
@@ -114,6 +114,11 @@ class Inspector {
     if (!line.details || !line.details.length) return null;
     return h('section', null, h('h4', null, line.action === 'decides' ? 'How it decided' : 'In words'),
         h('ul', {class: 'details'}, line.details.map((detail) => h('li', null, withArrows(detail)))));
+  }
+
+  access(line) {
+    if (!line.rule) return null;
+    return h('section', null, h('h4', null, 'Who, and by which rule'), h('p', null, withArrows(line.rule)));
   }
 
   stages(line) {

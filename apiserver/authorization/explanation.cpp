@@ -1,0 +1,173 @@
+// The text of `kubeloop why`: every chain from a user through a binding and a role to a rule that allows something. If
+// there is none: the smallest rule that is missing, what comes close, and the commands that would add it. Pure.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/request_context.hpp"
+#include "apiserver/strategies/pods.hpp"
+
+namespace kubeloop::apiserver {
+namespace {
+
+constexpr std::size_t kMaxNearMisses = 10;
+constexpr int kMaxAggregationDepth = 5;  // roles may aggregate each other
+
+std::string shell_word(std::string_view word) {
+  auto is_plain = [](unsigned char c) { return std::isalnum(c) || std::string_view("-_.:/@").contains(c); };
+  if (std::ranges::all_of(word, is_plain)) return std::string(word);
+  std::string quoted = "'";
+  for (char c : word) quoted += c == '\'' ? "'\\''" : std::string(1, c);
+  return quoted + "'";
+}
+
+class AccessExplainer {
+ public:
+  AccessExplainer(const Access& access, const Json& objects) : access_(access), objects_(objects) {
+    for (auto list = objects.begin(); list != objects.end(); ++list) {
+      for (const Json& object : *list) policy_.put(list.key(), object.dump());
+    }
+  }
+
+  std::string chains() const {
+    std::string text;
+    for (const auto& grant : policy_.grants(*access_.user, access_.namespace_)) {
+      const PolicyRule* rule = grant.role ? grant.role->find(access_) : nullptr;
+      if (!rule) continue;
+      const auto& binding = *grant.binding;
+      const auto parts = binding.role_kind == "Role" ? "" : aggregated_from(binding.role_name, kMaxAggregationDepth);
+      text += fmt::format("  {}{}: {}\n    {}\n", chain_of(grant), parts, access_.text(), rule->text());
+    }
+    return text;
+  }
+
+  std::string near_misses() const {
+    std::vector<std::string> lines;
+    for (const auto& grant : policy_.grants(*access_.user, access_.namespace_)) {
+      if (!grant.role) {
+        lines.push_back(fmt::format("  {}: this role does not exist\n", chain_of(grant)));
+        continue;
+      }
+      for (const auto& rule : grant.role->all()) {
+        const auto lack = only_lack(rule);
+        if (!lack.empty()) lines.push_back(fmt::format("  {}: lacks {}\n    {}\n", chain_of(grant), lack, rule.text()));
+      }
+    }
+    std::string last;  // the list is sorted by namespace
+    for (const Json& binding : member(objects_, "rolebindings")) {
+      const auto& namespace_ = text_at(member(binding, "metadata"), "namespace");
+      if (std::exchange(last, namespace_) == namespace_ || access_.is_path) continue;
+      Access elsewhere = access_;
+      elsewhere.namespace_ = namespace_;
+      const auto there = policy_.decide(elsewhere);
+      if (!there.is_allowed) continue;
+      lines.push_back(fmt::format("  {}: applies only in the namespace {}\n", chain_of({there.binding, there.subject}),
+                                  namespace_));
+    }
+    lines.resize(std::min(lines.size(), kMaxNearMisses));
+    return lines.empty() ? "" : fmt::format("what comes close:\n{}", fmt::join(lines, ""));
+  }
+
+  std::string commands() const {
+    const auto account = service_account_of(access_.user->name);
+    const auto target = access_.text().substr(access_.verb.size() + 1);
+    std::string name;
+    for (unsigned char c :
+         fmt::format("{} {} {}", account ? account->name : access_.user->name, access_.text(), access_.name)) {
+      if (std::isalnum(c) || !(name.empty() || name.ends_with('-'))) name += std::isalnum(c) ? c : '-';
+    }
+    if (name.ends_with('-')) name.pop_back();
+    const bool is_local = !access_.namespace_.empty();
+    auto what = (access_.is_path ? "--non-resource-url=" : "--resource=") + shell_word(target);
+    if (!access_.name.empty()) what += " --resource-name=" + shell_word(access_.name);
+    const auto who = account ? "--serviceaccount=" + shell_word(account->namespace_ + ":" + account->name)
+                             : "--user=" + shell_word(access_.user->name);
+    return fmt::format(
+        "to allow it:\n  kubectl create {0} {1}{2} --verb={3} {4}\n  kubectl create {0}binding {1}{2} --{0}={1} {5}\n",
+        is_local ? "role" : "clusterrole", name, is_local ? " -n " + shell_word(access_.namespace_) : "",
+        shell_word(access_.verb), what, who);
+  }
+
+ private:
+  static std::string chain_of(const Policy::Grant& grant) {
+    const auto& [kind, name, namespace_] = *grant.subject;
+    return fmt::format("{} {}{}{} -> {}", kind, namespace_, namespace_.empty() ? "" : "/", name,
+                       grant.binding->chain());
+  }
+
+  // The rest of the chain if the ClusterRole has the rule from another one.
+  std::string aggregated_from(const std::string& name, int depth) const {
+    const Json& roles = member(objects_, "clusterroles");
+    auto name_of = [](const Json& role) { return text_at(member(role, "metadata"), "name"); };
+    const auto whole = std::ranges::find(roles, name, name_of);
+    if (whole == roles.end() || depth == 0) return "";
+    for (const Json& given : member(member(*whole, "aggregationRule"), "clusterRoleSelectors")) {
+      const auto selector = read_selector(given);
+      for (const Json& part : roles) {
+        const auto labels =
+            api::view_of<std::map<std::string, std::string>>(member(member(part, "metadata"), "labels"));
+        const RoleRules* rules = policy_.role("", name_of(part));
+        if (name_of(part) == name || !selector || !selector->matches(labels) || !rules || !rules->find(access_))
+          continue;
+        return " -> ClusterRole " + name_of(part) + aggregated_from(name_of(part), depth - 1);
+      }
+    }
+    return "";
+  }
+
+  // What the rule lacks, if that is one thing only.
+  std::string only_lack(const PolicyRule& rule) const {
+    auto allows_with = [&](auto field, std::vector<std::string> words) {
+      PolicyRule wider = rule;
+      wider.*field = std::move(words);
+      return wider.allows(access_);
+    };
+    if (allows_with(&PolicyRule::verbs, {"*"})) return fmt::format("the verb {}", access_.verb);
+    if (allows_with(&PolicyRule::apiGroups, {"*"})) return fmt::format("the API group \"{}\"", access_.group);
+    if (allows_with(&PolicyRule::resourceNames, {})) {
+      return access_.name.empty() ? "all other names" : fmt::format("the name {}", access_.name);
+    }
+    Access whole = access_;
+    whole.subresource = "";
+    return rule.allows(whole) ? "the subresource " + access_.rule_resource() : "";
+  }
+
+  const Access& access_;
+  const Json& objects_;
+  Policy policy_;
+};
+
+}  // namespace
+
+std::string explain_access(const Access& access, const Json& status, const Json& objects) {
+  const bool is_allowed = member(status, "allowed") == true;
+  auto text = fmt::format("{}: {} may {}{}", is_allowed ? "yes" : "no", access.user->name, is_allowed ? "" : "not ",
+                          access.text());
+  if (!access.name.empty()) text += fmt::format(" \"{}\"", access.name);
+  if (!access.is_path) {
+    text +=
+        access.namespace_.empty() ? " at the cluster scope" : fmt::format(" in the namespace {}", access.namespace_);
+  }
+  text += '\n';
+  if (access.user->is_in("system:masters"))
+    return text + "  Group system:masters may do everything, even without a role\n";
+  for (const char* field : {"reason", "evaluationError"}) {
+    const auto& words = text_at(status, field);
+    if (!words.empty() && !words.starts_with("RBAC: ")) text += "  " + words + "\n";
+  }
+  const AccessExplainer explainer(access, objects);
+  const auto chains = explainer.chains();
+  if (is_allowed && !chains.empty()) return text + chains;
+  if (is_allowed && node_of(*access.user))
+    return text + "  the Node authorizer allows it; NodeRestriction can still refuse a write\n";
+  if (is_allowed || !chains.empty() || member(status, "denied") == true) {
+    return text + "  no role decides this, but another authorizer of --authorization-mode\n";
+  }
+  return text +
+         fmt::format("the smallest rule that is missing:\n  {}\n",
+                     smallest_rule(access, {std::string(access.verb)}).text()) +
+         explainer.near_misses() + explainer.commands();
+}
+
+}  // namespace kubeloop::apiserver

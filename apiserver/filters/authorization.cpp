@@ -1,0 +1,48 @@
+// The filter that refuses what the user may not do. It makes a question of the request, and keeps the answer for the
+// audit log and the story. The decision is made in apiserver/authorization/.
+#include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/filters.hpp"
+#include "apiserver/responses.hpp"
+#include "libs/api/selectors/field_selector.hpp"
+
+namespace kubeloop::apiserver {
+namespace {
+
+// A list or watch that selects one name counts as a request for that name. `selected_name` keeps its text.
+Access access_with_selector(const RequestContext& ctx, std::string& selected_name) {
+  Access access = access_of(ctx);
+  const bool is_list = access.verb == "list" || access.verb == "watch";
+  if (!access.name.empty() || (!is_list && access.verb != "deletecollection")) return access;
+  access.field_selector = ctx.url.get("fieldSelector");
+  if (!is_list || !access.field_selector.contains("metadata.name")) return access;
+  const auto selector = api::parse_field_selector(access.field_selector);
+  if (selector) access.name = selected_name = selector->required_value("metadata.name").value_or("");
+  return access;
+}
+
+awaitable<filters::Refusal> authorize_later(Authorizer& authorizer, RequestContext& ctx) {
+  std::string name;
+  const Access access = access_with_selector(ctx, name);
+  Decision decision = co_await authorizer.decide(access);
+  co_return enforce(std::move(decision), access, ctx);
+}
+
+}  // namespace
+
+filters::Refusal enforce(Decision decision, const Access& access, RequestContext& ctx) {
+  ctx.rule = decision.rule(access);
+  ctx.decision = std::make_shared<const Decision>(std::move(decision));
+  if (ctx.decision->is_allowed) return std::nullopt;
+  auto response = status_response(ctx, ctx.decision->refusal(access));
+  response.headers.set("X-Content-Type-Options", "nosniff");
+  return response;
+}
+
+filters::Verdict filters::authorize(ServingState& serving, RequestContext& ctx) {
+  std::string name;
+  const Access access = access_with_selector(ctx, name);
+  if (auto decision = serving.authorizer->decide_now(access)) return enforce(std::move(*decision), access, ctx);
+  return authorize_later(*serving.authorizer, ctx);
+}
+
+}  // namespace kubeloop::apiserver
