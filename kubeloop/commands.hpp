@@ -133,6 +133,16 @@ struct ReachCommand {
 // Returns 4 when the pod does not reach the target.
 int run_reach(const ReachCommand& command);
 
+struct WhyCommand {
+  std::string name = default_cluster();
+  std::string user, verb, target, subresource;
+  std::vector<std::string> groups;
+  std::string namespace_ = "default";
+  bool is_cluster_wide = false;
+};
+// Returns 4 when the user may not do it.
+int run_why(const WhyCommand& command);
+
 // `explain`, or with a file `capacity`.
 struct ExplainCommand {
   std::string name = default_cluster();

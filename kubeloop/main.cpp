@@ -28,6 +28,7 @@ int main(int argc, char** argv) {
   if (line.has_command("sched diff")) return run_sched_diff(commands.sched);
   if (line.has_command("check")) return run_check(commands.check);
   if (line.has_command("reach")) return run_reach(commands.reach);
+  if (line.has_command("why")) return run_why(commands.why);
   if (line.has_command("explain") || line.has_command("capacity")) return run_explain(commands.explain);
   if (line.has_command("ssh")) return run_ssh(commands.ssh);
   if (line.has_command("lint")) return run_lint(commands.lint);

@@ -201,6 +201,18 @@ void define_reach(CommandLine& line, ReachCommand& reach) {
   command.add("-o,--output", reach.output, "text or json").one_of({"text", "json"}).shows_default();
 }
 
+void define_why(CommandLine& line, WhyCommand& why) {
+  auto command = line.add_command("why", "say which roles allow a user something, or what is missing (exit code 4)");
+  command.add("USER", why.user, "a name such as jane or system:serviceaccount:NAMESPACE:NAME").required();
+  command.add("VERB", why.verb, "get, list, create, delete, ...").required();
+  command.add("TARGET", why.target, "RESOURCE[.GROUP][/NAME], or a path such as /metrics").required();
+  command.add("-n,--namespace", why.namespace_, "namespace of the resource").shows_default();
+  command.add("-A,--all-namespaces", why.is_cluster_wide, "in all namespaces");
+  command.add("--group,--as-group", why.groups, "a group in the user's certificate or token").repeatable();
+  command.add("--subresource", why.subresource, "log, exec, scale, ...");
+  command.add("--name", why.name, "name of the cluster").shows_default();
+}
+
 void define_explain(CommandLine& line, ExplainCommand& command) {
   auto& question = command.question;
   auto explain = line.add_command("explain", "say why a pod is on its node, or why it is Pending");
@@ -264,6 +276,7 @@ void define_commands(CommandLine& line, Commands& commands) {
   define_check(line, commands.check);
   define_flow(line, commands.flow);
   define_reach(line, commands.reach);
+  define_why(line, commands.why);
   define_explain(line, commands.explain);
   define_ssh(line, commands.ssh);
   define_logs(line, commands.logs);

@@ -23,6 +23,7 @@ struct Commands {
   CheckCommand check;
   FlowCommand flow;
   ReachCommand reach;
+  WhyCommand why;
   ExplainCommand explain;
   SshCommand ssh;
   LogsCommand logs;

@@ -17,7 +17,7 @@ using Words = std::vector<std::string>;
 
 TEST_CASE("the first word is a command") {
   CHECK(at({""}).words == Words{"capacity", "check", "completion", "down", "exam", "explain", "flow", "import", "lab",
-                                "lint", "logs", "reach", "repair", "run", "sched", "ssh", "status", "up"});
+                                "lint", "logs", "reach", "repair", "run", "sched", "ssh", "status", "up", "why"});
   CHECK(at({"st"}).words == Words{"status"});
   CHECK(at({"--v"}).words == Words{"--version"});
   CHECK(at({}).words.size() == 18);
