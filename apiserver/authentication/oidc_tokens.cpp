@@ -125,6 +125,8 @@ class OidcTokens final : public TokenAuthenticator {
     next_fetch_ = env_.clock.now() + kPause;
     ++last_begun_;
     auto error = co_await with_deadline(env_, kFetchLimit, fetch_keys());
+    // Throws if the request was cancelled. A client's short timeout must not count as a failure of the provider.
+    co_await yield(env_);
     fetch_error_ = error.value_or("the provider did not answer in time");
     fetched_at_ = env_.clock.now();
     last_finished_ = last_begun_;

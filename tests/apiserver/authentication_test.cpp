@@ -21,17 +21,25 @@ struct GuardedHub : HubFixture {
     stop();
     start();
   }
+  struct Line final : http::Transport {
+    explicit Line(GuardedHub& w) : world(w) {}
+    awaitable<Result<http::Response>> send(http::Request) override {
+      ++world.calls;
+      try {
+        co_await sleep_for(world.env, 100ms);
+      } catch (const boost::system::system_error&) {
+        co_return failure(503, "", "cancelled");  // as HttpTransport does
+      }
+      co_return http::Response(world.code, "application/json", world.answer.dump());
+    }
+    GuardedHub& world;
+  };
   std::shared_ptr<OutsideServer> outside() {
-    return std::make_shared<OutsideServer>(env.child("outside"), [this](http::Request) { return respond(); });
-  }
-  awaitable<http::Response> respond() {
-    ++calls;
-    co_await sleep_for(env, 100ms);
-    co_return http::Response(code, "application/json", answer.dump());
+    return std::make_shared<OutsideServer>(env.child("outside"), std::make_unique<Line>(*this), "/", "");
   }
   // Sends the token `count` times at once. Returns how many requests were served.
-  int served(const std::string& token, std::size_t count = 1) {
-    auto request = make_request("GET", "/version", "", {{"Authorization", "Bearer " + token}});
+  int served(const std::string& token, std::size_t count = 1, const std::string& query = "") {
+    auto request = make_request("GET", "/version" + query, "", {{"Authorization", "Bearer " + token}});
     request.peer = {};
     std::vector<std::optional<http::Response>> responses(count);
     TaskGroup tasks(env);
@@ -168,6 +176,7 @@ TEST_CASE("the keys of an OpenID provider are fetched seldom, outlast its failur
   hub.code = 200;
   hub.answer["keys"] = Json::array();
   hub.run_for(11min);
+  CHECK(hub.served(token, 1, "?timeout=1ms") == 0);
   CHECK(hub.served(token) == 0);
 }
 
