@@ -147,6 +147,14 @@ Result<std::optional<http::ServerTls>> read_tls(const ServerProgramOptions& opti
   return std::optional<http::ServerTls>(std::move(tls));
 }
 
+// Anonymous requests for all paths, together with AlwaysAllow, would let everybody do everything.
+void restrict_anonymous(const ServerProgramOptions& options, AnonymousOptions& anonymous, const Log& log) {
+  if (options.hub.is_insecure || !options.authorization.options.has(AuthorizationMode::kAlwaysAllow)) return;
+  if (!anonymous.is_enabled || !anonymous.paths.empty()) return;
+  anonymous.is_enabled = false;
+  log.warning("anonymous requests are turned off, because the authorization mode is AlwaysAllow");
+}
+
 Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& env,
                                           const ServerProgramOptions& options) {
   if (options.store == "memory") return std::unique_ptr<Store>(std::make_unique<MemoryStore>(env));
@@ -282,6 +290,7 @@ int run_server(const ServerProgramOptions& options) {
   auto authentication = read_authentication_flags(options.authentication,
                                                   options.store == "sqlite" ? options.data_dir : "", context, env);
   if (!authentication) return fail(options, log, authentication.error());
+  restrict_anonymous(options, (*authentication)->anonymous, log);
   int exit_code = 0;
   {
     WorkerThread worker(context.get_executor());

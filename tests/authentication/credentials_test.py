@@ -116,6 +116,10 @@ class Credentials(unittest.TestCase):
         self.assertEqual(hub.ask(WHO_AM_I, {"padding": "x" * 100_000}, "webhook-ada")[0], 201)
         self.assertEqual([hub.name("webhook-ada"), hub.name("other-ada"), hub.ask("/livez")[0]], ["ada", 401, 401])
 
+    def test_always_allow_is_not_for_anonymous_requests(self):
+        hub = Hub("--authorization-mode=AlwaysAllow")
+        self.assertEqual([hub.ask(DEFAULT + "pods", token=token)[0] for token in ("guest", None)], [200, 401])
+
     def test_tls_versions_and_cipher_suites(self):
         hub = Hub("--tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256 --anonymous-auth")
         old = connect(hub.port, "ca", newest=ssl.TLSVersion.TLSv1_2)
