@@ -200,7 +200,7 @@ class Transcoder {
       case Scalar::kDuration:
         return read_duration(wire.bytes, out);
       case Scalar::kRaw:
-        return read_raw(wire.bytes, out);
+        return field.alias.ends_with(".ExtraValue") ? read_strings(wire.bytes, out) : read_raw(wire.bytes, out);
       default:
         return false;
     }
@@ -261,6 +261,18 @@ class Transcoder {
       if (part->number == 1) nanos = static_cast<std::int64_t>(part->value);
     }
     out = JsonNode::make_string(go_duration(nanos));
+    return !reader.failed();
+  }
+
+  // {1: a string, repeated}
+  bool read_strings(std::string_view message, JsonNode& out) {
+    out = JsonNode::make_list();
+    WireReader reader(message);
+    while (auto part = reader.next()) {
+      if (part->number != 1) continue;
+      if (part->wire_type != 2 || !is_utf8(part->bytes) || !count()) return false;
+      out.children.push_back(JsonNode::make_string(std::string(part->bytes)));
+    }
     return !reader.failed();
   }
 
