@@ -5,6 +5,7 @@
 #include <exception>
 
 #include "apiserver/answer_format.hpp"
+#include "apiserver/audit/auditor.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/base/cancellable.hpp"
 
@@ -23,6 +24,7 @@ constexpr Filter kFilters[] = {
     {"", filters::check_serving},               //
     {"", filters::set_deadline},                //
     {"authentication", filters::authenticate},  //
+    {"", filters::audit},                       //
     {"impersonation", filters::impersonate},    //
     {"", filters::limit_concurrency},           //
     {"authorization", filters::authorize},
@@ -75,6 +77,7 @@ http::Response panic_response(HubState& hub, const RequestContext& ctx, std::exc
     hub.env.log.error("{} {}: {}", ctx.request.method, ctx.request.target, e.what());
   }
   ++hub.metrics.panics;
+  audit_panic(ctx);
   return text_response(500, "This request caused apiserver to panic. Look in the logs for details.\n");
 }
 
@@ -104,12 +107,13 @@ void add_headers(const RequestContext& ctx, http::Response& response) {
   add_warnings(ctx, response);
 }
 
-// Decrements the counter of concurrent requests, however the request ends.
+// Decrements the counter of concurrent requests and completes the audit log, however the request ends.
 struct InFlight {
   RequestPtr ctx;
   explicit InFlight(RequestPtr c) : ctx(std::move(c)) {}
   ~InFlight() {
     if (ctx->in_flight) --*ctx->in_flight;
+    audit_if_cancelled(*ctx);
   }
 };
 
@@ -139,7 +143,9 @@ std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Reque
   std::size_t next = 0;
   auto refusal = run_filters(hub, ctx, next).refusal;
   if (!refusal) return refusal;
+  audit_answer(hub->options.auditor, *ctx, *refusal);
   refusal = in_wanted_format_now(*ctx, std::move(*refusal));
+  audit_delivery(ctx, *refusal);
   finish(*hub, *ctx, *refusal);
   return refusal;
 }
@@ -169,7 +175,9 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
     }
     if (error) response = panic_response(*hub, *ctx, error);
   }
+  audit_answer(hub->options.auditor, *ctx, response);
   if (wants_other_format(*ctx)) response = co_await in_wanted_format(hub, ctx, std::move(response));
+  audit_delivery(ctx, response);
   finish(*hub, *ctx, response);
   co_return response;
 }

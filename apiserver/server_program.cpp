@@ -94,6 +94,8 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
       .shows_default();
   line.add("--feature-gates", options.feature_gates, "MaxUnavailableStatefulSet=true|false (false)")
       .checked(check_gates);
+  line.add("--encryption-provider-config", options.encryption_file, "an EncryptionConfiguration for the sqlite store");
+  options.audit.add_to(line);
   line.add("--log-file", options.log_file, "instead of stderr");
   line.add("--longest-turn", options.longest_turn,
            "for tests: log a warning when a request holds the event loop for more CPU time than this");
@@ -160,6 +162,13 @@ Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& 
   if (options.store == "memory") return std::unique_ptr<Store>(std::make_unique<MemoryStore>(env));
   SqliteStoreOptions sqlite;
   sqlite.directory = options.data_dir;
+  if (!options.encryption_file.empty()) {
+    const auto text = read_text_file(options.encryption_file);
+    if (!text) return std::unexpected(text.error());
+    auto encryption = parse_encryption_configuration(*text, options.encryption_file);
+    if (!encryption) return std::unexpected(encryption.error());
+    sqlite.encryption = std::move(*encryption);
+  }
   auto store = SqliteStore::open(context.get_executor(), sqlite);
   if (!store) return std::unexpected(store.error());
   return std::unique_ptr<Store>(std::move(*store));
@@ -168,10 +177,15 @@ Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& 
 // The state that the program's coroutines share. Owned by run_server(), and outlives them.
 struct Program {
   Program(Env e, Store& store, HubOptions options)
-      : env(std::move(e)), tasks(env), hub(env.child("hub"), store, std::move(options)) {}
+      : env(std::move(e)), tasks(env), auditor(options.auditor), hub(env.child("hub"), store, std::move(options)) {}
+  // Requests that did not stop in time keep the auditor alive, but its backends must not outlive the clock.
+  ~Program() {
+    if (auditor) auditor->backends.clear();
+  }
 
   Env env;
   TaskGroup tasks;
+  std::shared_ptr<Auditor> auditor;  // may be null
   Hub hub;
   std::unique_ptr<http::HttpServer> server;
   Signal end;
@@ -208,6 +222,7 @@ awaitable<bool> stop_all(Program* program) {
   // Ends the watches first; their connections would not close otherwise.
   co_await program->hub.stop();
   co_await program->server->stop();
+  if (program->auditor) co_await program->auditor->stop();
   co_return true;
 }
 
@@ -277,6 +292,7 @@ void run_loop(asio::io_context& context, Duration limit, const Log& log) {
 int run_server(const ServerProgramOptions& options) {
   // A file that may not grow (RLIMIT_FSIZE) is an error of the store, like a full disk, and does not end the process.
   std::signal(SIGXFSZ, SIG_IGN);
+  std::signal(SIGPIPE, SIG_IGN);  // nor does a reader of the audit log who has gone
   asio::io_context context(1);
   RealClock clock(context);
   NoFaults faults;
@@ -302,6 +318,9 @@ int run_server(const ServerProgramOptions& options) {
     hub_options.authorization = std::move(*authorization);
     NodeConnections nodes(context, env.child("nodes"), options.kubelet_key_file);
     hub_options.nodes = &nodes;
+    auto auditor = options.audit.open(context, env.child("audit"));
+    if (!auditor) return fail(options, log, auditor.error());
+    hub_options.auditor = std::move(*auditor);
     Program program(env.child("server"), **store, std::move(hub_options));
     if (!options.feature_gates.empty()) program.hub.set_schema(schema_with_gates(options.feature_gates).value());
     auto listening = listen(context, program, options);

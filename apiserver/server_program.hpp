@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "apiserver/audit/flags.hpp"
 #include "apiserver/authentication/flags.hpp"
 #include "apiserver/authorization/flags.hpp"
 #include "apiserver/hub.hpp"
@@ -20,6 +21,8 @@ struct ServerProgramOptions {
   std::string data_dir;
   AuthorizationFlags authorization;
   std::string kubelet_key_file;  // see NodeConnections
+  std::string encryption_file;
+  AuditFlags audit;
   std::string feature_gates;
   std::string tls_cert_file, tls_private_key_file;  // PEM
   std::string tls_min_version = "VersionTLS12", tls_cipher_suites;

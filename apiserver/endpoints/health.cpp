@@ -7,6 +7,7 @@
 #include <array>
 #include <set>
 
+#include "apiserver/audit/auditor.hpp"
 #include "apiserver/background.hpp"
 #include "apiserver/responses.hpp"
 
@@ -114,7 +115,8 @@ http::Response serve_metrics(HubState& hub) {
   gauges.watchers = hub.watches.subscriptions();
   gauges.reads_in_flight = hub.serving.reads_in_flight;
   gauges.writes_in_flight = hub.serving.writes_in_flight;
-  return http::Response(200, "text/plain; version=0.0.4; charset=utf-8", hub.metrics.text(gauges));
+  const std::string audit = hub.options.auditor ? hub.options.auditor->metrics() : "";
+  return http::Response(200, "text/plain; version=0.0.4; charset=utf-8", hub.metrics.text(gauges) + audit);
 }
 
 }  // namespace kubeloop::apiserver

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "apiserver/audit/auditor.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/managers.hpp"
@@ -85,6 +86,7 @@ Result<Json> read_configuration(RequestContext& ctx, const api::KindInfo& kind, 
   auto parsed = parse_configuration(ctx);
   if (!parsed) return parsed;
   const Json& configuration = *parsed;
+  if (ctx.audited) ctx.audited->note_patch(configuration);
   if (text_at(configuration, "apiVersion") != kind.api_version() || text_at(configuration, "kind") != kind.kind) {
     return failure(api::bad_request("invalid object type: " + shown_kind(configuration)));
   }

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "apiserver/audit/auditor.hpp"
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -173,6 +174,7 @@ Result<Json> decode_body(RequestContext& ctx, const api::Schema& schema, const a
   if (!decoded) return std::unexpected(decoded.error());
   if (auto ok = apply_field_validation(ctx, kind, decoded->warnings); !ok) return std::unexpected(ok.error());
   api::apply_defaults(*kind.type, decoded->object);
+  if (ctx.audited) ctx.audited->note_object(decoded->object);
   return std::move(decoded->object);
 }
 
@@ -248,6 +250,7 @@ Result<DeleteOptions> read_delete_options(RequestContext& ctx, const api::Schema
     if (!type) return std::unexpected(type.error());
     auto decoded = decode(ctx, *type, schema, *kind);
     if (!decoded) return failure(unreadable_options(decoded.error()));
+    if (ctx.audited) ctx.audited->note_object(decoded->object);
     options = delete_options_of(decoded->object);
   }
   return options;

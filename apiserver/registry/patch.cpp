@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "apiserver/audit/auditor.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/commit.hpp"
@@ -178,6 +179,7 @@ Result<Patch> decode_patch(const RequestContext& ctx) {
   auto body = api::parse_json(ctx.request.body, &out.duplicates);
   if (!body) return failure(unreadable_patch(out.kind, body.error().message));
   if (auto why = shape_error(out.kind, *body); !why.empty()) return failure(unreadable_patch(out.kind, why));
+  if (ctx.audited) ctx.audited->note_patch(*body);
   out.body = std::move(*body);
   return out;
 }

@@ -202,9 +202,10 @@ awaitable<std::optional<Result<StoredObjectPtr>>> commit_attempt(HubPtr hub, Req
   object["metadata"]["resourceVersion"] = old["metadata"]["resourceVersion"];
   bool is_removal = completes_deletion(object);
   const std::size_t size = update_size(*ctx, *current);
+  const bool is_stale = hub->store.is_stale(current->revision);
   auto make_write = [&]() -> std::optional<Write> {
     const bool is_same = object == old || (call->is_apply && api::is_same_but_times(old, object));
-    if (!is_removal && is_same) return std::nullopt;
+    if (!is_removal && !is_stale && is_same) return std::nullopt;
     return make_put(*hub, call->endpoint, current->key, current, std::move(object), size);
   };
   auto changed = co_await run_aside(hub->options.worker, size, make_write);

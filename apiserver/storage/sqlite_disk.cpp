@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "apiserver/storage/encryption.hpp"
 #include "apiserver/storage/sqlite_format.hpp"
 
 namespace kubeloop::apiserver {
@@ -32,6 +33,7 @@ Result<std::unique_ptr<SqliteDisk>> SqliteDisk::open(const std::string& director
   expected.synchronous = options.synchronous;
   expected.head = disk->head_->read();
   auto ready = prepare_format(*disk->file_, expected);
+  if (ready && options.erases_removed_rows) ready = disk->file_->run("PRAGMA secure_delete=ON");
   if (ready) ready = disk->prepare();
   if (ready) ready = disk->load(expected.head, contents);
   if (!ready) return failure(std::move(ready.error()));
@@ -82,7 +84,7 @@ Result<void> SqliteDisk::load(Revision head, DiskContents& contents) {
     if (!value) return damaged(value.error());
     *meta.value = revision_of(*value);
   }
-  auto scan = file_->prepare("SELECT revision, key, kind, create_revision, keys FROM log ORDER BY revision");
+  auto scan = file_->prepare("SELECT revision, key, kind, create_revision, keys, value FROM log ORDER BY revision");
   if (!scan) return damaged(scan.error());
   std::unordered_map<std::string, KeyState> keys;
   Revision newest = 0;
@@ -95,6 +97,7 @@ Result<void> SqliteDisk::load(Revision head, DiskContents& contents) {
     if (newest > compacted_ && newest != next++) {
       return failure(corrupt_file(*file_, fmt::format("revision {} is missing", next - 1)));
     }
+    has_encrypted_rows_ |= scan->bytes(5).starts_with(kEncryptedPrefix);
     std::string key(scan->bytes(1));
     if (static_cast<Change::Kind>(scan->number(2)) == Change::Kind::kDelete) {
       keys.erase(key);

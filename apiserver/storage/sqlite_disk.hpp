@@ -11,7 +11,8 @@
 namespace kubeloop::apiserver {
 
 struct SqliteDiskOptions {
-  int checkpoint_pages = 250;  // the size at which the write-ahead log is moved into the database
+  int checkpoint_pages = 250;        // the size at which the write-ahead log is moved into the database
+  bool erases_removed_rows = false;  // overwrites them with zeros, whatever the default of this SQLite is
   // For tests only.
   std::string vfs;
   std::string synchronous = "FULL";
@@ -33,6 +34,9 @@ class SqliteDisk final : public Disk {
   Result<Base> read_base() override;
   Result<bool> compact_step(Revision target, std::size_t rows) override;
 
+  // As found when it was opened.
+  bool has_encrypted_rows() const { return has_encrypted_rows_; }
+
  private:
   SqliteDisk() = default;
 
@@ -47,6 +51,7 @@ class SqliteDisk final : public Disk {
   std::unique_ptr<SqliteFile> file_;  // destroyed after the statements, which belong to it
   SqliteStatement insert_, read_, read_after_, read_range_, scan_, remove_, set_meta_;
   int checkpoint_pages_ = 0;
+  bool has_encrypted_rows_ = false;
   std::unique_ptr<SqliteHead> head_;
   std::uint64_t keys_ = 0;  // how many exist
   Revision compacted_ = 0;

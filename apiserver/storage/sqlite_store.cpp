@@ -24,6 +24,34 @@ std::string read_pid(int fd) {
   return pid.empty() ? "another process" : "process " + pid;
 }
 
+// Superseded rows may be plain text, or need a key that is gone. This removes them all, and closes the database, which
+// also removes its write-ahead log.
+Result<void> erase_history(std::unique_ptr<SqliteDisk> disk, Revision current) {
+  constexpr std::size_t kRowsPerStep = 10'000;
+  for (;;) {
+    const auto has_more = disk->compact_step(current, kRowsPerStep);
+    if (!has_more) return failure(has_more.error());
+    if (!*has_more) return {};
+  }
+}
+
+Result<std::unique_ptr<Disk>> open_disk(SqliteStoreOptions options, DiskContents& contents, std::set<Revision>& stale) {
+  const bool encrypts = !options.encryption.entries.empty();
+  options.disk.erases_removed_rows = encrypts;
+  auto disk = SqliteDisk::open(options.directory, options.disk, contents);
+  if (!disk) return failure(disk.error());
+  if (!encrypts && !(*disk)->has_encrypted_rows()) return std::move(*disk);
+  auto rows = find_stale_rows(**disk, contents, options.encryption);
+  if (!rows) return failure(rows.error());
+  stale = std::move(rows->current);
+  if (rows->has_superseded) {
+    if (auto erased = erase_history(std::move(*disk), contents.current); !erased) return failure(erased.error());
+    disk = SqliteDisk::open(options.directory, options.disk, contents);
+    if (!disk) return failure(disk.error());
+  }
+  return make_encrypted_disk(std::move(*disk), std::move(options.encryption));
+}
+
 }  // namespace
 
 Result<DirectoryLock> DirectoryLock::take(const std::string& directory) {
@@ -66,10 +94,13 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(asio::any_io_executor exe
   auto lock = DirectoryLock::take(options.directory);
   if (!lock) return failure(std::move(lock.error()));
   DiskContents contents;
-  auto disk = SqliteDisk::open(options.directory, options.disk, contents);
+  std::set<Revision> stale;
+  auto disk = open_disk(options, contents, stale);
   if (!disk) return failure(std::move(disk.error()));
-  return std::unique_ptr<SqliteStore>(
+  std::unique_ptr<SqliteStore> store(
       new SqliteStore(std::move(*lock), std::move(executor), std::move(*disk), contents, options.limits));
+  store->stale_ = std::move(stale);
+  return store;
 }
 
 }  // namespace kubeloop::apiserver

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "apiserver/storage/encryption.hpp"
 #include "apiserver/storage/log_store.hpp"
 #include "apiserver/storage/sqlite_disk.hpp"
 #include "libs/base/result.hpp"
@@ -35,6 +36,7 @@ struct SqliteStoreOptions {
   std::string directory;
   LogStoreLimits limits;
   SqliteDiskOptions disk;
+  EncryptionConfiguration encryption;
 };
 
 // The lock is the first base class, so it is released last: after the disk thread has ended and closed the file.
@@ -42,12 +44,16 @@ class SqliteStore final : private DirectoryLock, public LogStore {
  public:
   // Blocks while it opens the file, so call it at program start. Afterwards the store works on `executor`, which must
   // run on a single thread. Errors are one line for the user: reason AddressInUse when another process has the
-  // directory; otherwise the file is damaged, of a newer format, of another program, or cannot be opened.
+  // directory; otherwise the file is damaged, of a newer format, of another program, cannot be opened, or needs a key.
   static Result<std::unique_ptr<SqliteStore>> open(asio::any_io_executor executor, const SqliteStoreOptions& options);
+
+  bool is_stale(Revision revision) const override { return stale_.contains(revision); }
 
  private:
   SqliteStore(DirectoryLock lock, asio::any_io_executor executor, std::unique_ptr<Disk> disk,
               const DiskContents& contents, LogStoreLimits limits);
+
+  std::set<Revision> stale_;
 };
 
 }  // namespace kubeloop::apiserver
