@@ -28,6 +28,7 @@ struct UpCommand {
   bool serves = false;           // node ports and Ingresses answer on 127.0.0.1
   int ingress_port = 0;          // 0: a free one
   std::string scheduler_config;  // a file
+  std::vector<std::string> apiserver_flags;
 };
 int run_up(const UpCommand& command);
 

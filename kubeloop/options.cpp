@@ -66,6 +66,11 @@ void define_up(CommandLine& line, UpCommand& up) {
       .add("--scheduler-config", up.scheduler_config,
            "a KubeSchedulerConfiguration; a running scheduler restarts with it")
       .named("FILE");
+  command
+      .add("--apiserver-flag", up.apiserver_flags,
+           "a flag of `apiserver --help`; a running API server restarts with it; NAME= removes it")
+      .named("NAME=VALUE")
+      .repeatable();
   command.add("--insecure", up.is_insecure, "plain HTTP without authentication");
   command.add("--serve", up.serves, "let node ports and Ingresses answer on 127.0.0.1");
   command.add("--ingress-port", up.ingress_port, "like --serve, with Ingresses at this port instead of a free one")

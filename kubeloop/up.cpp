@@ -49,6 +49,7 @@ Result<UpOptions> describe_cluster(const UpCommand& command) {
     if (!scenario) return failure(scenario.error());
     options = up_options_of(*scenario);
   }
+  options.apiserver_flags = command.apiserver_flags;
   for (const auto& name : command.without) options.components[name].is_off = true;
   if (!command.scheduler_config.empty()) {
     auto config = load_scheduler_config(command.scheduler_config);

@@ -28,103 +28,14 @@ constexpr int kInUseCode = 7;  // the exit code of a daemon whose port or data i
 constexpr int kRounds = 3;     // how often `up` starts what has ended in the meantime
 // The reason of an error when it may help to start the daemon again.
 constexpr const char* kEnded = "Ended";
-constexpr const char* kSchedulerFile = "scheduler-config.yaml";
 
 std::string last_line(const std::string& path) {
   auto text = read_file(path);
   if (!text) return "";
+  constexpr std::string_view kAfterWrongFlag = "Run with --help for more information.\n";
+  if (text->ends_with(kAfterWrongFlag)) text->resize(text->size() - kAfterWrongFlag.size());
   while (!text->empty() && text->back() == '\n') text->pop_back();
   return text->substr(text->rfind('\n') == std::string::npos ? 0 : text->rfind('\n') + 1);
-}
-
-std::string timing_of(const UpOptions& options, const std::string& name) {
-  for (const auto& timing : options.timings) {
-    if (timing.name == name) return format_duration(timing.value);
-  }
-  return "";
-}
-
-// A flag that the scenario sets takes precedence over a shortened timing.
-bool has_flag(const ClusterRecord& record, const std::string& name) {
-  for (const auto& [component, flags] : record.flags) {
-    for (const auto& flag : flags) {
-      if (flag.starts_with("--" + name + "=")) return true;
-    }
-  }
-  return false;
-}
-
-void add_flags(std::vector<std::string>& argv, const ClusterRecord& record, const std::string& component) {
-  auto own = record.flags.find(component);
-  if (own != record.flags.end()) argv.insert(argv.end(), own->second.begin(), own->second.end());
-}
-
-void add_timing(std::vector<std::string>& argv, const ClusterRecord& record, const UpOptions& options,
-                const std::string& name) {
-  std::string value = timing_of(options, name);
-  if (!value.empty() && !has_flag(record, name)) argv.push_back("--" + name + "=" + value);
-}
-
-// The API server accepts tolerations only in whole seconds.
-void add_seconds(std::vector<std::string>& argv, const ClusterRecord& record, const UpOptions& options,
-                 const std::string& name) {
-  if (has_flag(record, name)) return;
-  for (const auto& timing : options.timings) {
-    if (timing.name == name) argv.push_back(fmt::format("--{}={}", name, timing.value / std::chrono::seconds(1)));
-  }
-}
-
-std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
-                                        const UpOptions& options) {
-  std::vector<std::string> argv = {options.bin_dir + "/apiserver", fmt::format("--secure-port={}", record.port),
-                                   "--store=" + record.store};
-  argv.push_back("--kubelet-key-file=" + directory.file("credentials/kubelet-sim.conf"));
-  if (record.store == "sqlite") argv.push_back("--data-dir=" + record.data_dir);
-  if (record.is_insecure) {
-    argv.push_back("--insecure");
-  } else {
-    argv.push_back("--tls-cert-file=" + directory.file("pki/apiserver.crt"));
-    argv.push_back("--tls-private-key-file=" + directory.file("pki/apiserver.key"));
-    argv.push_back("--client-ca-file=" + directory.file("pki/ca.crt"));
-    argv.push_back("--service-account-signing-key-file=" + directory.file("pki/sa.key"));
-    const bool has_own_config = has_flag(record, "authentication-config") || has_flag(record, "oidc-issuer-url") ||
-                                has_flag(record, "anonymous-auth");
-    if (!has_own_config) argv.push_back("--authentication-config=" + directory.file("pki/authentication.yaml"));
-    argv.push_back("--enable-bootstrap-token-auth");
-  }
-  add_seconds(argv, record, options, "default-not-ready-toleration-seconds");
-  add_seconds(argv, record, options, "default-unreachable-toleration-seconds");
-  add_flags(argv, record, "apiserver");
-  return argv;
-}
-
-std::vector<std::string> component_argv(const ClusterDirectory& directory, const std::string& name,
-                                        const ClusterRecord& record, const UpOptions& options, int port) {
-  std::vector<std::string> argv = {options.bin_dir + "/" + name,
-                                   "--kubeconfig=" + directory.file("credentials/" + name + ".conf"),
-                                   fmt::format("--secure-port={}", port)};
-  if (options.seed != 0) argv.push_back(fmt::format("--seed={}", options.seed));
-  if (name == "controller-manager") {
-    if (!record.is_insecure) {
-      argv.push_back("--root-ca-file=" + directory.file("pki/ca.crt"));
-      argv.push_back("--cluster-signing-cert-file=" + directory.file("pki/ca.crt"));
-      argv.push_back("--cluster-signing-key-file=" + directory.file("pki/ca.key"));
-    }
-    for (const char* timing : {"node-monitor-period", "node-monitor-grace-period", "node-startup-grace-period"}) {
-      add_timing(argv, record, options, timing);
-    }
-  }
-  if (name == "scheduler" && std::filesystem::exists(directory.file(kSchedulerFile))) {
-    argv.push_back("--config=" + directory.file(kSchedulerFile));
-  }
-  if (name == "kubelet-sim") {
-    argv.push_back("--hide-key");
-    argv.push_back(record.has_machines ? "--config=" + directory.file(kMachinesFile)
-                                       : fmt::format("--nodes={}", record.nodes));
-    add_timing(argv, record, options, "node-lease-renew-interval");
-  }
-  add_flags(argv, record, name);
-  return argv;
 }
 
 bool is_daemon_alive(const ClusterRecord& record, const std::string& name) {
@@ -145,6 +56,7 @@ class ClusterStarter {
   awaitable<Result<void>> run() {
     if (auto prepared = prepare(); !prepared) co_return prepared;
     auto configured = co_await configure_scheduler();
+    if (configured) configured = co_await configure_hub();
     if (!configured) co_return configured;
     for (int round = 1;; ++round) {
       auto up = co_await start_missing();
@@ -228,10 +140,39 @@ class ClusterStarter {
     const std::string wanted = setup == options_.components.end() ? "" : setup->second.config;
     const std::string path = directory_.file(kSchedulerFile);
     if (wanted.empty() || read_file(path).value_or("") == wanted) co_return Result<void>();
-    ClusterRecord outdated;
-    if (is_daemon_alive(record, "scheduler")) outdated.daemons["scheduler"] = record.daemons["scheduler"];
-    co_await stop_daemons(env_, outdated);
+    co_await stop("scheduler");
     co_return write_file(path, wanted, 0600);
+  }
+
+  // Restarts the hub even if its flags stay the same, because their files may have changed. If it does not start with
+  // the new flags, it gets the old ones back.
+  awaitable<Result<void>> configure_hub() {
+    if (options_.apiserver_flags.empty()) co_return Result<void>();
+    if (record.store == "memory" && is_daemon_alive(record, "apiserver")) {
+      co_return failure(409, "Conflict", "with --store memory, a restart of the API server would lose all objects");
+    }
+    auto& flags = record.flags["apiserver"];
+    const auto before = flags;
+    if (auto changed = change_apiserver_flags(flags, options_); !changed) co_return changed;
+    if (is_new_ || record.store == "memory") co_return Result<void>();
+    progress_("Restarting the API server");
+    co_await stop("apiserver");
+    auto restarted = co_await start_hub();
+    if (!restarted) {
+      co_await stop("apiserver");
+      flags = before;
+      const auto restored = co_await start_hub();
+      restarted.error().message += restored ? "\nThe API server runs with its previous flags."
+                                            : "\nThe API server is down. Correct this, and repeat the command.";
+    }
+    started.erase("apiserver");  // an error must not stop it
+    co_return restarted;
+  }
+
+  awaitable<void> stop(std::string name) {
+    ClusterRecord outdated;
+    if (is_daemon_alive(record, name)) outdated.daemons[name] = record.daemons[name];
+    co_await stop_daemons(env_, outdated);
   }
 
   awaitable<Result<void>> start_missing() {
@@ -241,6 +182,7 @@ class ClusterStarter {
     } else {
       // A hub with an in-memory store starts as a new cluster, so its clients have to restart too.
       if (record.store == "memory") co_await stop_daemons(env_, record);
+      progress_("Starting the API server");
       auto up = co_await start_hub();
       if (!up) co_return up;
     }
@@ -289,7 +231,6 @@ class ClusterStarter {
   }
 
   awaitable<Result<void>> start_hub() {
-    progress_("Starting the API server");
     Status last(500, "InternalError", "no port");
     for (int port : ports()) {
       record.port = port;

@@ -30,8 +30,11 @@ struct UpOptions {
   std::string machines;
   std::map<std::string, ComponentSetup> components;  // their flags, and which of them are off at first
   StateFile state;                                   // for a new cluster only
-  std::uint64_t seed = 0;                            // 0: random
-  std::string bin_dir;                               // the directory of the daemons' programs
+  // "NAME=VALUE" replaces the API server's flag of that name, "NAME=" removes it again. A running server restarts.
+  std::vector<std::string> apiserver_flags;
+  std::string flags_folder = ".";  // to which the paths in these flags are relative
+  std::uint64_t seed = 0;          // 0: random
+  std::string bin_dir;             // the directory of the daemons' programs
 };
 
 // The options for the cluster that a scenario describes.
@@ -41,6 +44,7 @@ UpOptions up_options_of(const Scenario& scenario);
 using Progress = std::function<void(const std::string&)>;
 
 inline constexpr const char* kMachinesFile = "machines.json";  // in the directory of the cluster
+inline constexpr const char* kSchedulerFile = "scheduler-config.yaml";
 inline constexpr const char* kDaemons[] = {"apiserver", "scheduler", "controller-manager", "kubelet-sim"};
 
 // Starts the daemons that are not running, and waits until all of them serve and all nodes are Ready. Starts a daemon
@@ -57,6 +61,14 @@ awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record);
 // cluster.json before the program begins.
 Result<ProcessId> restart_daemon(const ClusterDirectory& directory, ClusterRecord& record, const std::string& name,
                                  bool dies_with_parent);
+
+// The command lines of the daemons (daemon_arguments.cpp).
+std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
+                                        const UpOptions& options);
+std::vector<std::string> component_argv(const ClusterDirectory& directory, const std::string& name,
+                                        const ClusterRecord& record, const UpOptions& options, int port);
+// Applies UpOptions::apiserver_flags to the recorded `flags`. 400 for a flag that only `up` may set.
+Result<void> change_apiserver_flags(std::vector<std::string>& flags, const UpOptions& options);
 
 // The URL of the API server: "https://127.0.0.1:6443".
 std::string server_url(const ClusterRecord& record);
