@@ -160,6 +160,8 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   simulator::UpOptions options = situation->cluster;
   options.preferred_port = before ? before->port : simulator::find_free_port();
   options.bin_dir = host.bin_dir;
+  options.apiserver_flags = attempt.lab.apiserver_flags;
+  options.flags_folder = attempt.work_folder();
   options.dies_with_parent = attempt.is_trial();
   options.components["kubelet-sim"].flags.push_back({"resume", directory.file("data/containers")});
   options.components["apiserver"].flags.push_back({"etcd-compaction-interval", "24h"});  // the checks read the history

@@ -6,6 +6,8 @@
 #include "lab-runner/attempt.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/judge.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/cancellable.hpp"
 #include "simulator/checks/check_runner.hpp"
 #include "simulator/checks/track.hpp"
@@ -20,6 +22,7 @@ using simulator::ClusterView;
 
 constexpr Duration kLongestPause = 500ms;  // between two gradings: files and logs change without a write
 constexpr Duration kShortestPause = 100ms;
+constexpr Duration kSignInTimeout = 10s;
 constexpr Duration kHistoryTimeout = 10s, kHistorySilence = 20ms;
 
 std::uint64_t revision_of_object(const nlohmann::json& object) {
@@ -28,8 +31,9 @@ std::uint64_t revision_of_object(const nlohmann::json& object) {
 
 class Grader {
  public:
-  Grader(const Env& env, http::Transport& hub, Attempt attempt, ClusterView start)
+  Grader(const Env& env, asio::io_context& context, http::Transport& hub, Attempt attempt, ClusterView start)
       : env_(env),
+        context_(context),
         hub_(hub),
         client_(hub, client::ClientIdentity{"kubeloop"}),
         attempt_(std::move(attempt)),
@@ -89,6 +93,29 @@ class Grader {
     const auto text = simulator::read_input_file(attempt_.work_folder() + "/" + check.file);
     co_return text ? answer_problem(check, *text, start_)
                    : fmt::format("there is no {} in {}", check.file, attempt_.work_folder());
+  }
+
+  // Does what `kubectl --kubeconfig FILE auth whoami` does.
+  awaitable<Result<std::string>> problem(const SignInCheck& check) {
+    const auto config = api::load_kubeconfig(attempt_.work_folder() + "/" + check.kubeconfig);
+    if (!config) co_return config.error().message;
+    const auto hub = api::connect_hub(context_, env_.child("sign-in"), *config);
+    if (!hub) co_return hub.error().message;
+    http::Request request("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews");
+    request.body = "{}";
+    if (!config->token.empty()) request.headers.set("Authorization", "Bearer " + config->token);
+    const auto answer = co_await with_deadline(env_, kSignInTimeout, (*hub)->send(std::move(request)));
+    if (!answer) co_return config->server + " does not answer";
+    if (!*answer) co_return answer->error().message;
+    const auto review = nlohmann::json::parse((*answer)->text(), nullptr, false);
+    const auto* user = simulator::at(review, {"status", "userInfo"});
+    if (!user) co_return "the API server says: " + simulator::text_at(review, {"message"});
+    if (auto name = simulator::text_at(*user, {"username"}); name != check.user) co_return "it signs in as " + name;
+    const auto& groups = api::member_of(*user, "groups");
+    for (const auto& group : check.groups) {
+      if (std::count(groups.begin(), groups.end(), group) == 0) co_return "the user is not in the group " + group;
+    }
+    co_return std::string();
   }
 
   awaitable<Result<std::string>> problem(const Question& question) {
@@ -165,6 +192,7 @@ class Grader {
   }
 
   const Env& env_;
+  asio::io_context& context_;
   http::Transport& hub_;
   client::ApiClient client_;
   Attempt attempt_;
@@ -181,7 +209,7 @@ awaitable<Result<TaskResult>> grade(Host host, Attempt attempt, std::function<bo
   if (!start) co_return failure(start.error());
   auto hub = simulator::connect_to_cluster(host.env, host.context, attempt.directory.name());
   if (!hub) co_return failure(hub.error());
-  Grader grader(host.env, **hub, std::move(attempt), std::move(*start));
+  Grader grader(host.env, host.context, **hub, std::move(attempt), std::move(*start));
   Result<TaskResult> result;
   std::exception_ptr error;
   try {

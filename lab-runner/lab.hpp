@@ -56,6 +56,10 @@ struct HistoryCheck {
   simulator::Check check;
   bool must_hold = true;  // false: never
 };
+struct SignInCheck {
+  std::string kubeconfig, user;
+  std::vector<std::string> groups;  // the user has at least these
+};
 
 struct LabCheck {
   std::string name, say;
@@ -63,7 +67,7 @@ struct LabCheck {
   double weight = 0;      // 0: a constraint
   bool explains = false;  // the learner may see what was found
   std::string broken_by;  // of a constraint: a command that breaks it
-  std::variant<AnswerCheck, Question, UntouchedCheck, KeptCheck, HistoryCheck, simulator::Check> what;
+  std::variant<AnswerCheck, Question, UntouchedCheck, KeptCheck, HistoryCheck, SignInCheck, simulator::Check> what;
 };
 
 struct Hint {
@@ -80,6 +84,7 @@ struct LabInfo {
   std::string id, folder, title, level;
   int minutes = 0, points = 0;
   std::vector<Objective> objectives;
+  std::vector<std::string> apiserver_flags;
   std::map<std::string, std::string> variables;  // as the seed has drawn them
 };
 

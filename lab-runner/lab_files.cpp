@@ -110,6 +110,7 @@ void parse_info(Source& source, LabInfo& info, const Rng& rng, const Tracks* tra
   info.level = root.one_of("level", {"beginner", "intermediate", "advanced"});
   info.minutes = required_number(root, "minutes", 1, 600);
   info.points = required_number(root, "points", 1, 1000);
+  info.apiserver_flags = parse_words(source, root, "apiserverFlags");
   root.require("tracks");
   const json* list = root.get("tracks");
   if (list && (!list->is_array() || list->empty()))

@@ -102,10 +102,10 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
   Fields fields(source, value, pointer, "a check");
   LabCheck check{fields.required_text("name"), fields.required_text("say"), source.line(pointer)};
   std::string key;
-  for (const char* own : {"answer", "question", "untouched", "history"}) {
+  for (const char* own : {"answer", "question", "untouched", "history", "signsIn"}) {
     if (key.empty() && fields.get(own)) key = own;
   }
-  if (key == "untouched" || key == "history") {
+  if (key == "untouched" || key == "history" || fields.has("brokenBy")) {
     check.broken_by = fields.text("brokenBy");
   } else {
     check.weight = static_cast<double>(fields.integer("points", 1, 1000).value_or(1));
@@ -123,6 +123,10 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
     if (key == "untouched")
       check.what = UntouchedCheck{parse_choice(source, inner, at), parse_words(source, inner, "allow")};
     if (key == "history") check.what = parse_history(source, inner, at);
+    if (key == "signsIn") {
+      check.what = SignInCheck{inner.required_text("kubeconfig"), inner.required_text("user"),
+                               parse_words(source, inner, "groups")};
+    }
     inner.finish();
   }
   fields.finish();

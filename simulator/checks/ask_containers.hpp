@@ -19,6 +19,8 @@ struct HubAccess {
 // Returns "" when the check holds, else one sentence that says what is wrong. 503 when that is unknown, because the hub
 // or a kubelet does not answer.
 awaitable<Result<std::string>> ask_containers(const HubAccess& hub, const ContainerCheck& check);
+// The same for `can` and `cannot`, which the hub itself answers (access_check.cpp).
+awaitable<Result<std::string>> ask_authorizer(const HubAccess& hub, const AccessCheck& check);
 
 // The most that is read of a log, and of the output of a command.
 inline constexpr std::size_t kMaxContainerOutput = 16u << 20;

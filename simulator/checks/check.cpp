@@ -30,6 +30,7 @@ std::string pods_with(const std::string& namespace_, const std::string& selector
 struct DescribeCheck {
   std::string operator()(const Expectation& expected) const { return describe(expected); }
   std::string operator()(const ContainerCheck& check) const { return describe(check); }
+  std::string operator()(const AccessCheck& check) const { return describe(check); }
 
   std::string operator()(const PlacementCheck& check) const {
     std::string what;

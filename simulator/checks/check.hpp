@@ -120,15 +120,26 @@ struct ContainerCheck {
   std::variant<ReachesCheck, LogsCheck, CommandCheck> asks;
 };
 
+// Whether a user may do each of these verbs with each of these resources (`can`), or none with any (`cannot`).
+struct AccessCheck {
+  bool is_allowed = true;
+  std::string user;
+  std::vector<std::string> groups, verbs;
+  std::vector<std::string> resources;  // "pods/log", "deployments", or a path such as "/metrics"
+  std::string namespace_, name;        // "": all
+};
+
 struct Check {
   std::string say;   // the author's own failure message; may be empty
   std::string text;  // generated description: "pod/default/web is Ready"
   std::variant<Expectation, PlacementCheck, EventsCheck, OrderCheck, NoDowntimeCheck, ReachableCheck, WritesCheck,
-               LatencyCheck, ContainerCheck>
+               LatencyCheck, ContainerCheck, AccessCheck>
       what;
 
   // Whether the answer can change while no object does, so that the check must be repeated from time to time.
-  bool is_sampled() const { return std::holds_alternative<ContainerCheck>(what); }
+  bool is_sampled() const {
+    return std::holds_alternative<ContainerCheck>(what) || std::holds_alternative<AccessCheck>(what);
+  }
 
   // Whether injected faults can make the check fail although the cluster behaves correctly: it measures quality
   // (latency, number of writes, downtime), or it needs events, which Kubernetes records on a best-effort basis only.
@@ -165,6 +176,8 @@ struct CheckOutcome {
 
 // "pod/default/web is Ready", "3 pods in default with app=web are Ready". Never contains values of Secrets.
 std::string describe(const Expectation& expected);
+// "jane can get, list pods in dev".
+std::string describe(const AccessCheck& check);
 // Describes what is checked, without the author's `say`.
 std::string describe(const Check& check);
 

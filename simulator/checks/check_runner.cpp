@@ -41,6 +41,7 @@ awaitable<void> CheckRunner::catch_up() {
 
 awaitable<Result<std::string>> CheckRunner::ask(const Check& check) {
   HubAccess hub{env_, hub_, client_};
+  if (auto* access = std::get_if<AccessCheck>(&check.what)) co_return co_await ask_authorizer(hub, *access);
   co_return co_await ask_containers(hub, std::get<ContainerCheck>(check.what));
 }
 

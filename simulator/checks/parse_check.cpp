@@ -78,9 +78,9 @@ Expectation parse_expectation(Source& source, Fields& fields, const std::string&
 }
 
 const std::vector<std::string>& check_keys() {
-  static const std::vector<std::string> kCheckKeys = {"object",  "objects",    "placement", "events",
-                                                      "order",   "noDowntime", "reachable", "writes",
-                                                      "latency", "logs",       "exec-in",   "reaches"};
+  static const std::vector<std::string> kCheckKeys = {"object",     "objects",   "placement", "events",  "order",
+                                                      "noDowntime", "reachable", "writes",    "latency", "logs",
+                                                      "exec-in",    "reaches",   "can",       "cannot"};
   return kCheckKeys;
 }
 
@@ -180,6 +180,8 @@ Check parse_check(Source& source, Fields& fields, const std::string& pointer, Ch
     check.what = parse_exec_in(source, *fields.get(key), at);
   } else if (key == "reaches") {
     check.what = parse_reaches(source, *fields.get(key), at);
+  } else if (key == "can" || key == "cannot") {
+    check.what = parse_access(source, *fields.get(key), at, key == "can");
   } else if (key == "writes") {
     check.what = parse_writes(source, *fields.get(key), at);
   } else {

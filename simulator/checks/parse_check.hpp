@@ -43,10 +43,14 @@ NoDowntimeCheck parse_no_downtime(Source& source, const nlohmann::json& value, c
 ReachableCheck parse_reachable(Source& source, const nlohmann::json& value, const std::string& pointer);
 WritesCheck parse_writes(Source& source, const nlohmann::json& value, const std::string& pointer);
 LatencyCheck parse_latency(Source& source, const nlohmann::json& value, const std::string& pointer);
+// In access_check.cpp.
+AccessCheck parse_access(Source& source, const nlohmann::json& value, const std::string& pointer, bool is_allowed);
 // These are in parse_container_checks.cpp.
 ContainerCheck parse_logs(Source& source, const nlohmann::json& value, const std::string& pointer);
 ContainerCheck parse_exec_in(Source& source, const nlohmann::json& value, const std::string& pointer);
 ContainerCheck parse_reaches(Source& source, const nlohmann::json& value, const std::string& pointer);
+// A string, or a list of them.
+std::vector<std::string> parse_texts(Fields& fields, const std::string& key);
 // The keys pod, selector and namespace.
 ContainerCheck parse_pod_choice(Source& source, Fields& fields, const std::string& pointer);
 // The keys contains, lacks, equals and matches.

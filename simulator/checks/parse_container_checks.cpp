@@ -32,14 +32,6 @@ std::vector<std::string> parse_command(Source& source, Fields& fields) {
   return {};
 }
 
-// A string, or a list of them.
-std::vector<std::string> parse_texts(Fields& fields, const std::string& key) {
-  const json* value = fields.get(key);
-  if (!value) return {};
-  bool is_list = value->is_array() && value->size() <= kMaxTextChecks && std::ranges::all_of(*value, &json::is_string);
-  return is_list ? value->get<std::vector<std::string>>() : std::vector{fields.text(key)};
-}
-
 TextCheck parse_output(Source& source, Fields& fields, const std::string& key) {
   const json* value = fields.get(key);
   if (!value) return {};
@@ -57,6 +49,13 @@ ContainerCheck parse_container_choice(Source& source, Fields& fields, const std:
 }
 
 }  // namespace
+
+std::vector<std::string> parse_texts(Fields& fields, const std::string& key) {
+  const json* value = fields.get(key);
+  if (!value) return {};
+  bool is_list = value->is_array() && value->size() <= kMaxTextChecks && std::ranges::all_of(*value, &json::is_string);
+  return is_list ? value->get<std::vector<std::string>>() : std::vector{fields.text(key)};
+}
 
 TextCheck parse_text_check(Source& source, Fields& fields) {
   TextCheck check;

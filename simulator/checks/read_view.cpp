@@ -78,8 +78,9 @@ struct PlanReads {
   Result<Reads> operator()(const OrderCheck&) const { return Reads(); }
   Result<Reads> operator()(const WritesCheck&) const { return Reads(); }
   Result<Reads> operator()(const LatencyCheck&) const { return Reads(); }
-  // This one reads for itself: see ask_containers().
+  // These read for themselves: see ask_containers.hpp.
   Result<Reads> operator()(const ContainerCheck&) const { return Reads(); }
+  Result<Reads> operator()(const AccessCheck&) const { return Reads(); }
 };
 
 Status unreadable_answer() {

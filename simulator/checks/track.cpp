@@ -18,6 +18,7 @@ struct MakeTracker {
   std::unique_ptr<CheckTracker> operator()(const WritesCheck& check) const { return track_writes(check); }
   std::unique_ptr<CheckTracker> operator()(const LatencyCheck& check) const { return track_latency(check); }
   std::unique_ptr<CheckTracker> operator()(const ContainerCheck&) const { return nullptr; }
+  std::unique_ptr<CheckTracker> operator()(const AccessCheck&) const { return nullptr; }
 };
 
 using Resources = std::vector<api::Resource>;
@@ -51,6 +52,7 @@ struct FindKinds {
   Resources operator()(const WritesCheck&) const { return {}; }
   Resources operator()(const LatencyCheck&) const { return {api::kPods, api::kEvents}; }
   Resources operator()(const ContainerCheck&) const { return {}; }
+  Resources operator()(const AccessCheck&) const { return {}; }
 };
 
 }  // namespace

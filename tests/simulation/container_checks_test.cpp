@@ -62,6 +62,15 @@ void check_sentences(const std::vector<std::pair<std::string, std::string>>& row
   }
 }
 
+TEST_CASE("can and cannot name the first request that is decided otherwise") {
+  check_sentences({
+      {"can: {serviceAccount: kube-system/deployment-controller, verb: update, resource: [rs, deploy/status]}", ""},
+      {"can: {user: jane, verb: get, resource: [/version, pods], namespace: dev}", "jane cannot get pods in dev"},
+      {"cannot: {user: jane, verb: [put, get], resource: /apis}", "jane can get /apis at the cluster scope: RBAC: "},
+      {"cannot: {user: jane, groups: 'system:masters', verb: get, resource: a.b.c}", "jane can get a.b.c"},
+  });
+}
+
 TEST_CASE("a logs check says what is wrong") {
   check_sentences({
       {"logs: {selector: app=box, contains: [one, two], lacks: late}", ""},

@@ -99,6 +99,7 @@ spec:
   - explain: {selector: app=web, contains: a, lacks: b, equals: a, matches: a}
   - wait: {exec-in: {selector: app=web, command: ["true"]}, within: 1m}
   - wait: {logs: {selector: app=web, container: main, previous: false, tail: 5, contains: a, lacks: [b], equals: a, matches: a}, within: 1m}
+  - assert: {cannot: {user: jane, verb: get, resource: secrets}}
   - always: {reaches: {pod: small-1, to: "web:80", blocked: true, reason: NetworkPolicy}}
   - assert: {writes: {by: scheduler, verb: create, resource: pods, count: {$lt: 1000}}}
   - assert: {latency: {from: created, to: ready, of: {selector: app=web, namespace: default}, p50: 20s, p90: "<30s", p99: 1m, max: 2m}}

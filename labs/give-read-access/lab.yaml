@@ -1,0 +1,10 @@
+title: Let a colleague look, but not touch
+level: beginner
+minutes: 5
+points: 10
+tracks:
+- {exam: cka, domain: architecture, objective: access}
+- {exam: kcna, domain: orchestration, objective: security}
+variables:
+  ns: [billing, search, travel]
+  user: [jane, omar, mei]

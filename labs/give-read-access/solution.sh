@@ -1,0 +1,3 @@
+kubectl -n {{ns}} create role reader --verb get,list,watch --resource pods,pods/log,deployments
+kubectl -n {{ns}} create rolebinding readers --role reader --user {{user}}
+kubectl -n {{ns}} logs deployment/web --as {{user}}

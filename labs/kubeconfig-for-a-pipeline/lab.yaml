@@ -1,0 +1,9 @@
+title: Give a pipeline its own kubeconfig
+level: intermediate
+minutes: 8
+points: 10
+tracks:
+- {exam: ckad, domain: environment, objective: access}
+- {exam: cka, domain: architecture, objective: access}
+variables:
+  ns: [billing, search, travel]

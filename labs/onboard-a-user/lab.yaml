@@ -1,0 +1,9 @@
+title: From a key to a kubeconfig
+level: intermediate
+minutes: 10
+points: 10
+tracks:
+- {exam: cka, domain: architecture, objective: access}
+variables:
+  ns: [billing, search, travel]
+  user: [jane, omar, mei]

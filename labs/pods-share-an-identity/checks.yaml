@@ -1,0 +1,25 @@
+checks:
+- name: The mailer has its own identity
+  say: No ready pod of mailer runs as the account mailer.
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app=mailer
+  condition: Ready
+  matches: {spec: {serviceAccountName: mailer}}
+  count: {$gte: 1}
+- name: It may get its Secret
+  say: The account mailer cannot get the Secret smtp.
+  can: {serviceAccount: "{{ns}}/mailer", verb: get, resource: secrets, name: smtp, namespace: "{{ns}}"}
+- name: The shared account has no rights
+  say: The account that pods get by default still has rights.
+  cannot: {serviceAccount: "{{ns}}/default", verb: [get, list, create], resource: [secrets, pods], name: smtp, namespace: "{{ns}}"}
+- name: The web server has no token
+  say: The pod of web has a token, or does not run.
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app=web
+    command: [test, "!", -e, /var/run/secrets/kubernetes.io/serviceaccount/token]
+- name: The Secret db stays secret
+  say: The account mailer can read the Secret db.
+  cannot: {serviceAccount: "{{ns}}/mailer", verb: [get, list, watch], resource: secrets, name: db, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:mailer

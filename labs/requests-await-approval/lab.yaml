@@ -1,0 +1,9 @@
+title: Read before you sign
+level: advanced
+minutes: 7
+points: 10
+tracks:
+- {exam: cka, domain: architecture, objective: access}
+- {exam: kcna, domain: orchestration, objective: security}
+variables:
+  ns: [billing, search, travel]

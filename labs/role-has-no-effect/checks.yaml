@@ -1,0 +1,18 @@
+checks:
+- name: The tool lists pods
+  say: The account scaler cannot list the pods in {{ns}}.
+  can: {serviceAccount: "{{ns}}/scaler", verb: list, resource: pods, namespace: "{{ns}}"}
+- name: The tool finds the Deployment
+  say: The account scaler cannot read the Deployment web.
+  can: {serviceAccount: "{{ns}}/scaler", verb: get, resource: deployments, name: web, namespace: "{{ns}}"}
+- name: The tool scales it
+  say: The account scaler cannot scale the Deployment web.
+  can: {serviceAccount: "{{ns}}/scaler", verb: patch, resource: deployments/scale, name: web, namespace: "{{ns}}"}
+- name: It creates and deletes nothing
+  say: The account scaler can create or delete objects.
+  cannot: {serviceAccount: "{{ns}}/scaler", verb: [create, delete], resource: [pods, deployments, secrets], namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:scaler
+- name: Other namespaces stay closed
+  say: The account scaler can see the pods of other namespaces.
+  cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list], resource: pods, namespace: kube-system}
+  brokenBy: kubectl create clusterrolebinding everywhere --clusterrole view --serviceaccount {{ns}}:scaler
