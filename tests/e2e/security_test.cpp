@@ -26,7 +26,7 @@ struct AdministratorShell {
   std::string kubectl{}, prelude{};
 };
 
-void onboard_user(const AdministratorShell& shell) {
+void onboard_user(const AdministratorShell& shell, int minor) {
   shell.expect(R"sh(
     openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout $U.key -subj /CN=$U/O=dev -out $U.csr
     echo "kind: CertificateSigningRequest
@@ -35,9 +35,11 @@ metadata: {name: $U}
 spec: {request: $(base64 -w0 $U.csr), signerName: kubernetes.io/kube-apiserver-client, usages: [client auth]}" |
       kubectl create -f - && kubectl certificate approve $U || exit
     until [ -s $U.crt ]; do kubectl get csr $U -o jsonpath='{.status.certificate}' | base64 -d > $U.crt; done
-    kubectl config set-credentials $U --client-key $U.key --client-certificate $U.crt --embed-certs
-    kubectl --user $U auth whoami)sh",
-               R"(Username +jane\d+\nGroups +\[dev system:authenticated\])");
+    kubectl config set-credentials $U --client-key $U.key --client-certificate $U.crt --embed-certs)sh",
+               "approved\nUser");
+  if (minor >= 28) {  // older versions ask for a beta API that Kubernetes no longer serves
+    shell.expect("kubectl --user $U auth whoami", R"(Username +jane\d+\nGroups +\[dev system:authenticated\])");
+  }
   shell.expect(R"(echo "kind: List
 apiVersion: v1
 items:
@@ -72,7 +74,7 @@ TEST_CASE("with every kubectl: a user gets a certificate and rights, is refused,
   for (const auto& kubectl : kubectls) {
     shell.kubectl = kubectl.path;
     shell.prelude = fmt::format("cd {}; U=jane{} RBAC=rbac.authorization.k8s.io", folder.path(), ++number);
-    onboard_user(shell);
+    onboard_user(shell, kubectl.minor);
   }
   MESSAGE("tried with ", number, " versions of kubectl");
 }
