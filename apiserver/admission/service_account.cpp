@@ -67,7 +67,10 @@ class ServiceAccountPlugin final : public AdmissionPlugin {
     if (a.operation != Operation::kCreate || !a.is_for("pods")) return {};
     auto& pod = *a.object;
     const auto& annotations = member(member(pod, "metadata"), "annotations");
-    if (annotations.is_object() && annotations.contains("kubernetes.io/config.mirror")) return {};
+    if (annotations.is_object() && annotations.contains("kubernetes.io/config.mirror")) {
+      if (text_at(member(pod, "spec"), "serviceAccountName").empty()) return {};
+      return failure(a.forbidden("a mirror pod may not reference service accounts"));
+    }
     auto& spec = pod["spec"];
     if (text_at(spec, "serviceAccountName").empty()) spec["serviceAccountName"] = "default";
     auto account = text_at(spec, "serviceAccountName");

@@ -13,6 +13,7 @@
 #include "libs/api/rules/internal_form.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/worker_thread.hpp"
+#include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -56,7 +57,8 @@ void check_no_metadata(const api::KindInfo& kind, const api::FieldManager& manag
   });
   if (is_empty) return;
   api::record_creation(kind, manager, review);  // Kubernetes shows the managers too
-  errors.push_back(field::invalid_text("metadata", api::shown_value(kind.type->find("metadata"), metadata),
+  const Json shown = api::parse_document(api::json_text(metadata));  // they were recorded as text
+  errors.push_back(field::invalid_text("metadata", api::shown_value(kind.type->find("metadata"), shown),
                                        kind.is_namespaced ? "must be empty except for namespace" : "must be empty"));
 }
 
