@@ -104,6 +104,7 @@ kubeloop_benchmark(churn_bench kubeloop_simulator)
 kubeloop_benchmark(deployment_bench kubeloop_simulator kubeloop_malloc)
 kubeloop_benchmark(deployment_life_bench kubeloop_simulator kubeloop_malloc)
 kubeloop_benchmark(day_bench kubeloop_simulator kubeloop_malloc)
+kubeloop_benchmark(gate_bench kubeloop_simulator kubeloop_malloc)
 kubeloop_benchmark(schedule_bench kubeloop_scheduler)
 
 # The fuzzer of the API server; .ci/run and .ci/nightly build and run it.
