@@ -124,13 +124,14 @@ const std::vector<Policy::Grant>& Policy::roles_of(const Holder& holder) const {
 }
 
 Decision Policy::decide(const Access& access) const {
+  constexpr std::size_t kMaxNamedRoles = 10;
   Decision decision;
   std::vector<Grant> broken;
   const auto wanted = RoleRules::bits_of(access);
   visit_holders(*access.user, access.namespace_, [&](const Holder& holder) {
     for (const auto& grant : roles_of(holder)) {
       if (!grant.role) {
-        broken.push_back(grant);
+        if (broken.size() < kMaxNamedRoles) broken.push_back(grant);
       } else if (grant.role->find(access, wanted)) {
         decision.binding = grant.binding;
         decision.subject = grant.subject;

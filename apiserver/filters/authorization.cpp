@@ -30,7 +30,9 @@ awaitable<filters::Refusal> authorize_later(Authorizer& authorizer, RequestConte
 }  // namespace
 
 filters::Refusal enforce(Decision decision, const Access& access, RequestContext& ctx) {
-  ctx.rule = decision.rule(access);
+  // Most requests of a simulation are heartbeats, which no story shows.
+  const bool is_heartbeat = decision.is_allowed && ctx.is_actor_named && access.resource == "leases";
+  if (!is_heartbeat) ctx.rule = decision.rule(access);
   ctx.decision = std::make_shared<const Decision>(std::move(decision));
   if (ctx.decision->is_allowed) return std::nullopt;
   auto response = status_response(ctx, ctx.decision->refusal(access));

@@ -88,6 +88,11 @@ std::string access_text(const FlowEvent& response) {
   return access && !access->rule.empty() ? fmt::format("as {}, {}", access->user, access->rule) : "";
 }
 
+bool creates_default_role(const FlowEvent& commit) {
+  if (commit.actor() != "apiserver" || commit.verb() != "create") return false;
+  return commit.object_name().starts_with("role") || commit.object_name().starts_with("clusterrole");
+}
+
 std::string flow_line(const FlowEvent& event) {
   const auto& object = event.object_name();
   std::string what;

@@ -25,8 +25,10 @@ std::string object_key(std::string_view object);
 
 // The data of a note; null for other events.
 nlohmann::json data_of(const FlowEvent& event);
-// "as jane, RoleBinding dev/readers -> Role reader: get pods"; "" if the request was not authenticated.
+// "as jane, RoleBinding dev/readers -> Role reader: get pods"; "" for a 401, and for a heartbeat.
 std::string access_text(const FlowEvent& response);
+// Whether the hub creates one of its default roles or bindings here. They are too many to show.
+bool creates_default_role(const FlowEvent& commit);
 // The event as a line of text, without the time and the newline: "scheduler    wrote pods/default/web/binding -> rev 59
 // (because of rev 58)".
 std::string flow_line(const FlowEvent& event);

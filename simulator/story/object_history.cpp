@@ -28,6 +28,7 @@ class HistoryBuilder {
     for (const auto& event : events) {
       if (event.kind != FlowKind::kCommit) continue;
       commits_.emplace(event.revision, &event);
+      if (creates_default_role(event)) continue;
       if (const auto* change = record.find(event.revision)) changed_keys_.insert(change->key);
     }
   }

@@ -152,7 +152,7 @@ class StoryBuilder {
 
   void add_commit(const FlowEvent& event) {
     auto parts = object_parts(event.object_name());
-    if (parts.resource.starts_with("leases")) return;
+    if (parts.resource.starts_with("leases") || creates_default_role(event)) return;
     if (parts.resource.starts_with("events")) {
       add_event(event);
       return;

@@ -28,6 +28,7 @@ spec:
   - wait: {object: deployment/default/web, condition: Available, within: 60s}
   - delete: {object: deployment/default/web}
   - wait: {objects: pods, count: 0, within: 60s}
+  - assert: {object: clusterrole/cluster-admin, matches: {kind: ClusterRole}}
 )");
   for (const char* time : {"virtual", "real"}) {
     const auto run =
@@ -41,6 +42,7 @@ spec:
       CHECK_MESSAGE(report.contains(access), access);
     }
     CHECK_FALSE(report.contains("no rule allows"));
+    CHECK_FALSE(report.contains("clusterroles/system:"));
   }
 }
 

@@ -10,7 +10,7 @@ const char* kPods = "pods";
 TEST_CASE("every checker has a name and a rule") {
   Checkers checkers;
   auto list = checkers.list();
-  CHECK(list.size() == 20);
+  CHECK(list.size() == 21);
   for (const auto& one : list) {
     CHECK_FALSE(one.name.empty());
     CHECK(one.rule.size() > 20);
