@@ -12,6 +12,16 @@ spec:
   cluster: {nodes: 1}
   steps:
   - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
+  - wait: {objects: pods, selector: app=web, condition: Ready, count: 1, within: 60s}
+  - apply:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata: {name: reader}
