@@ -8,6 +8,7 @@
 #include "controller-manager/object_writes.hpp"
 #include "controller-manager/references.hpp"
 #include "libs/client/api_client.hpp"
+#include "libs/client/json_slices.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -81,6 +82,8 @@ void Jobs::forget(const api::Job& job) {
   pod_writes_.forget(uid);
   backoffs_.erase(uid);
   adoptable_.erase(uid);
+  failures_.erase(uid);
+  unconfirmed_.erase(uid);
 }
 
 JobPtr Jobs::job_of(const api::Pod& pod) const {
@@ -135,6 +138,11 @@ awaitable<Jobs::SyncResult> Jobs::reconcile(std::string name, client::Cause caus
     backoffs_.erase(uid);
     co_return client::ReconcileResult();
   }
+  if (unconfirmed_.contains(uid)) {
+    auto found = co_await find_unconfirmed_pods(job);
+    if (!found) co_return failure(std::move(found.error()));
+    co_return requeue_after(kBatchPeriod);
+  }
   // Acting on informers that lack our last writes would count and create pods twice.
   if (!job_writes_.are_seen(uid, context_.informers.jobs.revision()) ||
       !pod_writes_.are_seen(uid, context_.informers.pods.revision())) {
@@ -143,7 +151,7 @@ awaitable<Jobs::SyncResult> Jobs::reconcile(std::string name, client::Cause caus
   auto pods = co_await claim(job, cause);
   if (!pods) co_return failure(std::move(pods.error()));
   WallTime now = context_.env.clock.wall();
-  auto assessment = std::make_shared<const Assessment>(assess(job, std::move(*pods), untracked_, now));
+  auto assessment = assess_job(job, std::move(*pods), now);
   auto backoff = backoffs_[uid].after(assessment->newly_succeeded, assessment->newly_failed);
   auto changes = plan_pod_changes(*assessment, backoff, now);
   auto wait = changes.wait;
@@ -158,6 +166,28 @@ awaitable<Jobs::SyncResult> Jobs::reconcile(std::string name, client::Cause caus
   if (wait) wait = std::max(*wait, kBatchPeriod);
   if (assessment->deadline_in) wait = wait ? std::min(*wait, *assessment->deadline_in) : *assessment->deadline_in;
   co_return requeue_after(wait);
+}
+
+awaitable<Result<void>> Jobs::find_unconfirmed_pods(JobPtr job) {
+  client::ListOptions options;
+  options.namespace_ = job->metadata.namespace_;
+  options.metadata_only = true;
+  if (job->spec.selector) options.label_selector = api::selector_text(*job->spec.selector);
+  auto list = co_await context_.client.list(api::kPods, std::move(options));
+  if (!list) co_return failure(std::move(list.error()));
+  if (unconfirmed_.erase(job->metadata.uid) == 0) co_return Result<void>();  // the job was deleted meanwhile
+  client::for_each_element(client::find_member(*list, "items"),
+                           [&](std::string_view pod) { pod_writes_.record(job->metadata.uid, pod); });
+  co_return Result<void>();
+}
+
+// The pods are deleted before the status is written, and their restart counts go with them.
+std::shared_ptr<const Assessment> Jobs::assess_job(const JobPtr& job, JobPods pods, WallTime now) {
+  auto assessment = std::make_shared<Assessment>(assess(job, std::move(pods), untracked_, now));
+  auto& ending = assessment->ending;
+  if (auto earlier = failures_.extract(job->metadata.uid); earlier && !ending) ending = std::move(earlier.mapped());
+  if (ending && ending->type == "FailureTarget") failures_[job->metadata.uid] = *ending;
+  return assessment;
 }
 
 awaitable<Result<JobPods>> Jobs::claim(JobPtr job, client::Cause cause) {
@@ -251,6 +281,7 @@ awaitable<void> Jobs::create_pod(std::shared_ptr<const Assessment> assessment, s
     co_return;
   }
   outcome->is_refused = true;
+  if (created.error().code / 100 != 4) unconfirmed_.insert(job.metadata.uid);
   // The job is deleted together with its namespace.
   if (is_namespace_terminating(created.error())) co_return;
   events_.event(reference_to_job(job), "Warning", "FailedCreate", "Error creating: " + created.error().message, cause);

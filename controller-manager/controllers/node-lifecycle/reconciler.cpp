@@ -145,7 +145,8 @@ awaitable<void> NodeLifecycle::check_node(NodePtr node, std::map<std::string, Zo
     auto is_still_stale = [this](const api::Node& live) { return update_health(live); };
     auto written = co_await write_unknown(context_.env, context_.client, name, is_still_stale);
     if (!written) {
-      // Decide nothing about a node that could not be read.
+      // Decide nothing now. If only the answer was lost, the next check sees no change, but must still mark the pods.
+      if (before == "True") unmarked_.insert(name);
       context_.env.log.warning("node {}: {}", name, written.error().message);
       co_return;
     }
