@@ -29,6 +29,10 @@ void Evictions::on_node(const api::Node& node) {
 
 void Evictions::update_health() {
   Instant now = context_.env.clock.now();
+  if (auto shortage = find_shortage(machine_, context_.profile.capacity)) {
+    auto& until = shortage->resource == PressedResource::kMemory ? memory_pressure_until_ : disk_pressure_until_;
+    until = now + context_.timings.pressure_transition;
+  }
   health_.is_network_ready = machine_.is_network_ready;
   health_.is_shutting_down = machine_.shutdown.has_value();
   health_.has_memory_pressure = memory_pressure_until_ > now;
@@ -41,11 +45,9 @@ void Evictions::update_health() {
 awaitable<void> Evictions::relieve() {
   for (;;) {
     auto shortage = find_shortage(machine_, context_.profile.capacity);
-    Instant now = context_.env.clock.now();
     bool has_evicted = false;
     if (shortage) {
       bool is_memory = shortage->resource == PressedResource::kMemory;
-      (is_memory ? memory_pressure_until_ : disk_pressure_until_) = now + context_.timings.pressure_transition;
       api::ObjectReference about;
       about.kind = "Node";
       about.name = about.uid = context_.profile.name;
