@@ -32,6 +32,7 @@ spec:
   - wait: {object: pod/default/polite, absent: true, within: 5s}
   - delete: {object: pod/default/stubborn}
   - name: the Service stops using it at once
+    underFaults: false  # a frozen controller never sees this state
     wait: {objects: endpointslices, selector: kubernetes.io/service-name=web, count: 1, matches: {endpoints: [{conditions: {ready: false, serving: true, terminating: true}}]}, within: 1s}
   - underFaults: false
     wait: {object: pod/default/stubborn, matches: {status: {phase: Failed, containerStatuses: [{state: {terminated: {exitCode: 137, reason: Error}}}]}}, notBefore: 28s, within: 32s}

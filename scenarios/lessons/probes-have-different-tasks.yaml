@@ -39,7 +39,8 @@ spec:
           - {name: app, image: "nginx:1.27", livenessProbe: {httpGet: {port: 80}}, readinessProbe: {httpGet: {port: 80}}}
   - wait: {object: pod/default/hangs, shows: {STATUS: Running, READY: 1/1, RESTARTS: 0}, within: 30s}
   - always: {say: a restart happens in the same pod, object: pod/default/hangs, unchanged: [metadata.uid, status.podIP, spec.nodeName]}
-  - never: {say: a container that never answered is not ready, object: pod/default/slow-killed, condition: Ready}
+  - underFaults: false  # a kubelet that is down does not probe, so the slow container may survive
+    never: {say: a container that never answered is not ready, object: pod/default/slow-killed, condition: Ready}
   - wait: {object: pod/default/hangs, shows: {STATUS: Running, RESTARTS: 1}, notBefore: 70s, within: 2m}
   - assert: {object: pod/default/hangs, event: {reason: Unhealthy, message: "Liveness probe failed: HTTP probe failed with statuscode: 503"}}
   - name: there is one event, which counts the attempts
@@ -49,5 +50,7 @@ spec:
   - assert: {object: pod/default/slow-protected, event: {reason: Unhealthy, message: Startup probe failed}}
   - assert: {object: pod/default/slow-protected, event: {reason: Unhealthy, message: Liveness probe failed, count: 0}}
   - assert: {object: pod/default/slow-protected, event: {reason: Unhealthy, message: Readiness probe failed, count: 0}}
-  - wait: {object: pod/default/slow-killed, shows: {STATUS: CrashLoopBackOff, READY: 0/1}, within: 10m}
-  - assert: {object: pod/default/slow-killed, matches: {status: {containerStatuses: [{restartCount: {$gte: 3}}]}}}
+  - underFaults: false
+    wait: {object: pod/default/slow-killed, shows: {STATUS: CrashLoopBackOff, READY: 0/1}, within: 10m}
+  - underFaults: false
+    assert: {object: pod/default/slow-killed, matches: {status: {containerStatuses: [{restartCount: {$gte: 3}}]}}}

@@ -27,10 +27,14 @@ spec:
   - create: {template: web, name: slow, count: 1, set: {spec.replicas: 3, spec.minReadySeconds: 30, spec.selector.matchLabels.app: slow, spec.template.metadata.labels.app: slow}}
   - wait: {objects: deployments, condition: Available, count: 4, within: 2m}
   - wait: {objects: pods, condition: Ready, count: 20, within: 2m}
-  # Pods that are being deleted do not count.
-  - never: {objects: pods, selector: app=three, matches: {metadata: {deletionTimestamp: null}}, count: {$gt: 4}}
-  - never: {objects: pods, selector: app=four, matches: {metadata: {deletionTimestamp: null}}, count: {$gt: 5}}
-  - never: {objects: pods, selector: app=ten, matches: {metadata: {deletionTimestamp: null}}, count: {$gt: 13}}
+  # Pods that are being deleted do not count. The limit binds the replicas of the ReplicaSets: under faults, the old one
+  # may delete its pods after the new one has created some.
+  - underFaults: false
+    never: {objects: pods, selector: app=three, matches: {metadata: {deletionTimestamp: null}}, count: {$gt: 4}}
+  - underFaults: false
+    never: {objects: pods, selector: app=four, matches: {metadata: {deletionTimestamp: null}}, count: {$gt: 5}}
+  - underFaults: false
+    never: {objects: pods, selector: app=ten, matches: {metadata: {deletionTimestamp: null}}, count: {$gt: 13}}
   - always: {noDowntime: {selector: app=three, minReady: 3}}
   - always: {noDowntime: {selector: app=four, minReady: 3}}
   - always: {noDowntime: {selector: app=ten, minReady: 8}}
