@@ -39,7 +39,9 @@ class FragileTransport final : public http::Transport {
     bool is_last = is_write && writes == last_write;
     if (is_last) is_dead = true;
     if (is_dead && (!is_last || dies_before)) co_await never_.wait();
+    const bool is_lost = loses_answer && loses_answer(request);
     auto response = co_await inner_.send(std::move(request));
+    if (is_lost) co_return http::status_response(504, "Timeout", "the answer was lost");
     if (is_dead) co_await never_.wait();
     if (response && response->code == 403 && response->text().contains("forbidden: User ")) {
       FAIL_CHECK("a controller has exceeded its role: ", response->text());
@@ -51,6 +53,8 @@ class FragileTransport final : public http::Transport {
   std::function<std::optional<http::Response>(const http::Request&)> intercepts;
   // If set: writes for which it returns true are answered with 409 and do not reach the hub.
   std::function<bool(const http::Request&)> refuses;
+  // If set: requests for which it returns true reach the hub, but are answered with 504.
+  std::function<bool(const http::Request&)> loses_answer;
   int refused = 0;
   int writes = 0;
   int last_write = -1;
