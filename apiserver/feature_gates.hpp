@@ -20,10 +20,14 @@ inline constexpr FeatureGate kFeatureGates[] = {
     {"MaxUnavailableStatefulSet", "apps/v1.RollingUpdateStatefulSetStrategy", "maxUnavailable"},
 };
 
-// The built-in schema with the gates of "A=true,B=false", for Hub::set_schema.
-inline Result<api::SchemaPtr> schema_with_gates(std::string_view settings) {
-  auto schema = api::Schema::parse(api::embedded_tables()).value();
+// The built-in schema with the gates of "A=true,B=false", for Hub::set_schema. `has_metrics` false leaves out
+// metrics.k8s.io, as in a cluster without metrics-server.
+inline Result<api::SchemaPtr> schema_with_gates(std::string_view settings, bool has_metrics = true) {
+  auto tables = api::embedded_tables();
+  if (!has_metrics) std::erase_if(tables, [](const auto& table) { return table.first == "metrics.schema"; });
+  auto schema = api::Schema::parse(tables).value();
   for (auto setting : split(settings, ',')) {
+    if (setting.empty()) continue;
     auto parts = split(setting, '=');
     const auto* gate = std::ranges::find(kFeatureGates, parts[0], &FeatureGate::name);
     if (gate == std::end(kFeatureGates))

@@ -94,6 +94,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
       .shows_default();
   line.add("--feature-gates", options.feature_gates, "MaxUnavailableStatefulSet=true|false (false)")
       .checked(check_gates);
+  line.add("--without-metrics-api", options.is_without_metrics_api, "behave like a cluster without metrics-server");
   line.add("--encryption-provider-config", options.encryption_file, "an EncryptionConfiguration for the sqlite store");
   options.audit.add_to(line);
   line.add("--log-file", options.log_file, "instead of stderr");
@@ -322,7 +323,9 @@ int run_server(const ServerProgramOptions& options) {
     if (!auditor) return fail(options, log, auditor.error());
     hub_options.auditor = std::move(*auditor);
     Program program(env.child("server"), **store, std::move(hub_options));
-    if (!options.feature_gates.empty()) program.hub.set_schema(schema_with_gates(options.feature_gates).value());
+    if (!options.feature_gates.empty() || options.is_without_metrics_api) {
+      program.hub.set_schema(schema_with_gates(options.feature_gates, !options.is_without_metrics_api).value());
+    }
     auto listening = listen(context, program, options);
     if (!listening) return fail(options, log, listening.error());
     asio::signal_set signals(context, SIGTERM, SIGINT);

@@ -24,6 +24,7 @@ struct ServerProgramOptions {
   std::string encryption_file;
   AuditFlags audit;
   std::string feature_gates;
+  bool is_without_metrics_api = false;
   std::string tls_cert_file, tls_private_key_file;  // PEM
   std::string tls_min_version = "VersionTLS12", tls_cipher_suites;
   AuthenticationFlags authentication;

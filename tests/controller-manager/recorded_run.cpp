@@ -65,8 +65,10 @@ class RecordedRun {
     // The CronJobs were recorded on an ordinary day, from the ninth second of a minute on.
     world_.loop.begin_at(*api::parse_time("2026-03-04T10:00:06Z"));
     set_recorded_flags(recording, world_.options);
-    if (std::string gate = recording.value("featureGate", ""); !gate.empty()) {
-      world_.hub.set_schema(apiserver::schema_with_gates(gate + "=true").value());
+    // The real cluster had no metrics-server: `usage` steps stood in for it.
+    const std::string gate = recording.value("featureGate", "");
+    if (!gate.empty() || recording["steps"].dump().contains("HorizontalPodAutoscaler")) {
+      world_.hub.set_schema(apiserver::schema_with_gates(gate.empty() ? "" : gate + "=true", false).value());
     }
     world_.start_manager();
     world_.life->transport.intercepts = [this](const http::Request& request) { return serve_metrics(request); };
@@ -146,8 +148,8 @@ class RecordedRun {
   // There is no metrics API before the first `usage` step. Then each running container uses what the last one said.
   std::optional<http::Response> serve_metrics(const http::Request& request) const {
     if (!request.target.contains("metrics.k8s.io/")) return std::nullopt;
-    if (usage_.is_null() || !request.target.starts_with("/apis/metrics"))
-      return http::Response(404, "text/plain", "404 page not found");
+    if (!request.target.starts_with("/apis/metrics")) return http::Response(404, "text/plain", "404 page not found");
+    if (usage_.is_null()) return std::nullopt;
     json list = json::object();
     for (const auto& [key, object] : objects_) {
       if (!key.starts_with("Pod/")) continue;
