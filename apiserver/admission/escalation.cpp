@@ -25,22 +25,28 @@ double count_rights(const std::vector<PolicyRule>& rules) {
   return count;
 }
 
-// The rules that the writer lacks, one for each resource or path. A wildcard is compared like any other word, so only a
-// wildcard covers it.
+// The rules that the writer lacks, one for each resource, and one for each verb on a path. A wildcard is compared like
+// any other word, so only a wildcard covers it.
 std::set<std::string> rules_not_held(const std::vector<PolicyRule>& rules, const AdmissionAttributes& a,
                                      const Policy& policy) {
   std::set<std::string> missing;
+  std::map<std::string, PolicyRule> by_resource;
   std::size_t bytes = 0;
   auto compare = [&](const PolicyRule& rule, Access access) {
-    if (bytes > kMaxListedBytes) return;
     access.user = a.user;
     access.namespace_ = a.namespace_;
-    PolicyRule lacking;
     for (const auto& verb : rule.verbs) {
       access.verb = verb;
-      if (!policy.decide(access).is_allowed) lacking.verbs.push_back(verb);
+      if (bytes > kMaxListedBytes || policy.decide(access).is_allowed) continue;
+      const auto target = smallest_rule(access, {});
+      const auto key = target.text();
+      bytes += key.size() + verb.size();
+      if (access.is_path) {
+        missing.insert(smallest_rule(access, {verb}).text());
+      } else {
+        by_resource.try_emplace(key, target).first->second.verbs.push_back(verb);
+      }
     }
-    if (!lacking.verbs.empty()) bytes += missing.insert(smallest_rule(access, lacking.verbs).text()).first->size();
   };
   for (const auto& rule : rules) {
     for (const auto& path : rule.nonResourceURLs) compare(rule, {.is_path = true, .path = path});
@@ -59,6 +65,7 @@ std::set<std::string> rules_not_held(const std::vector<PolicyRule>& rules, const
       }
     }
   }
+  for (const auto& [key, rule] : by_resource) missing.insert(rule.text());
   return missing;
 }
 
@@ -71,9 +78,11 @@ std::optional<Status> refuse_rules(const std::vector<PolicyRule>& rules, const A
   if (missing.empty()) return std::nullopt;
   std::vector<std::string> groups;
   for (const auto& group : a.user->groups) groups.push_back(api::go_quoted(group));
+  auto unresolved = missing_roles(policy.grants(*a.user, a.namespace_)).substr(0, kMaxListedBytes);
+  if (!unresolved.empty()) unresolved = "; resolution errors: [" + unresolved + "]";
   return a.forbidden(
-      fmt::format("user {} (groups=[{}]) is attempting to grant RBAC permissions not currently held:\n{}",
-                  api::go_quoted(a.user->name), fmt::join(groups, " "), fmt::join(missing, "\n")));
+      fmt::format("user {} (groups=[{}]) is attempting to grant RBAC permissions not currently held:\n{}{}",
+                  api::go_quoted(a.user->name), fmt::join(groups, " "), fmt::join(missing, "\n"), unresolved));
 }
 
 std::optional<Status> refuse_role(const AdmissionAttributes& a, const Policy& policy) {

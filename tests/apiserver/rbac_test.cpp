@@ -212,6 +212,19 @@ TEST_CASE("the flow log names the user and the rule of each request") {
         std::vector<std::string>{"RoleBinding dev/readers -> Role reader: get pods", "no rule allows delete pods"});
 }
 
+TEST_CASE("a refused grant has one line for each resource, and names the writer's roles that do not exist") {
+  RolesFixture hub;
+  hub.add("bind lost ClusterRole/gone [{kind: User, name: eve}]");
+  hub.grant("eve", "verbs: [create], resources: [clusterroles]");
+  const auto message = message_of(
+      hub.add("role r [{verbs: [get], apiGroups: [''], resources: [pods]}, {verbs: [get, put], nonResourceURLs: [/a]}, "
+              "{verbs: [delete], apiGroups: [''], resources: [pods]}]"));
+  CHECK(message.substr(message.find('\n')) == R"(
+{APIGroups:[""], Resources:["pods"], Verbs:["get" "delete"]}
+{NonResourceURLs:["/a"], Verbs:["get"]}
+{NonResourceURLs:["/a"], Verbs:["put"]}; resolution errors: [clusterrole.rbac.authorization.k8s.io "gone" not found])");
+}
+
 TEST_CASE("an explanation names the chain of bindings, or the rule that is missing") {
   HubWithPolicy hub;
   CHECK(hub.why("jane delete pods - dev") == R"(no: jane may not delete pods in the namespace dev
