@@ -264,12 +264,14 @@ awaitable<http::Response> watch(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
   plan.endpoint = endpoint;
   plan.output = *output;
   plan.is_end_marked = is_end_marked;
+  // A request for a Namespace counts as one in that namespace, but the object is not stored there.
+  const std::string namespace_ = endpoint.kind->is_namespaced ? ctx->info.namespace_ : "";
   if (has_initial) {
     ListOptions current = *options;
     current.limit = 0;
     current.continue_token.clear();
     current.revision_match = current.resource_version.empty() ? "" : "NotOlderThan";
-    auto snapshot = co_await take_snapshot(hub, endpoint, ctx->info.namespace_, current);
+    auto snapshot = co_await take_snapshot(hub, endpoint, namespace_, current);
     if (!snapshot) co_return status_response(*ctx, snapshot.error());
     for (auto& object : snapshot->objects) {
       if (options->matches(*object->header)) plan.initial.push_back(std::move(object));
@@ -281,7 +283,7 @@ awaitable<http::Response> watch(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
   } else {
     plan.revision = options->revision;
   }
-  auto changes = hub->watches.subscribe(endpoint.prefix(ctx->info.namespace_), plan.revision);
+  auto changes = hub->watches.subscribe(endpoint.prefix(namespace_), plan.revision);
   if (changes) {
     plan.changes = std::move(*changes);
   } else {

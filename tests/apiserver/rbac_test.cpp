@@ -189,6 +189,8 @@ TEST_CASE("a request does no more than what it was authorized for") {
   CHECK(hub.remove(kInDev + "configmaps?fieldSelector=metadata.name=one").code == 403);
   CHECK(hub.as("oli").remove(kInDev + "namespaces/prod").code == 404);
   CHECK(hub.get(kInDev + "namespaces").code == 404);
+  auto own_namespace = hub.watch("/api/v1/watch/namespaces/dev");
+  CHECK(hub.events(own_namespace).size() == 1);
 
   hub.grant("eve", "verbs: [get, update, patch], resources: ['*']");
   const HeaderList apply{{"Content-Type", "application/apply-patch+yaml"}};
