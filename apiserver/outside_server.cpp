@@ -5,31 +5,82 @@
 
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/base/cancellable.hpp"
-#include "libs/http/http_transport.hpp"
+#include "libs/http/name_lookup.hpp"
 
 namespace kubeloop::apiserver {
+namespace {
 
+// Looks up the server's name with the first call, on a thread of Asio's. HttpTransport::make() would hold the event
+// loop for as long as the name server takes.
+class LateTransport final : public http::Transport {
+ public:
+  LateTransport(asio::io_context& context, Env env, http::HttpTransportOptions options)
+      : context_(context), env_(std::move(env)), options_(std::move(options)) {
+    if (options_.tls && options_.tls->server_name.empty()) options_.tls->server_name = options_.host;
+  }
+
+  awaitable<Result<http::Response>> send(http::Request request) override {
+    if (!transport_) {
+      const auto made = co_await make_transport();
+      if (!made) co_return failure(made.error());
+    }
+    request.headers.set("Host", fmt::format("{}:{}", options_.host, options_.port));
+    co_return co_await transport_->send(std::move(request));
+  }
+
+ private:
+  awaitable<Result<void>> make_transport() {
+    const auto address = co_await http::look_up_host(context_, options_.host);
+    if (!address) co_return failure(address.error());
+    auto options = options_;
+    options.host = *address;
+    auto made = http::HttpTransport::make(context_, env_.child("http"), std::move(options));
+    if (!made) co_return failure(made.error());
+    if (!transport_) transport_ = std::move(*made);  // another call may have been faster
+    co_return Result<void>();
+  }
+
+  asio::io_context& context_;
+  Env env_;
+  http::HttpTransportOptions options_;
+  std::unique_ptr<http::Transport> transport_;
+};
+
+Result<std::shared_ptr<OutsideServer>> open_outside_server(asio::io_context& context, Env env,
+                                                           const api::KubeConfig& config, bool may_block) {
+  constexpr std::size_t kMaxAnswerBytes = 1024 * 1024, kMaxWaitingCalls = 1000;
+  auto options = api::transport_options(config);
+  if (!options) return failure(options.error());
+  options->client.body_bytes = kMaxAnswerBytes;
+  options->client.max_waiting = kMaxWaitingCalls;
+  std::unique_ptr<http::Transport> transport;
+  if (!may_block) {
+    transport = std::make_unique<LateTransport>(context, env.child("late"), std::move(*options));
+  } else {
+    auto made = http::HttpTransport::make(context, env.child("http"), std::move(*options));
+    if (!made) return failure(made.error());
+    transport = std::move(*made);
+  }
+  const auto path = config.server.find('/', config.server.find("//") + 2);
+  return std::make_shared<OutsideServer>(std::move(env), std::move(transport),
+                                         path == std::string::npos ? "/" : config.server.substr(path), config.token);
+}
+
+}  // namespace
+
+// Files are opened at the start of the program, which shall fail for a wrong name or certificate.
 Result<std::shared_ptr<OutsideServer>> OutsideServer::open(asio::io_context& context, Env env,
                                                            const std::string& kubeconfig_path) {
   auto config = api::load_kubeconfig(kubeconfig_path);
   if (!config) return failure(config.error());
-  auto server = open(context, std::move(env), *config);
+  auto server = open_outside_server(context, std::move(env), *config, /*may_block=*/true);
   if (!server) return failure(400, "BadRequest", kubeconfig_path + ": " + server.error().message);
   return server;
 }
 
 Result<std::shared_ptr<OutsideServer>> OutsideServer::open(asio::io_context& context, Env env,
                                                            const api::KubeConfig& config) {
-  constexpr std::size_t kMaxAnswerBytes = 1024 * 1024, kMaxWaitingCalls = 1000;
-  auto options = api::transport_options(config);
-  if (!options) return failure(options.error());
-  options->client.body_bytes = kMaxAnswerBytes;
-  options->client.max_waiting = kMaxWaitingCalls;
-  auto transport = http::HttpTransport::make(context, env.child("http"), std::move(*options));
-  if (!transport) return failure(transport.error());
-  const auto path = config.server.find('/', config.server.find("//") + 2);
-  return std::make_shared<OutsideServer>(std::move(env), std::move(*transport),
-                                         path == std::string::npos ? "/" : config.server.substr(path), config.token);
+  return open_outside_server(context, std::move(env), config, /*may_block=*/false);
 }
 
 OutsideServer::OutsideServer(Env env, std::unique_ptr<http::Transport> transport, std::string target, std::string token)

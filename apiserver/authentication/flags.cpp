@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdio>
 
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/text.hpp"
@@ -77,6 +78,17 @@ Result<void> read_ca_file(const std::string& path, std::string& pem) {
   return {};
 }
 
+// Whether two PEM texts have a certificate in common.
+bool share_certificate(std::string one, std::string other) {
+  std::erase_if(one, is_space);
+  std::erase_if(other, is_space);
+  constexpr std::string_view kBegin = "BEGINCERTIFICATE-----";
+  for (auto at = one.find(kBegin); at != one.npos; at = one.find(kBegin, at + 1)) {
+    if (other.contains(one.substr(at, one.find("-----END", at) - at))) return true;
+  }
+  return false;
+}
+
 Result<void> read_certificate_flags(const AuthenticationFlags&, AuthenticationOptions& options) {
   auto& proxy = options.front_proxy;
   for (auto* list : {&proxy.allowed_names, &proxy.username_headers, &proxy.uid_headers, &proxy.group_headers,
@@ -85,7 +97,8 @@ Result<void> read_certificate_flags(const AuthenticationFlags&, AuthenticationOp
   }
   if (auto read = read_ca_file(options.client_ca.path, options.client_ca.text); !read) return read;
   if (auto read = read_ca_file(proxy.ca.path, proxy.ca.text); !read) return read;
-  if (proxy.ca.text.empty() || proxy.ca.text != options.client_ca.text || !proxy.allowed_names.empty()) return {};
+  // Otherwise each client would count as a proxy, and could name any user.
+  if (!proxy.allowed_names.empty() || !share_certificate(proxy.ca.text, options.client_ca.text)) return {};
   return unusable_flag("--requestheader-allowed-names is required when front proxies and clients have the same CA");
 }
 
@@ -147,8 +160,11 @@ Result<crypto::SigningKey> own_signing_key(const std::string& data_dir) {
   if (!key) return key;
   auto pem = key->private_pem();
   if (!pem) return failure(pem.error());
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  const bool is_written = file >= 0 && ::write(file, pem->data(), pem->size()) == static_cast<ssize_t>(pem->size());
+  // A half-written key would keep the server from ever starting again.
+  const auto draft = path + ".new";
+  const int file = ::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  const bool is_written = file >= 0 && ::write(file, pem->data(), pem->size()) == std::ssize(*pem) &&
+                          ::fsync(file) == 0 && std::rename(draft.c_str(), path.c_str()) == 0;
   if (file >= 0) ::close(file);
   if (!is_written) return failure(500, "InternalError", path + ": cannot be written");
   return key;

@@ -95,7 +95,7 @@ filters::Verdict filters::authenticate(ServingState& serving, RequestContext& ct
 }
 
 void remove_credentials(http::Headers& headers, const FrontProxyOptions& proxy) {
-  std::vector<std::string> prefixes = {"Authorization", "X-Remote-"};
+  std::vector<std::string> prefixes = {"Authorization", "X-Remote-", "Impersonate-"};
   for (const auto& names : {proxy.username_headers, proxy.uid_headers, proxy.group_headers, proxy.extra_prefixes}) {
     prefixes.insert(prefixes.end(), names.begin(), names.end());
   }

@@ -5,6 +5,8 @@
 
 #include <charconv>
 
+#include "libs/base/signal.hpp"
+#include "libs/http/name_lookup.hpp"
 #include "libs/http/socket_stream.hpp"
 
 namespace kubeloop::http {
@@ -25,6 +27,26 @@ Result<tcp::endpoint> find_address(asio::io_context& context, const std::string&
 }
 
 }  // namespace
+
+awaitable<Result<std::string>> look_up_host(asio::io_context& context, std::string host) {
+  error_code is_name;
+  asio::ip::make_address(host, is_name);
+  if (!is_name) co_return host;
+  struct Lookup {
+    Signal ended;
+    std::string address, error;
+  };
+  const auto lookup = std::make_shared<Lookup>();  // it cannot be interrupted, so it may outlive a cancelled caller
+  tcp::resolver resolver(context);
+  resolver.async_resolve(tcp::v4(), host, "", [lookup](error_code error, tcp::resolver::results_type found) {
+    if (!found.empty()) lookup->address = found.begin()->endpoint().address().to_string();
+    lookup->error = error.message();
+    lookup->ended.notify();
+  });
+  co_await lookup->ended.wait();
+  if (lookup->address.empty()) co_return failure(503, "ServiceUnavailable", "look up " + host + ": " + lookup->error);
+  co_return lookup->address;
+}
 
 Result<HttpTransportOptions> server_of(std::string_view url) {
   std::string_view rest = url;

@@ -93,6 +93,7 @@ TEST_CASE("a WebSocket may bring its token as a subprotocol; kubelets and pods s
   head.headers.add("Sec-WebSocket-Protocol", "v5, base64url.bearer.authorization.k8s.io.dA");
   CHECK_FALSE(hub.hub->refuse(head).has_value());
   head.headers.add("Authorization", "Bearer t");
+  head.headers.add("Impersonate-User", "a");
   remove_credentials(head.headers, {.username_headers = {"x-who"}});
   CHECK(head.headers.fields() == HeaderList{{"Upgrade", "websocket"}, {"Sec-WebSocket-Protocol", "v5"}});
 }

@@ -89,8 +89,11 @@ class Credentials(unittest.TestCase):
         self.assertEqual(Hub(OIDC).name(provider.post("/token", sub="ada")), 401)  # only RS256 by default
 
     def test_a_configuration_file_is_reloaded(self):
+        by_name = provider.url.replace("127.0.0.1", "localhost")
+
         def configure(ca):
             issuer = {"url": provider.url, "certificateAuthority": text_of(ca), "audiences": ["kubernetes"]}
+            issuer["discoveryURL"] = by_name + "/.well-known/openid-configuration"
             mappings = {"username": {"claim": "email", "prefix": ""}, "uid": {"claim": "sub"}}
             Path("config.json").write_text(json.dumps({
                 "apiVersion": "apiserver.config.k8s.io/v1", "kind": "AuthenticationConfiguration",
@@ -129,9 +132,11 @@ class Credentials(unittest.TestCase):
         self.assertRaises(OSError, connect(hub.port, "ca", newest=ssl.TLSVersion.TLSv1_2).connect)
 
     def test_wrong_flags_end_the_program(self):
+        Path("both.crt").write_text(text_of("proxy-ca.crt", "ca.crt"))
         for flags, message in {
                 "--client-ca-file=tokens.csv": "tokens.csv: is not a list of PEM",
                 "--client-ca-file=ca.crt --requestheader-client-ca-file=ca.crt": "allowed-names is required",
+                "--client-ca-file=ca.crt --requestheader-client-ca-file=both.crt": "allowed-names is required",
                 "--oidc-issuer-url=http://a --oidc-client-id=a": "must be an https URL",
                 "--oidc-client-id=a": "must be used together",
                 OIDC + "--oidc-signing-algs=HS256": "HS256 is not supported",

@@ -55,7 +55,7 @@ class Provider(http.server.BaseHTTPRequestHandler):
         pass
 
 
-make_certificate("provider", "/CN=provider", make_ca("provider-ca"), "subjectAltName=IP:127.0.0.1")
+make_certificate("provider", "/CN=provider", make_ca("provider-ca"), "subjectAltName=IP:127.0.0.1,DNS:localhost")
 tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
 tls.load_cert_chain("provider.crt", "provider.key")
 server = http.server.ThreadingHTTPServer(("127.0.0.1", int(sys.argv[1]) if sys.argv[1:] else 0), Provider)

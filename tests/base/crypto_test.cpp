@@ -74,6 +74,22 @@ TEST_CASE("certificates: they are returned as PEM, and invalid input gives an er
   CHECK(!make_ca(std::string(100, 'x'), validity).has_value());  // X.509 allows 64 characters
 }
 
+TEST_CASE("certificates: a request cannot hide a group in another encoding") {
+  // Both names are BMPStrings (UTF-16): `openssl req` with string_mask=MASK:0x800.
+  const auto subject = read_request(R"(-----BEGIN CERTIFICATE REQUEST-----
+MIH0MIGcAgEAMDoxJTAjBgNVBAoeHABzAHkAcwB0AGUAbQA6AG0AYQBzAHQAZQBy
+AHMxETAPBgNVBAMeCABqAGEAbgBlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE
+61vAbL7c9Nyo3HgQX8D2IpWBLmqEEIMVyW2Xr+6ObLbOJEYicZlpTyT2irlvY7x8
+/nmIqRzysVWsaRMPTWD/NaAAMAoGCCqGSM49BAMCA0cAMEQCIAJgBrGaJk8bshlE
+sE5vmEel7O5kvIKfVrO/EOHEtp9nAiBOwg3fDX5ioLpY2bEiyHlb7N6GcKS7F4sU
+cN3TewVjVA==
+-----END CERTIFICATE REQUEST-----
+)");
+  REQUIRE(subject.has_value());
+  CHECK(subject->common_name == "jane");
+  CHECK(subject->organizations == std::vector<std::string>{"system:masters"});
+}
+
 TEST_CASE("a signing key signs, and its public part checks") {
   const auto key = crypto::SigningKey::make().value();
   const auto signature = key.sign("text").value();
