@@ -20,7 +20,7 @@ TEST_CASE("the first word is a command") {
                                 "lint", "logs", "reach", "repair", "run", "sched", "ssh", "status", "up", "why"});
   CHECK(at({"st"}).words == Words{"status"});
   CHECK(at({"--v"}).words == Words{"--version"});
-  CHECK(at({}).words.size() == 18);
+  CHECK(at({}).words.size() == 19);
 }
 
 TEST_CASE("the options of a command, and their values") {
