@@ -242,7 +242,7 @@ class ClusterStarter {
       if (ready) co_return ready;
       last = ready.error();
       if (last.reason != "AddressInUse" || last.message.find("Address already in use") == std::string::npos) break;
-      record.port = 0;
+      if (record.daemons.size() <= 1) record.port = 0;  // other daemons would keep the old one
     }
     co_return failure(last);
   }
