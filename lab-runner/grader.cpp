@@ -103,7 +103,6 @@ class Grader {
     if (!hub) co_return hub.error().message;
     http::Request request("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews");
     request.body = "{}";
-    if (!config->token.empty()) request.headers.set("Authorization", "Bearer " + config->token);
     const auto answer = co_await with_deadline(env_, kSignInTimeout, (*hub)->send(std::move(request)));
     if (!answer) co_return config->server + " does not answer";
     if (!*answer) co_return answer->error().message;

@@ -123,6 +123,21 @@ void set_data(json& object, const char* key, const std::string& pem) {
   if (!pem.empty()) object[key] = crypto::base64_encode(pem);
 }
 
+class BearerTransport final : public http::Transport {
+ public:
+  BearerTransport(std::unique_ptr<http::Transport> inner, const std::string& token)
+      : inner_(std::move(inner)), authorization_("Bearer " + token) {}
+
+  awaitable<Result<http::Response>> send(http::Request request) override {
+    request.headers.set("Authorization", authorization_);
+    return inner_->send(std::move(request));
+  }
+
+ private:
+  std::unique_ptr<http::Transport> inner_;
+  std::string authorization_;
+};
+
 }  // namespace
 
 Result<KubeConfig> load_kubeconfig(const std::string& path) {
@@ -181,7 +196,9 @@ Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& co
   if (!server) return failure(std::move(server.error()));
   auto transport = http::HttpTransport::make(context, std::move(env), std::move(*server));
   if (!transport) return failure(std::move(transport.error()));
-  return std::unique_ptr<http::Transport>(std::move(*transport));
+  // Like kubectl, it never sends the token unencrypted.
+  if (config.token.empty() || !config.server.starts_with("https://")) return std::move(*transport);
+  return std::make_unique<BearerTransport>(std::move(*transport), config.token);
 }
 
 std::string access_key(const std::string& kubeconfig_path, int port) {

@@ -25,7 +25,7 @@ struct KubeConfig {
   std::string cluster_name, user_name, context_name;
   std::string namespace_;  // of the context
   // These are read, but not written.
-  std::string token;  // a bearer token, which connect_hub() does not send
+  std::string token;  // a bearer token
   std::string tls_server_name;
   bool skips_tls_verify = false;
 };

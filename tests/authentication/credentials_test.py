@@ -8,7 +8,8 @@ import unittest
 from pathlib import Path
 
 from keys import Key, make_ca, make_certificate, openssl
-from servers import FRONT_PROXY, OIDC, PATIENCE, WHO_AM_I, Hub, accounts_key, ask, connect, provider, wait_for
+from servers import (FRONT_PROXY, OIDC, PATIENCE, PROGRAM, WHO_AM_I, Hub, accounts_key, ask, connect, provider, start,
+                     wait_for)
 
 DEFAULT = "/api/v1/namespaces/default/"
 
@@ -18,6 +19,19 @@ def text_of(*files):
 
 
 class Credentials(unittest.TestCase):
+    def test_component_with_a_token(self):
+        hub = Hub()
+        Path("token.conf").write_text(f"""
+clusters: [{{name: a, cluster: {{server: "https://127.0.0.1:{hub.port}", certificate-authority: ca.crt}}}}]
+users: [{{name: a, user: {{token: admin}}}}]
+contexts: [{{name: a, context: {{cluster: a, user: a}}}}]
+current-context: a""")
+        scheduler = start([Path(PROGRAM).with_name("scheduler"), "--kubeconfig=token.conf", "--secure-port=0"],
+                          stderr=subprocess.DEVNULL)
+        lease = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler"
+        wait_for(lambda: hub.ask(lease, token="admin")[0] == 200)
+        scheduler.kill()
+
     def test_certificates_and_front_proxy(self):
         hub = Hub(FRONT_PROXY)
         digest = hashlib.sha256(ssl.PEM_cert_to_DER_cert(text_of("jane.crt"))).hexdigest()
