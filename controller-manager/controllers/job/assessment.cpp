@@ -49,7 +49,11 @@ bool exceeds_restart_limit(const Assessment& a, std::int64_t limit) {
   if (restart_policy_of(*a.job) != "OnFailure") return false;
   std::int64_t restarts = 0;
   for (const auto& pod : a.pods) {
-    if (pod->status.phase != "Running" && pod->status.phase != "Pending") continue;
+    // A failing job deletes its pods before it writes its status. Unlike Kubernetes, we count their restarts until
+    // then, so that the job still fails when that write is lost.
+    const bool was_stopped = pod->status.phase == "Failed" && !pod->metadata.deletionTimestamp.empty() &&
+                             a.tracked.contains(pod->metadata.uid);
+    if (pod->status.phase != "Running" && pod->status.phase != "Pending" && !was_stopped) continue;
     for (const auto* list : {&pod->status.initContainerStatuses, &pod->status.containerStatuses}) {
       for (const auto& container : *list) restarts += container.restartCount;
     }

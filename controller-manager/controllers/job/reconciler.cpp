@@ -82,7 +82,6 @@ void Jobs::forget(const api::Job& job) {
   pod_writes_.forget(uid);
   backoffs_.erase(uid);
   adoptable_.erase(uid);
-  failures_.erase(uid);
   unconfirmed_.erase(uid);
 }
 
@@ -151,7 +150,7 @@ awaitable<Jobs::SyncResult> Jobs::reconcile(std::string name, client::Cause caus
   auto pods = co_await claim(job, cause);
   if (!pods) co_return failure(std::move(pods.error()));
   WallTime now = context_.env.clock.wall();
-  auto assessment = assess_job(job, std::move(*pods), now);
+  auto assessment = std::make_shared<const Assessment>(assess(job, std::move(*pods), untracked_, now));
   auto backoff = backoffs_[uid].after(assessment->newly_succeeded, assessment->newly_failed);
   auto changes = plan_pod_changes(*assessment, backoff, now);
   auto wait = changes.wait;
@@ -179,15 +178,6 @@ awaitable<Result<void>> Jobs::find_unconfirmed_pods(JobPtr job) {
   client::for_each_element(client::find_member(*list, "items"),
                            [&](std::string_view pod) { pod_writes_.record(job->metadata.uid, pod); });
   co_return Result<void>();
-}
-
-// The pods are deleted before the status is written, and their restart counts go with them.
-std::shared_ptr<const Assessment> Jobs::assess_job(const JobPtr& job, JobPods pods, WallTime now) {
-  auto assessment = std::make_shared<Assessment>(assess(job, std::move(pods), untracked_, now));
-  auto& ending = assessment->ending;
-  if (auto earlier = failures_.extract(job->metadata.uid); earlier && !ending) ending = std::move(earlier.mapped());
-  if (ending && ending->type == "FailureTarget") failures_[job->metadata.uid] = *ending;
-  return assessment;
 }
 
 awaitable<Result<JobPods>> Jobs::claim(JobPtr job, client::Cause cause) {

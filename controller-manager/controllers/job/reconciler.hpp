@@ -52,8 +52,6 @@ class Jobs final : public Controller, private client::Reconciler {
   awaitable<SyncResult> reconcile_orphan(std::string name, client::Cause cause);
   // Asks the hub for the job's pods, so that the next sync waits until the informer shows them all.
   awaitable<Result<void>> find_unconfirmed_pods(JobPtr job);
-  // Like assess(), but a job that has failed stays so, even if its status could not be written.
-  std::shared_ptr<const Assessment> assess_job(const JobPtr& job, JobPods pods, WallTime now);
   // Adopts and releases pods according to the selector; returns the job's pods.
   awaitable<Result<JobPods>> claim(JobPtr job, client::Cause cause);
   awaitable<Result<void>> adopt_pods(JobPtr job, std::set<std::string> keys, client::Cause cause);
@@ -85,7 +83,6 @@ class Jobs final : public Controller, private client::Reconciler {
   OwnWrites job_writes_, pod_writes_;                       // by the job's uid
   std::map<std::string, PodBackoff> backoffs_;              // by the job's uid
   std::map<std::string, std::set<std::string>> adoptable_;  // by the job's uid: keys of pods that it may adopt
-  std::map<std::string, api::Condition> failures_;          // by the job's uid: why it fails
   std::set<std::string> unconfirmed_;  // uids of jobs for which a pod may have been created in spite of an error
   std::set<std::string> untracked_;    // uids of pods whose finalizer was removed but is still shown by the informer
 };
