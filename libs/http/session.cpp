@@ -379,7 +379,8 @@ awaitable<void> Session::refuse(Response response) {
   decoder_.take();  // frees the body
   count_body(0);
   keeps_alive_ = is_head_ = is_http_1_0_ = accepts_gzip_ = false;
-  if (co_await respond_with_text(std::move(response))) co_await linger();
+  const bool is_sent = co_await respond_with_text(std::move(response));
+  if (is_sent) co_await linger();
 }
 
 // Closing a socket with unread bytes resets the connection, and the client could lose the response. So read on for a

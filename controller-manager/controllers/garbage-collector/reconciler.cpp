@@ -61,7 +61,9 @@ awaitable<void> GarbageCollector::rediscover_periodically() {
   while (true) {
     co_await sleep_for(context_.env, context_.options.gc_discovery_period);
     if (!std::exchange(may_have_new_kinds_, false)) continue;
-    if (!co_await rediscover() || !kinds_.failed.empty()) may_have_new_kinds_ = true;
+    // g++ 12 miscompiles a co_await in a condition, if the coroutine has no variable.
+    const bool is_discovered = co_await rediscover();
+    if (!is_discovered || !kinds_.failed.empty()) may_have_new_kinds_ = true;
   }
 }
 
