@@ -194,10 +194,15 @@ struct LeaderElector::State {
 
   // Returns true when the lease was released.
   awaitable<bool> release() {
-    bool is_known = co_await read_lease(kReleaseLimit);
-    if (!is_known || !view.record || view.record->holder != options.identity) co_return false;
-    ElectionRecord record = released(*view.record, env.clock.wall());
-    co_return co_await write(std::move(record), kReleaseLimit);
+    // Twice, because a renewal that was cancelled may still arrive between the read and the write.
+    for (int tries = 0; tries < 2; ++tries) {
+      bool is_known = co_await read_lease(kReleaseLimit);
+      if (!is_known || !view.record || view.record->holder != options.identity) break;
+      ElectionRecord record = released(*view.record, env.clock.wall());
+      bool is_released = co_await write(std::move(record), kReleaseLimit);
+      if (is_released) co_return true;
+    }
+    co_return false;
   }
 };
 
