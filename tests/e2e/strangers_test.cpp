@@ -79,16 +79,12 @@ class Front {
       ::send(sockets_.back(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
     }
   }
-  // The API server's CPU time for one GET, in nanoseconds: the best of several measurements, as other programs disturb.
+  // The API server's CPU time for one GET, in nanoseconds.
   double cost_of_get(http::Transport& transport) {
-    constexpr int kRequests = 500;
-    double best = 1e18;
-    for (int round = 0; round < 8; ++round) {
-      double before = cpu_time();
-      for (int i = 0; i < kRequests; ++i) REQUIRE(ask(transport, http::Request("GET", kNamespace)) == 200);
-      best = std::min(best, (cpu_time() - before) / kRequests);
-    }
-    return best;
+    constexpr int kRequests = 200;
+    const double before = cpu_time();
+    for (int i = 0; i < kRequests; ++i) REQUIRE(ask(transport, http::Request("GET", kNamespace)) == 200);
+    return (cpu_time() - before) / kRequests;
   }
   // The most memory that the API server has had so far, in MB.
   int memory() const {
@@ -145,19 +141,19 @@ TEST_CASE("large bodies of strangers take no memory") {
 }
 
 TEST_CASE("2,000 idle strangers and 300 watchers do not make a GET dearer") {
-  Front front;
-  auto admin = front.connect(true);
-  double before = front.cost_of_get(*admin);
+  Front front, undisturbed;
+  auto admin = front.connect(true), other_admin = undisturbed.connect(true);
   for (int i = 0; i < 300; ++i) REQUIRE(front.ask(*admin, http::Request("GET", "/api/v1/pods?watch=1")) == 200);
   std::vector<std::unique_ptr<http::HttpTransport>> strangers;
   for (int i = 0; i < 2000; ++i) {
     strangers.push_back(front.connect(false));
     REQUIRE(front.ask(*strangers.back(), http::Request("GET", "/version")) == 200);
   }
-  double after = front.cost_of_get(*admin);
-  CAPTURE(before);
-  CAPTURE(after);
-  CHECK(after < 1.5 * before);
+  // The two servers take turns, because the speed of a busy machine changes within seconds.
+  std::vector<double> ratios(21);
+  for (double& ratio : ratios) ratio = front.cost_of_get(*admin) / undisturbed.cost_of_get(*other_admin);
+  std::ranges::sort(ratios);
+  CHECK(ratios[ratios.size() / 2] < 1.5);
 }
 
 }  // namespace
