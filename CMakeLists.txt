@@ -20,9 +20,10 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   add_link_options(-fuse-ld=lld)
 endif()
 add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initializers -Wno-deprecated-declarations
-                    -ffp-contract=off)
+                    -ffp-contract=off -fno-plt)
 # Makes Asio allocate its own memory with operator new, like all other code.
-add_compile_definitions(BOOST_ASIO_DISABLE_STD_ALIGNED_ALLOC BOOST_ASIO_DISABLE_BOOST_ALIGN)
+add_compile_definitions(BOOST_ASIO_DISABLE_STD_ALIGNED_ALLOC BOOST_ASIO_DISABLE_BOOST_ALIGN
+                        BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
 add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)
 
 find_package(Threads REQUIRED)
@@ -90,8 +91,9 @@ kubeloop_objects(kubeloop_power_loss ${power_loss} kubeloop_base SQLite::SQLite3
 # A faster malloc for the programs that allocate most; the sanitizers bring their own.
 add_library(kubeloop_malloc INTERFACE)
 if(NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
-  find_library(MIMALLOC mimalloc REQUIRED)
-  target_link_libraries(kubeloop_malloc INTERFACE -Wl,--no-as-needed ${MIMALLOC} -Wl,--as-needed)
+  find_library(JEMALLOC jemalloc_pic REQUIRED)
+  add_library(malloc_conf OBJECT cmake/malloc_conf.c)
+  target_link_libraries(kubeloop_malloc INTERFACE $<TARGET_OBJECTS:malloc_conf> -Wl,-u,malloc ${JEMALLOC})
 endif()
 kubeloop_library(kubeloop_http libs/http kubeloop_base OpenSSL::SSL ZLIB::ZLIB)
 kubeloop_library(kubeloop_api libs/api kubeloop_http nlohmann_json::nlohmann_json yaml-cpp)
