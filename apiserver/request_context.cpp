@@ -85,11 +85,9 @@ RequestContext::RequestContext(http::Request r)
 
 std::string RequestContext::object_path() const {
   if (!info.is_resource) return info.path;
-  std::string out = info.resource;
-  if (!info.namespace_.empty() && info.resource != "namespaces") out += "/" + info.namespace_;
-  if (!info.name.empty()) out += "/" + info.name;
-  if (!info.subresource.empty()) out += "/" + info.subresource;
-  return out;
+  const std::string_view namespace_ = info.resource == "namespaces" ? std::string_view() : info.namespace_;
+  return concatenated({info.resource, before_any("/", namespace_), namespace_, before_any("/", info.name), info.name,
+                       before_any("/", info.subresource), info.subresource});
 }
 
 const FlowRequestPtr& RequestContext::flow_request() const {

@@ -5,22 +5,10 @@
 
 #include "apiserver/request_context.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
-
-// Several times faster than fmt::format, which matters because the flow log has these texts for every request.
-std::string concatenated(std::initializer_list<std::string_view> parts) {
-  std::size_t size = 0;
-  for (auto part : parts) size += part.size();
-  std::string text(size, ' ');
-  for (char* at = text.data(); auto part : parts) at += part.copy(at, part.size());
-  return text;
-}
-
-std::string_view before_any(std::string_view separator, std::string_view text) {
-  return text.empty() ? text : separator;
-}
 
 std::string quoted_in_namespace(std::string_view name, std::string_view namespace_) {
   return api::go_quoted(concatenated({name, before_any("/", namespace_), namespace_}));

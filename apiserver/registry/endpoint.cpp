@@ -3,21 +3,17 @@
 
 #include <nlohmann/json.hpp>
 
+#include "libs/base/text.hpp"
+
 namespace kubeloop::apiserver {
 
 std::string Endpoint::prefix(std::string_view namespace_) const {
-  std::string out = "/registry/" + stored->storage_prefix + "/";
-  if (!namespace_.empty()) {
-    out += namespace_;
-    out += '/';
-  }
-  return out;
+  return concatenated({"/registry/", stored->storage_prefix, before_any("/", namespace_), namespace_, "/"});
 }
 
 std::string Endpoint::key(std::string_view namespace_, std::string_view name) const {
-  auto out = prefix(kind->is_namespaced ? namespace_ : std::string_view());
-  out += name;
-  return out;
+  if (!kind->is_namespaced) namespace_ = "";
+  return concatenated({"/registry/", stored->storage_prefix, before_any("/", namespace_), namespace_, "/", name});
 }
 
 void Endpoint::to_stored(nlohmann::json& object) const {

@@ -15,25 +15,21 @@ constexpr const char* kLeaseNamespace = "kube-node-lease";
 constexpr int kRenewalSteps = 50;  // in a period
 constexpr int kRenewAttempts = 5;
 
-// The position of `text` in `document`; npos when it does not occur exactly once.
-std::size_t find_only(std::string_view document, std::string_view text) {
-  auto at = find_text(document, text);
-  if (at != std::string::npos && find_text(document, text, at + 1) != std::string::npos) return std::string::npos;
-  return at;
+// The text of a member of the lease's spec, which servers write last; empty when it is not found there.
+std::string_view spec_member(std::string_view lease, std::string_view quoted_name) {
+  const auto at = lease.find(quoted_name, lease.rfind('{'));
+  if (at == lease.npos) return {};
+  const auto rest = lease.substr(at + quoted_name.size());
+  return rest.substr(0, rest.find('"'));
 }
 
 // Returns the lease with a new renewTime and the node as its holder, or "" when it cannot be parsed. Usually only the
 // time differs, and it is replaced in the text, without parsing.
 std::string renewed(const std::string& lease, const std::string& holder, const std::string& now) {
-  constexpr std::string_view kTime = "\"renewTime\":\"";
-  auto at = find_only(lease, kTime);
-  bool is_ours = find_only(lease, "\"holderIdentity\":\"" + holder + "\"") != std::string::npos;
-  if (at != std::string::npos && is_ours) {
-    auto end = lease.find('"', at + kTime.size());
-    auto old = std::string_view(lease).substr(at + kTime.size(), end - at - kTime.size());
-    if (end != std::string::npos && api::parse_time(old)) {
-      return lease.substr(0, at + kTime.size()) + now + lease.substr(end);
-    }
+  const auto before = spec_member(lease, R"("renewTime":")");
+  if (!before.empty() && spec_member(lease, R"("holderIdentity":")") == holder) {
+    return concatenated(
+        {{lease.data(), before.data()}, now, {before.data() + before.size(), lease.data() + lease.size()}});
   }
   json document = json::parse(lease, nullptr, false);
   if (!document.is_object()) return "";

@@ -1,6 +1,7 @@
 // Builds the URL paths and the apiVersion of a kind.
 #include "libs/api/resource.hpp"
 
+#include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::api {
@@ -16,12 +17,11 @@ std::string Resource::api_version() const {
 }
 
 std::string Resource::path(std::string_view namespace_, std::string_view name, std::string_view subresource) const {
-  std::string path = root();
-  if (is_namespaced && !namespace_.empty()) path += "/namespaces/" + http::url_encode(namespace_);
-  path += "/" + std::string(plural);
-  if (!name.empty()) path += "/" + http::url_encode(name);
-  if (!subresource.empty()) path += "/" + std::string(subresource);
-  return path;
+  const bool has_namespace = is_namespaced && !namespace_.empty();
+  return concatenated({group.empty() ? "/api" : "/apis/", group, "/", version,                                  //
+                       has_namespace ? "/namespaces/" : "", http::url_encode(has_namespace ? namespace_ : ""),  //
+                       "/", plural, before_any("/", name), http::url_encode(name), before_any("/", subresource),
+                       subresource});
 }
 
 std::string_view group_of(std::string_view api_version) {

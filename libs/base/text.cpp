@@ -1,4 +1,4 @@
-// Implements to_lower(), split() and read_text_file().
+// Implements to_lower(), concatenated(), split() and read_text_file().
 #include "libs/base/text.hpp"
 
 #include <fstream>
@@ -12,6 +12,14 @@ std::string to_lower(std::string_view text) {
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
   }
   return lower;
+}
+
+std::string concatenated(std::initializer_list<std::string_view> parts) {
+  std::size_t size = 0;
+  for (auto part : parts) size += part.size();
+  std::string text(size, '\0');
+  for (char* at = text.data(); auto part : parts) at += part.copy(at, part.size());
+  return text;
 }
 
 std::vector<std::string_view> split(std::string_view text, char separator) {
