@@ -11,8 +11,8 @@ constexpr const char* kUnreachable = "node.kubernetes.io/unreachable";
 
 bool tolerates(const Json& tolerations, std::string_view key) {
   for (const auto& one : tolerations) {
-    auto its_key = text_at(one, "key");
-    auto effect = text_at(one, "effect");
+    const auto& its_key = text_at(one, "key");
+    const auto& effect = text_at(one, "effect");
     if ((its_key == key || its_key.empty()) && (effect == "NoExecute" || effect.empty())) return true;
   }
   return false;

@@ -7,6 +7,7 @@
 
 #include "apiserver/strategies/kinds.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_member.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -121,10 +122,7 @@ void prepare_change(const api::KindInfo& kind, const Strategy& strategy, std::st
 }
 
 const Json& member(const Json& object, std::string_view name) {
-  static const Json kNull;
-  if (!object.is_object()) return kNull;
-  auto it = object.find(name);
-  return it == object.end() ? kNull : *it;
+  return api::member_of(object, name);
 }
 
 const std::string& text_at(const Json& object, std::string_view name) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::api {
@@ -11,7 +12,33 @@ namespace {
 
 using nlohmann::json;
 
-constexpr const char* kRevision = "resourceVersion";
+constexpr std::string_view kRevision = "resourceVersion";
+
+// Empties a document from its leaves up. nlohmann's destructor first moves all values into a list, to avoid recursion;
+// the depth of our documents is limited.
+void empty_document(json& document, int depth) {
+  if (depth > PlainJson::kMaxDepth) return;
+  if (auto* members = document.get_ptr<json::object_t*>()) {
+    for (auto& [name, value] : *members) {
+      if (value.is_structured()) empty_document(value, depth + 1);
+    }
+    members->clear();
+  } else if (auto* elements = document.get_ptr<json::array_t*>()) {
+    for (auto& value : *elements) empty_document(value, depth + 1);
+    elements->clear();
+  }
+}
+
+std::shared_ptr<json> share_document(json document) {
+  struct Owner {
+    explicit Owner(json&& owned) : value(std::move(owned)) {}
+    ~Owner() { empty_document(value, 0); }
+    json value;
+  };
+  auto owner = std::make_shared<Owner>(std::move(document));
+  json* value = &owner->value;
+  return {std::move(owner), value};
+}
 
 // Appends the metadata with an empty resourceVersion in its sorted position. Returns the offset at which the revision
 // belongs.
@@ -47,6 +74,8 @@ StoredTextPtr make_stored(const json& document) {
     out = "{}";
     return stored;
   }
+  constexpr std::size_t kUsualBytes = 4000;
+  out.reserve(kUsualBytes);
   // Appends `"name":` and returns its offset.
   auto begin = [&out](std::string_view name) {
     out += out.empty() ? '{' : ',';
@@ -54,16 +83,14 @@ StoredTextPtr make_stored(const json& document) {
     append_name(out, name);
     return at;
   };
-  for (const char* name : {"apiVersion", "kind"}) {
-    if (auto it = document.find(name); it != document.end()) {
+  for (std::string_view name : {"apiVersion", "kind"}) {
+    if (const json& value = member_of(document, name); !value.is_null()) {
       begin(name);
-      append_document(out, *it);
+      append_document(out, value);
     }
   }
   stored->metadata_at = static_cast<std::uint32_t>(begin("metadata"));
-  static const json kNone;
-  auto metadata = document.find("metadata");
-  std::size_t hole = append_metadata(out, metadata == document.end() ? kNone : *metadata);
+  std::size_t hole = append_metadata(out, member_of(document, "metadata"));
   stored->revision_at = static_cast<std::uint32_t>(hole);
   for (const auto& [name, value] : document.get_ref<const json::object_t&>()) {
     if (name == "apiVersion" || name == "kind" || name == "metadata") continue;
@@ -98,7 +125,7 @@ std::size_t metadata_length(std::string_view text) {
 
 }  // namespace
 
-Object::Object(json document) : document_(std::make_shared<json>(std::move(document))) {}
+Object::Object(json document) : document_(share_document(std::move(document))) {}
 
 Object::Object(StoredTextPtr text, std::uint64_t revision) : revision_(revision), text_(std::move(text)) {}
 
@@ -115,7 +142,7 @@ void Object::set_revision(std::uint64_t revision) {
 }
 
 const json& Object::document() const {
-  if (!document_) document_ = std::make_shared<json>(parse_document(is_complete() ? text_->json : text()));
+  if (!document_) document_ = share_document(parse_document(is_complete() ? text_->json : text()));
   return *document_;
 }
 
@@ -178,7 +205,7 @@ std::shared_ptr<const void> Object::find_view(const ViewType* type) const {
 void Object::forget() const {
   stored();
   document_.reset();
-  views_ = {};
+  views_ = decltype(views_)();  // frees its memory too
 }
 
 std::string_view event_type_name(WatchEvent::Type type) {

@@ -46,13 +46,14 @@ class Object final : public http::Content {
   std::uint64_t revision() const { return revision_; }  // 0: none yet, or received
 
   // The parsed object, with metadata.resourceVersion. is_discarded() when a received text is not JSON. Valid until
-  // forget().
+  // forget(), which the hub calls when it replaces the object.
   const nlohmann::json& document() const;
   // The same, for coroutines that suspend while they use it: it stays valid after forget().
   std::shared_ptr<const nlohmann::json> shared_document() const {
     document();
     return document_;
   }
+  bool has_document() const { return document_ != nullptr; }
   // A copy to change. Unlike document(), this keeps nothing in memory.
   nlohmann::json copy_document() const;
   const StoredTextPtr& stored() const;

@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 #include <nlohmann/json.hpp>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/workload.hpp"
@@ -143,4 +144,25 @@ TEST_CASE("the fast reader accepts ASCII text, and refuses other characters") {
   CHECK(read_plain_view(R"({"metadata":{"name":"a\nb"}})", type, &node));
   CHECK(node.metadata.name == "a\nb");
   CHECK_FALSE(read_plain_view("{\"metadata\":{\"name\":\"\xc3\xa4\"}}", type, &node));
+}
+
+TEST_CASE("the writer agrees with nlohmann's wherever its buffer ends") {
+  for (const std::string special : {"", "\"", "\\\n", "\xc3\xa4", "\"\xff"}) {
+    for (std::size_t length = 2000; length < 2060; ++length) {
+      const std::string text = std::string(length, 'x') + special;
+      const nlohmann::json document = {text, {{special + "name", {-12345, nullptr, true, special}}}, text + text};
+      CHECK(json_text(document) == document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+    }
+  }
+}
+
+TEST_CASE("a member is found whatever bytes its name has") {
+  const std::vector<std::string> names = {"", std::string(1, '\0'), "A", "a", "ab", "b", "\x7f", "\xc3\xa4"};
+  nlohmann::json object;
+  for (const auto& name : names) {
+    CHECK(member_of(object, name).is_null());
+    object[name] = name;
+  }
+  for (const auto& name : names) CHECK(member_of(object, name) == name);
+  CHECK(member_of(object, "aa").is_null());
 }

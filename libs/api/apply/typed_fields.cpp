@@ -175,7 +175,7 @@ bool append_new(const Slot& slot, const json& value, bool had, const FieldSet& l
     if (value.is_object()) {
       std::string step = "f:";
       for (const auto& [name, part] : value.get_ref<const json::object_t&>()) {
-        step.replace(2, std::string::npos, name);
+        step.erase(2).append(name);
         append(step, name, part);
       }
     } else {

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/api/status.hpp"
@@ -113,15 +114,18 @@ namespace {
 
 // Decodes a document with decode_clean(). Returns nothing when that fails, or when apiVersion or kind is another one.
 std::optional<Decoded> decode_quickly(const KindInfo& kind, json& document) {
-  auto fits = [&](const char* name, const std::string& wanted) {
-    auto it = document.find(name);
-    return it == document.end() || (it->is_string() && *it == wanted);
+  bool is_complete = true;
+  auto fits = [&](std::string_view name, const std::string& wanted) {
+    const json& given = member_of(document, name);
+    is_complete &= given.is_string();
+    return given.is_null() || (given.is_string() && given.get_ref<const std::string&>() == wanted);
   };
   const std::string api_version = kind.api_version();
   if (!document.is_object() || !fits("apiVersion", api_version) || !fits("kind", kind.kind)) return std::nullopt;
   if (!decode_clean(*kind.type, document)) return std::nullopt;
   Decoded decoded;
   decoded.object = std::move(document);
+  if (is_complete) return decoded;
   decoded.object["apiVersion"] = api_version;
   decoded.object["kind"] = kind.kind;
   return decoded;

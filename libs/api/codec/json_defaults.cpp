@@ -1,5 +1,6 @@
 // Implements apply_defaults() (json.hpp): fills in the fields that an object lacks with the defaults from the schema.
 #include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_member.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -125,7 +126,7 @@ void apply_defaults(const Type& type, json& value) {
       apply_defaults(*field.type, value);
       continue;
     }
-    while (at != members.end() && at->first < field.name) ++at;
+    while (at != members.end() && at->first < MemberName(field.name)) ++at;
     if (at == members.end() || at->first != field.name) {
       add_absent(field, value);
     } else if (field.type == nullptr) {

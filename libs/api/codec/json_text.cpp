@@ -3,9 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include <array>
 #include <bit>
 #include <charconv>
 #include <cstring>
+#include <utility>
 
 namespace kubeloop::api {
 namespace {
@@ -85,7 +87,7 @@ bool DocumentReader::read_managers(json& out) {
 }
 
 bool DocumentReader::read_object(json& out, int depth) {
-  out = json::object();
+  out = json::value_t::object;
   auto& members = out.get_ref<json::object_t&>();
   if (text_.take('}')) return true;
   std::size_t count = 0;
@@ -93,7 +95,7 @@ bool DocumentReader::read_object(json& out, int depth) {
     ++count;
     std::string_view key;
     if (text_.peek() != '"' || !text_.string(key)) return false;
-    auto place = members.emplace_hint(members.end(), std::string(key), nullptr);  // keys are mostly sorted
+    auto place = members.emplace_hint(members.end(), key, nullptr);  // keys are mostly sorted
     if (depth == 1) is_in_metadata_ = key == "metadata";
     const bool is_kept = keeps_managers_ && is_in_metadata_ && depth == 2 && key == kManagers;
     if (!text_.take(':')) return false;
@@ -103,7 +105,7 @@ bool DocumentReader::read_object(json& out, int depth) {
 }
 
 bool DocumentReader::read_list(json& out, int depth) {
-  out = json::array();
+  out = json::value_t::array;
   auto& elements = out.get_ref<json::array_t&>();
   if (text_.take(']')) return true;
   do {
@@ -240,98 +242,116 @@ bool PlainJson::skip(int depth) {
 
 namespace {
 
-void append_escaped(std::string& out, std::string_view text) {
-  const std::size_t length = out.size();
-  const char* at = text.data();
-  const char* const end = at + text.size();
-  out += '"';
-  for (;;) {
+// Appends to a string in large steps: std::string's own functions take longer than copying a short name does.
+class DocumentWriter {
+ public:
+  explicit DocumentWriter(std::string& out) : out_(out) {}
+
+  void write(const json& document);
+  void write_string(std::string_view text);
+  void put(char c) {
+    if (used_ == buffer_.size()) flush();
+    buffer_[used_++] = c;
+  }
+  // Call it at the end.
+  void flush() { out_.append(buffer_.data(), std::exchange(used_, 0)); }
+
+ private:
+  void put(std::string_view text) {
+    if (text.size() > buffer_.size() - used_) {
+      flush();
+      out_ += text;
+    } else {
+      used_ += text.copy(buffer_.data() + used_, text.size());
+    }
+  }
+  template <class Integer>
+  void write_integer(Integer value) {
+    char digits[24];
+    put({digits, std::to_chars(digits, digits + sizeof digits, value).ptr});
+  }
+
+  std::string& out_;
+  std::size_t used_ = 0;
+  std::array<char, 2048> buffer_;
+};
+
+void DocumentWriter::write_string(std::string_view text) {
+  const char* const end = text.data() + text.size();
+  if (text.size() + 2 <= buffer_.size() - used_ && find_special(text.data(), end) == end) {  // nearly always
+    char* at = buffer_.data() + std::exchange(used_, used_ + text.size() + 2);
+    at[0] = at[text.size() + 1] = '"';
+    text.copy(at + 1, text.size());
+    return;
+  }
+  put('"');
+  for (const char* at = text.data(); at != end;) {
     const char* special = find_special(at, end);
-    out.append(at, special);
+    put({at, special});
     if (special == end) break;
     if (*special != '"' && *special != '\\') {
-      out.resize(length);
-      out += json(text).dump(-1, ' ', false, json::error_handler_t::replace);
-      return;
+      const auto rest = json(std::string_view(special, end)).dump(-1, ' ', false, json::error_handler_t::replace);
+      return put(std::string_view(rest).substr(1));
     }
-    out += '\\';
-    out += *special;
+    put('\\');
+    put(*special);
     at = special + 1;
   }
-  out += '"';
+  put('"');
 }
 
-// Appends the text in quotes and then `end`.
-void append_string(std::string& out, std::string_view text, std::string_view end = "") {
-  const char* const last = text.data() + text.size();
-  if (find_special(text.data(), last) == last) {
-    const std::size_t length = out.size(), size = length + text.size() + 2 + end.size();
-    out.resize_and_overwrite(size, [&](char* data, std::size_t) {
-      char* at = data + length;
-      *at++ = '"';
-      at = std::copy(text.begin(), text.end(), at);
-      *at++ = '"';
-      std::copy(end.begin(), end.end(), at);
-      return size;
-    });
-  } else {
-    append_escaped(out, text);
-    out += end;
+void DocumentWriter::write(const json& document) {
+  switch (document.type()) {
+    case json::value_t::object: {
+      put('{');
+      for (bool is_first = true; const auto& [name, value] : *document.get_ptr<const json::object_t*>()) {
+        if (!std::exchange(is_first, false)) put(',');
+        write_string(name);
+        put(':');
+        write(value);
+      }
+      return put('}');
+    }
+    case json::value_t::array: {
+      put('[');
+      for (bool is_first = true; const auto& value : *document.get_ptr<const json::array_t*>()) {
+        if (!std::exchange(is_first, false)) put(',');
+        write(value);
+      }
+      return put(']');
+    }
+    case json::value_t::string:
+      return write_string(*document.get_ptr<const std::string*>());
+    case json::value_t::null:
+      return put("null");
+    case json::value_t::boolean:
+      return put(document.get<bool>() ? "true" : "false");
+    case json::value_t::number_integer:
+      return write_integer(document.get<std::int64_t>());
+    case json::value_t::number_unsigned:
+      return write_integer(document.get<std::uint64_t>());
+    case json::value_t::binary: {  // kept_text()
+      const auto& text = document.get_binary();
+      return put({reinterpret_cast<const char*>(text.data()), text.size()});
+    }
+    default:
+      put(document.dump());
   }
-}
-
-template <class Integer>
-void append_integer(std::string& out, Integer value) {
-  char digits[24];
-  out.append(digits, std::to_chars(digits, digits + sizeof digits, value).ptr);
 }
 
 }  // namespace
 
 void append_name(std::string& out, std::string_view name) {
-  append_string(out, name, ":");
+  DocumentWriter writer(out);
+  writer.write_string(name);
+  writer.put(':');
+  writer.flush();
 }
 
 void append_document(std::string& out, const json& document) {
-  switch (document.type()) {
-    case json::value_t::object: {
-      char separator = '{';
-      for (const auto& [name, value] : document.get_ref<const json::object_t&>()) {
-        out += separator;
-        separator = ',';
-        append_string(out, name, ":");
-        append_document(out, value);
-      }
-      out += document.empty() ? "{}" : "}";
-      return;
-    }
-    case json::value_t::array: {
-      char separator = '[';
-      for (const auto& value : document.get_ref<const json::array_t&>()) {
-        out += separator;
-        separator = ',';
-        append_document(out, value);
-      }
-      out += document.empty() ? "[]" : "]";
-      return;
-    }
-    case json::value_t::string:
-      return append_string(out, document.get_ref<const std::string&>());
-    case json::value_t::boolean:
-      out += document.get<bool>() ? "true" : "false";
-      return;
-    case json::value_t::number_integer:
-      return append_integer(out, document.get<std::int64_t>());
-    case json::value_t::number_unsigned:
-      return append_integer(out, document.get<std::uint64_t>());
-    case json::value_t::binary: {  // kept_text()
-      const auto& text = document.get_binary();
-      out.append(reinterpret_cast<const char*>(text.data()), text.size());
-      return;
-    }
-    default:
-      out += document.dump();
-  }
+  DocumentWriter writer(out);
+  writer.write(document);
+  writer.flush();
 }
 
 template <>

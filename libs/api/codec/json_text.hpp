@@ -47,6 +47,7 @@ class PlainJson {
 
   // Skips white space and returns the next character without consuming it; 0 at the end.
   char peek() {
+    if (at_ < end_ && *at_ > ' ') return *at_;
     while (at_ < end_ && (*at_ == ' ' || *at_ == '\n' || *at_ == '\t' || *at_ == '\r')) {
       ++at_;
       is_compact_ = false;

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/patch/merge_list.hpp"
 #include "libs/api/status.hpp"
 
@@ -172,16 +173,16 @@ Result<void> apply_element_directives(json& original, json& patch, const std::st
   return {};
 }
 
-Result<void> merge_objects(json& original, json& patch, const Meta& meta) {
+Result<void> merge_objects(json& original, json patch, const Meta& meta) {
   Index index(original, meta.merge_key);
   for (auto& element : patch) {
     auto key = element.find(meta.merge_key);
     if (key == element.end()) return failure(no_merge_key(element, meta.merge_key));
     if (auto position = index.find(*key)) {
-      auto merged = merge_map(original[*position], element, meta.inside);
+      auto merged = merge_map(original[*position], std::move(element), meta.inside);
       if (!merged) return merged;
     } else {
-      json added = element;
+      json added = std::move(element);
       strip(added);
       index.add(added, original.size());
       original.push_back(std::move(added));
@@ -210,6 +211,19 @@ void delete_primitives(json& original, const json& patch) {
   original = std::move(left);
 }
 
+// A copy with just enough of each element to tell the order of the list.
+json outline(const json& list, const std::string& merge_key) {
+  json keys = json::array();
+  for (const auto& element : list) {
+    if (const json& key = member_of(element, merge_key); key.is_null()) {
+      keys.push_back(element);
+    } else {
+      keys.emplace_back()[merge_key] = key;
+    }
+  }
+  return keys;
+}
+
 // `original` with `patch` merged in; both are arrays.
 Result<json> merge_lists(json original, json patch, const Meta& meta, const std::string& key, bool is_deletion) {
   if (original.empty() && patch.empty()) return original;
@@ -225,8 +239,8 @@ Result<json> merge_lists(json original, json patch, const Meta& meta, const std:
   json merged;
   if (*are_objects) {
     auto done = apply_element_directives(original, patch, meta.merge_key);
-    merged = original;
-    if (done) done = merge_objects(merged, patch, meta);
+    merged = std::exchange(original, outline(original, meta.merge_key));
+    if (done) done = merge_objects(merged, std::exchange(patch, outline(patch, meta.merge_key)), meta);
     if (!done) return std::unexpected(std::move(done.error()));
   } else {
     merged = original;
@@ -266,7 +280,8 @@ Result<void> apply_element_order(json& original, json& patch, const std::string&
     strip(change_list);
     merged = std::move(change_list);
   } else if (has_change) {
-    auto done = merge_list_field(live_list, std::move(change_list), *meta, *key, false);
+    json whole = std::exchange(live_list, outline(live_list, meta->merge_key));
+    auto done = merge_list_field(std::move(whole), std::move(change_list), *meta, *key, false);
     if (!done) return std::unexpected(std::move(done.error()));
     merged = std::move(*done);
   } else {

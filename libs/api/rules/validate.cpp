@@ -11,6 +11,7 @@
 #include "libs/api/field_error.hpp"
 #include "libs/api/rules/internal_form.hpp"
 #include "libs/api/rules/rule.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -32,7 +33,8 @@ bool is_set(const Field* field, const json& value) {
 
 // A required string or list is missing also when it is empty, even if the field is a pointer.
 bool is_missing(const Field* field, const json& value) {
-  if (value.is_string() || value.is_array()) return value.empty() || value == "";
+  if (value.is_string()) return value.get_ref<const std::string&>().empty();
+  if (value.is_array()) return value.empty();
   return !is_set(field, value);
 }
 
@@ -82,6 +84,7 @@ class Validator {
         continue;
       }
       FieldValue child(at, field.name);
+      if (child.value->is_null() && std::ranges::none_of(field.rules, can_refuse_absent)) continue;
       if (!field.path_name.empty()) child.name = field.path_name;
       child.is_named = child.name != "-";
       if (!type.union_of.empty() && !child.value->is_null() && ++set > 1 && !field.is_beside_others) {
@@ -352,7 +355,7 @@ std::string FieldValue::path(std::string_view child) const {
   if (is_hidden) {
     // The field and its items are left out of the path.
   } else if (index >= 0) {
-    out += fmt::format("[{}]", index);
+    out += concatenated({"[", std::to_string(index), "]"});
   } else if (index == kMapKey) {
     out += fmt::format("[{}]", name);
   } else {

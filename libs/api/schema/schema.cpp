@@ -15,8 +15,11 @@ struct Schema::Tables : ParsedTables {
 
 const Field* Type::find(std::string_view json_name) const {
   if (!by_name.empty()) {
-    auto it = by_name.find(json_name);
-    return it == by_name.end() ? nullptr : it->second;
+    const std::size_t wanted = fingerprint(json_name);
+    for (const auto& [known, field] : by_name) {
+      if (known == wanted && field->name == json_name) return field;
+    }
+    return nullptr;
   }
   for (const Field& field : fields) {  // the index by_name does not exist yet
     if (field.is_inline) {

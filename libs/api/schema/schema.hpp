@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -91,9 +91,15 @@ struct Type {
   std::vector<std::size_t> checked_fields;
   // The fields that apply_defaults() visits. It never adds or changes the others.
   std::vector<const Field*> completed_fields;
-  bool is_completed = false;                                   // apply_defaults() may change a value of this type
-  std::vector<MessageField> message_fields;                    // those with a protobuf number, in its order
-  std::unordered_map<std::string_view, const Field*> by_name;  // including the fields of inline structs
+  bool is_completed = false;                 // apply_defaults() may change a value of this type
+  std::vector<MessageField> message_fields;  // those with a protobuf number, in its order
+  // All fields, including those of inline structs, each after the fingerprint of its name.
+  std::vector<std::pair<std::size_t, const Field*>> by_name;
+
+  // Differs for nearly all names of one type, and takes less time than a hash.
+  static std::size_t fingerprint(std::string_view name) {
+    return name.empty() ? 0 : name.size() << 16 | std::uint8_t(name.front()) << 8 | std::uint8_t(name.back());
+  }
   // The field with this JSON name, also from inline structs; null when unknown.
   const Field* find(std::string_view json_name) const;
 };

@@ -122,7 +122,7 @@ class TableParser {
       if (field.is_inline) {
         index_fields(index, *field.type);
       } else {
-        index.by_name.try_emplace(field.name, &field);
+        index.by_name.emplace_back(Type::fingerprint(field.name), &field);
       }
     }
   }
