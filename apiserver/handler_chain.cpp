@@ -58,14 +58,6 @@ awaitable<filters::Refusal> resume_filters(HubPtr hub, RequestPtr ctx, awaitable
   co_return co_await resume_filters(hub, ctx, std::move(verdict.later), next);
 }
 
-awaitable<http::Response> route_with_deadline(HubPtr hub, RequestPtr ctx) {
-  if (ctx->info.is_long_running()) co_return co_await route(hub, ctx);
-  auto routed = route(hub, ctx);
-  auto response = co_await with_deadline(hub->env, ctx->timeout, std::move(routed));
-  if (response) co_return std::move(*response);
-  co_return timeout_response(*ctx);
-}
-
 // The answer when a handler has thrown. Rethrows the exception of a cancelled request.
 http::Response panic_response(HubState& hub, const RequestContext& ctx, std::exception_ptr error) {
   try {
@@ -169,7 +161,13 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
   } else {
     std::exception_ptr error;
     try {
-      response = co_await route_with_deadline(hub, ctx);
+      auto handler = route(hub, ctx);
+      if (ctx->info.is_long_running()) {
+        response = co_await std::move(handler);
+      } else {
+        auto in_time = co_await with_deadline(hub->env, ctx->timeout, std::move(handler));
+        response = in_time ? std::move(*in_time) : timeout_response(*ctx);
+      }
     } catch (...) {
       error = std::current_exception();
     }

@@ -17,7 +17,7 @@ std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Reque
 awaitable<std::string> identify_sender(HubPtr hub, http::Request head);
 
 // Calls the handler of a request that has passed the filters: a verb on a resource (registry/verbs.hpp) or one of the
-// other paths (endpoints/endpoints.hpp).
-awaitable<http::Response> route(HubPtr hub, RequestPtr ctx);
+// other paths (endpoints/endpoints.hpp). The latter do their work in the call, before the result is awaited.
+awaitable<http::Response> route(const HubPtr& hub, const RequestPtr& ctx);
 
 }  // namespace kubeloop::apiserver

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <unordered_map>
 
 namespace kubeloop::apiserver {
 
@@ -41,23 +42,31 @@ class Metrics {
     int code = 0;
     bool is_dry_run = false;
     Text verb, resource, subresource, group, version, scope;
-    auto operator<=>(const Series&) const = default;
+
+    auto parts() const {
+      using View = std::string_view;
+      return std::tuple(code, is_dry_run, View(verb), View(resource), View(subresource), View(group), View(version),
+                        View(scope));
+    }
+    template <class Other>
+    bool operator==(const Series<Other>& other) const {
+      return parts() == other.parts();
+    }
   };
-  struct InOrder {
+  struct SeriesHash {
     using is_transparent = void;
-    template <class A, class B>
-    bool operator()(const Series<A>& a, const Series<B>& b) const {
-      auto key = [](const auto& s) {
-        return std::tuple(s.code, s.is_dry_run, std::string_view(s.verb), std::string_view(s.resource),
-                          std::string_view(s.subresource), std::string_view(s.group), std::string_view(s.version),
-                          std::string_view(s.scope));
-      };
-      return key(a) < key(b);
+    template <class Text>
+    std::size_t operator()(const Series<Text>& series) const {
+      std::size_t hash = static_cast<std::size_t>(series.code);
+      for (const Text* label : {&series.verb, &series.resource, &series.subresource, &series.group, &series.version}) {
+        hash = hash * 31 + std::hash<std::string_view>()(*label);
+      }
+      return hash;
     }
   };
   static std::string labels(const Series<std::string>& series);
 
-  std::map<Series<std::string>, std::uint64_t, InOrder> requests_;
+  std::unordered_map<Series<std::string>, std::uint64_t, SeriesHash, std::equal_to<>> requests_;
   std::uint64_t other_requests_ = 0;                              // in series beyond the limit
   std::map<std::string, std::uint64_t, std::less<>> deliveries_;  // watch events by resource
 };

@@ -14,6 +14,15 @@
 namespace kubeloop::apiserver {
 namespace {
 
+// The routing functions are no coroutines, but return that of the handler, or one of these two.
+awaitable<http::Response> answer_with(http::Response response) {
+  co_return response;
+}
+
+awaitable<http::Response> refuse_with(const RequestContext& ctx, const Status& status) {
+  return answer_with(status_response(ctx, status));
+}
+
 bool is_listed(const std::vector<std::string>& verbs, std::string_view verb) {
   return std::ranges::find(verbs, verb) != verbs.end();
 }
@@ -25,44 +34,50 @@ bool fits_path(const RequestInfo& info) {
   return is_of_collection == info.name.empty();
 }
 
-awaitable<http::Response> route_subresource(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
+awaitable<http::Response> route_subresource(const HubPtr& hub, const RequestPtr& ctx, Endpoint endpoint) {
   const auto& info = ctx->info;
   const auto& all = endpoint.kind->subresources;
   auto it = std::ranges::find(all, info.subresource, &api::SubresourceInfo::name);
-  if (it == all.end()) co_return status_response(*ctx, api::unknown_path());
-  if (!is_listed(it->verbs, info.verb)) co_return status_response(*ctx, api::method_not_allowed());
-  if (info.subresource == "binding") co_return co_await bind(hub, ctx, endpoint);
-  if (info.subresource == "eviction") co_return co_await evict(hub, ctx, endpoint);
-  if (auto refusal = media_type_error(ctx->request, false)) co_return status_response(*ctx, *refusal);
-  if (info.subresource == "scale") co_return co_await scale(hub, ctx, endpoint);
-  if (info.subresource == "token") co_return co_await request_token(hub, ctx, endpoint);
+  if (it == all.end()) return refuse_with(*ctx, api::unknown_path());
+  if (!is_listed(it->verbs, info.verb)) return refuse_with(*ctx, api::method_not_allowed());
+  if (info.subresource == "binding") return bind(hub, ctx, endpoint);
+  if (info.subresource == "eviction") return evict(hub, ctx, endpoint);
+  if (auto refusal = media_type_error(ctx->request, false)) return refuse_with(*ctx, *refusal);
+  if (info.subresource == "scale") return scale(hub, ctx, endpoint);
+  if (info.subresource == "token") return request_token(hub, ctx, endpoint);
   // The others are the object itself, with their own rules for what may change.
   const bool is_object = it->kind == endpoint.kind->kind && info.subresource != "log";
-  if (!is_object) co_return co_await connect(hub, ctx, endpoint);
+  if (!is_object) return connect(hub, ctx, endpoint);
   if (info.subresource == "approval") endpoint.strategy = &approval_strategy();
   if (info.subresource == "ephemeralcontainers") endpoint.strategy = &ephemeral_containers_strategy();
   if (info.subresource == "resize") endpoint.strategy = &pod_resize_strategy();
-  if (info.verb == "get") co_return co_await get(hub, ctx, endpoint);
-  if (info.verb == "update") co_return co_await update(hub, ctx, endpoint);
-  if (info.verb == "patch") co_return co_await patch(hub, ctx, endpoint);
-  co_return status_response(*ctx, api::method_not_allowed());
+  if (info.verb == "get") return get(hub, ctx, endpoint);
+  if (info.verb == "update") return update(hub, ctx, endpoint);
+  if (info.verb == "patch") return patch(hub, ctx, endpoint);
+  return refuse_with(*ctx, api::method_not_allowed());
 }
 
-awaitable<http::Response> route_verb(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
+awaitable<http::Response> route_verb(const HubPtr& hub, const RequestPtr& ctx, Endpoint endpoint) {
   const auto& verb = ctx->info.verb;
   const bool is_read_of_collection = verb == "list" || verb == "watch";
-  if (auto refusal = media_type_error(ctx->request, is_read_of_collection)) co_return status_response(*ctx, *refusal);
-  if (is_review(*endpoint.kind)) co_return co_await review(hub, ctx, endpoint);
-  if (endpoint.kind->kind == "ComponentStatus") co_return co_await component_status(hub, ctx, endpoint);
-  if (endpoint.kind->group == "metrics.k8s.io") co_return co_await resource_metrics(hub, ctx, endpoint);
-  if (verb == "get") co_return co_await get(hub, ctx, endpoint);
-  if (verb == "list") co_return co_await list(hub, ctx, endpoint);
-  if (verb == "watch") co_return co_await watch(hub, ctx, endpoint);
-  if (verb == "create") co_return co_await create(hub, ctx, endpoint);
-  if (verb == "update") co_return co_await update(hub, ctx, endpoint);
-  if (verb == "patch") co_return co_await patch(hub, ctx, endpoint);
-  if (verb == "delete") co_return co_await remove(hub, ctx, endpoint);
-  co_return co_await remove_collection(hub, ctx, endpoint);
+  if (auto refusal = media_type_error(ctx->request, is_read_of_collection)) return refuse_with(*ctx, *refusal);
+  if (is_review(*endpoint.kind)) return review(hub, ctx, endpoint);
+  if (endpoint.kind->kind == "ComponentStatus") return component_status(hub, ctx, endpoint);
+  if (endpoint.kind->group == "metrics.k8s.io") return resource_metrics(hub, ctx, endpoint);
+  if (verb == "get") return get(hub, ctx, endpoint);
+  if (verb == "list") return list(hub, ctx, endpoint);
+  if (verb == "watch") return watch(hub, ctx, endpoint);
+  if (verb == "create") return create(hub, ctx, endpoint);
+  if (verb == "update") return update(hub, ctx, endpoint);
+  if (verb == "patch") return patch(hub, ctx, endpoint);
+  if (verb == "delete") return remove(hub, ctx, endpoint);
+  return remove_collection(hub, ctx, endpoint);
+}
+
+awaitable<http::Response> route_after_default_roles(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
+  auto stored = co_await store_default_roles(hub);
+  if (!stored) co_return status_response(*ctx, stored.error());
+  co_return co_await route_verb(hub, ctx, endpoint);
 }
 
 // Whether the path has a namespace for a cluster-scoped kind, or names a namespaced object without its namespace.
@@ -86,56 +101,53 @@ void select_name(RequestContext& ctx) {
   ctx.url.query.emplace(ctx.url.query.begin(), "fieldSelector", std::move(selector));
 }
 
-awaitable<http::Response> route_resource(HubPtr hub, RequestPtr ctx) {
+awaitable<http::Response> route_resource(const HubPtr& hub, const RequestPtr& ctx) {
   const auto& info = ctx->info;
   // HEAD is for the other paths, such as /healthz.
-  if (info.verb.empty() || ctx->request.method == "HEAD") co_return status_response(*ctx, api::method_not_allowed());
-  if (info.group.ends_with(".metrics.k8s.io")) co_return co_await annotated_metrics(hub, ctx);
+  if (info.verb.empty() || ctx->request.method == "HEAD") return refuse_with(*ctx, api::method_not_allowed());
+  if (info.group.ends_with(".metrics.k8s.io")) return annotated_metrics(hub, ctx);
   bool is_bindings = info.group.empty() && info.version == "v1" && info.resource == "bindings";
   auto plural = is_bindings ? std::string("pods") : info.resource;
   auto endpoint = find_endpoint(*ctx->schema, info.group, info.version, plural);
-  if (!endpoint && !is_group_served(*ctx->schema, info.group)) co_return page_not_found();
-  if (info.name.contains('/')) co_return status_response(*ctx, api::unknown_path());
-  if (!endpoint || is_misplaced(info, *endpoint->kind)) co_return status_response(*ctx, api::unknown_path());
+  if (!endpoint && !is_group_served(*ctx->schema, info.group)) return answer_with(page_not_found());
+  if (info.name.contains('/')) return refuse_with(*ctx, api::unknown_path());
+  if (!endpoint || is_misplaced(info, *endpoint->kind)) return refuse_with(*ctx, api::unknown_path());
   if (is_bindings) {
-    if (info.verb != "create") co_return status_response(*ctx, api::method_not_allowed());
-    co_return co_await bind(hub, ctx, *endpoint);
+    if (info.verb != "create") return refuse_with(*ctx, api::method_not_allowed());
+    return bind(hub, ctx, *endpoint);
   }
-  if (!info.subresource.empty()) co_return co_await route_subresource(hub, ctx, *endpoint);
+  if (!info.subresource.empty()) return route_subresource(hub, ctx, *endpoint);
   // Reviews can only be created, so that none has a path.
   if (!info.name.empty() && !is_listed(endpoint->kind->verbs, "get")) {
-    co_return status_response(*ctx, api::unknown_path());
+    return refuse_with(*ctx, api::unknown_path());
   }
   bool is_writable_path =
       !endpoint->kind->is_namespaced || !info.namespace_.empty() || info.verb == "list" || info.verb == "watch";
   if (!fits_path(info) || !is_writable_path || !is_listed(endpoint->kind->verbs, info.verb)) {
-    co_return status_response(*ctx, api::method_not_allowed());
-  }
-  if (needs_default_roles(*hub, *ctx)) {
-    auto stored = co_await store_default_roles(hub);
-    if (!stored) co_return status_response(*ctx, stored.error());
+    return refuse_with(*ctx, api::method_not_allowed());
   }
   select_name(*ctx);
   if (auto warning = endpoint->strategy->deprecation; !warning.empty()) ctx->warnings.emplace_back(warning);
-  co_return co_await route_verb(hub, ctx, *endpoint);
+  if (needs_default_roles(*hub, *ctx)) return route_after_default_roles(hub, ctx, *endpoint);
+  return route_verb(hub, ctx, *endpoint);
 }
 
 }  // namespace
 
-awaitable<http::Response> route(HubPtr hub, RequestPtr ctx) {
+awaitable<http::Response> route(const HubPtr& hub, const RequestPtr& ctx) {
   if (ctx->info.path.contains("//")) {
-    if (ctx->info.is_resource) co_return status_response(*ctx, api::unknown_path());
-    co_return page_not_found();
+    if (ctx->info.is_resource) return refuse_with(*ctx, api::unknown_path());
+    return answer_with(page_not_found());
   }
-  if (ctx->info.is_resource) co_return co_await route_resource(hub, ctx);
+  if (ctx->info.is_resource) return route_resource(hub, ctx);
   const auto& path = ctx->info.path;
-  if (path == "/kubeloop/v1/flow") co_return serve_flow(hub, ctx);
-  if (auto response = serve_health(*hub, *ctx)) co_return std::move(*response);
+  if (path == "/kubeloop/v1/flow") return answer_with(serve_flow(hub, ctx));
+  if (auto response = serve_health(*hub, *ctx)) return answer_with(std::move(*response));
   bool is_read = ctx->request.method == "GET" || ctx->request.method == "HEAD";
-  if (!is_read) co_return page_not_found();
-  if (path == "/metrics") co_return serve_metrics(*hub);
-  if (auto response = serve_discovery(*hub, *ctx)) co_return std::move(*response);
-  co_return page_not_found();
+  if (!is_read) return answer_with(page_not_found());
+  if (path == "/metrics") return answer_with(serve_metrics(*hub));
+  if (auto response = serve_discovery(*hub, *ctx)) return answer_with(std::move(*response));
+  return answer_with(page_not_found());
 }
 
 }  // namespace kubeloop::apiserver

@@ -10,6 +10,7 @@
 
 #include "libs/base/env.hpp"
 #include "libs/base/launch.hpp"
+#include "libs/base/parked.hpp"
 #include "libs/base/signal.hpp"
 
 namespace kubeloop {
@@ -21,8 +22,8 @@ struct Subtask {
   std::optional<T> value;
   std::exception_ptr error;
   bool is_done = false;
-  bool is_expired = false;  // cancelled because its time limit expired
-  Resume resume;            // set while join() waits
+  bool is_expired = false;       // cancelled because its time limit expired
+  std::optional<Parked> caller;  // while it waits for the end
 };
 
 // Runs `task` up to its first suspension.
@@ -36,25 +37,20 @@ std::shared_ptr<Subtask<T>> start(const asio::any_io_executor& executor, awaitab
     subtask->error = error;
     subtask->value = std::move(value);
     subtask->is_done = true;
-    if (subtask->resume) std::exchange(subtask->resume, Resume())({});
+    if (subtask->caller) resume_parked(subtask->caller);
   };
   launch(executor, std::move(gate), std::move(task), std::move(done));
   return subtask;
 }
 
-// Waits for the end of the task, also when the caller has been cancelled. That cancels the task.
+// To be awaited: waits for the end of a running task, also when the caller has been cancelled. That cancels the task.
 template <class T>
-awaitable<void> join(std::shared_ptr<Subtask<T>> subtask) {
-  auto caller = co_await asio::this_coro::cancellation_state;
-  bool throws = co_await asio::this_coro::throw_if_cancelled();
-  co_await asio::this_coro::throw_if_cancelled(false);
-  if (caller.cancelled() != asio::cancellation_type::none) subtask->gate->cancel();
-  if (!subtask->is_done) {
-    auto start = [subtask](Resume resume) { subtask->resume = std::move(resume); };
-    auto cancel = [subtask] { subtask->gate->cancel(); };
-    co_await suspend(std::move(start), std::move(cancel));
-  }
-  co_await asio::this_coro::throw_if_cancelled(throws);
+auto join(Subtask<T>& subtask, const asio::cancellation_state& caller) {
+  if (caller.cancelled() != asio::cancellation_type::none) subtask.gate->cancel();
+  return [&subtask](Parked::Frame* frame) {
+    subtask.caller.emplace(frame).on_cancel([gate = subtask.gate](auto) { gate->cancel(); });
+    return static_cast<Parked::Thread*>(nullptr);
+  };
 }
 
 }  // namespace cancellable_detail
@@ -64,7 +60,10 @@ template <class T>
 awaitable<T> run_cancellable(asio::any_io_executor executor, awaitable<T> task, std::shared_ptr<CancelGate> gate) {
   auto caller = co_await asio::this_coro::cancellation_state;
   auto subtask = cancellable_detail::start(executor, std::move(task), std::move(gate), caller);
-  if (!subtask->is_done) co_await cancellable_detail::join(subtask);
+  if (!subtask->is_done) {
+    auto end = cancellable_detail::join(*subtask, caller);
+    co_await std::move(end);
+  }
   if (subtask->error) std::rethrow_exception(subtask->error);
   co_return std::move(*subtask->value);
 }
@@ -81,7 +80,8 @@ awaitable<std::optional<T>> with_deadline(const Env& env, Duration limit, awaita
       subtask->is_expired = true;
       subtask->gate->cancel();
     });
-    co_await cancellable_detail::join(subtask);
+    auto end = cancellable_detail::join(*subtask, caller);
+    co_await std::move(end);
     clock.disarm(timer);
   }
   if (subtask->error && !subtask->is_expired) std::rethrow_exception(subtask->error);

@@ -1,4 +1,4 @@
-// A coroutine that is suspended until somebody wakes it, or until a time. Signal and the sleeping functions are built
+// A coroutine that is suspended until somebody wakes it, or until a time. Signal, sleeping and deadlines are built
 // on it, because nearly every step of virtual time begins with one of them; `suspend` (signal.hpp) does the same for
 // any operation with a callback, but costs three more allocations. Like launch.hpp, this depends on Asio's coroutine
 // internals (1.81). Single-threaded.
@@ -51,6 +51,13 @@ class Parked {
   Pumped thread_;
 };
 
+// Takes the coroutine out of `place` and continues it in a later executor turn.
+inline void resume_parked(std::optional<Parked>& place) {
+  Parked coroutine = std::move(*place);
+  place.reset();
+  std::move(coroutine).resume();
+}
+
 // One wait of a coroutine. It ends by wake(), by its timer or by cancel(), whichever comes first.
 struct Waiter {
   std::optional<Parked> parked;  // while it waits
@@ -62,9 +69,7 @@ struct Waiter {
   void wake() {
     if (!parked) return;
     if (timer != 0) clock->disarm(timer);
-    Parked coroutine = std::move(*parked);
-    parked.reset();
-    std::move(coroutine).resume();
+    resume_parked(parked);
   }
   void cancel() {
     if (parked) is_cancelled = true;

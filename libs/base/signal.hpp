@@ -1,5 +1,5 @@
 // Lets coroutines wait for events. A Signal wakes the coroutines that wait on it. `suspend` makes an operation with a
-// callback usable with `co_await`; Signal, sleeping and deadlines are built on it. Single-threaded.
+// callback usable with `co_await`. Single-threaded.
 #pragma once
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/associated_executor.hpp>

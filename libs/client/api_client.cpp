@@ -87,12 +87,14 @@ awaitable<Result<std::string>> finish(http::Response response) {
 awaitable<Result<std::string>> send(http::Transport* transport, http::Request request) {
   auto response = co_await transport->send(std::move(request));
   if (!response) co_return failure(std::move(response.error()));
+  auto* whole = std::get_if<http::Body>(&response->body);
+  if (whole && response->code / 100 == 2) co_return std::move(*whole).text();
   co_return co_await finish(std::move(*response));
 }
 
 void set_body(http::Request& request, std::string_view content_type, std::string body) {
   if (body.empty()) return;
-  request.headers.set("Content-Type", std::string(content_type));
+  request.headers.add("Content-Type", std::string(content_type));
   request.body = std::move(body);
 }
 

@@ -23,11 +23,11 @@ Status unreachable() {
 }
 
 // Like an HTTP session, answers 500 when the handler throws.
-template <class Call>
-awaitable<void> serve(Handler handler, Request request, std::shared_ptr<Call> call, Log log) {
+template <class State, class Call>
+awaitable<void> serve(std::shared_ptr<State> server, Request request, std::shared_ptr<Call> call) {
   std::string what;
   try {
-    auto response = co_await handler(std::move(request));
+    auto response = co_await server->handler(std::move(request));
     call->response.emplace(std::move(response));
   } catch (const std::exception& e) {
     what = e.what();
@@ -35,7 +35,7 @@ awaitable<void> serve(Handler handler, Request request, std::shared_ptr<Call> ca
   if (!call->response) {
     auto state = co_await asio::this_coro::cancellation_state;
     if (state.cancelled() != asio::cancellation_type::none) co_return;  // nobody is waiting any more
-    log.error("a handler failed: {}", what);
+    server->env.log.error("a handler failed: {}", what);
     call->response.emplace(status_response(500, "InternalError", "Internal error occurred: " + what));
   }
   call->done.notify();
@@ -121,7 +121,7 @@ awaitable<Result<Response>> DirectTransport::send(Request request) {
   auto id = ++state->last_id;
   auto call = std::make_shared<Call>();
   state->calls.emplace(id, call);
-  state->serving.spawn("request", serve(state->handler, std::move(request), call, state->env.log));
+  state->serving.spawn("request", serve(state, std::move(request), call));
   try {
     co_await call->done.wait();
   } catch (...) {

@@ -33,8 +33,8 @@ class Headers {
 
 struct PeerCertificate;
 
-// The identity of the peer: from its verified client certificate, or given by the in-process transport. An empty name
-// means an anonymous peer.
+// Who is at the other end of a connection. Only transports within the process give a name and organizations; over TLS
+// there is the certificate, which nobody has verified yet.
 struct Peer {
   std::string common_name;
   std::vector<std::string> organizations;

@@ -24,7 +24,9 @@ bool belongs_to_connection(std::string_view name) {
 }
 
 void append_clean(std::string& out, std::string_view text) {
-  for (char c : text) out += c == '\r' || c == '\n' || c == '\0' ? ' ' : c;
+  out += text;
+  auto ends_line = [](char c) { return c == '\r' || c == '\n' || c == '\0'; };
+  std::replace_if(out.end() - std::ssize(text), out.end(), ends_line, ' ');
 }
 
 std::string_view trim(std::string_view text) {

@@ -121,6 +121,11 @@ class TlsStream final : public SocketStream {
   }
 
   awaitable<IoResult> read_some(char* data, std::size_t size) override {
+    const bool is_open = SSL_is_init_finished(ssl_.get()) && SSL_get_shutdown(ssl_.get()) == 0;
+    if (is_open && unread_ == 0 && !SSL_has_pending(ssl_.get())) {  // OpenSSL would only ask for this
+      auto error = co_await receive();
+      if (error) co_return IoResult(error, 0);
+    }
     std::size_t n = 0;
     auto read = [data, size, &n](SSL* ssl) { return SSL_read_ex(ssl, data, size, &n); };
     auto error = co_await complete(read);
@@ -128,9 +133,7 @@ class TlsStream final : public SocketStream {
   }
 
   awaitable<error_code> write(std::string_view first, std::string_view second) override {
-    auto error = co_await write_all(first);
-    if (!error) error = co_await write_all(second);
-    co_return error;
+    return second.empty() ? write_all(first) : write_both(first, second);
   }
 
   bool is_idle() override { return !SSL_has_pending(ssl_.get()) && unread_ == 0 && SocketStream::is_idle(); }
@@ -149,6 +152,12 @@ class TlsStream final : public SocketStream {
     SSL_set_bio(ssl_.get(), bio, bio);  // takes ownership
   }
 
+  awaitable<error_code> write_both(std::string_view first, std::string_view second) {
+    auto error = co_await write_all(first);
+    if (!error) error = co_await write_all(second);
+    co_return error;
+  }
+
   awaitable<error_code> write_all(std::string_view bytes) {
     if (bytes.empty()) co_return error_code();
     unsent_ = bytes.size();
@@ -158,12 +167,20 @@ class TlsStream final : public SocketStream {
     co_return error;
   }
 
+  awaitable<error_code> receive() {
+    error_code error;
+    auto token = asio::redirect_error(asio::use_awaitable, error);
+    unread_ = co_await socket_.async_read_some(asio::buffer(received_), token);
+    next_ = received_.data();
+    co_return error;
+  }
+
   // Runs an operation of OpenSSL, and repeats it each time it had to wait for the socket. Only the handshake and reads
   // receive, and never at the same time, so `received_` has one user.
   template <class Operation>
   awaitable<error_code> complete(Operation operation) {
     for (;;) {
-      ERR_clear_error();
+      if (ERR_peek_error() != 0) ERR_clear_error();
       errno = 0;
       int result = operation(ssl_.get());
       if (result > 0) co_return error_code();
@@ -171,8 +188,7 @@ class TlsStream final : public SocketStream {
       error_code error;
       auto token = asio::redirect_error(asio::use_awaitable, error);
       if (reason == SSL_ERROR_WANT_READ) {
-        unread_ = co_await socket_.async_read_some(asio::buffer(received_), token);
-        next_ = received_.data();
+        error = co_await receive();
       } else if (reason == SSL_ERROR_WANT_WRITE) {
         co_await socket_.async_wait(tcp::socket::wait_write, token);
       } else {

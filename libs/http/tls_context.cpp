@@ -30,6 +30,9 @@ Result<TlsContext> make_context() {
   // With any other curve, a handshake takes several milliseconds of CPU: a stranger could choose one, and keep the
   // server busy with a few hundred connections each second.
   SSL_CTX_set1_groups_list(native, "X25519:P-256");
+  // With records of exactly 16 KB, OpenSSL copies each between nearly the same offsets of two pages, which is
+  // slow on AMD's processors (glibc bug 30995).
+  SSL_CTX_set_max_send_fragment(native, 16000);
   SSL_CTX_set_mode(native, SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_options(native, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);

@@ -50,10 +50,11 @@ Url parse_url(std::string_view target) {
   auto question = target.find('?');
   std::string_view path = target.substr(0, question);
   url.path = decode(path, false);
+  const bool has_escapes = url.path.size() != path.size();
   while (!path.empty()) {
     auto slash = path.find('/');
     std::string_view segment = path.substr(0, slash);
-    if (!segment.empty()) url.segments.push_back(decode(segment, false));
+    if (!segment.empty()) url.segments.push_back(has_escapes ? decode(segment, false) : std::string(segment));
     if (slash == std::string_view::npos) break;
     path.remove_prefix(slash + 1);
   }
