@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <ranges>
 
 namespace kubeloop::apiserver {
 
@@ -14,8 +15,8 @@ std::size_t FlowLog::weight(const FlowEvent& event) {
   return bytes;
 }
 
-std::uint64_t FlowLog::add(WallTime now, FlowEvent event) {
-  event.seq = next_number();
+std::uint64_t FlowLog::add(WallTime now, FlowEvent&& event) {
+  event.seq = next_++;
   event.time = std::chrono::floor<std::chrono::microseconds>(now);
   std::uint64_t digest = event.digest();
   low_ = (low_ ^ digest) * 0xe7037ed1a0b428db;
@@ -25,13 +26,16 @@ std::uint64_t FlowLog::add(WallTime now, FlowEvent event) {
   bool is_awaited = followers_of_[static_cast<std::size_t>(event.kind)] > 0;
   events_.push_back(std::move(event));
   bytes_ += weight(events_.back());
-  while (bytes_ > max_bytes_ && events_.size() > 1) {
+  while (bytes_ > max_bytes_ && first_ + 1 < next_) drop_before(first_ + 1);
+  if (is_awaited) added_.notify();
+  return next_ - 1;
+}
+
+void FlowLog::drop_before(std::uint64_t number) {
+  for (; first_ < std::min(number, next_); ++first_) {
     bytes_ -= weight(events_.front());
     events_.pop_front();
-    ++first_;
   }
-  if (is_awaited) added_.notify();
-  return next_number() - 1;
 }
 
 std::uint64_t FlowLog::read(std::uint64_t from, FlowKinds kinds, const Take& take) const {
@@ -44,8 +48,9 @@ std::uint64_t FlowLog::read(std::uint64_t from, FlowKinds kinds, const Take& tak
     from = first_;
     if (!take(gap)) return from;
   }
-  while (from < next_number()) {
-    const auto& event = events_[from++ - first_];
+  if (from >= next_) return from;
+  for (const auto& event : events_ | std::views::drop(from - first_)) {
+    ++from;
     if (kinds.has(event.kind) && !take(event)) break;
   }
   return from;

@@ -19,9 +19,11 @@ class FlowLog {
   explicit FlowLog(std::size_t max_bytes = 64u << 20) : max_bytes_(max_bytes) {}
 
   // Returns the event's number; the first is 1.
-  std::uint64_t add(WallTime now, FlowEvent event);
+  std::uint64_t add(WallTime now, FlowEvent&& event);
+  // Frees the events before this one early. Readers that have not seen them get a gap.
+  void drop_before(std::uint64_t number);
 
-  // Called with each event; false ends the reading after this one.
+  // Called with each event; false ends the reading after this one. It must not change the log.
   using Take = std::function<bool(const FlowEvent&)>;
   // Reads the events of these kinds from number `from` on. Returns the number to continue with.
   std::uint64_t read(std::uint64_t from, FlowKinds kinds, const Take& take) const;
@@ -36,7 +38,7 @@ class FlowLog {
   void close();
   bool is_closed() const { return is_closed_; }
 
-  std::uint64_t next_number() const { return first_ + events_.size(); }
+  std::uint64_t next_number() const { return next_; }
   // The approximate size of the events kept.
   std::size_t bytes() const { return bytes_; }
 
@@ -62,6 +64,7 @@ class FlowLog {
   std::size_t max_bytes_;
   std::size_t bytes_ = 0;
   std::uint64_t first_ = 1;  // the number of events_.front()
+  std::uint64_t next_ = 1;
   std::deque<FlowEvent> events_;
   std::array<std::uint64_t, kFlowKinds> last_{};  // the number of the last event of each kind
   std::array<int, kFlowKinds> followers_of_{};

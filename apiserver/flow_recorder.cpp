@@ -75,7 +75,7 @@ void FlowRecorder::record_commit(const Change& change) {
 const FlowRecorder::Origin* FlowRecorder::find_origin(const Change& change) const {
   const Origin* by_key = nullptr;
   for (const auto& write : writes_) {
-    if (write.key != change.key || write.expected != change.previous) continue;
+    if (write.expected != change.previous || write.key != change.key) continue;
     if (write.written == change.object.get()) return &write;
     if (!by_key) by_key = &write;
   }
@@ -84,21 +84,21 @@ const FlowRecorder::Origin* FlowRecorder::find_origin(const Change& change) cons
 
 // The cost of "mutating-admission" also applies to each of its plugins that has no cost of its own.
 Duration FlowRecorder::stage_cost(const char* stage) {
-  for (const auto& [name, cost] : known_costs_) {
-    if (name == stage) return cost;
-  }
+  if (auto known = known_costs_.find(stage); known != known_costs_.end()) return known->second;
   std::string_view name = stage;
   auto it = costs_.find(name);
   if (it == costs_.end()) it = costs_.find(name.substr(0, name.find('/')));
-  return known_costs_.emplace_back(stage, it == costs_.end() ? Duration::zero() : it->second).second;
+  return known_costs_[stage] = it == costs_.end() ? Duration::zero() : it->second;
 }
 
 StageTimer::StageTimer(FlowRecorder& recorder, RequestContext& ctx, const char* stage)
-    : recorder_(recorder), ctx_(ctx), stage_(stage), began_(recorder.clock_.now()) {}
+    : recorder_(recorder), ctx_(ctx), stage_(is_recorded(ctx) && ctx.info.is_write() ? stage : "") {
+  if (*stage_ != 0) began_ = recorder.clock_.now();
+}
 
 void StageTimer::finish() {
   const char* stage = std::exchange(stage_, "");
-  if (*stage == 0 || !is_recorded(ctx_) || !ctx_.info.is_write()) return;
+  if (*stage == 0) return;
   Duration took = recorder_.clock_.now() - began_;
   if (!recorder_.costs_.empty()) {
     auto cost = recorder_.stage_cost(stage);

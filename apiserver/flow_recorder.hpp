@@ -5,8 +5,8 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <unordered_map>
 #include <utility>
-#include <vector>
 
 #include "apiserver/flow_log.hpp"
 #include "apiserver/request_context.hpp"
@@ -24,7 +24,7 @@ class FlowRecorder {
   FlowRecorder(const Clock& clock, const StageCosts& costs) : clock_(clock), costs_(costs) {}
 
   // Adds any event, with the current time. Returns its number.
-  std::uint64_t add(FlowEvent event) { return log_.add(clock_.wall(), std::move(event)); }
+  std::uint64_t add(FlowEvent&& event) { return log_.add(clock_.wall(), std::move(event)); }
   void record_arrival(const RequestContext& ctx);
   void record_response(const RequestContext& ctx, int code);
   // Records a change that the store has committed, with the request that made it, if that write is still in progress.
@@ -49,7 +49,7 @@ class FlowRecorder {
   const Clock& clock_;
   const StageCosts& costs_;
   // A cache of costs_, by the address of the stage's name.
-  std::vector<std::pair<const char*, Duration>> known_costs_;
+  std::unordered_map<const char*, Duration> known_costs_;
   std::list<Origin> writes_;
   FlowLog log_;
 };

@@ -60,7 +60,9 @@ awaitable<http::Response> VirtualCluster::State::handle(http::Request request) {
 }
 
 http::Handler VirtualCluster::State::handler() {
-  return [this](http::Request request) { return handle(std::move(request)); };
+  return [this](http::Request request) {
+    return hub && !is_hub_frozen ? hub->handle(std::move(request)) : handle(std::move(request));
+  };
 }
 
 std::unique_ptr<http::CuttableTransport> VirtualCluster::State::connect(const std::string& name, const Env& network) {
@@ -155,6 +157,7 @@ awaitable<void> VirtualCluster::State::read_flow(FlowRecord* record) {
     co_await log->wait(record->next(), record->kinds());
     if (log->is_closed()) co_return;
     record->set_next(log->read(record->next(), record->kinds(), take));
+    log->drop_before(record->next());  // nobody else reads it
   }
 }
 

@@ -72,6 +72,7 @@ class VirtualCluster final : public Cluster {
   http::Transport& admin() override;
   // Fills the record from the hub's flow log until it is cancelled or the record is full. Spawn it on an executor for
   // observers (SimLoop::observer_executor), which does not change the order of other tasks. `record` must outlive it.
+  // The hub drops the events that this has read, so the log can have no other reader.
   awaitable<void> follow_flow(FlowRecord* record);
   // The number of events that the hubs of this cluster have recorded, and a hash of them: the same seed gives the same.
   std::uint64_t flow_events() const;

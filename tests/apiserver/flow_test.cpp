@@ -205,7 +205,7 @@ TEST_CASE("different histories have different digests") {
     event.request = std::make_shared<const FlowRequest>("1", actor, "create", "pods/default/a", "timer");
     event.stage = "storage";
     event.duration_us = duration;
-    for (int i = 0; i < events; ++i) log.add(WallTime(), event);
+    for (int i = 0; i < events; ++i) log.add(WallTime(), FlowEvent(event));
     return log.digest();
   };
   CHECK(digest("a", 1, 2) == digest("a", 1, 2));
@@ -218,7 +218,7 @@ TEST_CASE("events that were dropped from the ring buffer are reported as a gap")
   FlowLog log(2000);
   FlowEvent event;
   event.data = std::make_shared<const std::string>("{\"text\":\"quite some text to fill the ring\"}");
-  for (int i = 0; i < 100; ++i) log.add(WallTime(), event);
+  for (int i = 0; i < 100; ++i) log.add(WallTime(), FlowEvent(event));
   CHECK(log.bytes() <= 2000);
   auto read_from = [&log](std::uint64_t from) {
     std::vector<FlowEvent> events;
@@ -252,6 +252,24 @@ TEST_CASE("a reader can stop anywhere and continue there") {
   std::uint64_t next = 1;
   while (next < log.next_number()) next = log.read(next, FlowKinds::all(), take_three);
   CHECK(seen == std::vector<std::uint64_t>{1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
+}
+
+TEST_CASE("dropping what has been read changes neither the numbers nor the digest") {
+  FlowLog kept, dropped;
+  for (std::uint64_t number = 1; number <= 10; ++number) {
+    kept.add(WallTime(), FlowEvent());
+    CHECK(dropped.add(WallTime(), FlowEvent()) == number);
+    dropped.drop_before(number + 5);
+    CHECK(dropped.bytes() == 0);
+  }
+  CHECK(dropped.digest() == kept.digest());
+  std::vector<FlowKind> seen;
+  auto take = [&seen](const FlowEvent& event) {
+    seen.push_back(event.kind);
+    return true;
+  };
+  CHECK(dropped.read(1, FlowKinds::all(), take) == 11);
+  CHECK(seen == std::vector{FlowKind::kGap});
 }
 
 }  // namespace
