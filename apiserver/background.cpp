@@ -22,14 +22,16 @@ constexpr Duration kExpiryInterval = std::chrono::seconds(10);
 constexpr std::size_t kExpiredPerRound = 500;
 constexpr Duration kLagInterval = std::chrono::seconds(1);
 
-void apply_change(HubState& hub, const Change& change, bool is_live) {
+void apply_change(HubState& hub, Change&& committed, bool is_live) {
   auto entry = std::make_shared<WatchChange>();
-  entry->change = change;
+  const Change& change = entry->change = std::move(committed);
   entry->before = hub.objects.apply(change);
   hub.serving.authorizer->apply(change);
   if (is_live || !is_planted("hub-forgets-addresses")) hub.addresses.apply(change);
   if (is_live) hub.flow.record_commit(change);
   if (is_live) hub.decoded.keep(change.object);
+  // Hardly anybody reads the replaced object again, and it is freed fastest now, while the processor has it cached.
+  if (entry->before && entry->before->object) entry->before->object->forget();
   if (is_live && affects_conditions(change.key)) hub.conditions_due.notify();
   hub.watches.publish(std::move(entry));
 }
@@ -63,7 +65,7 @@ awaitable<Result<void>> load(HubPtr hub) {
   while (hub->objects.revision() < hub->store.current()) {
     auto changes = co_await hub->store.changes_after(hub->objects.revision(), kChangesPerRead);
     if (!changes) co_return std::unexpected(changes.error());
-    for (const auto& change : *changes) apply_change(*hub, change, false);
+    for (auto& change : *changes) apply_change(*hub, std::move(change), false);
   }
   co_return Result<void>();
 }
@@ -76,7 +78,7 @@ awaitable<void> follow_changes(HubPtr hub) {
       co_await sleep_for(hub->env, kRetryPause);
       continue;
     }
-    for (const auto& change : *changes) apply_change(*hub, change, true);
+    for (auto& change : *changes) apply_change(*hub, std::move(change), true);
     hub->applied.notify();
     if (changes->size() == kChangesPerRead) co_await yield(hub->env);
   }

@@ -12,6 +12,7 @@
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 Status invalid_options(std::string_view kind, StatusCause cause) {
@@ -25,9 +26,7 @@ namespace {
 std::string media_type(std::string_view content_type) {
   auto type = content_type.substr(0, content_type.find(';'));
   while (!type.empty() && type.back() == ' ') type.remove_suffix(1);
-  std::string out(type);
-  std::ranges::transform(out, out.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return out;
+  return to_lower(type);
 }
 
 // Our parser's error, "body:LINE:COLUMN: WHY", in the words of Kubernetes' parser, which does not count the first line.
@@ -195,6 +194,7 @@ Result<void> take_namespace(const RequestContext& ctx, const api::KindInfo& kind
 }
 
 Result<void> check_write_options(const RequestContext& ctx, const char* options_kind) {
+  if (ctx.url.query.empty()) return {};
   if (auto ok = check_dry_run(dry_run_of_query(ctx), options_kind); !ok) return ok;
   std::string mode(ctx.url.get("fieldValidation"));
   if (!mode.empty() && mode != "Ignore" && mode != "Warn" && mode != "Strict") {

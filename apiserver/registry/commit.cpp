@@ -22,7 +22,7 @@ awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Writ
   // The write is durable, and the map will contain it soon unless the hub is stopping. So a timeout here is not an
   // error.
   constexpr Duration kLongest = std::chrono::seconds(30);
-  co_await wait_until_applied(hub, *revision, kLongest);
+  if (hub->objects.revision() < *revision) co_await wait_until_applied(hub, *revision, kLongest);
   co_return result;
 }
 
@@ -32,6 +32,7 @@ Write make_put(const HubState& hub, const Endpoint& endpoint, std::string key, c
   write.key = std::move(key);
   write.expected = current ? current->revision : 0;
   write.header = make_header(*endpoint.stored, object);
+  if (current && *current->header == *write.header) write.header = current->header;  // one for all these revisions
   write.object = std::make_shared<api::Object>(std::move(object));
   if (size > kLongWork) write.object->forget();
   if (endpoint.strategy->expires) {
@@ -54,7 +55,7 @@ Write make_delete(const StoredObject& current) {
 awaitable<std::shared_ptr<const nlohmann::json>> document_of(HubPtr hub, StoredObjectPtr stored) {
   const auto& object = stored->object;
   if (object->weight() <= kLongWork) {
-    hub->decoded.keep(object);
+    if (!object->has_document()) hub->decoded.keep(object);
     co_return object->shared_document();
   }
   auto copy = std::make_shared<const api::Object>(object->stored(), object->revision());

@@ -248,13 +248,13 @@ awaitable<Result<Page>> take_page(HubPtr hub, Endpoint endpoint, std::string nam
   if (!snapshot) co_return std::unexpected(snapshot.error());
   Page page;
   page.revision = snapshot->revision;
-  const auto& all = snapshot->objects;
+  auto& all = snapshot->objects;
   auto limit = static_cast<std::size_t>(snapshot->limit);
   std::size_t i = 0;
   bool is_full = false;
   for (; i < all.size() && !is_full; ++i) {
     if (i % kHeadersPerSlice == kHeadersPerSlice - 1) co_await yield(hub->env);
-    auto object = all[i];
+    auto object = std::move(all[i]);
     if (!object->object || !object->header) {
       auto whole = co_await load_content(hub, object);
       if (!whole) co_return std::unexpected(whole.error());

@@ -37,7 +37,7 @@ Status other_uid(const UpdateCall& call, const std::string& wanted, const std::s
 Result<void> check_update_preconditions(const UpdateCall& call, const StoredObject& current, const Json& wanted) {
   const auto& endpoint = call.endpoint;
   const auto& metadata = member(wanted, "metadata");
-  auto resource = endpoint.kind->group_resource();
+  const auto& resource = endpoint.kind->group_resource();
   const auto& uid = text_at(metadata, "uid");
   if (!call.is_patch && !call.is_apply && !uid.empty() && uid != current.header->uid) {
     return failure(other_uid(call, uid, current.header->uid));
@@ -59,9 +59,8 @@ Result<void> check_update_preconditions(const UpdateCall& call, const StoredObje
 }  // namespace
 
 Result<void> check_matches_url(const UpdateCall& call, Json& wanted) {
-  auto& metadata = wanted["metadata"];
-  if (!metadata.is_object()) metadata = Json::object();
-  auto name = text_at(metadata, "name");
+  const auto& metadata = member(wanted, "metadata");
+  const auto& name = text_at(metadata, "name");
   if (name.empty()) {
     return failure(api::bad_request(
         fmt::format("the name of the object ({} based on URL) was undeterminable: name must be provided", call.name)));
@@ -70,14 +69,16 @@ Result<void> check_matches_url(const UpdateCall& call, Json& wanted) {
     return failure(api::bad_request(
         fmt::format("the name of the object ({}) does not match the name on the URL ({})", name, call.name)));
   }
-  auto given = text_at(metadata, "namespace");
-  if (!call.endpoint.kind->is_namespaced) metadata.erase("namespace");
-  if (!call.endpoint.kind->is_namespaced) return {};
+  if (!call.endpoint.kind->is_namespaced) {
+    wanted["metadata"].erase("namespace");
+    return {};
+  }
+  const auto& given = text_at(metadata, "namespace");
   if (!given.empty() && given != call.namespace_) {
     return failure(
         api::bad_request("the namespace of the provided object does not match the namespace sent on the request"));
   }
-  metadata["namespace"] = call.namespace_;
+  if (given.empty()) wanted["metadata"]["namespace"] = call.namespace_;
   return {};
 }
 

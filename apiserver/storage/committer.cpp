@@ -74,16 +74,16 @@ void Committer::decide(Waiting waiting) {
   answer(waiting.id, failure(409, "Conflict", std::move(message)));
 }
 
-Change Committer::make_change(const Write& write) {
+Change Committer::make_change(Write& write) {
   Change change;
   change.revision = ++last_assigned_;
-  change.key = write.key;
   change.kind = write.kind;
   change.previous = write.expected;
   change.create_revision = write.expected == 0 ? change.revision : key_revisions_.at(write.key).create_revision;
-  change.header = write.header;
+  change.key = std::move(write.key);
+  change.header = std::move(write.header);
   if (write.object) write.object->set_revision(change.revision);
-  change.object = write.object;
+  change.object = std::move(write.object);
   change.expires_at_ms = write.expires_at_ms;
   return change;
 }
@@ -92,7 +92,7 @@ std::vector<Change> Committer::start_group() {
   if (!group_.empty() || !error_.empty()) return {};
   std::size_t bytes = 0;
   while (!queue_.empty() && group_.size() < limits_.group_rows) {
-    const Waiting& next = queue_.front();
+    Waiting& next = queue_.front();
     std::size_t more = write_bytes(next.write);
     if (!group_.empty() && bytes + more > limits_.group_bytes) break;
     bytes += more;

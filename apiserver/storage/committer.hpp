@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
-#include <set>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 #include "apiserver/storage/disk.hpp"
@@ -64,14 +64,14 @@ class Committer {
 
   void decide(Waiting waiting);
   void answer(WriteId id, Result<Revision> result);
-  Change make_change(const Write& write);
+  Change make_change(Write& write);  // takes its content
 
   Limits limits_;
   std::unordered_map<std::string, KeyRevisions> key_revisions_;  // the durable state; never iterated
   std::deque<Waiting> queue_;                                    // accepted, for the next groups
   std::vector<WriteId> group_ids_;
   std::vector<Change> group_;                                     // being written
-  std::set<std::string> in_flight_;                               // the keys in queue_ and group_
+  std::unordered_set<std::string> in_flight_;                     // the keys in queue_ and group_
   std::unordered_map<std::string, std::deque<Waiting>> blocked_;  // writes that wait for a key in flight
   std::vector<Answer> answers_;
   std::size_t waiting_rows_ = 0;

@@ -82,8 +82,8 @@ struct LogStore::State : std::enable_shared_from_this<LogStore::State> {
   void deliver();
   void schedule_next_group();
   void write_next_group();
-  void finish_group_write(const std::vector<Change>& group, const Result<bool>& outcome);
-  void remember(const std::vector<Change>& group);
+  void finish_group_write(std::vector<Change> group, const Result<bool>& outcome);
+  void remember(std::vector<Change> group);
   void checkpoint();
   void start_compaction_step();
   void finish_compaction_step(Revision target, const Result<bool>& outcome);
@@ -129,29 +129,29 @@ void LogStore::State::write_next_group() {
   auto outcome = std::make_shared<Result<bool>>();
   auto work = [disk = disk.get(), group, outcome] { *outcome = disk->append(*group); };
   auto done = [weak = weak_from_this(), group, outcome] {
-    if (auto self = weak.lock(); self && !self->is_closed) self->finish_group_write(*group, *outcome);
+    if (auto self = weak.lock(); self && !self->is_closed) self->finish_group_write(std::move(*group), *outcome);
   };
   runner->run(DiskRunner::Work::kAppend, std::move(work), std::move(done));
 }
 
-void LogStore::State::finish_group_write(const std::vector<Change>& group, const Result<bool>& outcome) {
+void LogStore::State::finish_group_write(std::vector<Change> group, const Result<bool>& outcome) {
   if (!outcome) return fail(outcome.error());
   if (!committer.error().empty()) return;  // another disk call has failed, and these writers were answered 500
   committer.finish_group();
   ++counts.groups;
   counts.rows += group.size();
   counts.largest_group = std::max<std::uint64_t>(counts.largest_group, group.size());
-  remember(group);
+  remember(std::move(group));
   changed.notify();
   deliver();
   schedule_next_group();
   if (*outcome) checkpoint();
 }
 
-void LogStore::State::remember(const std::vector<Change>& group) {
-  for (const Change& change : group) {
+void LogStore::State::remember(std::vector<Change> group) {
+  for (Change& change : group) {
     recent_bytes += change_bytes(change);
-    recent.push_back(change);
+    recent.push_back(std::move(change));
   }
   while (recent.size() > limits.recent_changes || (recent_bytes > limits.recent_bytes && recent.size() > 1)) {
     recent_after = recent.front().revision;
@@ -277,7 +277,7 @@ LogStore::Counts LogStore::counts() const {
 awaitable<Result<Revision>> LogStore::commit(Write write) {
   auto answer = std::make_shared<PendingAnswer<Revision>>();
   state_->submit(std::move(write), answer);
-  co_return co_await PendingAnswer<Revision>::wait(answer);
+  co_return co_await PendingAnswer<Revision>::wait(std::move(answer));
 }
 
 // The disk is asked after all calls that were queued before, so no result of an earlier write arrives later.

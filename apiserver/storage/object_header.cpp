@@ -73,13 +73,16 @@ std::shared_ptr<const Header> make_header(const api::KindInfo& kind, const Json&
   header.name = text_at(metadata, "name");
   header.uid = text_at(metadata, "uid");
   std::vector<PackedPairs::Pair> labels;
-  for (const auto& [key, value] : member(metadata, "labels").items()) {
-    if (value.is_string()) labels.emplace_back(key, value.get_ref<const std::string&>());
+  if (const auto* all = member(metadata, "labels").get_ptr<const Json::object_t*>()) {
+    for (const auto& [key, value] : *all) {
+      if (value.is_string()) labels.emplace_back(key, value.get_ref<const std::string&>());
+    }
   }
   header.labels = PackedPairs(std::move(labels));
   std::vector<std::string> values;
   values.reserve(kind.selectable_fields.size());
   std::vector<PackedPairs::Pair> fields;
+  fields.reserve(kind.selectable_fields.size());
   for (const auto& path : kind.selectable_fields) {
     fields.emplace_back(path, values.emplace_back(field_text(kind, object, path)));
   }

@@ -2,6 +2,7 @@
 #include "apiserver/storage/object_map.hpp"
 
 #include <fmt/format.h>
+#include <boost/unordered/unordered_flat_map.hpp>
 
 #include <algorithm>
 #include <deque>
@@ -19,6 +20,10 @@ struct Past {
   Revision create_revision = 0;  // 0: the key was absent from here on
 };
 using PastMap = std::map<std::string, std::vector<Past>, std::less<>>;
+
+// Flat, because every pointer that a lookup follows is likely to miss the cache.
+template <class Value>
+using KeyIndex = boost::unordered_flat_map<std::string_view, Value, std::hash<std::string_view>>;
 
 // The first past state of `key` can be dropped once revision `at` is compacted.
 struct Drop {
@@ -65,8 +70,8 @@ struct ObjectMap::State {
   CurrentMap current;
   PastMap past;
   // Hash indexes for both maps, because searching a tree of ten thousand keys with the same prefix is slow.
-  std::unordered_map<std::string_view, CurrentMap::iterator> current_index;
-  std::unordered_map<std::string_view, PastMap::iterator> past_index;
+  KeyIndex<CurrentMap::iterator> current_index;
+  KeyIndex<PastMap::iterator> past_index;
   // The keys of the objects on each node; "" for those on none.
   std::map<std::string, std::set<std::string_view>, std::less<>> by_node;
   std::deque<Drop> drops;  // by revision; one for each past state
@@ -96,10 +101,9 @@ struct ObjectMap::State {
   }
   // The current objects whose key begins with `prefix` and is >= `start`.
   auto range(std::string_view prefix, std::string_view start) const {
-    auto end = prefix.empty() ? current.end() : current.lower_bound(key_after(prefix));
-    std::string_view from = std::max(prefix, start);
-    auto begin = begins_with(from, prefix) ? current.lower_bound(from) : end;
-    return std::ranges::subrange(begin, end);
+    auto begin = current.lower_bound(std::max(prefix, start));
+    if (begin == current.end() || !begins_with(begin->first, prefix)) return std::ranges::subrange(begin, begin);
+    return std::ranges::subrange(begin, prefix.empty() ? current.end() : current.lower_bound(key_after(prefix)));
   }
   CurrentMap::iterator find(std::string_view key) {
     auto found = current_index.find(key);
@@ -229,16 +233,14 @@ void ObjectMap::compact(Revision revision) {
   s.compacted = revision;
   s.revision = std::max(s.revision, revision);
   // A busy key may have thousands of past states, so count them first and erase each key's together.
-  std::map<std::string_view, std::pair<PastMap::iterator, std::size_t>> counts;
+  std::unordered_map<const void*, std::pair<PastMap::iterator, std::size_t>> counts;  // their order does not matter
   while (!s.drops.empty() && s.drops.front().at <= revision) {
     auto key = s.drops.front().key;
-    auto& entry = counts.try_emplace(key->first, key, 0).first->second;
+    auto& entry = counts.try_emplace(&*key, key, 0).first->second;
     ++entry.second;
     s.drops.pop_front();
   }
-  for (auto it = counts.begin(); it != counts.end();) {
-    auto [key, count] = it->second;
-    it = counts.erase(it);  // before the string that its key views is destroyed
+  for (const auto& [key, count] : counts | std::views::values) {
     auto& states = key->second;
     if (count >= states.size()) {
       s.past_index.erase(key->first);

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "libs/base/env.hpp"
+#include "libs/base/parked.hpp"
 #include "libs/base/result.hpp"
-#include "libs/base/signal.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -20,29 +20,22 @@ class PendingAnswer {
   void give(Result<T> value) {
     if (value_) return;
     value_.emplace(std::move(value));
-    resume({});
+    waiter_.wake();
   }
 
   // Await it once. Throws operation_aborted when the waiter is cancelled.
   static awaitable<Result<T>> wait(std::shared_ptr<PendingAnswer> answer) {
     if (!answer->value_) {
-      auto start = [answer](Resume resume) { answer->resume_.emplace(std::move(resume)); };
-      auto cancel = [answer] { answer->resume(asio::error::operation_aborted); };
-      co_await suspend(std::move(start), std::move(cancel));
+      auto parked = park(std::shared_ptr<Waiter>(answer, &answer->waiter_), [] {});
+      co_await std::move(parked);
+      throw_if_cancelled(answer->waiter_);
     }
     co_return std::move(*answer->value_);
   }
 
  private:
-  void resume(boost::system::error_code ec) {
-    if (!resume_) return;
-    Resume call = std::move(*resume_);
-    resume_.reset();
-    call(ec);
-  }
-
   std::optional<Result<T>> value_;
-  std::optional<Resume> resume_;
+  Waiter waiter_;
 };
 
 }  // namespace kubeloop::apiserver

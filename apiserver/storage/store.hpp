@@ -12,6 +12,7 @@
 #include "libs/base/env.hpp"
 #include "libs/base/packed_pairs.hpp"
 #include "libs/base/result.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -26,11 +27,11 @@ struct Header {
   PackedPairs labels;
   PackedPairs fields;  // selectable fields: path -> value
 
+  bool operator==(const Header&) const = default;
   // "pods/default/web", the object's name in the flow log.
   std::string path() const {
-    std::string out = resource.substr(0, resource.find('.'));
-    if (!namespace_.empty()) out.append("/").append(namespace_);
-    return out.append("/").append(name);
+    const auto plural = std::string_view(resource).substr(0, resource.find('.'));
+    return concatenated({plural, before_any("/", namespace_), namespace_, "/", name});
   }
 };
 

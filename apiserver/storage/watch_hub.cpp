@@ -37,7 +37,7 @@ namespace {
 template <class Watch>
 struct WatchGroup {
   std::size_t watches = 0;
-  std::size_t ends = 0;  // how often its watches were ended
+  std::size_t ends = 0;         // how often its watches were ended
   std::vector<Watch*> waiting;  // in the order in which they started to wait
 };
 
@@ -53,7 +53,7 @@ struct WatchHub::Subscription::State {
   std::string prefix;
   WatchGroup<State>* group = nullptr;  // valid while the hub exists
   std::size_t ends_at_join = 0;
-  Revision position = 0;               // all changes of the prefix up to here have been returned
+  Revision position = 0;  // all changes of the prefix up to here have been returned
   bool is_waiting = false;
   Signal wake;
 };
@@ -68,15 +68,12 @@ struct WatchHub::State {
   Revision head = 0;
   std::size_t subscriptions = 0;
   bool is_closed = false;
-  // The watches by prefix, and how many prefixes there are of each length. Used to find the watches that a change must
-  // wake.
+  // By prefix, to find the watches that a change must wake.
   std::unordered_map<std::string, WatchGroup<Watch>, TextHash, std::equal_to<>> groups;
-  std::map<std::size_t, std::size_t> lengths;
   std::vector<Watch*> woken;  // only used inside wake_for()
 
   void join(Watch& watch) {
-    auto [it, is_new] = groups.try_emplace(watch.prefix);
-    if (is_new) ++lengths[watch.prefix.size()];
+    auto it = groups.try_emplace(watch.prefix).first;
     ++it->second.watches;
     watch.group = &it->second;
     watch.ends_at_join = watch.group->ends;
@@ -86,8 +83,6 @@ struct WatchHub::State {
   void leave(Watch& watch) {
     stop_waiting(watch);
     if (--watch.group->watches > 0) return;
-    auto length = lengths.find(watch.prefix.size());
-    if (--length->second == 0) lengths.erase(length);
     groups.erase(watch.prefix);
   }
 
@@ -105,9 +100,8 @@ struct WatchHub::State {
 
   // Wakes the watches of the key. They were waiting, so they have seen all earlier changes.
   void wake_for(const std::string& key) {
-    for (auto [length, prefixes] : lengths) {
-      if (length > key.size()) break;
-      auto found = groups.find(std::string_view(key).substr(0, length));
+    for (auto slash = key.find('/'); slash != key.npos; slash = key.find('/', slash + 1)) {
+      auto found = groups.find(std::string_view(key).substr(0, slash + 1));
       if (found == groups.end()) continue;
       auto& waiting = found->second.waiting;
       woken.insert(woken.end(), waiting.begin(), waiting.end());
@@ -129,12 +123,18 @@ struct WatchHub::State {
     }
   }
 
+  // Searches only as many changes as there are newer revisions, which are few for a watch that keeps up.
+  std::deque<WatchChangePtr>::const_iterator first_after(Revision revision) const {
+    const auto newer = std::min<std::size_t>(head - std::min(revision, head), window.size());
+    return std::upper_bound(window.end() - static_cast<std::ptrdiff_t>(newer), window.end(), revision,
+                            [](Revision r, const WatchChangePtr& entry) { return r < entry->change.revision; });
+  }
+
   // Advances `watch` through the window and returns the changes of its prefix.
   std::vector<WatchChangePtr> scan(Watch& watch, std::size_t limit) const {
     std::vector<WatchChangePtr> out;
     if (watch.position >= head) return out;
-    auto it = std::upper_bound(window.begin(), window.end(), watch.position,
-                               [](Revision r, const WatchChangePtr& entry) { return r < entry->change.revision; });
+    auto it = first_after(watch.position);
     bool is_at_edge = oldest > 0 && it == window.begin() && it != window.end();
     if (is_planted("watch-drops-after-compaction") && is_at_edge) ++it;
     for (; it != window.end() && out.size() < limit; ++it) {
@@ -243,9 +243,8 @@ bool WatchHub::Subscription::is_ready() const {
   if (!hub || hub->has_ended(*state_)) return true;
   if (state_->is_waiting) return false;
   if (state_->position < hub->oldest) return true;
-  auto it = std::upper_bound(hub->window.begin(), hub->window.end(), state_->position,
-                             [](Revision r, const WatchChangePtr& entry) { return r < entry->change.revision; });
-  return std::any_of(it, hub->window.end(),
+  auto it = hub->first_after(state_->position);
+  return std::any_of(it, hub->window.cend(),
                      [this](const WatchChangePtr& entry) { return entry->change.key.starts_with(state_->prefix); });
 }
 

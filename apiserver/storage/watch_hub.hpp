@@ -66,7 +66,7 @@ class WatchHub {
     std::unique_ptr<State> state_;
     explicit Subscription(std::unique_ptr<State> state);
   };
-  // Subscribes to the changes after `revision`. 410 when the window begins later.
+  // Subscribes to the changes after `revision`. `prefix` must end with a slash. 410 when the window begins later.
   Result<std::unique_ptr<Subscription>> subscribe(std::string prefix, Revision revision);
 
   Revision oldest() const;             // watches can begin at this revision or later

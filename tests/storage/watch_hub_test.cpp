@@ -88,8 +88,8 @@ awaitable<void> watch(SimWorld* world, WatchHub* hub, Record* record, Rng rng) {
   record->is_closed = true;
 }
 
-const std::vector<std::string> kPrefixes = {"/registry/pods/",  "/registry/pods/a/",      "/registry/pods/b/",
-                                            "/registry/nodes/", "/registry/pods/a/web-1", "/registry/"};
+const std::vector<std::string> kPrefixes = {
+    "/registry/pods/", "/registry/pods/a/", "/registry/pods/b/", "/registry/nodes/", "/", "/registry/"};
 
 awaitable<void> publish(SimWorld* world, Feed* feed, std::vector<Record>* records, TaskGroup* group, Rng rng) {
   std::size_t started = 0;
@@ -122,7 +122,7 @@ TEST_CASE("watches keep their six guarantees under random writes and resumptions
     std::vector<std::pair<Revision, std::string>> log;
     world.spawn(publish(&world, &feed, &records, &world.group, Rng(static_cast<std::uint64_t>(seed))));
     world.loop.run_until(world.loop.now() + 60ms);  // until the writes have ended and the watches have caught up
-    auto all = subscribe(feed.hub, "", 0);
+    auto all = subscribe(feed.hub, "/", 0);
     auto everything = *world.run(all->next(world.env, 1000, world.loop.now()));
     feed.hub.close();
     world.loop.run_until(world.loop.now() + 10ms);
