@@ -274,3 +274,13 @@ TEST_CASE("a queue that was stopped has an empty token bucket when it continues"
   queue.set_rate(0.01, Instant(620s));
   CHECK(queue.take(Instant(620s)) == "b");
 }
+
+TEST_CASE("a renewal moves the time until which the node needs no check") {
+  const auto node = node_with({condition("Ready", "True")});
+  auto health = judge_health(std::nullopt, node, lease_time(0s), kBorn + 100s, kGrace).health;
+  CHECK(health.fresh_until == kBorn + 150s);
+  note_renewal(health, lease_time(10s), kBorn + 140s);
+  note_renewal(health, lease_time(5s), kBorn + 145s);
+  CHECK(health.fresh_until == kBorn + 190s);
+  CHECK(judge_health(health, node, lease_time(10s), health.fresh_until + 1ns, kGrace).is_stale);
+}

@@ -58,6 +58,13 @@ bool is_mirrored(const api::Taint& taint) {
 
 }  // namespace
 
+void note_renewal(NodeHealth& health, const std::string& renew_time, WallTime now) {
+  if (!is_later(renew_time, health.renew_time)) return;
+  health.renew_time = renew_time;
+  health.fresh_until += now - health.probe;
+  health.probe = now;
+}
+
 HealthVerdict judge_health(std::optional<NodeHealth> known, const api::Node& node, const std::string& renew_time,
                            WallTime now, const GracePeriods& grace) {
   const auto* ready = api::find_condition(node.status.conditions, "Ready");
@@ -78,13 +85,11 @@ HealthVerdict judge_health(std::optional<NodeHealth> known, const api::Node& nod
   } else if (health.ready_heartbeat != ready->lastHeartbeatTime) {
     health.ready_heartbeat = ready->lastHeartbeatTime;
   }
-  if (is_later(renew_time, health.renew_time)) {
-    health.renew_time = renew_time;
-    health.probe = now;
-  }
+  note_renewal(health, renew_time, now);
   Duration limit = ready ? grace.monitor : grace.startup;
   if (is_planted("node-unreachable-too-early")) limit /= 4;
-  verdict.is_stale = now > health.probe + limit;
+  health.fresh_until = health.probe + limit;
+  verdict.is_stale = now > health.fresh_until;
   return verdict;
 }
 

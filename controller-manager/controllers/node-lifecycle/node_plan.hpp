@@ -18,6 +18,7 @@ struct NodeHealth {
   std::string ready_heartbeat;  // lastHeartbeatTime of that condition
   std::string renew_time;       // renewTime of the node's lease
   WallTime probe;               // when one of these was last seen to change
+  WallTime fresh_until;         // the node cannot become stale before this time, unless its object changes
 };
 
 struct GracePeriods {
@@ -29,6 +30,9 @@ struct HealthVerdict {
   NodeHealth health;
   bool is_stale = false;  // no heartbeat for longer than its grace period
 };
+
+// Takes the renewTime of the node's lease. A later one than before is a heartbeat.
+void note_renewal(NodeHealth& health, const std::string& renew_time, WallTime now);
 
 // `known` has no value for a new node. `renew_time` is that of the node's lease, "" if it has none.
 HealthVerdict judge_health(std::optional<NodeHealth> known, const api::Node& node, const std::string& renew_time,

@@ -38,7 +38,9 @@ NodeLifecycle::NodeLifecycle(ControllerContext context)
     if (metadata.namespace_ != kLeaseNamespace) return;
     auto& watched = watched_[metadata.name];
     watched.lease = after;
-    if (after && watched.node && watched.health) update_health(*watched.node, watched);
+    if (after && watched.node && watched.health) {
+      note_renewal(*watched.health, after->spec.renewTime, context_.env.clock.wall());
+    }
   });
   context_.informers.pods.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
     if (!after || after->spec.nodeName.empty()) return;
@@ -90,7 +92,8 @@ bool NodeLifecycle::is_settled(const NodePtr& node, Watched& watched) {
     watched.is_counted = is_counted(*node);
     watched.zone = api::zone_key(*node);
   }
-  if (update_health(*node, watched) || !watched.is_healthy) return false;
+  const bool is_fresh = watched.health && context_.env.clock.wall() <= watched.health->fresh_until;
+  if ((!is_fresh && update_health(*node, watched)) || !watched.is_healthy) return false;
   return unmarked_.empty() && std::ranges::all_of(zones_, [](const auto& zone) { return zone.second.is_empty(); });
 }
 
@@ -240,7 +243,7 @@ awaitable<void> NodeLifecycle::handle_disruption(std::map<std::string, ZoneCount
   }
   if (plan.is_any_zone_back) {
     for (auto& [name, watched] : watched_) {
-      if (watched.health) watched.health->probe = context_.env.clock.wall();
+      if (watched.health) watched.health->probe = watched.health->fresh_until = context_.env.clock.wall();
     }
   }
 }
