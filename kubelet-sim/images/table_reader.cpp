@@ -7,6 +7,7 @@
 #include <charconv>
 #include <map>
 #include <span>
+#include <utility>
 
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
@@ -57,16 +58,19 @@ class TableReader {
       out_.images.push_back(KnownImage(out_.images[i]));
       systems_of_images_.emplace_back("alpine");
     }
+    for (const auto& image : out_.images) out_.programs.insert(image.programs.begin(), image.programs.end());
+    std::set<std::string_view> used_systems;
     // After all tables, since a system may stand after its images.
     for (std::size_t i = 0; i < out_.images.size(); ++i) {
       auto it = systems_.find(systems_of_images_[i]);
       if (it == systems_.end()) {
         out_.errors.push_back(fmt::format("{}: no system \"{}\"", out_.images[i].name, systems_of_images_[i]));
       } else {
-        out_.images[i].programs.insert(it->second.begin(), it->second.end());
+        auto own = std::exchange(out_.images[i].programs, it->second);  // copying a set needs no comparisons
+        out_.images[i].programs.merge(own);
+        if (used_systems.insert(it->first).second) out_.programs.insert(it->second.begin(), it->second.end());
       }
     }
-    for (const auto& image : out_.images) out_.programs.insert(image.programs.begin(), image.programs.end());
     for (const auto& image : out_.images) {
       for (auto server : image.servers) out_.programs.erase(server);
     }

@@ -1,5 +1,6 @@
 // Compares two pod statuses, and builds the patch that sends only the changed fields to the API server.
 #include "kubelet-sim/lifecycle/pod_status.hpp"
+#include "libs/api/codec/json_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -199,7 +200,7 @@ std::string status_patch(const std::string& uid, const api::PodStatus& before, c
     status["$setElementOrder/conditions"] = std::move(order);
   }
   patch["status"] = std::move(status);
-  return patch.dump();
+  return api::json_text(patch);
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -19,7 +19,8 @@ NodeAgent::NodeAgent(Env env, const NodeProfile& profile, const Timings& timings
     : context_(std::move(env), profile, timings, runtime, objects, process_client),
       pods_(context_, last_seen),
       evictions_(context_, pods_),
-      static_pods_(context_, pods_) {}
+      static_pods_(context_, pods_),
+      images_(runtime.follow_images(profile.name)) {}
 
 void NodeAgent::start(bool is_resumed) {
   started_at_ = context_.env.clock.now();
@@ -82,12 +83,12 @@ awaitable<bool> NodeAgent::try_register() {
   const auto& name = context_.profile.name;
   if (!context_.profile.is_adopted) {
     auto& clock = context_.env.clock;
-    std::string body = node_object(context_.profile, context_.runtime.images(name), clock.now(), clock.wall());
+    std::string body = node_object(context_.profile, images_, clock.now(), clock.wall());
     auto created = co_await context_.client.create(api::kNodes, "", body, client::Cause());
     if (!created && created.error().code == 403)
       created = co_await installer.create(api::kNodes, "", body, client::Cause());
     if (created) {
-      reported_facts_ = node_facts(context_.profile, context_.runtime.images(name), clock.now());
+      reported_facts_ = node_facts(context_.profile, images_, clock.now());
       update_node(*created);
       co_return true;
     }
@@ -147,7 +148,7 @@ awaitable<void> NodeAgent::sync_status() {
     if (node_) before = node_->status.conditions;
     auto conditions = node_conditions(before, not_ready_message(health), health, clock.wall());
     if (facts_.empty() || images != facts_images_) {
-      facts_ = node_facts(context_.profile, context_.runtime.images(context_.profile.name), clock.now());
+      facts_ = node_facts(context_.profile, images_, clock.now());
       facts_images_ = images;
     }
     std::string facts = facts_;
@@ -177,7 +178,7 @@ awaitable<void> NodeAgent::sync_status() {
 std::size_t NodeAgent::count_present_images() const {
   Instant now = context_.env.clock.now();
   std::size_t count = 0;
-  for (const auto& [name, image] : context_.runtime.images(context_.profile.name)) {
+  for (const auto& [name, image] : images_) {
     count += image.present_from <= now ? 1 : 0;
   }
   return count;

@@ -60,6 +60,7 @@ class NodeAgent {
   NodePods pods_;
   Evictions evictions_;
   StaticPods static_pods_;
+  const std::map<std::string, CachedImage>& images_;
   NodePtr node_;  // the newest known version
   Instant started_at_{};
   std::string reported_facts_;  // the status last reported, without the conditions

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/rng.hpp"
 
@@ -211,19 +212,19 @@ std::string node_object(const NodeProfile& profile, const std::map<std::string, 
   json status = facts_json(profile, images, now);
   status["conditions"] = conditions_json(node_conditions({}, "CSINode is not yet initialized", NodeHealth(), wall));
   node["status"] = std::move(status);
-  return node.dump();
+  return api::json_text(node);
 }
 
 std::string node_facts(const NodeProfile& profile, const std::map<std::string, CachedImage>& images, Instant now) {
-  return facts_json(profile, images, now).dump();
+  return api::json_text(facts_json(profile, images, now));
 }
 
 std::string node_status_patch(const std::string& reported_facts, const std::string& facts,
                               const std::vector<api::Condition>& conditions) {
   bool is_unchanged = facts == reported_facts;
-  json status = is_unchanged ? json::object() : json::parse(facts);
+  json status = is_unchanged ? json::object() : api::parse_document(facts);
   if (!is_unchanged && !reported_facts.empty()) {
-    json reported = json::parse(reported_facts);
+    json reported = api::parse_document(reported_facts);
     for (const auto& [name, value] : reported.items()) {
       if (status.contains(name) && status[name] == value) status.erase(name);
     }
@@ -238,7 +239,7 @@ std::string node_status_patch(const std::string& reported_facts, const std::stri
   status["conditions"] = conditions_json(conditions);
   json patch = json::object();
   patch["status"] = std::move(status);
-  return patch.dump();
+  return api::json_text(patch);
 }
 
 std::string node_labels_patch(const NodeProfile& profile, const api::Node& node) {
@@ -254,7 +255,7 @@ std::string node_labels_patch(const NodeProfile& profile, const api::Node& node)
   if (metadata.empty()) return "";
   json patch = json::object();
   patch["metadata"] = std::move(metadata);
-  return patch.dump();
+  return api::json_text(patch);
 }
 
 }  // namespace kubeloop::kubelet_sim

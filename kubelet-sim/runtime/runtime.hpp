@@ -75,6 +75,8 @@ class Runtime {
 
   // By normalized name, including images that are still being pulled.
   const std::map<std::string, CachedImage>& images(const std::string& node) const;
+  // The same, and the reference shows all later changes too.
+  const std::map<std::string, CachedImage>& follow_images(const std::string& name) { return node(name).images; }
   bool has_image(const std::string& node, std::string_view image, Instant now) const;
 
   // The uids of all pods known on that node, sorted.
