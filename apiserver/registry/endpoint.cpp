@@ -1,4 +1,5 @@
-// Implements Endpoint: finds the resource for a group, version and plural, and builds its keys in the store.
+// Implements Endpoint: finds the resource for a group, version and plural, builds its keys in the store, and converts
+// its objects to and from the stored version.
 #include "apiserver/registry/endpoint.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,4 +1,4 @@
-// Names the manager of a request, and records its changes.
+// Names the field manager of a request, and records in metadata.managedFields which fields the request has changed.
 #include "apiserver/registry/managers.hpp"
 
 #include "libs/api/time.hpp"

@@ -1,4 +1,5 @@
-// Answers the reviews, which ask who somebody is and what they may do. access_reviews.cpp has the latter.
+// Handles POST of the reviews, which ask who somebody is and what they may do. Answers TokenReview and
+// SelfSubjectReview. Validates the access and rules reviews, which access_reviews.cpp then answers.
 #include "apiserver/registry/verbs.hpp"
 
 #include <algorithm>

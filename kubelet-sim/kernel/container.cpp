@@ -1,4 +1,5 @@
-// Starts, counts and ends the processes of a simulated container.
+// Starts, signals and ends the processes of a simulated container, sends their output to its log, and measures the
+// memory and CPU time that they use.
 #include "kubelet-sim/kernel/container.hpp"
 
 #include <algorithm>

@@ -1,4 +1,5 @@
-// Keeps the output of a simulated container in the pieces in which it was printed, and finds positions in it.
+// Keeps the output of a simulated container for `kubectl logs`, and drops the oldest output when the log exceeds its
+// size limit. Finds where the last lines, or the output since a given time, begin.
 #include "kubelet-sim/kernel/container_log.hpp"
 
 #include <algorithm>

@@ -1,4 +1,5 @@
-// Switches between stacks with the C library's ucontext, and keeps a few stacks for the next fibers.
+// Implements fibers, which let a simulated process pause at any depth and go on later. Each fiber has its own stack;
+// the C library's ucontext switches between them.
 #include "kubelet-sim/kernel/fiber.hpp"
 
 #include <sys/mman.h>

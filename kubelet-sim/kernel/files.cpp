@@ -1,4 +1,5 @@
-// Follows paths through the folders, links and mounts of a simulated container, and checks who may change a file.
+// Keeps the files of a simulated container in memory: creates, changes and removes them, follows paths through folders,
+// links and mounts, and checks permissions.
 #include "kubelet-sim/kernel/files.hpp"
 
 #include <algorithm>

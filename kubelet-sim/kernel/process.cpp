@@ -1,5 +1,5 @@
-// Runs simulated processes. Each has at most one timer of the component's clock, which resumes or ends it, so the event
-// loop is the only scheduler, and virtual time needs nothing special.
+// Runs simulated processes, and lets them sleep, read, write, fork, take signals, and use CPU time and memory. Each has
+// at most one timer of the component's clock, which resumes or ends it, so the event loop is the only scheduler.
 #include "kubelet-sim/kernel/process.hpp"
 
 #include <algorithm>

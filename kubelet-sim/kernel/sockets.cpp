@@ -1,4 +1,5 @@
-// Connects a simulated process to a listener of its own pod, and asks the cluster's Network for all other addresses.
+// Lets simulated processes listen on ports, resolve host names and open connections. Connects a process directly to a
+// listener of its own pod, and asks the cluster's Network for all other addresses.
 #include "kubelet-sim/kernel/sockets.hpp"
 
 #include <algorithm>

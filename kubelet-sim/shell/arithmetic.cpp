@@ -1,4 +1,4 @@
-// Reads an expression from left to right, and calculates it at the same time.
+// Calculates the shell's arithmetic, as in $((...)): applies the operators of C to 64-bit numbers and variables.
 #include "kubelet-sim/shell/arithmetic.hpp"
 
 #include <algorithm>

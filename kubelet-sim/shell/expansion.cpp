@@ -1,5 +1,5 @@
-// Builds each word as a pattern, in which quoted signs have backslashes, so that quotes still count when a word is
-// split and matched with the names of files.
+// Expands the words of a shell command: replaces braces, variables and substitutions, splits the values into arguments,
+// and matches wildcards with file names. Quoted signs carry backslashes meanwhile, so quotes still count.
 #include "kubelet-sim/shell/expansion.hpp"
 
 #include <algorithm>

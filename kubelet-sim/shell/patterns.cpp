@@ -1,4 +1,4 @@
-// Matches the patterns of the shell.
+// Matches texts with the shell's wildcard patterns ("*.txt", "[a-z]?"), and adds or removes the escapes of their signs.
 #include "kubelet-sim/shell/patterns.hpp"
 
 #include <algorithm>

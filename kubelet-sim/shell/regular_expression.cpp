@@ -1,4 +1,4 @@
-// Compiles a regular expression to a small program, and follows all ways through that side by side (Thompson and Pike).
+// Finds the matches of regular expressions for commands such as grep, sed and awk, by the method of Thompson and Pike.
 // The C library's matcher cannot pause, and needs exponential time or memory for some expressions.
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
-// Tests the strict JSON parser and the decoder of API objects: Kubernetes' error messages and warnings, and the default
-// values from the schema tables.
+// Tests the strict JSON parser and its limits, and the decoder of API objects: Kubernetes' error messages and warnings,
+// dropping empty fields, normalizing quantities and times, and the default values from the schema tables.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -1,5 +1,5 @@
 // Tests the fast readers of common JSON against the full parser: both must give the same result for every text, even
-// for malformed text.
+// for malformed text. Also compares the JSON writer with nlohmann's.
 #include "libs/api/codec/json_text.hpp"
 
 #include <doctest/doctest.h>

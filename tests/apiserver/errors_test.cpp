@@ -1,4 +1,5 @@
-// Tests the API server's error answers: HTTP code, reason and message. Source: apimachinery's api/errors.
+// Tests the API server's error answers: HTTP code, reason and message. Also tests fieldValidation, the Accept header,
+// dry runs and generateName. Source: apimachinery's api/errors.
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

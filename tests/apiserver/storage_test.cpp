@@ -1,5 +1,5 @@
-// Tests the admission of claims, and what pods get from their RuntimeClass. recordings_test.cpp compares the fields of
-// these kinds with recordings.
+// Tests the admission and deletion of volume claims, the phase time of volumes, device claims, and what pods get from
+// their RuntimeClass. recordings_test.cpp compares the fields of these kinds with recordings.
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

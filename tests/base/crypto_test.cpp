@@ -1,4 +1,4 @@
-// Tests base64, the hashes SHA-256 and FNV-1a, random seeds and the creation of certificates.
+// Tests base64, the hashes SHA-256 and FNV-1a, random seeds, signing keys and the creation of certificates.
 #include <doctest/doctest.h>
 
 #include "libs/base/crypto/certificates.hpp"

@@ -1,6 +1,6 @@
 // Tests the decisions of the small controllers: taint eviction, node IPAM, pod garbage collector, root CA publisher,
-// default service account, service account tokens and TTL; also the flag --controllers and the hash of pod templates.
-// Source: Kubernetes' controllers of the same names.
+// default service account and TTL; also the flag --controllers and the hash of pod templates. Source: Kubernetes'
+// controllers of the same names.
 #include <doctest/doctest.h>
 
 #include <fstream>

@@ -1,4 +1,4 @@
-// Tests the resource quota controller: how it counts used resources, and what it writes to a real API server in virtual
+// Tests the resource quota controller: how it counts used resources, and what it writes to our API server in virtual
 // time. Source: Kubernetes' resource quota controller.
 #include "controller-manager/controllers/resourcequota/plan.hpp"
 #include "tests/controller-manager/hub_world.hpp"

@@ -1,4 +1,4 @@
-// Tests the kubeloop commands as users type them (up, status, down, run, flow): their output, exit codes and error
+// Tests the kubeloop commands as users type them (up, status, down, run, flow, ssh): their output, exit codes and error
 // messages.
 #include <doctest/doctest.h>
 #include <signal.h>

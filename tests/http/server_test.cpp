@@ -1,4 +1,5 @@
-// Tests the HTTP server and client over real sockets and TLS on the loopback.
+// Tests the HTTP server and client over real sockets and TLS on the loopback: ports, the checks of certificates, and
+// who makes room when all connections are in use.
 #include "libs/http/server.hpp"
 
 #include <doctest/doctest.h>

@@ -1,5 +1,5 @@
-// Tests how simulated containers behave, given their image names and annotations. Also tests
-// durations as Go writes them, and that a node pulls one image at a time.
+// Tests how simulated containers behave, given their image names and annotations. Also tests durations as Go writes
+// them, variables in commands, and that a node pulls one image at a time.
 #include <doctest/doctest.h>
 
 #include "kubelet-sim/runtime/behaviour.hpp"

@@ -1,4 +1,5 @@
-// Tests commands in running containers: what `kubectl exec`, `attach` and `port-forward` show, and what they change.
+// Tests commands in running containers: what `kubectl exec` and `attach` show and change, line editing at a terminal,
+// and exec over a WebSocket.
 #include <doctest/doctest.h>
 
 #include "kubelet-sim/requests/session.hpp"

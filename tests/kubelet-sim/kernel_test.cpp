@@ -1,5 +1,5 @@
 // Tests the processes of simulated containers: that they run side by side, take signals, share volumes, and stay within
-// their limits whatever a script says.
+// their limits whatever a script says. Also tests the simulated nginx and termination messages.
 #include <doctest/doctest.h>
 
 #include "tests/kubelet-sim/pod_bench.hpp"

@@ -1,5 +1,5 @@
-// For tests: runs kubelet-sim against the real API server in virtual time and records every request that it sends.
-// There is no scheduler and no controller, so the test itself binds the pods and assigns the nodes' pod CIDRs.
+// For tests: runs kubelet-sim against our API server in virtual time and records every request that it sends. There is
+// no scheduler and no controller, so the test itself binds the pods and assigns the nodes' pod CIDRs.
 #pragma once
 #include <doctest/doctest.h>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 // For tests: runs the pod state machine (kubelet-sim/lifecycle) alone, in virtual time, and records its actions, one
-// per line. The fixture stands in for the pod worker and the API server: every status write succeeds at once, and
-// DELETE removes the pod.
+// per line. The fixture stands in for the pod worker and the API server: a status write succeeds at once unless the
+// test sets fails_status_writes, and DELETE removes the pod.
 #pragma once
 #include <doctest/doctest.h>
 #include <fmt/format.h>

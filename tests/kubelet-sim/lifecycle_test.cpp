@@ -1,5 +1,6 @@
 // Tests the parts of the pod state machine that the golden files cannot test: the backoff between restarts, retries of
-// failed writes, a restart of kubelet-sim, and status fields changed by others.
+// failed writes, a restart of kubelet-sim, status patches and fields changed by others, waiting for a pod CIDR, refused
+// pods, and changed images.
 #include <doctest/doctest.h>
 
 #include <algorithm>

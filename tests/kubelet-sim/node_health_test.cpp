@@ -1,4 +1,4 @@
-// Tests which pod is evicted first, who makes room for a critical pod, and what a node says about its health.
+// Tests which pod is evicted first, who makes room for a critical pod, and which pods a node in trouble refuses.
 #include <doctest/doctest.h>
 
 #include "kubelet-sim/node/node_health.hpp"

@@ -1,4 +1,5 @@
-// Tests the simulated nodes against the real API server: registration, heartbeats, and stopping and starting nodes.
+// Tests the simulated nodes against our API server: registration, heartbeats, pulled images in their status, kubelets
+// for Nodes that others create, and stopping, starting and adding nodes, also by HTTP requests to kubelet-sim.
 #include <doctest/doctest.h>
 
 #include "tests/kubelet-sim/kubelet_world.hpp"

@@ -1,5 +1,5 @@
-// Tests the life of pods on kubelet-sim against the real API server: status updates, events, deletion, and restarts of
-// the node and of the process.
+// Tests the life of pods on kubelet-sim against our API server: status updates, events, deletion, and restarts of the
+// node and of the process.
 #include <doctest/doctest.h>
 
 #include "tests/kubelet-sim/kubelet_world.hpp"

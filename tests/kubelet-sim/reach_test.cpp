@@ -1,4 +1,5 @@
-// The model of the network, against the table in tests/golden/reach.yaml.
+// Tests the model of the network: who can reach whom (the table in tests/golden/reach.yaml), DNS records, how
+// connections spread over endpoints, and the variables that a pod gets for Services.
 #include "kubelet-sim/traffic/reach.hpp"
 
 #include "kubelet-sim/traffic/dns.hpp"

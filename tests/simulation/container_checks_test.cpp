@@ -1,5 +1,5 @@
-// Tests the checks logs, exec-in and reaches in running scenarios: what they say when they fail, and that a kubelet
-// that dies or freezes in the middle of a request harms nobody.
+// Tests the checks logs, exec-in, reaches, can and cannot in running scenarios: what they say when they fail, and that
+// a kubelet that dies or freezes in the middle of a request harms nobody.
 #include <doctest/doctest.h>
 
 #include "simulator/run/run_scenario.hpp"

@@ -1,5 +1,5 @@
-// Tests the Deployment controller against the real API server in virtual time: rolling updates, undo, pause, scaling.
-// The expected behaviour is that of Kubernetes.
+// Tests the Deployment controller against our API server in virtual time: rolling updates, undo, pause, scaling. The
+// expected behaviour is that of Kubernetes.
 #include "tests/controller-manager/workload_world.hpp"
 
 using namespace kubeloop;

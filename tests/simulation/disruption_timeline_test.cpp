@@ -1,5 +1,5 @@
-// Tests the disruption controller (PodDisruptionBudgets) against the real API server in virtual time. The expected
-// behaviour is that of Kubernetes.
+// Tests the disruption controller (PodDisruptionBudgets) against our API server in virtual time. The expected behaviour
+// is that of Kubernetes.
 #include "tests/controller-manager/death_at_write.hpp"
 
 using namespace kubeloop;

@@ -1,5 +1,5 @@
-// Tests the garbage collector against the real API server in virtual time: background, foreground and orphan deletion,
-// owner cycles, missing owners, and a restart at every write. The expected behaviour is that of Kubernetes.
+// Tests the garbage collector against our API server in virtual time: background, foreground and orphan deletion, owner
+// cycles, missing owners, and a restart at every write. The expected behaviour is that of Kubernetes.
 #include "tests/controller-manager/death_at_write.hpp"
 
 using namespace kubeloop;

@@ -1,5 +1,5 @@
-// Tests the Job controller against the real API server in virtual time. The test itself decides when pods end.
-// Behaviour and texts are those of Kubernetes 1.35.
+// Tests the Job controller against our API server in virtual time. The test itself decides when pods end. Behaviour and
+// texts are those of Kubernetes 1.35.
 #include "tests/controller-manager/death_at_write.hpp"
 
 using namespace kubeloop;

@@ -1,5 +1,5 @@
-// Tests the deletion of namespaces against the real API server in virtual time: the order in which objects are deleted,
-// the conditions meanwhile, and a restart at every write. The expected behaviour is that of Kubernetes.
+// Tests the deletion of namespaces against our API server in virtual time: the order in which objects are deleted, the
+// conditions meanwhile, and a restart at every write. The expected behaviour is that of Kubernetes.
 #include "tests/controller-manager/death_at_write.hpp"
 
 using namespace kubeloop;

@@ -1,5 +1,4 @@
-// Tests the ReplicaSet controller against the real API server in virtual time. The expected behaviour is that of
-// Kubernetes.
+// Tests the ReplicaSet controller against our API server in virtual time. The expected behaviour is that of Kubernetes.
 #include "tests/controller-manager/workload_world.hpp"
 
 using namespace kubeloop;

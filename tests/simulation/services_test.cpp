@@ -1,5 +1,5 @@
-// Tests the Endpoints and EndpointSlice controllers against the real API server in virtual time. The expected behaviour
-// is that of Kubernetes.
+// Tests the Endpoints and EndpointSlice controllers against our API server in virtual time. The expected behaviour is
+// that of Kubernetes.
 #include "tests/controller-manager/death_at_write.hpp"
 
 using namespace kubeloop;

@@ -1,4 +1,5 @@
-// Tests the checker "volume-bindings": a claim has one volume and a volume one claim.
+// Tests the checker "volume-bindings": a claim has one volume, a volume has one claim, and a disk is not on two nodes
+// at once.
 #include "tests/simulator/checkers_world.hpp"
 
 namespace kubeloop::simulator {

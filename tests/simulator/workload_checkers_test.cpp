@@ -1,4 +1,5 @@
-// Tests the checkers of StatefulSets, CronJobs and rollouts with histories that are made by hand.
+// Tests the checkers of StatefulSets, CronJobs and rollouts, and the checker "within-rights" (the authorizer must not
+// refuse a component), with histories that are made by hand.
 #include "tests/simulator/checkers_world.hpp"
 
 namespace kubeloop::simulator {

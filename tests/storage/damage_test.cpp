@@ -1,5 +1,6 @@
 // Tests that damaged data is never served: bits are flipped, and files removed or exchanged, in the data folder of a
-// stopped API server. Either it then reads exactly what was written, or it reports an error.
+// stopped API server. Either it then reads exactly what was written, or it reports an error. Also tests the conversion
+// of a database of format 1.
 #include <doctest/doctest.h>
 #include <sqlite3.h>
 

@@ -1,5 +1,5 @@
-// Tests what only the store on disk does: it locks its directory, refuses damaged or foreign files, and becomes
-// read-only when the disk fails.
+// Tests what only the store on disk does: it locks its directory, refuses damaged, foreign or newer databases, becomes
+// read-only when the disk fails without showing failed writes, and continues an interrupted compaction after a restart.
 #include "apiserver/storage/sqlite_store.hpp"
 
 #include <doctest/doctest.h>

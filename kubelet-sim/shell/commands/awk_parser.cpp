@@ -1,4 +1,4 @@
-// Reads an awk program from left to right.
+// Parses the text of an awk program into the tree that awk.cpp runs. bc.cpp uses this parser too.
 #include <algorithm>
 #include <array>
 #include <cstdlib>

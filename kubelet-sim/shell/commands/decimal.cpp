@@ -1,4 +1,4 @@
-// Arithmetic with long decimal numbers, by the methods taught in school.
+// Parses, prints and calculates the long decimal numbers of bc: sums, products, quotients, roots and arc tangents.
 #include "kubelet-sim/shell/commands/decimal.hpp"
 #include <fmt/format.h>
 #include <algorithm>

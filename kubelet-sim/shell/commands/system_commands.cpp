@@ -1,4 +1,5 @@
-// Commands about time, processes, the user and the machine.
+// Implements the commands that describe the user and the machine (id, hostname, uname, free, top and others), and
+// sleep, true, false, clear and which. Pretends to install packages, and refuses to run editors.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,4 +1,5 @@
-// Replaces escapes and formats one argument after the other with the formats of C.
+// Formats text for commands such as echo, printf and date: replaces escapes like "\n", fills in the formats of printf,
+// and formats times.
 #include "kubelet-sim/shell/commands/text_format.hpp"
 
 #include <algorithm>
