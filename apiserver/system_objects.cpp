@@ -1,6 +1,7 @@
-// The objects that a fresh API server holds beside its namespaces, as data: FlowSchemas, PriorityLevelConfigurations,
-// the first ServiceCIDR, and an APIService for each group and version. Source: k8s.io/apiserver/pkg/apis/flowcontrol/
-// bootstrap and k8s.io/kubernetes/pkg/controlplane/apiserver.
+// Defines the objects that a fresh API server holds beside its namespaces: FlowSchemas, PriorityLevelConfigurations,
+// the first ServiceCIDR, and an APIService for each group and version. Writes system objects to the store when they are
+// missing or need repair. Source: k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap and
+// k8s.io/kubernetes/pkg/controlplane/apiserver.
 #include <array>
 
 #include "apiserver/background.hpp"

@@ -1,5 +1,5 @@
 // Creates the shared informers and all enabled controllers, and starts them immediately or after it has won the leader
-// election.
+// election. Also runs their workers, stops them, and reports readiness and metrics.
 #include "controller-manager/controller_manager.hpp"
 
 #include <fmt/core.h>

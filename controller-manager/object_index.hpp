@@ -1,6 +1,6 @@
-// Indexes of the informers' objects by namespace, by controller and by node, so that a lookup does not scan every
-// object. The informers keep the indexes up to date before they call any other handler. All are ordered by key, so that
-// controllers act in the same order in every run.
+// Indexes of the informers' objects by namespace, by controller, by node and by any words in them, so that a lookup
+// does not scan every object. The informers keep the indexes up to date before they call any other handler. All are
+// ordered by key, so that controllers act in the same order in every run.
 #pragma once
 #include <map>
 #include <memory>

@@ -1,4 +1,5 @@
-// Creates owner references, and sends the patches that adopt or release an object.
+// Creates references to owners and claims, and makes an owner's pod from its template. Checks whether an owner may
+// adopt, and sends the patches that adopt or release an object.
 #include "controller-manager/references.hpp"
 
 #include <fmt/core.h>

@@ -1,6 +1,6 @@
 // How objects refer to each other: the ObjectReference in an event, and the controller's ownerReference, which
-// controllers add to an object when they adopt it and remove when they release it. Source: ControllerRefManager in
-// Kubernetes' controller_ref_manager.
+// controllers add to an object when they adopt it and remove when they release it. Also makes a volume's claimRef, and
+// an owner's pod from its template. Source: ControllerRefManager in Kubernetes' controller_ref_manager.
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 #include <string>

@@ -1,4 +1,5 @@
-// Selects the pods of a service and determines their addresses, ports and readiness.
+// Selects the pods of a service and determines their addresses, ports and readiness. Also finds the services that a
+// pod's change affects, and the time of the change that triggered an update of their endpoints.
 #include "controller-manager/service_endpoints.hpp"
 
 #include <algorithm>

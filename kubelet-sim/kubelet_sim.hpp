@@ -1,6 +1,8 @@
 // One process that simulates the kubelets of many nodes. Each registers its node, keeps its lease and status up to
 // date, and runs its pods on a simulated container runtime. All of them share one watch for pods and one for nodes, but
-// each writes under its own identity. Owns all its coroutines; `transport` must outlive it.
+// each writes under its own identity. Owns all its coroutines; `transport` must outlive it. Also declares the HTTP
+// handlers (node control, logs, exec, console, port-forward) and the functions that read and write the configuration
+// file.
 #pragma once
 #include <map>
 #include <memory>

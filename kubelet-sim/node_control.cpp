@@ -1,4 +1,5 @@
-// The HTTP handler that stops and starts nodes of a running process, for scenarios against real processes.
+// The HTTP handler of the simulated kubelets. It checks the key in the path, and lists, stops, starts and adds nodes.
+// It routes requests for logs, exec, attach, port-forward, a node's console, usage and /reach/ to their handlers.
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/kubelet_sim.hpp"

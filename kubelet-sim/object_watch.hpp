@@ -1,4 +1,5 @@
-// Watches the ConfigMaps, Secrets, claims and volumes that pods may refer to, for all nodes of the process.
+// Watches the ConfigMaps, Secrets, claims and volumes that pods may refer to, for all nodes of the process. Also
+// follows volume attachments and the manifests of static pods.
 #pragma once
 #include "kubelet-sim/node/static_pods.hpp"
 #include "kubelet-sim/runtime/references.hpp"

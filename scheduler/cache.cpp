@@ -1,5 +1,5 @@
-// Implements the cache: updates the nodes and their pods, and orders the nodes so that the search alternates between
-// zones.
+// Implements the scheduler's cache: tracks nodes and their pods, reserves room for pods that are being bound, and
+// provides the snapshot that decisions read. Orders the nodes so that the search alternates between zones.
 #include "scheduler/cache.hpp"
 
 #include <algorithm>

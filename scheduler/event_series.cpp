@@ -1,4 +1,5 @@
-// Builds the bodies that create an Event or update its series.
+// Counts the scheduler's repeated events as series, decides when to write them, and builds the bodies that create an
+// Event or update its series.
 #include "scheduler/event_series.hpp"
 
 #include <fmt/core.h>

@@ -1,4 +1,4 @@
-// Implements the queue of events and the loop that sends them.
+// Queues the scheduler's Events and sends them to the API server in the background, with retries.
 #include "scheduler/event_writer.hpp"
 
 namespace kubeloop::scheduler {

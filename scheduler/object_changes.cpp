@@ -1,4 +1,5 @@
-// Handles each pod event by the pod's state (bound, waiting or deleted), and retries waiting pods that may now fit.
+// Applies pod and node events to the scheduler's cache and queue, and retries waiting pods that may now fit. Handles
+// each pod event by the pod's state: bound, waiting or deleted.
 #include "scheduler/object_changes.hpp"
 
 #include "libs/base/planted.hpp"

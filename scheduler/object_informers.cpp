@@ -1,4 +1,5 @@
-// Makes an informer for each table of ClusterObjects.
+// Runs an informer for each table of ClusterObjects (what the scheduler reads besides nodes and pods). They keep the
+// tables up to date and report each change.
 #include "scheduler/object_informers.hpp"
 
 #include <algorithm>

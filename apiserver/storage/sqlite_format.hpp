@@ -1,5 +1,5 @@
 // The tables and rows in a kubeloop database. Creates the tables in a new file, checks the format of an existing one,
-// and converts older formats.
+// and converts older formats. Also writes and reads the rows of the log, each with a checksum.
 #pragma once
 #include <cstdint>
 #include <string>

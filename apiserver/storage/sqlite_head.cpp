@@ -1,4 +1,5 @@
-// Reads and writes the head file through SQLite's file system, so that simulated disks hold it too.
+// Reads and writes the head file, which notes the last committed revision outside the database to reveal lost commits.
+// Uses SQLite's file system, so that simulated disks hold the file too.
 #include "apiserver/storage/sqlite_head.hpp"
 
 #include <fmt/format.h>

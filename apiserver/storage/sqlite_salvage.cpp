@@ -1,5 +1,5 @@
-// Rewrites parts of SQLite's files. The formats are described in "Database File Format" and "WAL-mode File Format" of
-// SQLite's documentation.
+// Makes a damaged SQLite database readable again: recomputes the checksums of its write-ahead log, and replaces its
+// first page. The formats are described in "Database File Format" and "WAL-mode File Format" of SQLite's documentation.
 #include "apiserver/storage/sqlite_salvage.hpp"
 
 #include <algorithm>

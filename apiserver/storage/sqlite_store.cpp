@@ -1,4 +1,5 @@
-// Opens the Store on disk, and locks its directory against other processes.
+// Opens the Store on disk, and locks its directory against other processes. Sets up encryption, and erases the history
+// if old rows are not encrypted as configured.
 #include "apiserver/storage/sqlite_store.hpp"
 
 #include <fcntl.h>

@@ -1,5 +1,5 @@
-// Checks single fields: allowed values, no negative numbers, no change of immutable fields, valid labels and
-// annotations.
+// Checks single fields: allowed values, no negative numbers, no change of immutable fields, valid labels, annotations
+// and finalizers. Also shows structs and their differences in errors.
 #include "apiserver/strategies/field_checks.hpp"
 
 #include <algorithm>

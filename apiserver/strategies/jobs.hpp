@@ -1,6 +1,6 @@
 // Validates updates of a Job and of its status, with Kubernetes' field paths and messages. Each part has a file of its
-// own (job_*_validation.cpp); the schema's rules validate the spec of a new Job. Pure. Source:
-// k8s.io/kubernetes/pkg/apis/batch/validation.
+// own (job_*_validation.cpp); the schema's rules validate the spec of a new Job. Also counts and compares sets of
+// completion indexes, such as "1,3-5,7". Pure. Source: k8s.io/kubernetes/pkg/apis/batch/validation.
 #pragma once
 #include <cstdint>
 #include <optional>

@@ -1,5 +1,6 @@
 // Implements the defaults and selectors of workloads, and the functions that the schema's rules call for pod templates
-// (see rule_functions.hpp), such as the check that the selector matches the labels of the template.
+// (see rule_functions.hpp), such as the check that the selector matches the labels of the template. Also warns about
+// the names of workloads.
 #include "apiserver/strategies/pods.hpp"
 
 #include "apiserver/strategies/field_checks.hpp"

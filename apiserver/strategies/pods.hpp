@@ -1,6 +1,6 @@
 // What pods and pod templates have in common: defaults, validation, warnings, selectors and the QoS class. Each part is
-// in a file of its own (pod_*.cpp). The functions that the schema's rules call are declared in rule_functions.hpp.
-// Pure.
+// in a file of its own (pod_*.cpp). Also declares helpers for the subresources `resize` and `ephemeralcontainers`. The
+// functions that the schema's rules call are declared in rule_functions.hpp. Pure.
 #pragma once
 #include <string>
 #include <vector>

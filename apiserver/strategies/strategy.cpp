@@ -1,4 +1,5 @@
-// Lists the strategies of all kinds, and implements helpers that they share.
+// Finds the strategy of a kind, and prepares objects for a write: resets the status of a new one, and restores what an
+// update may not change. Also implements the helpers that read, compare and copy members of JSON objects.
 #include "apiserver/strategies/strategy.hpp"
 
 #include <algorithm>

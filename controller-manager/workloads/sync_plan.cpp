@@ -1,4 +1,5 @@
-// Builds the writes of a SyncPlan.
+// Builds the writes that StatefulSets, DaemonSets and CronJobs plan, and makes objects from their templates. Also
+// checks whether a pod has been ready long enough to count as available.
 #include "controller-manager/workloads/sync_plan.hpp"
 
 #include "libs/api/codec/json_text.hpp"

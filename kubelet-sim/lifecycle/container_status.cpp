@@ -1,4 +1,5 @@
-// Builds the status of one container: its state and the one before, and what it runs with.
+// Builds the status of one container: its state and the one before, and what it runs with. Also says what its probes
+// found, whether it has started, and whether it restarts after an exit.
 #include "kubelet-sim/lifecycle/container_status.hpp"
 
 #include <algorithm>

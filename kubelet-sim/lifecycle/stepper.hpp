@@ -1,4 +1,5 @@
-// The implementation of step(): one Stepper per turn. Private to this folder; each part below has a file of its own.
+// A Stepper computes one turn of a pod's life on its node, for step(): it admits the pod, starts, probes, resizes and
+// stops its containers, and reports its status. Private to this folder; each part below has a file of its own.
 #pragma once
 #include <string>
 

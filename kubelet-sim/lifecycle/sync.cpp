@@ -1,5 +1,5 @@
 // The parts of Stepper that compare a running pod with its spec: what is missing, and which containers to start, to
-// stop and to restart.
+// stop and to restart. Before that, they mount the pod's volumes and set up its sandbox.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

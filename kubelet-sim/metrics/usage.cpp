@@ -1,5 +1,6 @@
 // Computes samples of CPU and memory usage: for a container from its processes or behaviour, for a node from its
-// containers and its system.
+// containers and its system. Serves them over HTTP, and plans the OOM kill of a container whose memory will pass its
+// limit.
 #include "kubelet-sim/metrics/usage.hpp"
 
 #include <nlohmann/json.hpp>

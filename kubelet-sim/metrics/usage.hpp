@@ -1,5 +1,6 @@
 // The CPU and memory that containers and nodes use. Nothing is measured in the background: a sample is computed when
-// somebody asks for it, which the API server does for `kubectl top`.
+// somebody asks for it, which the API server does for `kubectl top`. Also plans the OOM kill of a container whose
+// memory will pass its limit.
 #pragma once
 #include <cstdint>
 

@@ -1,5 +1,6 @@
 // Decides whether a node accepts a pod: resources, node selector and affinity, host ports and taints. Returns the
-// kubelet's reason and message when it refuses.
+// kubelet's reason and message when it refuses. Also decides whether a resize fits, and which pods must end to make
+// room for a critical one.
 #include "kubelet-sim/node/node_pods.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,5 @@
-// Starts, updates and removes the pod workers of a node as its pods change, and admits new pods.
+// Starts, updates and removes the pod workers of a node as its pods change, and admits new pods. Also evicts pods,
+// makes room for critical ones, and checks whether resizes fit.
 #include "kubelet-sim/node/node_pods.hpp"
 
 #include <algorithm>

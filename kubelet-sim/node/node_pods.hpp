@@ -1,5 +1,6 @@
 // The pods of one running node, with a worker for each. New pods are admitted in the order in which they arrive. A pod
-// that was acknowledged before this start (its status has a startTime) is taken over with its containers.
+// that was acknowledged before this start (its status has a startTime) is taken over with its containers. Also declares
+// the checks for admission and resizing, and the choice of pods to preempt.
 #pragma once
 #include <map>
 #include <memory>

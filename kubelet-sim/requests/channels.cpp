@@ -1,5 +1,5 @@
-// Both protocols for the streams of exec. Source: k8s.io/apimachinery/pkg/util/remotecommand and the streaming server
-// of k8s.io/kubelet (v1.35).
+// Carries the streams of `kubectl exec` and `attach` over WebSocket or SPDY, and agrees on the protocol with the
+// client. Source: k8s.io/apimachinery/pkg/util/remotecommand and the streaming server of k8s.io/kubelet (v1.35).
 #include "kubelet-sim/requests/channels.hpp"
 
 #include <fmt/format.h>

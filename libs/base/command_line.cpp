@@ -1,4 +1,4 @@
-// Implements CommandLine and CommandOption with CLI11.
+// Declares, checks and parses the options and subcommands of a program (CommandLine, CommandOption) with CLI11.
 #include "libs/base/command_line.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,7 @@
 // Env is everything that a component may know about the outside world, apart from its Transport: executor, clock,
-// random numbers, log and fault points. Programs pass the real ones, the simulator passes virtual ones.
-// Clock and Faults must outlive every Env. Everything is single-threaded: all calls run on the component's executor.
+// random numbers, log and fault points. Programs pass the real ones, the simulator passes virtual ones. Coroutines
+// sleep and yield through it. Clock and Faults must outlive every Env. Everything is single-threaded: all calls run on
+// the component's executor.
 #pragma once
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/awaitable.hpp>

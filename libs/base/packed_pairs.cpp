@@ -1,4 +1,5 @@
-// Implements PackedPairs and the encoding of its numbers and strings.
+// Implements PackedPairs, which keeps sorted keys and values (such as labels) in one allocation, and the compact
+// encoding of its numbers and strings.
 #include "libs/base/packed_pairs.hpp"
 
 #include <algorithm>

@@ -1,4 +1,5 @@
-// Implements the Clock of real programs with the standard library's clocks and Asio timers.
+// Implements the Clock of real programs with the standard library's clocks and Asio timers. Also reads a thread's CPU
+// time.
 #include "libs/base/real_clock.hpp"
 
 #include <time.h>

@@ -1,5 +1,5 @@
-// The real clock: monotonic time since construction, the system's wall time, and timers on an io_context.
-// real_clock.cpp is the only file that may use the standard library's clocks (tools/tidy checks it).
+// The real clock: monotonic time since construction, the system's wall time, and timers on an io_context. Also reads a
+// thread's CPU time. real_clock.cpp is the only file that may use the standard library's clocks (tools/tidy checks it).
 #pragma once
 #include <boost/asio/io_context.hpp>
 

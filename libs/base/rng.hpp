@@ -1,6 +1,6 @@
 // A small deterministic random number generator (xoshiro256**, seeded by splitmix64). Fork it by name, so that one more
 // draw in one place does not change the numbers elsewhere. Do not use std::*_distribution with it: their results differ
-// between standard libraries.
+// between standard libraries. It also makes words and UUIDs. random_seed() asks the operating system for a seed.
 #pragma once
 #include <array>
 #include <cstdint>

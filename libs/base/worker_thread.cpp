@@ -1,4 +1,4 @@
-// Implements WorkerThread: a queue of tasks with a condition variable.
+// Implements WorkerThread: runs queued tasks in order on a thread of its own, so that the event loop need not wait.
 #include "libs/base/worker_thread.hpp"
 
 #include <boost/asio/execution/outstanding_work.hpp>

@@ -1,5 +1,6 @@
 // The main function that scheduler, controller manager and kubelets share: starts the component, waits until it fails
-// or receives a signal, then stops it within a time limit.
+// or receives a signal, then stops it within a time limit. Also defines their common flags, serves their health
+// endpoints, and names the process for leader election.
 #include "libs/client/component_main.hpp"
 
 #include <fmt/core.h>

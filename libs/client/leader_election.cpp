@@ -1,4 +1,5 @@
-// Reads and writes the Lease as leader_election_plan.cpp decides, and implements LeaderFence.
+// Runs leader election: acquires, renews and releases the Lease as leader_election_plan.cpp decides. LeaderFence blocks
+// the writes of a component that may have lost the lease.
 #include "libs/client/leader_election.hpp"
 
 #include <fmt/core.h>

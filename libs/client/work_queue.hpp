@@ -1,6 +1,6 @@
 // The work queue of a controller and the loop that processes it. Items are names of objects. A name is never queued
 // twice and never processed by two workers at once; if it is added while being processed, it is queued again
-// afterwards. Failed names are retried with backoff.
+// afterwards. Failed names are retried with backoff. The queue also reports metrics.
 #pragma once
 #include <array>
 #include <memory>

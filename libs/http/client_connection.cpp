@@ -1,4 +1,5 @@
 // Sends one request over a connection and reads its response. A response may arrive before the request is fully sent.
+// After a protocol upgrade, it reads and writes raw bytes.
 #include "libs/http/client_connection.hpp"
 
 #include <boost/asio/this_coro.hpp>

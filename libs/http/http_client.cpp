@@ -1,5 +1,5 @@
-// Implements the connection pool: chooses or opens a connection for each request. If a reused connection turns out to
-// be closed, the request is repeated only when that is harmless.
+// Implements the HTTP client: sends each request over a pooled or new connection, and returns a whole, streamed or
+// upgraded response. If a reused connection turns out to be closed, the request is repeated only when that is harmless.
 #include "libs/http/http_client.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,5 @@
-// Resolves the server's address once, when the transport is created, and sends requests through an HttpClient.
+// Sends requests to one server through an HttpClient; resolves its address once, when the transport is created. Also
+// parses a server's URL into options, and looks up hosts without holding the event loop.
 #include "libs/http/http_transport.hpp"
 
 #include <fmt/core.h>

@@ -1,5 +1,5 @@
 // A Transport over the network: pooled connections to one host and port, with or without TLS. Owned by the program;
-// runs on its io_context.
+// runs on its io_context. server_of() parses a server's URL into its options.
 #pragma once
 #include <boost/asio/io_context.hpp>
 

@@ -1,4 +1,5 @@
-// One task passes on what the client sends; the caller passes on the answers.
+// Relays bytes in both directions between a client's connection and a Duplex. One task passes on what the client sends;
+// the caller passes on the answers.
 #include "libs/http/joined_streams.hpp"
 
 #include <boost/asio/this_coro.hpp>

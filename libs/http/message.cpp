@@ -1,4 +1,4 @@
-// Implements Headers, which ignores the case of field names, and builds error responses.
+// Implements HTTP Headers, which ignores the case of field names. Also builds error responses and quotes JSON strings.
 #include "libs/http/message.hpp"
 
 #include <fmt/format.h>

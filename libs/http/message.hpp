@@ -1,5 +1,6 @@
 // HTTP requests and responses as plain values: what a Handler receives and returns, whether they travel by direct call,
-// in-memory pipe or TLS. Nothing here depends on Beast or sockets.
+// in-memory pipe or TLS. Also the interfaces for bodies that are rendered later or streamed, and for upgraded
+// connections. Nothing here depends on Beast or sockets.
 #pragma once
 #include <concepts>
 #include <memory>

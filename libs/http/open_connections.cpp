@@ -1,4 +1,5 @@
-// Implements OpenConnections: one list for strangers and one for each known client.
+// Tracks the open connections of a server, and chooses which one to close when there are too many. Keeps one list for
+// strangers (clients that have not authenticated) and one for each known client.
 #include "libs/http/open_connections.hpp"
 
 #include <algorithm>

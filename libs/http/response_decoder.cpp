@@ -1,4 +1,4 @@
-// Implements ResponseDecoder with Beast's parser.
+// Implements ResponseDecoder: parses arriving bytes into the head and body of an HTTP response, with Beast's parser.
 #include "libs/http/response_decoder.hpp"
 
 #include <boost/beast/http/basic_parser.hpp>

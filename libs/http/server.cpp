@@ -1,4 +1,4 @@
-// Accepts connections and starts a session (session.cpp) for each of them.
+// Implements HttpServer: listens on a port, and starts a session (session.cpp) for each connection or relays its bytes.
 #include "libs/http/server.hpp"
 
 #include <boost/asio/redirect_error.hpp>

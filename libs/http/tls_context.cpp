@@ -1,5 +1,5 @@
-// Implements the TLS functions of socket_stream.hpp with OpenSSL: loads certificates and keys, and reads the client's
-// certificate.
+// Implements the TLS functions of socket_stream.hpp with OpenSSL: sets up the contexts of servers and clients
+// (certificates, keys, ciphers), sets the expected server name, and reads the client's certificate.
 #include "libs/http/socket_stream.hpp"
 
 #include <openssl/core_names.h>

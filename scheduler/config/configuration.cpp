@@ -1,5 +1,5 @@
 // Reads a KubeSchedulerConfiguration in kube-scheduler's order: decodes it strictly, adds the defaults, validates it,
-// and builds each profile once to see whether its plugins fit together.
+// and builds each profile once to see whether its plugins fit together. Also turns it into the scheduler's options.
 #include "scheduler/config/configuration.hpp"
 
 #include <fmt/format.h>

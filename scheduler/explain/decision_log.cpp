@@ -1,4 +1,5 @@
-// Copies from a verdict what must outlive its snapshot, and keeps these records within their limits.
+// Keeps the last scheduling decision about each pod for `kubeloop explain`. Copies from a verdict what must outlive its
+// snapshot, and drops the oldest records when a limit is reached.
 #include "scheduler/explain/decision_log.hpp"
 
 namespace kubeloop::scheduler {

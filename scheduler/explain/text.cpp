@@ -1,5 +1,5 @@
-// Writes an explanation for people. However many nodes there are, it stays about one screen long; JSON and YAML have
-// all of them.
+// Writes the explanation of a scheduling decision as text, JSON or YAML. The text stays about one screen long; JSON and
+// YAML list all nodes. Also puts amounts, taints, affinity terms and counts into words.
 #include <fmt/format.h>
 
 #include "libs/api/codec/json_member.hpp"

@@ -1,5 +1,6 @@
-// Applies the extenders' answers to a decision. The cluster may have changed since they were asked: a node that an
-// answer does not mention is refused, and gets no points.
+// Prepares the calls to extenders (filter, score, review a preemption), and applies their answers to a scheduling
+// decision. The cluster may have changed since they were asked: a node that an answer does not mention is refused, and
+// gets no points.
 #include "scheduler/extenders/extender_round.hpp"
 
 #include <fmt/core.h>

@@ -1,4 +1,5 @@
-// Compares two versions of a node or pod and returns what changed that could make another pod schedulable.
+// Compares two versions of a node or pod and returns what changed that could make another pod schedulable. Also
+// describes such an event in words.
 #include "scheduler/framework/cluster_event.hpp"
 
 #include <algorithm>

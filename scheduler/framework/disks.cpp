@@ -1,4 +1,4 @@
-// Lists the in-tree disk types and reads their volume sources.
+// Lists the in-tree disk types, reads their volume sources, and says whether two uses of a disk conflict.
 #include "scheduler/framework/disks.hpp"
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 // The labels of all nodes as small numbers, so that plugins can count and compare on thousands of nodes without
-// touching a string. Each label key has a column, which is built when a plugin first asks for it.
+// touching a string. Each label key has a column, which is built when a plugin first asks for it. DomainCounts counts
+// by label value; NodeMatcher matches node selectors.
 #pragma once
 #include <cstdint>
 #include <map>

@@ -1,4 +1,5 @@
-// Computes a pod's total resource requests, host ports, image names, affinity terms and volumes.
+// Computes a pod's total resource requests, host ports, image names, affinity terms and volumes. Also says whether two
+// host ports conflict.
 #include "scheduler/framework/pod_info.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The state of the cluster that one scheduling decision reads: the nodes in search order, indexes over their labels,
 // images and pods, and the other objects. Part of the cache, valid until the cache changes; that cannot happen during a
-// decision, because a decision never waits.
+// decision, because a decision never waits. The Nominator tracks which pending pods are nominated to which node.
 #pragma once
 #include <functional>
 #include <map>

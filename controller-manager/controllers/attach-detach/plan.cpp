@@ -1,4 +1,5 @@
-// Decides when a volume is attached and detached, and what its pods are told.
+// Decides when a volume is attached and detached, and what its pods are told. Also lists the attached volumes in a
+// node's status.
 #include "controller-manager/controllers/attach-detach/plan.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,5 @@
-// Checks certificate requests against the rules of Kubernetes' signers.
+// Decides whether a CertificateSigningRequest may be approved without a person, issues its certificate if the rules of
+// Kubernetes' signers allow it, and decides when the request is deleted.
 #include "controller-manager/controllers/certificates/plan.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,5 @@
-// Compares the pods of a DaemonSet with the nodes, one node at a time.
+// Decides the next step of a DaemonSet: which pods to create or delete so that each suitable node has one, which
+// outdated pods a rolling update replaces, which old revisions to delete, and what the status says.
 #include "controller-manager/controllers/daemonset/plan.hpp"
 
 #include <fmt/core.h>

@@ -1,4 +1,5 @@
-// Reads a Deployment and its ReplicaSets from the informers, plans one step (plan.cpp) and writes the changes.
+// The Deployment controller. Queues a Deployment when it, its ReplicaSets or its pods change. Adopts and releases
+// ReplicaSets, plans one step (plan.cpp), and writes the ReplicaSets, the status and the events.
 #include "controller-manager/controllers/deployment/reconciler.hpp"
 
 #include <fmt/core.h>

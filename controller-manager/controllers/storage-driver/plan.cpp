@@ -1,4 +1,4 @@
-// Decides what the simulated storage drivers write.
+// Plans how the simulated storage drivers create, expand, attach and delete volumes, and how they are installed.
 #include "controller-manager/controllers/storage-driver/plan.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,5 @@
-// Finds a volume for a claim, and binds the two.
+// Finds a volume for a claim and binds the two, or asks a provisioner for one. Also chooses the default storage class,
+// and reports claims that have lost their volume or wait to grow.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Creates, signs and verifies X.509 certificates with OpenSSL.
+// Creates, signs and verifies X.509 certificates with OpenSSL. Also reads and signs certificate requests.
 #include "libs/base/crypto/certificates.hpp"
 
 #include <openssl/bio.h>

@@ -1,4 +1,4 @@
-// Implements base64, base64url, SHA-256 (with OpenSSL) and FNV-1a.
+// Implements base64, base64url, SHA-256 and SHA-1 (with OpenSSL) and FNV-1a.
 #include "libs/base/crypto/encoding.hpp"
 
 #include <openssl/sha.h>

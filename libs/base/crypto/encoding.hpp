@@ -1,4 +1,4 @@
-// Encodes and decodes base64 (RFC 4648), and computes SHA-256 and FNV-1a hashes. Pure functions.
+// Encodes and decodes base64 (RFC 4648), and computes SHA-256, SHA-1 and FNV-1a hashes. Pure functions.
 #pragma once
 #include <string>
 #include <string_view>

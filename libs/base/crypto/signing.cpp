@@ -1,4 +1,5 @@
-// Implements SigningKey with OpenSSL.
+// Implements SigningKey with OpenSSL: makes keys, reads and writes them as PEM or JSON web keys, signs texts and checks
+// signatures (RSA, ECDSA). Also computes HMAC-SHA256.
 #include "libs/base/crypto/signing.hpp"
 
 #include <openssl/bio.h>

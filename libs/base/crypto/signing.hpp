@@ -1,5 +1,6 @@
 // An RSA or ECDSA key that signs and checks texts, as JSON web tokens need it (RFC 7518). Making a key uses the
-// operating system's randomness, so only programs may do it, never code that runs in virtual time.
+// operating system's randomness, so only programs may do it, never code that runs in virtual time. Also computes
+// HMAC-SHA256.
 #pragma once
 #include <map>
 #include <memory>
