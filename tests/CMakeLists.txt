@@ -1,6 +1,7 @@
 # The files tests/<component>/*_test.cpp form one program, test_<component>. It links the libraries that this component
 # may use, and virtual time.
 find_package(doctest REQUIRED)
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
 kubeloop_precompile(tests tests/support/precompiled.hpp -O0)
 
 # Tests are compiled without optimisation: they are a third of the code, but take little of the time when they run.
@@ -128,10 +129,21 @@ if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
   kubeloop_use_precompiled(fuzz_parsers base)
 endif()
 
-find_package(Python3 COMPONENTS Interpreter)
-if(Python3_FOUND)
-  add_test(NAME tools COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/tools/tidy_test.py)
-  add_test(NAME authentication COMMAND Python3::Interpreter -B -W ignore -m unittest credentials_test hostile_test)
-  set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
-                       "APISERVER=$<TARGET_FILE:apiserver>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication")
-endif()
+set(python_tests Python3::Interpreter -B -W ignore)
+file(GLOB tool_tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tools/*_test.py)
+foreach(file IN LISTS tool_tests)
+  get_filename_component(suite ${file} NAME_WE)
+  string(REPLACE "_test" "" suite ${suite})
+  add_test(NAME tools/${suite} COMMAND ${python_tests} ${file})
+endforeach()
+add_custom_target(test_tools)
+
+add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
+set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
+                     "APISERVER=$<TARGET_FILE:apiserver>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication")
+add_custom_target(test_authentication)
+add_dependencies(test_authentication apiserver)
+
+# A suite that could not run all of its tests ends with this code (support/skip.hpp).
+get_directory_property(suites TESTS)
+set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77)

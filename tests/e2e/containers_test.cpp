@@ -5,6 +5,7 @@
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/e2e/kubectl_versions.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -17,7 +18,7 @@ long peak_megabytes(int pid) {
 TEST_CASE("kubectl works with the inside of containers, over SPDY and WebSockets") {
   auto kubectls = find_kubectls();
   if (kubectls.empty()) {
-    MESSAGE("no kubectl 1.27 or newer is on this machine: the test is skipped (set KUBELOOP_KUBECTL_DIRS)");
+    skip_test(kNoRecentKubectl);
     return;
   }
   // The oldest one speaks SPDY, the newest one WebSockets.

@@ -7,6 +7,7 @@
 
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -22,7 +23,7 @@ TEST_CASE("the page works in a browser, offline") {
   auto used = run_command({"python3", source_folder() + "/tests/e2e/html_page.py", page, screenshots},
                           {{"PYTHONDONTWRITEBYTECODE", "1"}}, "", 120);
   if (used.code == kNoBrowser) {
-    MESSAGE("the test is skipped: ", used.out);
+    skip_test(used.out);
     return;
   }
   CHECK_MESSAGE(used.code == 0, used.all());
@@ -51,7 +52,7 @@ TEST_CASE("the pages of all scenarios open without an error and fit into the win
   auto opened = run_command({"python3", source_folder() + "/tests/e2e/html_page.py", page},
                             {{"PYTHONDONTWRITEBYTECODE", "1"}}, "", 300);
   if (opened.code == kNoBrowser) {
-    MESSAGE("the test is skipped: ", opened.out);
+    skip_test(opened.out);
     return;
   }
   CHECK_MESSAGE(opened.code == 0, opened.all());

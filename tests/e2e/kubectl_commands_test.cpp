@@ -9,6 +9,7 @@
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/e2e/kubectl_versions.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -275,7 +276,7 @@ TEST_CASE("the commands of kubectl work in every installed version") {
     for (const bool is_watch_list : {false, true}) columns.push_back({kubectl, is_watch_list, {}, ""});
   }
   if (columns.empty()) {
-    MESSAGE("no kubectl 1.27 or newer is on this machine: the test is skipped (set KUBELOOP_KUBECTL_DIRS)");
+    skip_test(kNoRecentKubectl);
     return;
   }
   // The newest version, which watches in the new way, stands for all, except in a thorough run.

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/e2e/kubectl_session.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -125,7 +126,7 @@ void delete_all(Session& s) {
 TEST_CASE("a session with every installed version of kubectl") {
   auto kubectls = find_kubectls();
   if (kubectls.empty()) {
-    MESSAGE("no kubectl 1.27 or newer is on this machine: the test is skipped (set KUBELOOP_KUBECTL_DIRS)");
+    skip_test(kNoRecentKubectl);
     return;
   }
   for (const auto& kubectl : kubectls) {

@@ -6,6 +6,7 @@
 
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/e2e/kubectl_versions.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -30,7 +31,7 @@ struct Learner {
   }
   bool has_kubectl() const {
     const auto all = find_kubectls();
-    if (all.empty()) MESSAGE("no kubectl 1.27 or newer is on this machine: the test is skipped");
+    if (all.empty()) skip_test(kNoRecentKubectl);
     if (!all.empty()) std::filesystem::create_symlink(all.back().path, home.file("kubectl"));
     return !all.empty();
   }

@@ -10,6 +10,7 @@
 
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/e2e/kubectl_versions.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -111,7 +112,7 @@ void apply_twice(const std::string& kubectl, bool is_server_side) {
 TEST_CASE("manifests of all concepts are accepted, and applying them again changes nothing") {
   const auto kubectls = find_kubectls();
   if (kubectls.empty()) {
-    MESSAGE("no kubectl 1.27 or newer is on this machine: the test is skipped (set KUBELOOP_KUBECTL_DIRS)");
+    skip_test(kNoRecentKubectl);
     return;
   }
   std::thread server_side([&] { apply_twice(kubectls.back().path, true); });

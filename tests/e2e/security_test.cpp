@@ -6,6 +6,7 @@
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/e2e/kubectl_versions.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -69,6 +70,7 @@ TEST_CASE("with every kubectl: a user gets a certificate and rights, is refused,
   REQUIRE_MESSAGE(shell.cluster.up.code == 0, shell.cluster.up.all());
   int number = 0;
   auto kubectls = find_kubectls();
+  if (kubectls.empty()) skip_test(kNoRecentKubectl);
   // The oldest version sends JSON and the newest protobuf. They stand for all, except in a thorough run.
   if (!is_thorough() && kubectls.size() > 2) kubectls.erase(kubectls.begin() + 1, kubectls.end() - 1);
   for (const auto& kubectl : kubectls) {
@@ -81,7 +83,10 @@ TEST_CASE("with every kubectl: a user gets a certificate and rights, is refused,
 
 TEST_CASE("Secrets are encrypted, get a new key and are decrypted again; a missing key loses nothing") {
   const auto kubectls = find_kubectls();
-  if (kubectls.empty()) return;
+  if (kubectls.empty()) {
+    skip_test(kNoRecentKubectl);
+    return;
+  }
   const AdministratorShell shell{
       RunningCluster({"--nodes=0", "--without=scheduler", "--without=controller-manager", "--without=kubelet-sim"}),
       kubectls.back().path, R"sh(

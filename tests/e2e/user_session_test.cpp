@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "tests/e2e/kubectl_session.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -226,7 +227,7 @@ void delete_in_every_way(Session& s) {
 
 TEST_CASE("a long session of a typical user, with every installed kubectl version") {
   auto kubectls = find_kubectls();
-  if (kubectls.empty()) MESSAGE("no kubectl 1.27 or newer was found: the test is skipped");
+  if (kubectls.empty()) skip_test(kNoRecentKubectl);
   std::vector<std::unique_ptr<RunningCluster>> clusters;
   for (std::size_t i = 0; i < kubectls.size(); ++i) {
     clusters.push_back(std::make_unique<RunningCluster>());
