@@ -1,14 +1,25 @@
 # One static library per folder, one program per component folder with a main.cpp, one test program per folder of tests/.
 # Who may link whom follows the table in ARCHITECTURE.md; tools/tidy checks the includes.
 cmake_minimum_required(VERSION 3.25)
+
+# clang 19 compiles this code fastest. Where there is none, or the user names a compiler, CMake chooses as usual.
+if(NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT DEFINED CMAKE_TOOLCHAIN_FILE)
+  find_program(clang_cxx clang++-19 NO_CACHE)
+  find_program(clang_c clang-19 NO_CACHE)
+  if(clang_cxx AND clang_c)
+    set(CMAKE_CXX_COMPILER ${clang_cxx} CACHE FILEPATH "the C++ compiler")
+    set(CMAKE_C_COMPILER ${clang_c} CACHE FILEPATH "the C compiler")
+  endif()
+endif()
 project(kubeloop CXX C)
 
-option(KUBELOOP_TESTS "build the tests too" ON)
+option(KUBELOOP_TESTS "build the tests too" OFF)
 set(KUBELOOP_UNIT 24 CACHE STRING "how many source files are compiled at once, at most")
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 if(NOT CMAKE_BUILD_TYPE)
@@ -16,9 +27,6 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 
-if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  add_link_options(-fuse-ld=lld)
-endif()
 add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initializers -Wno-deprecated-declarations
                     -ffp-contract=off -fno-plt)
 # Makes Asio allocate its own memory with operator new, like all other code.
@@ -26,15 +34,7 @@ add_compile_definitions(BOOST_ASIO_DISABLE_STD_ALIGNED_ALLOC BOOST_ASIO_DISABLE_
                         BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
 add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)
 
-find_package(Threads REQUIRED)
-find_package(OpenSSL REQUIRED)
-find_package(SQLite3 REQUIRED)
-find_package(ZLIB REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(spdlog REQUIRED)
-find_package(fmt REQUIRED)
-find_package(yaml-cpp REQUIRED)
-
+include(cmake/dependencies.cmake)
 include(cmake/compile.cmake)
 kubeloop_precompile(base libs/base/precompiled.hpp)
 kubeloop_precompile(client libs/client/precompiled.hpp)
@@ -90,13 +90,12 @@ kubeloop_objects(kubeloop_sim_loop ${virtual_time} kubeloop_base)
 kubeloop_objects(kubeloop_power_loss ${power_loss} kubeloop_base SQLite::SQLite3)
 # A faster malloc for the programs that allocate most; the sanitizers bring their own.
 add_library(kubeloop_malloc INTERFACE)
-if(NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
-  find_library(JEMALLOC jemalloc_pic REQUIRED)
+if(JEMALLOC AND NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
   add_library(malloc_conf OBJECT cmake/malloc_conf.c)
   target_link_libraries(kubeloop_malloc INTERFACE $<TARGET_OBJECTS:malloc_conf> -Wl,-u,malloc ${JEMALLOC})
 endif()
 kubeloop_library(kubeloop_http libs/http kubeloop_base OpenSSL::SSL ZLIB::ZLIB)
-kubeloop_library(kubeloop_api libs/api kubeloop_http nlohmann_json::nlohmann_json yaml-cpp)
+kubeloop_library(kubeloop_api libs/api kubeloop_http nlohmann_json::nlohmann_json yaml-cpp::yaml-cpp)
 kubeloop_library(kubeloop_client libs/client kubeloop_api)
 kubeloop_library(kubeloop_apiserver apiserver kubeloop_api SQLite::SQLite3 ZLIB::ZLIB)
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client)
@@ -120,6 +119,8 @@ kubeloop_program(kubeloop kubeloop_cli kubeloop)
 foreach(program apiserver kubeloop)
   target_link_libraries(${program} PRIVATE kubeloop_malloc)
 endforeach()
+
+include(cmake/install.cmake)
 
 if(KUBELOOP_TESTS)
   enable_testing()

@@ -1,7 +1,5 @@
 # The files tests/<component>/*_test.cpp form one program, test_<component>. It links the libraries that this component
 # may use, and virtual time.
-find_package(doctest REQUIRED)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 kubeloop_precompile(tests tests/support/precompiled.hpp -O0)
 
 # Tests are compiled without optimisation: they are a third of the code, but take little of the time when they run.

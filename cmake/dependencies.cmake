@@ -1,0 +1,137 @@
+# Finds the compiler's features and all libraries. If anything is missing or too old, one message names all of it.
+# Afterwards there are the usual imported targets, yaml-cpp::yaml-cpp, kubeloop_re2, and JEMALLOC where there is one.
+# KUBELOOP_HEADER_FOLDERS lists the libraries' header folders that the compiler would not search by itself.
+include(CheckCXXSourceCompiles)
+include(CheckLinkerFlag)
+
+set(missing "")
+
+# kubeloop_require(name is_found version oldest debian_package): adds a line to `missing` unless the library will do.
+# `version` and `oldest` may be empty.
+function(kubeloop_require name is_found version oldest debian_package)
+  if(oldest)
+    string(APPEND name " ${oldest} or newer")
+  endif()
+  if(NOT is_found)
+    list(APPEND missing "${name}: not found (Debian: ${debian_package})")
+  elseif(oldest AND version AND version VERSION_LESS oldest)
+    list(APPEND missing "${name}: found only ${version} (Debian: ${debian_package})")
+  endif()
+  set(missing "${missing}" PARENT_SCOPE)
+endfunction()
+
+# kubeloop_find_header(prefix header pattern): for a library that is only headers. Sets <prefix>_INCLUDE_DIR, and
+# <prefix>_VERSION to the group of the pattern in that header.
+function(kubeloop_find_header prefix header pattern)
+  find_path(${prefix}_INCLUDE_DIR ${header})
+  if(EXISTS ${${prefix}_INCLUDE_DIR}/${header})
+    file(READ ${${prefix}_INCLUDE_DIR}/${header} text)
+    string(REGEX MATCH "${pattern}" match "${text}")
+    string(REPLACE "_" "." version "${CMAKE_MATCH_1}")
+    set(${prefix}_VERSION ${version} PARENT_SCOPE)
+  endif()
+endfunction()
+
+if(NOT CMAKE_SYSTEM_NAME STREQUAL Linux)
+  list(APPEND missing "Linux: this is ${CMAKE_SYSTEM_NAME}, where kubeloop runs in a container or a virtual machine")
+endif()
+
+if("cxx_std_23" IN_LIST CMAKE_CXX_COMPILE_FEATURES)
+  check_cxx_source_compiles([[
+    #include <coroutine>
+    #include <expected>
+    #include <ranges>
+    int main() { return std::expected<int, std::suspend_never>(0).value(); }
+  ]] KUBELOOP_COMPILER_WILL_DO)
+endif()
+if(NOT KUBELOOP_COMPILER_WILL_DO)
+  unset(KUBELOOP_COMPILER_WILL_DO CACHE)
+  list(APPEND missing "g++ 12 or clang 19, or newer: ${CMAKE_CXX_COMPILER} (${CMAKE_CXX_COMPILER_VERSION}) \
+has no C++23 with std::expected. Set CXX, and use a new build folder (Debian: g++ or clang-19)")
+  # The searches below compile small programs too.
+  unset(CMAKE_CXX_STANDARD)
+endif()
+
+if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+  check_linker_flag(CXX -fuse-ld=lld KUBELOOP_HAS_LLD)
+  if(KUBELOOP_HAS_LLD)
+    add_link_options(-fuse-ld=lld)
+  endif()
+endif()
+
+find_package(Threads QUIET)
+kubeloop_require("POSIX threads" "${Threads_FOUND}" "" "" libc6-dev)
+kubeloop_find_header(Boost boost/version.hpp "#define BOOST_LIB_VERSION \"([0-9_]+)\"")
+kubeloop_require(Boost "${Boost_INCLUDE_DIR}" "${Boost_VERSION}" 1.81 "libboost1.81-dev or libboost-dev")
+kubeloop_find_header(CLI11 CLI/Version.hpp "#define CLI11_VERSION \"([0-9.]+)\"")
+kubeloop_require(CLI11 "${CLI11_INCLUDE_DIR}" "${CLI11_VERSION}" 2.1 libcli11-dev)
+find_package(OpenSSL QUIET)
+kubeloop_require(OpenSSL "${OpenSSL_FOUND}" "${OPENSSL_VERSION}" 3.0 libssl-dev)
+find_package(SQLite3 QUIET)
+kubeloop_require("SQLite 3" "${SQLite3_FOUND}" "" "" libsqlite3-dev)
+find_package(ZLIB QUIET)
+kubeloop_require(zlib "${ZLIB_FOUND}" "" "" zlib1g-dev)
+find_package(nlohmann_json QUIET)
+kubeloop_require(nlohmann-json "${nlohmann_json_FOUND}" "${nlohmann_json_VERSION}" 3.11 nlohmann-json3-dev)
+find_package(fmt QUIET)
+kubeloop_require(fmt "${fmt_FOUND}" "${fmt_VERSION}" 9.0 libfmt-dev)
+find_package(spdlog QUIET)
+kubeloop_require(spdlog "${spdlog_FOUND}" "${spdlog_VERSION}" 1.10 libspdlog-dev)
+find_package(yaml-cpp QUIET)
+kubeloop_require(yaml-cpp "${yaml-cpp_FOUND}" "${yaml-cpp_VERSION}" 0.7 libyaml-cpp-dev)
+
+find_path(RE2_INCLUDE_DIR re2/re2.h)
+find_library(RE2_LIBRARY re2)
+if(RE2_INCLUDE_DIR AND RE2_LIBRARY)
+  set(RE2_FOUND TRUE)
+endif()
+kubeloop_require(RE2 "${RE2_FOUND}" "" "" libre2-dev)
+
+if(KUBELOOP_TESTS)
+  find_package(doctest QUIET)
+  kubeloop_require("for the tests, doctest" "${doctest_FOUND}" "${doctest_VERSION}" 2.4 doctest-dev)
+  find_package(Python3 QUIET COMPONENTS Interpreter)
+  kubeloop_require("for the tests, Python" "${Python3_FOUND}" "${Python3_VERSION}" 3.11 python3)
+endif()
+
+if(missing)
+  # The next run searches again.
+  unset(Boost_INCLUDE_DIR CACHE)
+  unset(CLI11_INCLUDE_DIR CACHE)
+  list(JOIN missing "\n  " lines)
+  message(FATAL_ERROR "kubeloop cannot be built without:\n  ${lines}\n"
+                      "Libraries are needed with their headers. Where there is apt, tools/install_packages installs "
+                      "them. For those in another place, pass -DCMAKE_PREFIX_PATH=FOLDER. See docs/installing.md.")
+endif()
+
+# Before 0.8, the target had no namespace.
+if(NOT TARGET yaml-cpp::yaml-cpp)
+  add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
+endif()
+
+# Since 2023 the header of RE2 calls Abseil, whose many libraries only pkg-config knows.
+add_library(kubeloop_re2 INTERFACE)
+find_package(PkgConfig QUIET)
+if(PKG_CONFIG_FOUND)
+  pkg_check_modules(re2_module QUIET re2)
+endif()
+target_link_libraries(kubeloop_re2 INTERFACE ${RE2_LIBRARY} ${re2_module_LINK_LIBRARIES})
+
+# Debian's static library, or else any. docs/decisions/0005-jemalloc.md says what it gains.
+find_library(JEMALLOC NAMES jemalloc_pic jemalloc)
+if(NOT JEMALLOC)
+  message(STATUS "jemalloc was not found: runs in virtual time will be somewhat slower")
+endif()
+
+# All sources and the precompiled headers get the same folders.
+set(KUBELOOP_HEADER_FOLDERS ${Boost_INCLUDE_DIR} ${CLI11_INCLUDE_DIR} ${RE2_INCLUDE_DIR})
+foreach(library fmt::fmt nlohmann_json::nlohmann_json doctest::doctest)
+  if(TARGET ${library})
+    get_target_property(folders ${library} INTERFACE_INCLUDE_DIRECTORIES)
+    list(APPEND KUBELOOP_HEADER_FOLDERS ${folders})
+  endif()
+endforeach()
+list(FILTER KUBELOOP_HEADER_FOLDERS EXCLUDE REGEX "-NOTFOUND$")
+list(REMOVE_DUPLICATES KUBELOOP_HEADER_FOLDERS)
+list(REMOVE_ITEM KUBELOOP_HEADER_FOLDERS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
+include_directories(SYSTEM ${KUBELOOP_HEADER_FOLDERS})

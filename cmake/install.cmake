@@ -1,0 +1,33 @@
+# What `cmake --install` puts below the prefix, and the settings of CPack. The folders are fixed, because kubeloop finds
+# its daemons in ../libexec/kubeloop, seen from its own folder: that is what lets a prefix be moved.
+set(daemons apiserver scheduler controller-manager kubelet-sim)
+# Libraries that were found outside the system's folders are also found there later.
+set_target_properties(kubeloop ${daemons} PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
+install(TARGETS kubeloop RUNTIME DESTINATION bin)
+install(TARGETS ${daemons} RUNTIME DESTINATION libexec/kubeloop)
+install(CODE "set(kubeloop_program \"$<TARGET_FILE:kubeloop>\")")
+install(SCRIPT cmake/install_manual.cmake)
+
+set(CPACK_GENERATOR DEB TGZ)
+set(CPACK_PACKAGE_VERSION ${KUBELOOP_VERSION})
+set(CPACK_PACKAGE_CONTACT "The kubeloop project")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Kubernetes control plane in miniature, for learning and testing")
+set(CPACK_PACKAGE_DESCRIPTION
+    "An API server that works with kubectl, a scheduler, a controller manager and
+simulated kubelets, with scenarios and labs. It needs no containers. Only
+clusters and labs need kubectl.")
+set(CPACK_STRIP_FILES ON)
+set(CPACK_DEBIAN_PACKAGE_SECTION devel)
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "kubectl | kubernetes-client")
+set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
+set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_SOURCE_DIR}/cmake/package_names.cmake)
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_SOURCE_DIR}/cmake/package_contents.cmake)
+# A file of each library that is compiled into the programs, by which its notice is found.
+set(CPACK_KUBELOOP_COMPILED_IN ${Boost_INCLUDE_DIR}/boost/version.hpp ${CLI11_INCLUDE_DIR}/CLI/Version.hpp)
+find_file(NLOHMANN_JSON_HEADER nlohmann/json.hpp HINTS ${KUBELOOP_HEADER_FOLDERS})
+list(APPEND CPACK_KUBELOOP_COMPILED_IN ${NLOHMANN_JSON_HEADER})
+if(JEMALLOC)
+  list(APPEND CPACK_KUBELOOP_COMPILED_IN ${JEMALLOC})
+endif()
+set(CPACK_VERBATIM_VARIABLES ON)
+include(CPack)

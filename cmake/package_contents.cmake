@@ -1,0 +1,75 @@
+# CPack runs this on the installed files before it packs them. It adds every shared library that the programs need
+# except those of the C library, makes the programs find them, and adds the notices of all libraries inside.
+cmake_policy(VERSION 3.25)
+set(prefix ${CPACK_TEMPORARY_DIRECTORY}${CPACK_PACKAGING_INSTALL_PREFIX})
+cmake_path(NORMAL_PATH prefix)
+string(REGEX REPLACE "/$" "" prefix ${prefix})
+set(library_folder ${prefix}/lib/kubeloop)
+set(notice_folder ${prefix}/share/doc/kubeloop/notices)
+
+function(run)
+  execute_process(COMMAND ${ARGN} OUTPUT_VARIABLE output COMMAND_ERROR_IS_FATAL ANY)
+  set(output "${output}" PARENT_SCOPE)
+endfunction()
+
+# Sets `package` to the Debian package that has installed the file. dpkg may know /usr/lib as /lib.
+function(find_owner file)
+  file(REAL_PATH ${file} real)
+  string(REGEX REPLACE "^/usr" "" without_usr ${real})
+  execute_process(COMMAND dpkg-query --search ${real} ${without_usr} OUTPUT_VARIABLE owner ERROR_QUIET)
+  if(NOT owner MATCHES "^([a-z0-9+.-]+)(:[a-z0-9]+)?: ")
+    message(FATAL_ERROR "${file} belongs to no Debian package, so its notice is unknown")
+  endif()
+  set(package ${CMAKE_MATCH_1} PARENT_SCOPE)
+endfunction()
+
+# Copies the package's notice, with the licences to which it only refers, and lists it as the origin of `what`.
+function(add_notice package what)
+  file(READ /usr/share/doc/${package}/copyright notice)
+  file(WRITE ${notice_folder}/${package}.txt "${notice}")
+  string(REGEX MATCHALL "/usr/share/common-licenses/[A-Za-z0-9.-]*[A-Za-z0-9]" licences "${notice}")
+  foreach(licence IN LISTS licences)
+    if(EXISTS ${licence})
+      cmake_path(GET licence FILENAME name)
+      file(READ ${licence} text)
+      file(WRITE ${notice_folder}/common-licenses/${name} "${text}")
+    endif()
+  endforeach()
+  run(dpkg-query --show "--showformat=\${source:Package} \${source:Version}\n" ${package})
+  string(REGEX MATCH "[^\n]+" source "${output}")
+  file(APPEND ${notice_folder}/README "${source}: ${what}; see ${package}.txt\n")
+endfunction()
+
+file(WRITE ${notice_folder}/README
+     "kubeloop contains these libraries. Each line begins with the Debian source package and its version.\n"
+     "What the notices call /usr/share/common-licenses is the folder common-licenses here.\n\n")
+file(GLOB programs ${prefix}/bin/* ${prefix}/libexec/kubeloop/*)
+file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${programs} RESOLVED_DEPENDENCIES_VAR libraries)
+file(MAKE_DIRECTORY ${library_folder})
+foreach(library IN LISTS libraries)
+  find_owner(${library})
+  if(NOT package STREQUAL libc6)
+    cmake_path(GET library FILENAME name)
+    file(REAL_PATH ${library} real)
+    run(strip --strip-unneeded -o ${library_folder}/${name} ${real})
+    file(CHMOD ${library_folder}/${name} PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ)
+    add_notice(${package} lib/kubeloop/${name})
+  endif()
+endforeach()
+foreach(file IN LISTS CPACK_KUBELOOP_COMPILED_IN)
+  find_owner(${file})
+  add_notice(${package} "compiled into the programs")
+endforeach()
+
+# RPATH, not RUNPATH: it also holds for what the libraries load, and comes before LD_LIBRARY_PATH.
+foreach(program IN LISTS programs)
+  cmake_path(GET program PARENT_PATH folder)
+  file(RELATIVE_PATH way ${folder} ${library_folder})
+  run(patchelf --force-rpath --set-rpath "$ORIGIN/${way}" ${program})
+endforeach()
+
+if(CPACK_GENERATOR STREQUAL DEB)
+  # Where Debian's zsh looks, and how Debian keeps man pages.
+  file(RENAME ${prefix}/share/zsh/site-functions ${prefix}/share/zsh/vendor-completions)
+  run(gzip -9n ${prefix}/share/man/man1/kubeloop.1)
+endif()
