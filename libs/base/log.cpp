@@ -5,6 +5,8 @@
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include "libs/base/printable.hpp"
+
 namespace kubeloop {
 
 Log Log::child(std::string_view part) const {
@@ -27,7 +29,7 @@ std::shared_ptr<const LogSink> make_spdlog_sink(const std::string& path) {
   return std::make_shared<const LogSink>([logger](LogLevel level, std::string_view component, std::string_view line) {
     static constexpr spdlog::level::level_enum kLevels[] = {spdlog::level::debug, spdlog::level::info,
                                                             spdlog::level::warn, spdlog::level::err};
-    logger->log(kLevels[static_cast<int>(level)], "{}: {}", component, line);
+    logger->log(kLevels[static_cast<int>(level)], "{}: {}", component, printable_line(line));
   });
 }
 
