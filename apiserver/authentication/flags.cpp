@@ -161,8 +161,8 @@ Result<crypto::SigningKey> own_signing_key(const std::string& data_dir) {
   auto pem = key->private_pem();
   if (!pem) return failure(pem.error());
   // A half-written key would keep the server from ever starting again.
-  const auto draft = path + ".new";
-  const int file = ::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  auto draft = path + ".XXXXXX";
+  const int file = ::mkostemp(draft.data(), O_CLOEXEC);
   const bool is_written = file >= 0 && ::write(file, pem->data(), pem->size()) == std::ssize(*pem) &&
                           ::fsync(file) == 0 && std::rename(draft.c_str(), path.c_str()) == 0;
   if (file >= 0) ::close(file);

@@ -1,10 +1,27 @@
 // Wraps the SQLite library: statements, transactions, checkpoints and errors.
 #include "apiserver/storage/sqlite_file.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <sqlite3.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 namespace kubeloop::apiserver {
+namespace {
+
+// The database has the Secrets. SQLite would make it readable by all, and gives its other files the same mode.
+void make_database_private(const std::string& path) {
+  const int created = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  if (created >= 0) ::close(created);
+  for (const char* suffix : {"", "-wal", "-shm"}) {
+    const std::string file = path + suffix;
+    struct stat found{};
+    if (stat(file.c_str(), &found) == 0 && (found.st_mode & 0077U) != 0) chmod(file.c_str(), found.st_mode & 0700U);
+  }
+}
+
+}  // namespace
 
 void SqliteStatement::Finalize::operator()(sqlite3_stmt* statement) const {
   sqlite3_finalize(statement);
@@ -53,6 +70,7 @@ std::string_view SqliteStatement::bytes(int column) const {
 Result<std::unique_ptr<SqliteFile>> SqliteFile::open(const std::string& path, const std::string& vfs) {
   std::unique_ptr<SqliteFile> file(new SqliteFile());
   file->path_ = path;
+  if (vfs.empty()) make_database_private(path);
   constexpr int kFlags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE;
   int code = sqlite3_open_v2(path.c_str(), &file->db_, kFlags, vfs.empty() ? nullptr : vfs.c_str());
   if (code != SQLITE_OK) return failure(file->error(code));

@@ -171,6 +171,7 @@ Result<RepairReport> rebuild(const std::string& directory) {
   fs::remove_all(work);
   fs::create_directories(report.originals);
   fs::create_directories(empty);
+  for (const auto& folder : {report.originals, work}) fs::permissions(folder, fs::perms::owner_all);
   for (const char* name : {"/kubeloop.db", "/kubeloop.db-wal", "/head"}) {
     if (fs::exists(directory + name)) fs::copy_file(directory + name, report.originals + name);
   }
