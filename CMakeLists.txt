@@ -110,6 +110,8 @@ kubeloop_library(kubeloop_cli kubeloop kubeloop_lab_runner)
 include(cmake/embed_tables.cmake)
 # Embeds the page of the HTML report in the binary.
 include(cmake/embed_page.cmake)
+include(cmake/embed_files.cmake)
+include(cmake/version.cmake)
 
 kubeloop_program(apiserver kubeloop_apiserver apiserver)
 kubeloop_program(scheduler kubeloop_scheduler scheduler)

@@ -22,6 +22,7 @@
 #include "libs/base/rng.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/version.hpp"
 #include "libs/base/worker_thread.hpp"
 #include "libs/http/server.hpp"
 
@@ -121,6 +122,7 @@ ParsedOptions parse_server_options(int argc, char** argv) {
   ParsedOptions out;
   CommandLine line(
       "kubeloop apiserver: the hub, which stores the cluster's objects and sends their changes to watchers");
+  line.set_version(version_line());
   add_flags(line, out.options);
   out.exit_code = line.parse(argc, argv);
   auto problem = out.exit_code ? "" : check_combinations(out.options);

@@ -60,7 +60,7 @@ int main(int argc, char** argv) {
   add_option_flags(line, options);
   auto election = controller_manager::default_election();
   bool is_elected = true;
-  client::add_election_flags(line, election, is_elected);
+  client::add_election_flags(line, election, is_elected, component);
   auto& signer = options.signing_ca;
   add_pem_flag(line, "--cluster-signing-cert-file", signer.certificate_pem,
                "PEM file of the CA that signs approved requests; default: one that nobody trusts");

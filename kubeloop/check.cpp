@@ -17,7 +17,6 @@ namespace {
 using namespace simulator;
 
 constexpr int kFailed = static_cast<int>(Verdict::kAssertion);
-constexpr int kInterrupted = 130;
 // With --watch, checks are judged after each change, at most every kMinInterval and at least every kPollInterval.
 constexpr Duration kPollInterval = std::chrono::seconds(5);
 constexpr Duration kMinInterval = std::chrono::milliseconds(200);
@@ -37,7 +36,7 @@ struct Session {
       bool is_same = i < last.size() && last[i].problem == outcomes[i].problem;
       if (is_same) continue;
       std::string line = command.output == "json" ? to_json(outcomes[i]).dump() : to_line(outcomes[i]);
-      fmt::print("{}\n", line);
+      print_text(line + "\n");
     }
     bool has_failed = false;
     for (const auto& outcome : outcomes) has_failed = has_failed || !outcome.is_passed();
@@ -72,7 +71,7 @@ awaitable<Result<void>> judge(const Env& env, CheckRunner& runner, FlowRecord& f
 }
 
 awaitable<int> check(const Env& env, boost::asio::io_context& context, Session& session, Terminal& terminal) {
-  auto hub = connect_to_cluster(env, context, session.command.on);
+  auto hub = connect_to_cluster(env, context, session.command.name);
   if (!hub) {
     terminal.error(hub.error().message);
     co_return 1;

@@ -1,21 +1,22 @@
-// The commands of `kubeloop`: each takes its options and returns the exit code. Data goes to stdout, everything else to
-// stderr. Exit codes: 0 ok, 1 error, 2 usage, 4 assertion failed, 5 timed out, 6 the same seed gave another history, 7
-// address or lock in use, 8 a checker found a violation, 9 the cluster did not recover after the faults had ended.
+// The commands of `kubeloop`: each takes its options and returns the exit code (manual.cpp lists them). Data goes to
+// stdout, everything else to stderr. Where a command has the `name` of a cluster, main() has filled it in.
 #pragma once
 #include <cstdint>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "scheduler/explain/question.hpp"
 
+namespace kubeloop::simulator {
+struct ClusterRecord;
+}
+
 namespace kubeloop::cli {
 
-// The cluster of the lab that $KUBECONFIG names, else "kubeloop".
-std::string default_cluster();
-
 struct UpCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::optional<int> nodes;  // default 3
   std::string cluster_file;
   std::vector<std::string> without;  // components that are not started
@@ -29,17 +30,40 @@ struct UpCommand {
   int ingress_port = 0;          // 0: a free one
   std::string scheduler_config;  // a file
   std::vector<std::string> apiserver_flags;
+  std::string output = "text";
 };
 int run_up(const UpCommand& command);
 
 struct DownCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string kubeconfig;  // "": the files that `up` changed
+  bool is_for_all = false;
 };
 int run_down(const DownCommand& command);
 
+struct StopCommand {
+  std::string name;
+};
+int run_stop(const StopCommand& command);
+
+struct ListCommand {
+  std::string output = "text";
+};
+int run_list(const ListCommand& command);
+// "running", "stopped", or "degraded" when only some of its daemons are alive.
+std::string cluster_state(const simulator::ClusterRecord& record);
+// What `up`, `list` and `status` all say about a cluster with -o json.
+nlohmann::ordered_json cluster_json(const simulator::ClusterRecord& record);
+
+struct KubeconfigCommand {
+  std::string name;
+  std::string output = "yaml";
+};
+int run_kubeconfig(const KubeconfigCommand& command);
+
 struct StatusCommand {
-  std::string name = default_cluster();
+  std::string name;
+  std::string output = "text";
 };
 // Returns 0 when every daemon runs and is ready, otherwise 1.
 int run_status(const StatusCommand& command);
@@ -47,14 +71,15 @@ int run_status(const StatusCommand& command);
 std::string reason_of_end(const std::string& log);
 
 struct RepairCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string data_dir;  // "": that of the cluster
+  std::string output = "text";
 };
 // Prints what is lost. Returns 0 when the data can be used again.
 int run_repair(const RepairCommand& command);
 
 struct RunCommand {
-  std::vector<std::string> files;     // files or directories
+  std::vector<std::string> files;     // files, directories, or the names of built-in scenarios
   std::string selector;               // selects scenarios by their labels
   std::vector<std::string> settings;  // "replicas=3": values for parameters of the matrix
   std::string time;                   // "real", "virtual", or "": the first one that the scenario declares
@@ -76,13 +101,24 @@ struct RunCommand {
   std::string on;                    // real time: the name of a running cluster to use instead of a new one
   std::vector<std::string> reports;  // as given to --report
   std::string scheduler_config;      // a file that replaces the scenarios' own
+  std::string output = "text";
+  int verbosity = 0;
+  bool lists_built_in = false;
 };
 int run_run(const RunCommand& command);
+int list_scenarios(bool is_json);
+
+struct CopyCommand {
+  std::string scenario;
+  std::string folder = ".";
+};
+int run_copy(const CopyCommand& command);
 
 struct ImportCommand {
   std::vector<std::string> files;
   std::string folder = "imported";
   bool redacts = false;
+  std::string output = "text";
 };
 int run_import(const ImportCommand& command);
 
@@ -110,7 +146,7 @@ bool lint_before_run(const std::vector<std::string>& files);
 
 struct CheckCommand {
   std::string file;
-  std::string on = default_cluster();
+  std::string name;
   bool is_watching = false;
   std::string output = "text";
 };
@@ -118,7 +154,7 @@ struct CheckCommand {
 int run_check(const CheckCommand& command);
 
 struct FlowCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string pod;  // NS/NAME
   bool is_following = false;
   std::string output = "text";
@@ -126,7 +162,7 @@ struct FlowCommand {
 int run_flow(const FlowCommand& command);
 
 struct ReachCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string namespace_ = "default";
   std::string pod, target;
   std::string output = "text";
@@ -135,25 +171,26 @@ struct ReachCommand {
 int run_reach(const ReachCommand& command);
 
 struct WhyCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string user, verb, target, subresource;
   std::vector<std::string> groups;
   std::string namespace_ = "default";
   bool is_cluster_wide = false;
+  std::string output = "text";
 };
 // Returns 4 when the user may not do it.
 int run_why(const WhyCommand& command);
 
 // `explain`, or with a file `capacity`.
 struct ExplainCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string file;
   scheduler::Question question;
 };
 int run_explain(const ExplainCommand& command);
 
 struct SshCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string node;
   std::vector<std::string> words;  // of the command; empty: a shell
 };
@@ -161,7 +198,7 @@ struct SshCommand {
 int run_ssh(const SshCommand& command);
 
 struct LogsCommand {
-  std::string name = default_cluster();
+  std::string name;
   std::string component;
   bool is_following = false;
   std::optional<std::size_t> tail;  // lines
@@ -173,7 +210,17 @@ struct CompletionCommand {
 };
 int run_completion(const CompletionCommand& command);
 
-// The directory of this program, which also contains the daemons.
+struct HelpCommand {
+  std::vector<std::string> words;  // "lab", "start"
+  bool wants_man_page = false, wants_markdown = false;
+};
+
+struct VersionCommand {
+  std::string output = "text";
+};
+int run_version(const VersionCommand& command);
+
+// The directory of this program, from which the daemons are found.
 std::string program_folder();
 
 // The options of all verbs of `lab` and `exam` (lab_commands.hpp).

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "kubeloop/built_in_files.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
-#include "simulator/launcher/cluster_up.hpp"
 #include "simulator/scenario/lint/lint.hpp"
 
 namespace kubeloop::cli {
@@ -21,29 +21,19 @@ const std::vector<std::string>& code_names() {
   return kNames;
 }
 
-// The values that completion suggests after an option; null when it knows none.
-const std::vector<std::string>* values_of(const std::string& option, const std::vector<std::string>& clusters) {
-  static const std::vector<std::string> kComponents(std::begin(simulator::kDaemons), std::end(simulator::kDaemons));
-  static const std::vector<std::string> kShells{"bash", "fish", "zsh"};
-  static const std::vector<std::string> kStores{"memory", "sqlite"};
-  static const std::vector<std::string> kTimes{"real", "virtual"};
-  static const std::vector<std::string> kReports{"html=", "json=", "junit=", "mermaid=", "text"};
-  static const std::vector<std::string> kOutputs{"json", "text"};
-  if (option == "--name" || option == "--on") return &clusters;
-  if (option == "COMPONENT") return &kComponents;
-  if (option == "SHELL") return &kShells;
-  if (option == "--store") return &kStores;
-  if (option == "--time") return &kTimes;
-  if (option == "--report") return &kReports;
-  if (option == "--output" || option == "-o") return &kOutputs;
-  if (option == "--explain") return &code_names();
-  return nullptr;
+// The values that completion suggests for an option.
+std::vector<std::string> values_of(const OptionHelp& option, const std::vector<std::string>& clusters) {
+  if (option.name == "--name" || option.name == "--on") return clusters;
+  if (option.name == "--report") return {"html=", "json=", "junit=", "mermaid=", "text"};
+  if (option.name == "--explain") return code_names();
+  if (option.name == "ID") return lab_ids();
+  if (option.name == "SCENARIO") return built_in_scenario_names();
+  return option.choices;
 }
 
-bool takes_files(const std::string& option) {
-  return option == "--kubeconfig" || option == "--data" || option == "FILE" || option == "FOLDER" ||
-         option == "--labs" || option.ends_with("-config") || option == "--build" || option == "--against" ||
-         option == "--out";
+bool takes_files(const OptionHelp& option) {
+  constexpr std::string_view kPaths[] = {"FILE", "FOLDER", "DIR", "PATH", "SCENARIO..."};
+  return std::ranges::any_of(kPaths, [&](std::string_view path) { return option.value.starts_with(path); });
 }
 
 class Finder {
@@ -53,21 +43,21 @@ class Finder {
   void offer(const std::string& word) {
     if (word.starts_with(prefix_) && word != prefix_) found_.words.push_back(word);
   }
-  void offer_values(const std::string& option) {
-    if (option == "ID") std::ranges::for_each(lab_ids(), [&](const auto& id) { offer(id); });
+  void offer_values(const OptionHelp& option) {
     if (takes_files(option)) found_.are_files = true;
-    if (const auto* values = values_of(option, clusters_)) std::ranges::for_each(*values, [&](auto& v) { offer(v); });
+    for (const auto& value : values_of(option, clusters_)) offer(value);
   }
-  void offer_options(const std::vector<OptionShape>& options) {
+  void offer_options(const std::vector<OptionHelp>& options) {
+    offer("--help");
     for (const auto& option : options) {
       for (const auto& word : option.words) {
         if (word.starts_with("--")) offer(word);
       }
     }
   }
-  void offer_positionals(const std::vector<OptionShape>& options) {
+  void offer_positionals(const std::vector<OptionHelp>& options) {
     for (const auto& option : options) {
-      if (option.is_positional) offer_values(option.name);
+      if (option.is_positional()) offer_values(option);
     }
   }
   Candidates take() {
@@ -81,36 +71,35 @@ class Finder {
   Candidates found_;
 };
 
-// True when `word` is an option and the next word is its value.
-bool wants_value(const std::vector<OptionShape>& options, const std::string& word) {
-  return std::ranges::any_of(
-      options, [&](const auto& option) { return option.takes_value && std::ranges::count(option.words, word) > 0; });
+// The option whose value follows `word`; null if there is none.
+const OptionHelp* option_wanting_value(const CommandHelp& command, const std::string& word) {
+  const auto found = std::ranges::find_if(command.options, [&](const OptionHelp& option) {
+    return !option.value.empty() && std::ranges::count(option.words, word) > 0;
+  });
+  return found == command.options.end() ? nullptr : &*found;
 }
 
 }  // namespace
 
 Candidates find_candidates(const std::vector<std::string>& words, const std::vector<std::string>& clusters) {
-  CommandLine line("");
   Commands commands;
-  define_commands(line, commands);
-  std::string last = words.empty() ? "" : words.back();
-  Finder finder(last, clusters);
-  if (words.size() <= 1) {
-    for (const auto& name : line.command_names()) finder.offer(name);
-    if (last.starts_with('-')) finder.offer_options(line.options_of(""));
-    return finder.take();
+  const CommandHelp program = define_commands(commands).describe();
+  const std::string last = words.empty() ? "" : words.back();
+  const CommandHelp* command = &program;
+  // The words after `help` are those of a command.
+  for (std::size_t i = words.size() > 1 && words[0] == "help" ? 1 : 0; i + 1 < words.size(); ++i) {
+    if (command->commands.empty()) break;
+    command = command->find(words[i]);
+    if (!command) return {};
   }
-  const auto verbs = line.command_names(words.front());
-  if (words.size() == 2 && !words.front().empty())
-    std::ranges::for_each(verbs, [&](const auto& verb) { finder.offer(verb); });
-  auto options = line.options_of(verbs.empty() || words.size() == 2 ? words[0] : words[0] + " " + words[1]);
-  const std::string& before = words[words.size() - 2];
-  if (words.size() > 2 && wants_value(options, before)) {
-    finder.offer_values(before);
+  Finder finder(last, clusters);
+  if (const auto* option = words.size() > 1 ? option_wanting_value(*command, words[words.size() - 2]) : nullptr) {
+    finder.offer_values(*option);
   } else if (last.starts_with('-')) {
-    finder.offer_options(options);
+    finder.offer_options(command->options);
   } else {
-    finder.offer_positionals(options);
+    for (const auto& subcommand : command->commands) finder.offer(subcommand.name);
+    finder.offer_positionals(command->options);
   }
   return finder.take();
 }

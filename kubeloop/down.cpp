@@ -1,6 +1,9 @@
-// `kubeloop down`: stops a cluster and removes what `up` has created.
+// `kubeloop stop` ends the daemons of a cluster; `kubeloop down` also removes what `up` has created.
+#include <fmt/format.h>
+
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "lab-runner/attempt.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/user_kubeconfig.hpp"
 
@@ -9,35 +12,84 @@ namespace {
 
 using namespace simulator;
 
+struct LockedCluster {
+  ClusterDirectory directory;
+  DirectoryLock lock;
+  ClusterRecord record;
+};
+
+Result<LockedCluster> lock_cluster(const std::string& name) {
+  if (auto known = read_cluster(name); !known) return failure(known.error());
+  const ClusterDirectory directory = *ClusterDirectory::of(name);
+  auto lock = DirectoryLock::acquire(directory);
+  if (!lock) return failure(lock.error());
+  auto record = directory.read();  // an `up` may have started daemons until it released the lock
+  if (!record) return failure(record.error());
+  return LockedCluster{directory, std::move(*lock), std::move(*record)};
+}
+
 // Tries for two seconds, because another program may be changing the files.
 awaitable<Result<void>> remove_context(const Env& env, DownCommand command, ClusterRecord record) {
   constexpr int kAttempts = 40;
   auto files = record.kubeconfig_files;
   if (!command.kubeconfig.empty()) files.assign(1, command.kubeconfig);
+  // With several files in $KUBECONFIG, the previous context may be defined in one that `up` did not change.
+  auto searched = kubeconfig_files(command.kubeconfig).value_or(files);
+  searched.insert(searched.end(), files.begin(), files.end());
+  const std::string next = first_defined_context(searched, record.previous_contexts);
   for (int attempt = 1;; ++attempt) {
-    auto removed = remove_from_kubeconfig(files, "kubeloop-" + command.name, record.previous_context);
+    auto removed = remove_from_kubeconfig(files, context_of(command.name), next);
     if (removed || removed.error().code != 409 || attempt == kAttempts) co_return removed;
     co_await sleep_for(env, std::chrono::milliseconds(50));
   }
 }
 
 awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
-  auto directory = ClusterDirectory::of(command.name);
-  if (!directory) co_return terminal.fail(directory.error());
-  auto record = directory->read();
-  if (!record) co_return terminal.fail(record.error());
-  auto lock = DirectoryLock::acquire(*directory);
-  if (!lock) co_return terminal.fail(lock.error());
-  record = directory->read();  // an `up` may have started daemons until it released the lock
-  if (!record) co_return terminal.fail(record.error());
+  const auto cluster = lock_cluster(command.name);
+  if (!cluster) co_return terminal.fail(cluster.error());
+  const ClusterRecord& record = cluster->record;
   terminal.begin("Stopping cluster \"" + command.name + "\"");
-  co_await stop_daemons(env, *record);
-  auto forgotten = co_await remove_context(env, command, *record);
+  co_await stop_daemons(env, record);
+  auto forgotten = co_await remove_context(env, command, record);
   if (!forgotten) co_return terminal.fail(forgotten.error());
-  auto removed = directory->remove(*record);
+  auto removed = cluster->directory.remove(record);
   if (!removed) co_return terminal.fail(removed.error());
   terminal.done();
-  if (!record->is_data_ours) terminal.line("the data in " + record->data_dir + " is kept");
+  if (!record.is_data_ours) terminal.line("the data in " + record.data_dir + " is kept");
+  co_return 0;
+}
+
+// Goes on after an error, and returns the last one. Labs hold a learner's work, so they have commands of their own.
+awaitable<int> down_all(const Env& env, DownCommand command, Terminal& terminal) {
+  const auto names = cluster_names();
+  if (names.empty()) terminal.line("There is no cluster.");
+  int code = 0;
+  for (const auto& name : names) {
+    if (lab::is_attempt(name)) {
+      const char* ends = name.starts_with(lab::kExamPrefix) ? "exam finish" : "lab stop --all";
+      terminal.line(fmt::format("{} is left alone; `kubeloop {}` ends it", name, ends));
+      continue;
+    }
+    command.name = name;
+    const int result = co_await down(env, command, terminal);
+    if (result != 0) code = result;
+  }
+  co_return code;
+}
+
+awaitable<int> stop_cluster(const Env& env, StopCommand command, Terminal& terminal) {
+  const auto cluster = lock_cluster(command.name);
+  if (!cluster) co_return terminal.fail(cluster.error());
+  if (cluster->record.store == "memory") {
+    terminal.error(
+        fmt::format("cluster \"{0}\" has --store memory, so a stop would lose its objects; kubeloop down "
+                    "--name {0} removes it",
+                    command.name));
+    co_return 1;
+  }
+  terminal.begin("Stopping cluster \"" + command.name + "\"");
+  co_await stop_daemons(env, cluster->record);
+  terminal.line("Its data is kept; kubeloop up --name " + command.name + " resumes it");
   co_return 0;
 }
 
@@ -45,7 +97,14 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
 
 int run_down(const DownCommand& command) {
   Terminal terminal;
-  return run_real([&](const Env& env, boost::asio::io_context&) { return down(env, command, terminal); });
+  return run_real([&](const Env& env, boost::asio::io_context&) {
+    return command.is_for_all ? down_all(env, command, terminal) : down(env, command, terminal);
+  });
+}
+
+int run_stop(const StopCommand& command) {
+  Terminal terminal;
+  return run_real([&](const Env& env, boost::asio::io_context&) { return stop_cluster(env, command, terminal); });
 }
 
 }  // namespace kubeloop::cli

@@ -112,14 +112,15 @@ awaitable<Result<int>> exam_start(LabCall& call) {
   auto begun = co_await end_exam_clusters(call);
   if (begun) begun = save_exam(exam);
   if (!begun) co_return failure(begun.error());
-  fmt::print("Practice exam: {} (seed {}). You pass with {} % of the points.\n", exam.title, exam.seed,
-             exam.pass_percent);
+  print_text(fmt::format("Practice exam: {} (seed {}). You pass with {} % of the points.\n", exam.title, exam.seed,
+                         exam.pass_percent));
   if (std::ssize(exam.tasks) < command.tasks) fmt::print("There are only {} labs for it.\n", exam.tasks.size());
   for (const auto& [name, domain] : track.domains) {
     const bool has_lab = std::ranges::any_of(
         catalogue->labs, [&](const auto& one) { return domain_in(one.second, exam.track) == name; });
     if (!has_lab)
-      fmt::print("Not covered, because it has no labs yet: {} ({} % of the real exam).\n", domain.title, domain.weight);
+      print_text(fmt::format("Not covered, because it has no labs yet: {} ({} % of the real exam).\n", domain.title,
+                             domain.weight));
   }
   fmt::print("\n");
   co_return co_await exam_status(call);
@@ -130,13 +131,25 @@ awaitable<Result<int>> exam_status(LabCall& call) {
   if (!exam) co_return failure(exam.error());
   const auto opened = lab::attempt_names();
   lab::Table table = {{"TASK", "POINTS", "TITLE", "DOMAIN", "STATE"}};
+  auto tasks = nlohmann::ordered_json::array();
   for (int number = 0; const auto& task : exam->tasks) {
     const std::string state = std::ranges::count(opened, cluster_of_task(++number)) > 0 ? "opened" : "new";
     table.push_back({std::to_string(number), std::to_string(task.points), task.title, task.domain,
                      state + (task.is_flagged ? ", flagged" : "")});
+    tasks.push_back({{"number", number},
+                     {"points", task.points},
+                     {"title", task.title},
+                     {"domain", task.domain},
+                     {"state", state},
+                     {"flagged", task.is_flagged}});
   }
-  fmt::print("{}\n{} `kubeloop exam task N` opens a task, `flag N` marks it, `finish` grades all.\n",
-             lab::to_text(table), time_left(call, *exam));
+  if (call.command.output == "json") {
+    const auto left = std::max<std::int64_t>(0, exam->ends - seconds_now(call));
+    print_json({{"track", exam->track}, {"secondsLeft", left}, {"tasks", tasks}});
+    co_return 0;
+  }
+  print_text(fmt::format("{}\n{} `kubeloop exam task N` opens a task, `flag N` marks it, `finish` grades all.\n",
+                         lab::to_text(table), time_left(call, *exam)));
   co_return 0;
 }
 
@@ -186,7 +199,8 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
     outcome.tasks.push_back(std::move(result));
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
-  fmt::print("Practise a task with `kubeloop lab start ID`. To use your own clusters again: unset KUBECONFIG; cd\n");
+  call.terminal.line(
+      "Practise a task with `kubeloop lab start ID`. To use your own clusters again: unset KUBECONFIG; cd");
   const auto ended = co_await end_exam_clusters(call);
   if (!ended) co_return failure(ended.error());
   std::filesystem::remove(exam_file());

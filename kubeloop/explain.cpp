@@ -55,7 +55,7 @@ awaitable<int> print_answer(const Env& env, asio::io_context& context, ExplainCo
   }
   auto answer = co_await simulator::ask_scheduler_of(env, context, *directory, std::move(request));
   if (!answer) co_return terminal.fail(answer.error());
-  fmt::print("{}", *answer);
+  print_text(*answer);
   co_return 0;
 }
 

@@ -6,10 +6,12 @@
 #include <filesystem>
 #include <fstream>
 
+#include "kubeloop/built_in_files.hpp"
 #include "kubeloop/lab_commands.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/judge.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "simulator/report/formats.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
@@ -90,12 +92,12 @@ std::string next_steps(const Attempt& attempt) {
 }
 
 void print_debrief(const Attempt& attempt) {
-  fmt::print("\n{}\n", paragraph(attempt.lab.debrief));
+  print_text(fmt::format("\n{}\n", paragraph(attempt.lab.debrief)));
   auto catalogue = lab::load_catalogue({own_labs_folder(), attempt.lab.folder + "/.."}).value_or(lab::Catalogue());
   for (const auto& [exam, name, objective] : attempt.lab.objectives) {
     auto& domain = catalogue.tracks[exam].domains[name];
     if (domain.objectives.contains(objective))
-      fmt::print("Trains for {}, {}: {}\n", exam, domain.title, domain.objectives[objective]);
+      print_text(fmt::format("Trains for {}, {}: {}\n", exam, domain.title, domain.objectives[objective]));
   }
 }
 
@@ -115,11 +117,13 @@ std::set<std::string> names_of_entries(const std::map<std::string, T>& entries) 
 }  // namespace
 
 std::string own_labs_folder() {
-  return environment_value("KUBELOOP_LABS",
-                           std::filesystem::path(program_folder() + "/../../labs").lexically_normal().string());
+  return environment_value("KUBELOOP_LABS", built_in_folder("labs"));
 }
 
 Result<lab::Catalogue> catalogue_of(const LabCommand& command) {
+  if (own_labs_folder() == built_in_folder("labs")) {
+    if (auto unpacked = unpack_built_in("labs"); !unpacked) return failure(unpacked.error());
+  }
   std::vector<std::string> folders = command.labs;
   folders.insert(folders.begin(), own_labs_folder());
   auto catalogue = lab::load_catalogue(folders);
@@ -149,14 +153,15 @@ Result<std::string> present_attempt(const LabCommand& command) {
 
 void print_task(const Attempt& attempt) {
   const lab::Lab& lab = attempt.lab;
-  fmt::print("\n# {} ({}, about {} minutes)\n\n{}", lab.title, points_text(lab.points), lab.minutes,
-             paragraph(lab.task));
+  print_text(fmt::format("\n# {} ({}, about {} minutes)\n\n{}", lab.title, points_text(lab.points), lab.minutes,
+                         paragraph(lab.task)));
   for (const auto* question : lab.questions()) {
-    fmt::print("\nQuestion {}: {}", question->number, paragraph(question->ask));
+    print_text(fmt::format("\nQuestion {}: {}", question->number, paragraph(question->ask)));
     const auto given = attempt.progress.answers.find(std::to_string(question->number));
     for (char letter = 'a'; const auto& choice : question->choices) {
-      fmt::print("  {}) {}{}\n", letter++, choice,
-                 given != attempt.progress.answers.end() && given->second == choice ? "   <- your answer" : "");
+      print_text(
+          fmt::format("  {}) {}{}\n", letter++, choice,
+                      given != attempt.progress.answers.end() && given->second == choice ? "   <- your answer" : ""));
     }
   }
   if (!lab.questions().empty()) fmt::print("\nAnswer with `kubeloop lab answer NUMBER LETTER`.\n");
@@ -188,7 +193,11 @@ Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started)
   outcome.learner = call.command.learner.empty() ? environment_value("USER", "anonymous") : call.command.learner;
   outcome.finished = api::format_time(now);
   outcome.seconds = now.time_since_epoch() / 1s - started;
-  if (outcome.pass_percent > 0) fmt::print("{}", lab::to_text(outcome, call.has_color));
+  if (call.command.output == "json") {
+    fmt::print("{}", to_json_text(outcome));
+  } else if (outcome.pass_percent > 0) {
+    fmt::print("{}", lab::to_text(outcome, call.has_color));
+  }
   for (const auto& report : call.command.reports) {
     const auto path = report_path(report.substr(5));
     std::ofstream file(path);
@@ -215,6 +224,7 @@ awaitable<Result<int>> lab_list(LabCall& call) {
     co_return unknown_name("domain", command.domain, domains);
   const auto running = running_labs();
   lab::Table table = {{"ID", "TITLE", "DOMAIN", "MINUTES", "LEVEL", "BEST"}};
+  auto labs = nlohmann::ordered_json::array();
   for (const char* level : {"beginner", "intermediate", "advanced"}) {
     for (const auto& [id, one] : catalogue->labs) {
       const auto objective = std::ranges::find_if(one.objectives, [&](const lab::Objective& each) {
@@ -223,13 +233,23 @@ awaitable<Result<int>> lab_list(LabCall& call) {
       });
       if (one.level != level || objective == one.objectives.end()) continue;
       const auto best = best_percent(id);
+      const bool is_running = std::ranges::count(running, lab::kLabPrefix + id) > 0;
+      labs.push_back({{"id", id},
+                      {"title", one.title},
+                      {"domain", objective->domain},
+                      {"minutes", one.minutes},
+                      {"level", one.level},
+                      {"running", is_running}});
+      if (best) labs.back()["bestPercent"] = *best;
       table.push_back({id, one.title, objective->domain, std::to_string(one.minutes), one.level,
-                       (best ? fmt::format("{}%", *best) : "-") +
-                           (std::ranges::count(running, lab::kLabPrefix + id) > 0 ? " (running)" : "")});
+                       (best ? fmt::format("{}%", *best) : "-") + (is_running ? " (running)" : "")});
     }
   }
-  fmt::print("{}", lab::to_text(table));
-  std::fflush(stdout);
+  if (command.output == "json") {
+    print_json({{"labs", labs}});
+  } else {
+    print_text(lab::to_text(table));
+  }
   for (const auto& [id, error] : catalogue->broken) call.terminal.error(error);
   call.terminal.line(table.size() > 1 ? "\nStart one: kubeloop lab start " + table[1][0]
                                       : "There are no such labs yet.");
@@ -277,8 +297,8 @@ awaitable<Result<int>> lab_hint(LabCall& /*call*/, Attempt& attempt) {
   if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
   for (int number = 1; number <= taken; ++number) {
     const auto& hint = hints[static_cast<std::size_t>(number - 1)];
-    fmt::print("Hint {} of {}: {} ({})\n{}\n", number, hints.size(), hint.title, points_text(hint.cost),
-               paragraph(hint.text));
+    print_text(fmt::format("Hint {} of {}: {} ({})\n{}\n", number, hints.size(), hint.title, points_text(hint.cost),
+                           paragraph(hint.text)));
   }
   fmt::print("{}\n", next_steps(attempt));
   co_return 0;
@@ -297,7 +317,7 @@ awaitable<Result<int>> lab_answer(LabCall& call, Attempt& attempt) {
   if (!choice) co_return failure(choice.error());
   attempt.progress.answers[std::to_string(number)] = *choice;
   if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
-  fmt::print("Your answer to question {} of {}: {}\n", number, questions.size(), *choice);
+  print_text(fmt::format("Your answer to question {} of {}: {}\n", number, questions.size(), *choice));
   co_return 0;
 }
 
@@ -312,13 +332,14 @@ awaitable<Result<int>> lab_play(LabCall& /*call*/, Attempt& attempt) {
   attempt.progress.saw_play = true;
   const std::string story = attempt.work_folder() + "/story";
   auto written = attempt.save();
-  if (written) written = simulator::write_file(story + ".txt", simulator::to_text(play->report), 0644);
+  if (written)
+    written = simulator::write_file(story + ".txt", to_text(play->report, simulator::Verbosity::kWrites), 0644);
   if (written) written = simulator::write_file(story + ".html", simulator::to_html({play->report}), 0644);
   if (!written) co_return failure(written.error());
-  fmt::print(
+  print_text(fmt::format(
       "This is what happened, in simulated time:\n\n{0}\nWho did what, and why: {1}.txt\nThe same in pictures:   "
       "{1}.html\n`kubeloop lab check` grades your predictions.\n",
-      play->summary, story);
+      play->summary, story));
   co_return 0;
 }
 
@@ -326,12 +347,14 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   const auto runs = co_await lab::revive_attempt(call.host, attempt);
   if (!runs) co_return failure(runs.error());
   std::string shown;
+  const bool is_json = call.command.output == "json";
   auto show = [&](const lab::TaskResult& task) {
+    if (is_json) return !task.is_solved();
     const std::string text = lab::to_text(task, call.has_color);
     const bool redraws = call.command.is_watching && call.has_color;
     if (text != shown)
       fmt::print("{}{}",
-                 redraws         ? "\x1b[H\x1b[J" + task.title + " (Ctrl-C ends watching)\n\n"
+                 redraws         ? "\x1b[H\x1b[J" + printable_line(task.title) + " (Ctrl-C ends watching)\n\n"
                  : shown.empty() ? ""
                                  : "\n",
                  text);
@@ -344,12 +367,12 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   const auto task = co_await lab::grade(call.host, attempt, goes_on);
   if (!task) co_return failure(task.error());
   show(*task);
-  if (task->is_void()) fmt::print("Undo that if you can; `kubeloop lab reset` begins anew.\n");
+  if (task->is_void() && !is_json) fmt::print("Undo that if you can; `kubeloop lab reset` begins anew.\n");
   const bool is_about_cluster = std::ranges::any_of(
       attempt.lab.checks, [](const auto& one) { return std::holds_alternative<simulator::Check>(one.what); });
   if (is_about_cluster && !task->is_solved() && !task->is_void())
     call.terminal.line("A change may need some seconds to take effect; `kubeloop lab check --watch` waits for it.");
-  if (task->is_solved() || attempt.progress.saw_play) {
+  if (!is_json && (task->is_solved() || attempt.progress.saw_play)) {
     print_debrief(attempt);
     fmt::print("\n{}`kubeloop lab stop` ends the lab.\n", task->is_solved() ? "Solved! " : "");
   }
@@ -370,7 +393,9 @@ awaitable<Result<int>> lab_reset(LabCall& call, Attempt& attempt) {
 awaitable<Result<int>> lab_solution(LabCall& /*call*/, Attempt& attempt) {
   attempt.progress.saw_solution = true;
   if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
-  fmt::print("{}", paragraph(attempt.lab.solution));  // nothing else, so that it can be piped into bash
+  // Nothing else, and in a pipe unchanged, so that bash can run it.
+  const std::string solution = paragraph(attempt.lab.solution);
+  fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? printable(solution) : solution);
   co_return 0;
 }
 

@@ -39,6 +39,7 @@ awaitable<Result<int>> lab_new(LabCall& call) {
   namespace fs = std::filesystem;
   const fs::path folder = (fs::path(call.command.folder) / "").parent_path();
   if (auto valid = lab::check_lab_id(folder.filename()); !valid) co_return failure(valid.error());
+  if (const auto unpacked = catalogue_of(call.command); !unpacked) co_return failure(unpacked.error());
   std::error_code error;
   if (fs::exists(folder, error)) co_return failure(409, "Conflict", folder.string() + " exists already");
   fs::create_directories(folder, error);

@@ -28,7 +28,7 @@ AttemptVerb lab_task, lab_hint, lab_answer, lab_play, lab_check, lab_reset, lab_
 // The cluster of the lab that the command names, else of that in $KUBECONFIG, else of the only one that runs.
 Result<std::string> present_attempt(const LabCommand& command);
 
-// $KUBELOOP_LABS, else labs/ of the checkout in which the program was built.
+// $KUBELOOP_LABS, else the folder to which catalogue_of() unpacks the built-in labs.
 std::string own_labs_folder();
 // Ours, and those of --labs. 400 when --track names no exam.
 Result<lab::Catalogue> catalogue_of(const LabCommand& command);

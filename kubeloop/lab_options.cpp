@@ -1,6 +1,8 @@
 // The verbs of `kubeloop lab` and `kubeloop exam` with their options, as a table.
+#include <fmt/format.h>
 #include <unistd.h>
 
+#include "kubeloop/built_in_files.hpp"
 #include "kubeloop/lab_commands.hpp"
 #include "kubeloop/options.hpp"
 #include "libs/base/text.hpp"
@@ -23,30 +25,36 @@ awaitable<Result<int>> on_attempt(LabCall& call) {
 struct VerbRow {
   const char *command, *name, *options, *help;
   LabVerb* run;
+  const char* example = "";  // its arguments
 };
 constexpr VerbRow kLabVerbs[] = {
-    {"lab", "list", "--track --domain --labs", "list the labs, with your best results", lab_list},
-    {"lab", "start", "ID --seed --shell --labs", "start a lab on a cluster of its own, and print the task", lab_start},
+    {"lab", "list", "--track --domain --labs --output", "list the labs, with your best results", lab_list,
+     "--track ckad"},
+    {"lab", "start", "ID --seed --shell --labs", "start a lab on a cluster of its own, and print the task", lab_start,
+     "services-do-not-answer --seed 1"},
     {"lab", "task", "[ID] --shell", "print the task again", on_attempt<lab_task, true>},
     {"lab", "hint", "[ID]", "take the next hint; it costs points", on_attempt<lab_hint>},
-    {"lab", "answer", "N CHOICE [ID]", "answer a question of the task", on_attempt<lab_answer, true>},
+    {"lab", "answer", "N CHOICE [ID]", "answer a question of the task", on_attempt<lab_answer, true>, "1 b"},
     {"lab", "play", "[ID]", "see what really happens, after you have predicted it", on_attempt<lab_play>},
-    {"lab", "check", "[ID] --watch --report", "grade your work (exit code 4 unless all is right)",
-     on_attempt<lab_check>},
+    {"lab", "check", "[ID] --watch --report --output", "grade your work (exit code 4 unless all is right)",
+     on_attempt<lab_check>, "--learner ada --report json=ada.json"},
     {"lab", "reset", "[ID]", "bring the cluster and the work folder back to the start; hints stay taken",
      on_attempt<lab_reset, true>},
     {"lab", "solution", "[ID]", "show the solution; then this attempt sets no record", on_attempt<lab_solution>},
     {"lab", "stop", "[ID] --all", "end the lab, and remove its cluster and its work folder", lab_stop},
-    {"lab", "new", "FOLDER", "make the folder of a new lab", lab_new},
+    {"lab", "new", "FOLDER", "make the folder of a new lab", lab_new, "my-lab"},
     {"lab", "lint", "FOLDER --seed --static --labs", "find what is wrong with a lab, or with each in a folder",
-     lab_lint},
-    {"lab", "results", "FOLDER --output", "make a table of the JSON results in a folder", lab_results},
-    {"exam", "start", "--track! --minutes --seed --labs", "draw tasks, and start the clock", exam_start},
-    {"exam", "task", "N --shell", "open a task, on a cluster of its own", exam_task},
-    {"exam", "answer", "N CHOICE", "answer question N of the open task", on_attempt<lab_answer, true>},
-    {"exam", "flag", "N", "mark a task for later, or remove the mark", exam_flag},
-    {"exam", "status", "", "show the tasks and the time that is left", exam_status},
-    {"exam", "finish", "--report", "grade all tasks and end the exam (exit code 4 if not passed)", exam_finish},
+     lab_lint, "my-lab"},
+    {"lab", "results", "FOLDER --table", "make a table of the JSON results in a folder", lab_results,
+     "handed-in -o csv"},
+    {"exam", "start", "--track! --minutes --seed --labs", "draw tasks, and start the clock", exam_start,
+     "--track ckad"},
+    {"exam", "task", "N --shell", "open a task, on a cluster of its own", exam_task, "1"},
+    {"exam", "answer", "N CHOICE", "answer question N of the open task", on_attempt<lab_answer, true>, "1 b"},
+    {"exam", "flag", "N", "mark a task for later, or remove the mark", exam_flag, "1"},
+    {"exam", "status", "--output", "show the tasks and the time that is left", exam_status},
+    {"exam", "finish", "--report --output", "grade all tasks and end the exam (exit code 4 if not passed)",
+     exam_finish},
 };
 
 std::string check_result_file(const std::string& text) {
@@ -61,29 +69,36 @@ std::string check_is_number(const std::string& text) {
 void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   if (name == "ID") verb.add("ID", to.id, "as `kubeloop lab list` shows it").required();
   if (name == "[ID]") verb.add("ID", to.id, "which lab (default: that of $KUBECONFIG, or the only one that runs)");
-  if (name == "FOLDER") verb.add("FOLDER", to.folder, "").required();
+  if (name == "FOLDER") verb.add("FOLDER", to.folder, "its path").required();
   if (name == "N") verb.add("N", to.number, "its number").checked(check_is_number).required();
   if (name == "CHOICE") verb.add("CHOICE", to.choice, "a letter, or a part of the choice's text").required();
-  if (name == "--track") verb.add("--track", to.track, "only labs for this exam: cka, ckad or kcna");
-  if (name == "--track!") verb.add("--track", to.track, "cka, ckad or kcna").required();
-  if (name == "--domain") verb.add("--domain", to.domain, "only labs of this domain, such as troubleshooting");
-  if (name == "--labs") verb.add("--labs", to.labs, "a further folder of labs").repeatable();
-  if (name == "--seed") verb.add("--seed", to.seed, "the same seed draws the same names, numbers and tasks");
+  if (name == "--track") verb.add("--track", to.track, "only labs for this exam: cka, ckad or kcna").named("EXAM");
+  if (name == "--track!") verb.add("--track", to.track, "cka, ckad or kcna").named("EXAM").required();
+  if (name == "--domain")
+    verb.add("--domain", to.domain, "only labs of this domain, such as troubleshooting").named("NAME");
+  if (name == "--labs") verb.add("--labs", to.labs, "a further folder of labs").named("FOLDER").repeatable();
+  if (name == "--seed")
+    verb.add("--seed", to.seed, "the same seed draws the same names, numbers and tasks").named("SEED");
   if (name == "--shell") verb.add("--shell", to.opens_shell, "open a shell in the work folder, with KUBECONFIG set");
   if (name == "--watch") verb.add("--watch", to.is_watching, "grade again at each change, until all is right");
   if (name == "--all") verb.add("--all", to.is_for_all, "all labs that run");
-  if (name == "--output") verb.add("-o,--output", to.output, "text or csv").one_of({"text", "csv"}).shows_default();
+  if (name == "--output") add_output_option(verb, to.output);
+  if (name == "--table") {
+    verb.add("-o,--output", to.output, "the form of the result").one_of({"text", "csv", "json"}).shows_default();
+  }
   if (name == "--static") {
     verb.add("--static", to.is_static, "only read the files; do not try the solution");
-    verb.add("--verbose", to.is_verbose, "print what each check says when it fails");
+    verb.add("-v,--verbose", to.is_verbose, "print what each check says when it fails");
   }
   if (name == "--minutes") {
     verb.add("--minutes", to.minutes, "the time for all tasks").in_range(1, 600).shows_default();
     verb.add("--tasks", to.tasks, "how many tasks").in_range(1, 50).shows_default();
   }
   if (name == "--report") {
-    verb.add("--report", to.reports, "also write json=FILE or html=FILE").checked(check_result_file).repeatable();
-    verb.add("--learner", to.learner, "your name in the result (default: $USER)");
+    verb.add("--report", to.reports, "also write json=FILE or html=FILE")
+        .checked(check_result_file, "FORMAT=FILE")
+        .repeatable();
+    verb.add("--learner", to.learner, "your name in the result (default: $USER)").named("NAME");
   }
 }
 
@@ -96,9 +111,14 @@ awaitable<int> run_verb(LabVerb* verb, LabCall call) {
 
 void define_lab_commands(CommandLine& line, LabCommand& command) {
   auto labs = line.add_command("lab", "learn by doing: tasks on a cluster, graded at once");
+  labs.set_examples(
+      "kubeloop lab list --track ckad\nkubeloop lab start services-do-not-answer --shell\nkubeloop lab check");
   auto exam = line.add_command("exam", "take several labs against the clock");
+  exam.set_examples("kubeloop exam start --track ckad\nkubeloop exam task 1\nkubeloop exam finish");
   for (const auto& row : kLabVerbs) {
     auto verb = (std::string_view(row.command) == "lab" ? labs : exam).add_command(row.name, row.help);
+    verb.set_examples(
+        fmt::format("kubeloop {} {}{}{}", row.command, row.name, before_any(" ", row.example), row.example));
     for (auto option : split(row.options, ' ')) add_lab_option(verb, option, command);
   }
 }
@@ -112,14 +132,13 @@ int run_lab_command(const CommandLine& line, const LabCommand& command) {
   });
 }
 
-std::string default_cluster() {
-  const std::string attempt = lab::attempt_in_environment();
-  return lab::is_attempt(attempt) ? attempt : "kubeloop";
-}
-
 std::vector<std::string> lab_ids() {
   std::vector<std::string> ids;
-  for (const auto& folder : lab::lab_folders(own_labs_folder())) ids.push_back(folder.substr(folder.rfind('/') + 1));
+  for (const auto& file : built_in_files()) {
+    const auto parts = split(file.path, '/');
+    const bool is_lab = parts.size() == 3 && parts[0] == "labs" && parts[2] == "lab.yaml";
+    if (is_lab && !parts[1].starts_with('_')) ids.emplace_back(parts[1]);
+  }
   return ids;
 }
 

@@ -3,8 +3,10 @@
 
 #include "kubeloop/play.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/version.hpp"
 #include "simulator/faults/fault.hpp"
 #include "simulator/launcher/cluster_up.hpp"
+#include "simulator/scenario/did_you_mean.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -44,21 +46,37 @@ void take_shuffle(RunCommand& run, const std::string& text) {
   if (!text.empty()) run.shuffle_seed = std::stoull(text);
 }
 
+constexpr const char* kScenarioArgument =
+    "a file, a folder of them, or the name of a built-in scenario; `scenarios` is all of those, `lessons` the lessons";
+
+CommandOption add_changed_cluster(CommandLine& command, std::string& name) {
+  return command.add("--name", name, "name of the cluster (default: kubeloop)").named("NAME");
+}
+
+void add_asked_cluster(CommandLine& command, std::string& name, const std::string& words = "--name") {
+  command.add(words, name, "name of the cluster (default: kubeloop; if there is none, that of kubectl's context)")
+      .named("NAME");
+}
+
 void define_up(CommandLine& line, UpCommand& up) {
-  auto command = line.add_command("up", "start a cluster, or the missing parts of a running one");
-  command.add("--name", up.name, "name of the cluster").shows_default();
-  auto nodes = command.add("--nodes", up.nodes, "how many nodes to simulate").in_range(0, 5000);
+  auto command = line.add_command("up", "start a cluster, resume a stopped one, or start the daemons that have died");
+  command.set_examples(
+      "kubeloop up\n"
+      "kubeloop up --name two --nodes 5");
+  add_changed_cluster(command, up.name);
+  auto nodes =
+      command.add("--nodes", up.nodes, "how many nodes to simulate (default: 3); a cluster can grow").in_range(0, 5000);
   command.add("--config", up.cluster_file, "file that describes the cluster, like `cluster:` in a scenario")
       .excludes(nodes);
   command.add("--without", up.without, "do not start this component, so that yours can take its place")
       .one_of({"scheduler", "controller-manager", "kubelet-sim"})
       .repeatable();
-  command.add("--data", up.data_dir, "directory for the data; `down` does not delete it");
-  command.add("--store", up.store, "storage of the API server, instead of etcd")
-      .one_of({"sqlite", "memory"})
-      .shows_default();
+  command.add("--data,--data-dir", up.data_dir, "folder for the data; `down` does not delete it").named("DIR");
+  command.add("--store", up.store, "storage of the API server, instead of etcd (default: sqlite)")
+      .one_of({"sqlite", "memory"});
   command.add("--port", up.port, "port of the API server on 127.0.0.1 (default: its previous one, 6443, or a free one)")
-      .in_range(1, 65535);
+      .in_range(1, 65535)
+      .named("PORT");
   command.add("--kubeconfig", up.kubeconfig,
               "file for the context kubeloop-NAME (default: $KUBECONFIG, else ~/.kube/config)");
   command.add("--no-switch-context", up.keeps_context, "do not make the new context the current one");
@@ -74,27 +92,28 @@ void define_up(CommandLine& line, UpCommand& up) {
   command.add("--insecure", up.is_insecure, "plain HTTP without authentication");
   command.add("--serve", up.serves, "let node ports and Ingresses answer on 127.0.0.1");
   command.add("--ingress-port", up.ingress_port, "like --serve, with Ingresses at this port instead of a free one")
-      .in_range(1, 65535);
+      .in_range(1, 65535)
+      .named("PORT");
+  add_output_option(command, up.output);
 }
 
-void define_selection(CommandLine& command, RunCommand& run) {
-  command.add("FILE", run.files, "scenario files, or folders that contain them").required().named("FILE...");
-  command.add("-l,--selector", run.selector, "run only scenarios whose labels match, like suite=flow,speed!=slow");
-  command.add("--set", run.settings, "NAME=VALUE: use only this value of a parameter of the matrix").repeatable();
+// Returns the argument that names the scenarios.
+CommandOption define_selection(CommandLine& command, RunCommand& run) {
+  auto files = command.add("SCENARIO", run.files, kScenarioArgument).named("SCENARIO...");
+  command.add("-l,--selector", run.selector, "run only scenarios whose labels match, like suite=flow,speed!=slow")
+      .named("LABELS");
+  command.add("--set", run.settings, "use only this value of a parameter of the matrix")
+      .named("NAME=VALUE")
+      .repeatable();
   command.add("--seed", run.seed, "use this seed instead of the scenario's own").checked(check_seed, "SEED");
+  return files;
 }
 
-void define_run(CommandLine& line, RunCommand& run) {
-  auto command = line.add_command("run", "run scenario files, each on its own cluster, and report what happened");
-  define_selection(command, run);
-  command
-      .add("--time", run.time,
-           "real: separate processes; virtual: one process and a simulated clock, reproducible by the seed")
-      .one_of({"real", "virtual"});
+void define_virtual_time(CommandLine& command, RunCommand& run) {
   auto seeds = command.add("--seeds", run.seeds,
                            "virtual time: run each scenario with this many seeds, starting from --seed (or 1)");
   seeds.in_range(1, 1'000'000);
-  // The value is optional, so FILE must not directly follow this option.
+  // The value is optional, so a scenario must not directly follow this option.
   command
       .add_reader(
           "--shuffle", [&run](const std::string& text) { take_shuffle(run, text); },
@@ -115,18 +134,41 @@ void define_run(CommandLine& line, RunCommand& run) {
   command.add("--sqlite", run.has_sqlite,
               "virtual time: the API server uses SQLite, on a simulated disk that loses unsynced data");
   command.add("--workers", run.workers, "number of processes for --seeds (default: one per core)").in_range(1, 256);
-  command.add("--shrink", run.shrink_to,
-              "when a run in virtual time fails: write the smallest scenario that still fails to this file");
+  command
+      .add("--shrink", run.shrink_to,
+           "when a run in virtual time fails: write the smallest scenario that still fails to this file")
+      .named("FILE");
   command.add("--speed", run.speed, "virtual time: show the run live, at this multiple of real time: 10x")
       .checked(check_speed, "SPEED");
   command.add("--pause", run.is_paused,
               "virtual time: step by step; keys: n next event, w next write, c continue, q quit");
-  command.add("--break", run.break_at,
-              "virtual time: show the run live, and stop at events whose line contains this text");
+  command
+      .add("--break", run.break_at, "virtual time: show the run live, and stop at events whose line contains this text")
+      .named("WORDS");
   command.add("--twice", run.is_twice,
               "virtual time: run it twice and compare the histories (exit code 6 if they differ)");
+}
+
+void define_run(CommandLine& line, RunCommand& run) {
+  auto command = line.add_command("run", "run scenarios, each on a cluster of its own, and tell what happened");
+  command.set_examples(
+      "kubeloop run pod-creation\n"
+      "kubeloop run deployment-rollout --time virtual -v --report text --report html=rollout.html\n"
+      "kubeloop run lessons --seeds 5 --shuffle");
+  auto files = define_selection(command, run);
+  command.add("--list", run.lists_built_in, "show the names of the built-in scenarios").excludes(files);
+  command.add_counter("-v,--verbose", run.verbosity,
+                      "tell every write and its cause; -vv also the stages of requests, and the roles that allow them");
+  add_output_option(command, run.output);
+  command
+      .add("--time", run.time,
+           "real: separate processes; virtual: one process and a simulated clock, reproducible by the seed")
+      .one_of({"real", "virtual"});
+  define_virtual_time(command, run);
   auto keep = command.add("--keep", run.keeps_cluster, "real time: keep the cluster running after the run");
-  auto on = command.add("--on", run.on, "real time: use this running cluster instead of a new one").excludes(keep);
+  auto on = command.add("--on,--name", run.on, "real time: use this running cluster instead of a new one")
+                .named("NAME")
+                .excludes(keep);
   command.add("--scheduler-config", run.scheduler_config, "a KubeSchedulerConfiguration, instead of the scenario's own")
       .named("FILE")
       .excludes(on);
@@ -134,15 +176,20 @@ void define_run(CommandLine& line, RunCommand& run) {
       .add("--report", run.reports,
            "text, json=FILE, html=FILE (a self-contained page), mermaid=FILE (a sequence diagram; "
            "Markdown when FILE ends in .md), junit=FILE; may be repeated (default: text)")
+      .named("FORMAT=FILE")
       .repeatable();
 }
 
 void define_import(CommandLine& line, ImportCommand& import) {
   auto command = line.add_command("import", "make a start state from the dump of a real cluster; Secrets are left out");
+  command.set_examples("kubectl get nodes,pods,rs,svc,pv,pvc -A -o yaml | kubeloop import - --out prod");
   command.add("FILE", import.files, "output of `kubectl get nodes,pods,... -A -o yaml` (or json); - is stdin")
       .required()
       .named("FILE...");
-  command.add("-o,--out", import.folder, "folder for state.json, cluster.yaml and replay.yaml").shows_default();
+  command.add("-o,--out", import.folder, "folder for state.json, cluster.yaml and replay.yaml")
+      .named("DIR")
+      .shows_default();
+  command.add("--output", import.output, "the form of the result").one_of({"text", "json"}).shows_default();
   command.add("--redact", import.redacts, "replace all names and labels, so that the same things still match");
 }
 
@@ -153,85 +200,104 @@ std::string check_diff_report(const std::string& text) {
 
 void define_sched(CommandLine& line, SchedCommand& sched) {
   auto command = line.add_command("sched", "regression tests of scheduling: record and compare where pods go");
+  command.set_examples(
+      "kubeloop sched record preemption --out golden.json\nkubeloop sched diff golden.json preemption");
   auto record = command.add_command("record", "run scenarios in virtual time, and record each pod's node and scores");
-  define_selection(record, sched.selection);
-  record.add("-o,--out", sched.file, "file for the recording (default: stdout)");
+  record.set_examples("kubeloop sched record preemption --out golden.json");
+  define_selection(record, sched.selection).required();
+  record.add("-o,--out", sched.file, "file for the recording (default: stdout)").named("FILE");
   record.add("--config", sched.config, "a KubeSchedulerConfiguration");
-  record.add("--against", sched.against, "also rate the nodes that this recording has chosen, for an exact diff");
+  record.add("--against", sched.against, "also rate the nodes that this recording has chosen, for an exact diff")
+      .named("FILE");
   auto diff = command.add_command("diff",
                                   "list the pods whose node differs (exit code 4): between two recordings, a recording "
                                   "and scenarios, or two runs of scenarios");
-  define_selection(diff, sched.selection);
+  diff.set_examples("kubeloop sched diff golden.json preemption");
+  define_selection(diff, sched.selection).required();
   diff.add("--config", sched.configs, "a KubeSchedulerConfiguration: twice for A and B, once for B").repeatable();
-  diff.add("--build", sched.builds, "another kubeloop, or its folder: twice for A and B, once for B").repeatable();
-  diff.add("-o,--output", sched.format, "text, json or junit").one_of({"text", "json", "junit"}).shows_default();
+  diff.add("--build", sched.builds, "another kubeloop, or its folder: twice for A and B, once for B")
+      .named("PATH")
+      .repeatable();
+  diff.add("-o,--output", sched.format, "the form of the result").one_of({"text", "json", "junit"}).shows_default();
   diff.add("--report", sched.reports, "also write text=FILE, json=FILE or junit=FILE")
-      .checked(check_diff_report)
+      .checked(check_diff_report, "FORMAT=FILE")
       .repeatable();
   diff.add("--all", sched.lists_all, "list all pods that changed, not only the first of each scenario");
 }
 
 void define_lint(CommandLine& line, LintCommand& lint) {
   auto command = line.add_command("lint", "find errors in scenario files without running them");
-  command.add("FILE", lint.files, "scenario files, or folders that contain them").named("FILE...");
-  command.add("-o,--output", lint.output, "text or json").one_of({"text", "json"}).shows_default();
-  command.add("--explain", lint.explained, "explain what a code like KL101 means and how to fix it").repeatable();
+  command.set_examples("kubeloop lint pod-creation.yaml");
+  command.add("SCENARIO", lint.files, kScenarioArgument).named("SCENARIO...");
+  add_output_option(command, lint.output);
+  command.add("--explain", lint.explained, "explain what a code like KL101 means and how to fix it")
+      .named("CODE")
+      .repeatable();
 }
 
 void define_check(CommandLine& line, CheckCommand& check) {
   auto command =
       line.add_command("check", "evaluate the checks of a file on a running cluster (exit code 4 if one fails)");
+  command.set_examples("kubeloop check pod-creation.yaml");
   command.add("FILE", check.file, "a Scenario with spec.checks, or a file of kind Checks").required();
-  command.add("--on", check.on, "name of the cluster").shows_default();
+  add_asked_cluster(command, check.name, "--name,--on");
   command.add("--watch", check.is_watching, "evaluate again on every change, until all checks hold or Ctrl-C");
-  command.add("-o,--output", check.output, "text or json (one line per check)")
+  command.add("-o,--output", check.output, "the form of the result; json has one line per check")
       .one_of({"text", "json"})
       .shows_default();
 }
 
 void define_flow(CommandLine& line, FlowCommand& flow) {
-  auto command = line.add_command("flow", "show who called whom and what was written, from the hub's flow log");
-  command.add("--name", flow.name, "name of the cluster").shows_default();
-  command.add("--pod", flow.pod, "show only events about this pod: NAMESPACE/NAME");
-  command.add("--follow", flow.is_following, "keep printing new events");
-  command.add("-o,--output", flow.output, "text or json").one_of({"text", "json"}).shows_default();
+  auto command = line.add_command("flow", "show who called whom and what was written, as the API server has seen it");
+  command.set_examples("kubeloop flow --pod default/web");
+  add_asked_cluster(command, flow.name);
+  command.add("--pod", flow.pod, "show only events about this pod").named("NAMESPACE/NAME");
+  command.add("-f,--follow", flow.is_following, "keep printing new events");
+  add_output_option(command, flow.output);
 }
 
 void define_reach(CommandLine& line, ReachCommand& reach) {
   auto command = line.add_command("reach", "say whether a pod can reach a Service, and why (exit code 4 if not)");
+  command.set_examples("kubeloop reach web kubernetes:443");
   command.add("POD", reach.pod, "where the connection starts; - is a pod without labels").required();
   command.add("TARGET", reach.target, "SERVICE:PORT, another name or address with :PORT[/UDP], or a URL").required();
-  command.add("-n,--namespace", reach.namespace_, "namespace of the pod").shows_default();
-  command.add("--name", reach.name, "name of the cluster").shows_default();
-  command.add("-o,--output", reach.output, "text or json").one_of({"text", "json"}).shows_default();
+  command.add("-n,--namespace", reach.namespace_, "namespace of the pod").named("NAME").shows_default();
+  add_asked_cluster(command, reach.name);
+  add_output_option(command, reach.output);
 }
 
 void define_why(CommandLine& line, WhyCommand& why) {
   auto command = line.add_command("why", "say which roles allow a user something, or what is missing (exit code 4)");
+  command.set_examples("kubeloop why jane delete pods");
   command.add("USER", why.user, "a name such as jane or system:serviceaccount:NAMESPACE:NAME").required();
   command.add("VERB", why.verb, "get, list, create, delete, ...").required();
   command.add("TARGET", why.target, "RESOURCE[.GROUP][/NAME], or a path such as /metrics").required();
-  command.add("-n,--namespace", why.namespace_, "namespace of the resource").shows_default();
+  command.add("-n,--namespace", why.namespace_, "namespace of the resource").named("NAME").shows_default();
   command.add("-A,--all-namespaces", why.is_cluster_wide, "in all namespaces");
-  command.add("--group,--as-group", why.groups, "a group in the user's certificate or token").repeatable();
-  command.add("--subresource", why.subresource, "log, exec, scale, ...");
-  command.add("--name", why.name, "name of the cluster").shows_default();
+  command.add("--group,--as-group", why.groups, "a group in the user's certificate or token")
+      .named("GROUP")
+      .repeatable();
+  command.add("--subresource", why.subresource, "log, exec, scale, ...").named("NAME");
+  add_output_option(command, why.output);
+  add_asked_cluster(command, why.name);
 }
 
 void define_explain(CommandLine& line, ExplainCommand& command) {
   auto& question = command.question;
   auto explain = line.add_command("explain", "say why a pod is on its node, or why it is Pending");
+  explain.set_examples("kubeloop explain web");
   explain.add("POD", question.pod, "name of the pod").required();
-  explain.add("--node", question.node, "only this node, beside the winner");
+  explain.add("--node", question.node, "only this node, beside the winner").named("NAME");
   explain.add("--all-filters", question.wants_all_filters, "every filter that refuses a node, not only the first");
   explain.add("--would-fit", question.wants_changes, "the smallest single changes that would place a Pending pod");
   auto capacity = line.add_command("capacity", "say how many more pods like this fit, and what stops the next one");
+  capacity.set_examples("kubeloop capacity web.yaml");
   capacity.add("FILE", command.file, "the manifest of a pod, or of a workload such as a Deployment").required();
   capacity.add("--max", question.max_pods, "stop counting here").in_range(1, scheduler::kMaxCapacity).shows_default();
   for (auto* both : {&explain, &capacity}) {
-    both->add("-n,--namespace", question.namespace_, "namespace of the pod").shows_default();
-    both->add("--name", command.name, "name of the cluster").shows_default();
-    both->add("-o,--output", question.output, "table (or text), json or yaml")
+    both->add("-n,--namespace", question.namespace_, "namespace of the pod").named("NAME").shows_default();
+    add_asked_cluster(*both, command.name);
+    both->add("-o,--output", question.output, "the form of the result; table is text")
         .one_of({"table", "text", "json", "yaml"})
         .shows_default();
   }
@@ -239,53 +305,118 @@ void define_explain(CommandLine& line, ExplainCommand& command) {
 
 void define_ssh(CommandLine& line, SshCommand& ssh) {
   auto command = line.add_command("ssh", "open a shell on a simulated node, with systemctl, journalctl and crictl");
+  command.set_examples("kubeloop ssh node-1 -- systemctl status kubelet");
   command.add("NODE", ssh.node, "name of the node").required();
-  command.add("COMMAND", ssh.words, "after --: run this instead of a shell, and exit with its code");
-  command.add("--name", ssh.name, "name of the cluster").shows_default();
+  command.add("COMMAND", ssh.words, "after --: run this instead of a shell, and exit with its code")
+      .named("COMMAND...");
+  add_asked_cluster(command, ssh.name);
 }
 
 void define_logs(CommandLine& line, LogsCommand& logs) {
   auto command = line.add_command("logs", "show the log of one of a cluster's daemons");
+  command.set_examples("kubeloop logs scheduler --tail 20");
   command.add("COMPONENT", logs.component, "apiserver, scheduler, controller-manager or kubelet-sim")
       .required()
       .one_of(std::vector<std::string>(std::begin(simulator::kDaemons), std::end(simulator::kDaemons)));
-  command.add("--name", logs.name, "name of the cluster").shows_default();
+  add_asked_cluster(command, logs.name);
   command.add("-f,--follow", logs.is_following, "keep printing new lines");
   command.add("--tail", logs.tail, "only the last N lines").at_least(0);
 }
 
 void define_completion(CommandLine& line, CompletionCommand& completion) {
   auto command = line.add_command("completion", "print a script for shell completion");
+  command.set_examples("source <(kubeloop completion bash)");
   command.add("SHELL", completion.shell, "bash, zsh or fish").required().one_of({"bash", "zsh", "fish"});
+}
+
+void define_copy(CommandLine& line, CopyCommand& copy) {
+  auto command = line.add_command("copy", "copy a built-in scenario and the files that it needs, to change it");
+  command.set_examples("kubeloop copy pod-creation");
+  command.add("SCENARIO", copy.scenario, "as `kubeloop run --list` shows it").required();
+  command.add("FOLDER", copy.folder, "where to put it; no file is overwritten").shows_default();
+}
+
+void define_cluster_commands(CommandLine& line, Commands& commands) {
+  define_up(line, commands.up);
+  auto stop = line.add_command("stop", "stop a cluster and keep its data; `up` resumes it");
+  stop.set_examples("kubeloop stop --name two");
+  add_changed_cluster(stop, commands.stop.name);
+  auto down = line.add_command("down", "stop a cluster and remove what `up` created");
+  down.set_examples("kubeloop down --name two");
+  const auto name = add_changed_cluster(down, commands.down.name);
+  down.add("--all", commands.down.is_for_all, "all clusters, except those of labs and exams").excludes(name);
+  down.add("--kubeconfig", commands.down.kubeconfig,
+           "remove the context kubeloop-NAME from this file (default: from the files that `up` changed)");
+  auto list = line.add_command("list", "list the clusters, and mark the one that kubectl talks to");
+  list.set_examples("kubeloop list -o json");
+  add_output_option(list, commands.list.output);
+  auto status = line.add_command("status", "show which daemons run and are ready; exit code 1 unless all are");
+  status.set_examples("kubeloop status");
+  add_asked_cluster(status, commands.status.name);
+  add_output_option(status, commands.status.output);
+  auto kubeconfig = line.add_command("kubeconfig", "print a kubeconfig for the administrator of a cluster");
+  kubeconfig.set_examples("kubeloop kubeconfig > admin.yaml");
+  add_asked_cluster(kubeconfig, commands.kubeconfig.name);
+  kubeconfig.add("-o,--output", commands.kubeconfig.output, "the form of the result")
+      .one_of({"yaml", "json"})
+      .shows_default();
+  auto repair = line.add_command("repair", "rebuild the damaged data of a stopped cluster, and list what is lost");
+  repair.set_examples("kubeloop stop && kubeloop repair");
+  add_changed_cluster(repair, commands.repair.name);
+  repair.add("--data,--data-dir", commands.repair.data_dir, "the folder of the data (default: that of the cluster)")
+      .named("DIR");
+  add_output_option(repair, commands.repair.output);
+}
+
+void define_help_and_version(CommandLine& line, Commands& commands) {
+  auto help = line.add_command("help", "explain a command");
+  help.set_examples("kubeloop help lab start");
+  help.add("COMMAND", commands.help.words, "its words").named("COMMAND...");
+  const auto man = help.add("--man", commands.help.wants_man_page, "print the help of all commands as a man page");
+  help.add("--markdown", commands.help.wants_markdown, "print the help of all commands as Markdown").excludes(man);
+  auto version =
+      line.add_command("version", "print the version of kubeloop, its commit, and the version of Kubernetes");
+  version.set_examples("kubeloop version -o json");
+  add_output_option(version, commands.version.output);
 }
 
 }  // namespace
 
-void define_commands(CommandLine& line, Commands& commands) {
-  line.set_version("v1.35.0+kubeloop");
-  define_up(line, commands.up);
-  auto down = line.add_command("down", "stop a cluster and remove what `up` created");
-  down.add("--name", commands.down.name, "name of the cluster").shows_default();
-  down.add("--kubeconfig", commands.down.kubeconfig,
-           "remove the context kubeloop-NAME from this file (default: from the files that `up` changed)");
-  auto status = line.add_command("status", "show which daemons run and are ready; exit code 1 unless all are");
-  status.add("--name", commands.status.name, "name of the cluster").shows_default();
-  auto repair = line.add_command("repair", "rebuild the damaged data of a stopped cluster, and list what is lost");
-  repair.add("--name", commands.repair.name, "name of the cluster").shows_default();
-  repair.add("--data-dir", commands.repair.data_dir, "the data directory (default: that of the cluster)");
-  define_lab_commands(line, commands.lab);
+void add_output_option(CommandLine& command, std::string& output) {
+  command.add("-o,--output", output, "the form of the result").one_of({"text", "json"}).shows_default();
+}
+
+CommandLine define_commands(Commands& commands) {
+  CommandLine line("kubeloop: a Kubernetes control plane in miniature", "kubeloop");
+  line.set_examples(
+      "kubeloop run pod-creation      # see how a pod comes to be\n"
+      "kubeloop up                    # start a cluster for kubectl\n"
+      "kubeloop lab list              # choose a task to practise");
+  line.set_version(kKubernetesVersion, "print the version of Kubernetes");
+  line.set_guess([](const auto& word, const auto& known) { return simulator::did_you_mean(word, known); });
+  line.begin_group("See what happens");
   define_run(line, commands.run);
+  define_copy(line, commands.copy);
+  define_lint(line, commands.lint);
+  line.begin_group("Run a cluster");
+  define_cluster_commands(line, commands);
+  line.begin_group("Ask a cluster");
+  define_explain(line, commands.explain);
+  define_why(line, commands.why);
+  define_reach(line, commands.reach);
+  define_flow(line, commands.flow);
+  define_check(line, commands.check);
+  define_logs(line, commands.logs);
+  define_ssh(line, commands.ssh);
+  line.begin_group("Learn and teach");
+  define_lab_commands(line, commands.lab);
+  line.begin_group("Test scheduling");
   define_import(line, commands.import);
   define_sched(line, commands.sched);
-  define_lint(line, commands.lint);
-  define_check(line, commands.check);
-  define_flow(line, commands.flow);
-  define_reach(line, commands.reach);
-  define_why(line, commands.why);
-  define_explain(line, commands.explain);
-  define_ssh(line, commands.ssh);
-  define_logs(line, commands.logs);
+  line.begin_group("About kubeloop");
+  define_help_and_version(line, commands);
   define_completion(line, commands.completion);
+  return line;
 }
 
 }  // namespace kubeloop::cli

@@ -13,10 +13,14 @@ namespace kubeloop::cli {
 struct Commands {
   UpCommand up;
   DownCommand down;
+  StopCommand stop;
+  ListCommand list;
   StatusCommand status;
+  KubeconfigCommand kubeconfig;
   RepairCommand repair;
   LabCommand lab;
   RunCommand run;
+  CopyCommand copy;
   ImportCommand import;
   SchedCommand sched;
   LintCommand lint;
@@ -28,10 +32,19 @@ struct Commands {
   SshCommand ssh;
   LogsCommand logs;
   CompletionCommand completion;
+  HelpCommand help;
+  VersionCommand version;
 };
 
-// `line` writes the parsed values into `commands`, which must outlive it.
-void define_commands(CommandLine& line, Commands& commands);
+// The result writes the parsed values into `commands`, which must outlive it.
+CommandLine define_commands(Commands& commands);
+// Adds -o, --output text|json.
+void add_output_option(CommandLine& command, std::string& output);
+
+// manual.cpp
+int run_help(const CommandHelp& program, const HelpCommand& command);
+std::string man_page(const CommandHelp& program);
+std::string markdown_page(const CommandHelp& program);
 
 // lab_options.cpp. `line` must have parsed a verb of `lab` or `exam` before it is run.
 void define_lab_commands(CommandLine& line, LabCommand& command);

@@ -11,6 +11,8 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "kubeloop/long_work.hpp"
+#include "libs/base/printable.hpp"
 #include "simulator/story/flow_text.hpp"
 
 namespace kubeloop::cli {
@@ -69,11 +71,11 @@ simulator::Spectator Player::spectator() {
   simulator::Spectator spectator;
   spectator.on_event = [this](const FlowEvent& event) { show(event); };
   spectator.on_step = [this](const std::string& text) {
-    fmt::print("{}== {}{}\n", has_color_ ? "\033[1m" : "", text, has_color_ ? "\033[0m" : "");
+    fmt::print("{}== {}{}\n", has_color_ ? "\033[1m" : "", printable_line(text), has_color_ ? "\033[0m" : "");
     std::fflush(stdout);
   };
   spectator.on_jump = [this](Duration virtual_time) { wait(virtual_time); };
-  spectator.has_quit = [this] { return has_quit_; };
+  spectator.has_quit = [this] { return has_quit_ || Interruption::is_requested(); };
   return spectator;
 }
 

@@ -39,8 +39,8 @@ awaitable<int> ask_reach(const Env& env, boost::asio::io_context& context, Reach
   if (command.output == "json") {
     fmt::print("{}\n", answer->dump());
   } else {
-    fmt::print("{}\n", answer->value("reason", ""));
-    for (const auto& step : answer->value("steps", std::vector<std::string>())) fmt::print("  {}\n", step);
+    print_text(answer->value("reason", "") + "\n");
+    for (const auto& step : answer->value("steps", std::vector<std::string>())) print_text("  " + step + "\n");
   }
   co_return answer->value("reached", false) ? 0 : 4;
 }

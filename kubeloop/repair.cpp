@@ -1,5 +1,6 @@
 // `kubeloop repair`: rebuilds the damaged database of a stopped cluster from what can still be read.
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "apiserver/storage/sqlite_repair.hpp"
 #include "kubeloop/command_runtime.hpp"
@@ -12,9 +13,7 @@ int run_repair(const RepairCommand& command) {
   Terminal terminal;
   std::string data = command.data_dir;
   if (data.empty()) {
-    auto directory = simulator::ClusterDirectory::of(command.name);
-    if (!directory) return terminal.fail(directory.error());
-    auto record = directory->read();
+    auto record = simulator::read_cluster(command.name);
     if (!record) return terminal.fail(record.error());
     data = record->data_dir;
   }
@@ -25,11 +24,18 @@ int run_repair(const RepairCommand& command) {
     return terminal.fail(report.error());
   }
   terminal.done();
+  if (command.output == "json") {
+    print_json({{"damaged", report->was_damaged},
+                {"objects", report->objects},
+                {"losses", report->losses},
+                {"originals", report->originals}});
+    return 0;
+  }
   if (!report->was_damaged) {
     fmt::print("nothing is damaged: {} objects\n", report->objects);
     return 0;
   }
-  for (const auto& loss : report->losses) fmt::print("{}\n", loss);
+  for (const auto& loss : report->losses) print_text(loss + "\n");
   fmt::print("{} objects are kept; the damaged files are in {}\n", report->objects, report->originals);
   if (command.data_dir.empty()) terminal.line("kubeloop up --name " + command.name + " starts the cluster again");
   return 0;

@@ -1,4 +1,5 @@
 // Builds the command line that repeats a run (declared in run.hpp).
+#include "kubeloop/built_in_files.hpp"
 #include "kubeloop/run.hpp"
 
 #include <fmt/format.h>
@@ -20,8 +21,8 @@ std::string fault_options(const RunCommand& command) {
 
 std::string repeating_command(const RunCommand& command, const std::string& file, const simulator::Scenario& scenario,
                               bool is_virtual, std::uint64_t seed, std::optional<std::uint64_t> shuffle_seed) {
-  std::string text =
-      fmt::format("kubeloop run {} --time {} --seed {}", shell_word(file), is_virtual ? "virtual" : "real", seed);
+  std::string text = fmt::format("kubeloop run {} --time {} --seed {}", shell_word(name_or_path(file)),
+                                 is_virtual ? "virtual" : "real", seed);
   if (shuffle_seed) text += fmt::format(" --shuffle {}", *shuffle_seed);
   text += fault_options(command) + fidelity_options(command);
   for (const auto& [name, value] : scenario.parameters) text += " --set " + shell_word(name + "=" + value);

@@ -2,7 +2,6 @@
 // them at the end. Declared in run.hpp.
 #include "kubeloop/run.hpp"
 
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 
 #include "simulator/launcher/cluster_directory.hpp"
@@ -70,25 +70,25 @@ std::string why_not_writable(const std::string& path) {
   if (exists && S_ISDIR(found.st_mode)) return std::strerror(EISDIR);
   if (exists && access(path.c_str(), W_OK) != 0) return std::strerror(errno);
   if (exists && !S_ISREG(found.st_mode)) return "";
-  // The file is first written under this name.
-  std::string beside = path + ".new";
-  int fd = open(beside.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
-  if (fd < 0) return std::strerror(errno);
-  ::close(fd);
-  unlink(beside.c_str());
-  return "";
+  // The file is first written under another name in its folder.
+  std::error_code error;
+  const auto folder = std::filesystem::weakly_canonical(std::filesystem::absolute(path, error), error).parent_path();
+  if (error) return error.message();
+  return access((folder / ".").c_str(), W_OK) == 0 ? "" : std::strerror(errno);
 }
 
 }  // namespace
 
-Result<ReportFiles> ReportFiles::parse(const std::vector<std::string>& wanted) {
+Result<ReportFiles> ReportFiles::parse(const std::vector<std::string>& wanted, bool prints_json) {
   ReportFiles reports;
-  reports.has_text_ = wanted.empty();
+  reports.has_text_ = wanted.empty() && !prints_json;
+  reports.prints_json_ = prints_json;
   for (const auto& report : wanted) {
     auto equals = report.find('=');
     std::string format = report.substr(0, equals);
     std::string path = equals == std::string::npos ? "" : report.substr(equals + 1);
     if (report == "text") {
+      if (prints_json) return failure(400, "BadRequest", "--report text and -o json would both write to stdout");
       reports.has_text_ = true;
       continue;
     }
@@ -111,6 +111,7 @@ Result<void> ReportFiles::check() const {
 }
 
 Result<void> ReportFiles::write(const std::vector<RunReport>& reports) const {
+  if (prints_json_) fmt::print("{}", to_json_text(reports));
   Result<void> outcome;
   for (const auto& file : files_) {
     std::string text = find_format(file.format)->text(reports, file.path);
@@ -127,7 +128,7 @@ Result<void> ReportFiles::write(const std::vector<RunReport>& reports) const {
 }
 
 Detail ReportFiles::detail() const {
-  Detail detail = has_text_ ? Detail::kStory : Detail::kSteps;
+  Detail detail = has_text_ || prints_json_ ? Detail::kStory : Detail::kSteps;
   for (const auto& file : files_) detail = std::max(detail, find_format(file.format)->detail);
   return detail;
 }

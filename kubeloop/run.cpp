@@ -7,8 +7,10 @@
 
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "kubeloop/long_work.hpp"
 #include "kubeloop/play.hpp"
 #include "kubeloop/run.hpp"
+#include "libs/base/real_clock.hpp"
 #include "simulator/perf/workload.hpp"
 #include "simulator/run/run_scenario.hpp"
 
@@ -17,16 +19,21 @@ namespace {
 
 using namespace simulator;
 
-RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detail detail) {
+RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detail detail, Terminal& terminal) {
   VirtualRunOptions options = virtual_options(command, scenario);
   options.detail = detail;
+  const Interruption interruption;
   std::optional<Player> player;
   if (!command.speed.empty() || command.is_paused || !command.break_at.empty()) {
     player.emplace(command.speed.empty() ? 0 : parse_speed(command.speed).value_or(0), command.is_paused,
                    command.break_at);
     options.spectator = player->spectator();
+  } else {
+    options.spectator = progress_spectator(terminal, scenario.name, scenario.steps.size());
   }
-  return run_and_compare(scenario, options, command.is_twice);
+  RunReport report = run_and_compare(scenario, options, command.is_twice);
+  terminal.done();
+  return report;
 }
 
 // Tells the user which settings of the scenario a running cluster ignores.
@@ -51,7 +58,7 @@ RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Det
   RunReport report;
   report.scenario = scenario.name;
   report.verdict = Verdict::kError;
-  report.message = "interrupted";
+  report.message = kInterruptedMessage;
   report_ignored_settings(command, scenario, terminal);
   int code = run_real([&](const Env& env, boost::asio::io_context& context) -> awaitable<int> {
     RealRunOptions options;
@@ -60,8 +67,15 @@ RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Det
     options.detail = detail;
     options.keeps_cluster = command.keeps_cluster;
     options.bin_dir = program_folder();
-    options.progress = [&terminal](const std::string& text) { terminal.begin(text); };
-    options.step_progress = [&terminal](const std::string& text) { terminal.progress(text); };
+    options.progress = [&](const std::string& text) {
+      if (command.verbosity > 0) {
+        terminal.begin(text);
+      } else {
+        terminal.begin_briefly(text);
+      }
+    };
+    options.step_progress = [&terminal](std::int64_t done, std::int64_t all) { terminal.count(done, all, "objects"); };
+    options.on_interruption = [&report](RunReport so_far) { report = std::move(so_far); };
     auto result = co_await run_in_real_time(env, context, scenario, options);
     report = std::move(result.report);
     if (!result.kept_cluster.empty()) {
@@ -70,7 +84,7 @@ RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Det
     }
     co_return 0;
   });
-  is_interrupted = code == 130;
+  is_interrupted = code == kInterrupted;
   report.verdict == Verdict::kPassed ? terminal.done() : terminal.failed();
   return report;
 }
@@ -99,11 +113,56 @@ std::string summary(const std::vector<RunReport>& reports) {
   return text;
 }
 
+void print_report(const RunCommand& command, const RunReport& report, bool is_first, bool is_only) {
+  // With several runs, print the whole story only of those that failed, unless the user asked for more.
+  if (is_only || !command.reports.empty() || command.verbosity > 0 || report.verdict != Verdict::kPassed) {
+    const auto verbosity = static_cast<Verbosity>(std::min(command.verbosity, static_cast<int>(Verbosity::kRequests)));
+    print_text((is_first ? "" : "\n") + to_text(report, verbosity));
+  } else {
+    print_text(verdict_line(report) + "\n");
+  }
+}
+
+// Runs them in turn and prints their text. Returns false when the user has interrupted that.
+bool run_each(const RunCommand& command, const std::vector<SelectedRun>& runs, const ReportFiles& wanted,
+              std::vector<RunReport>& reports, Terminal& terminal) {
+  const Duration began = monotonic_time();
+  for (const auto& [file, scenario, is_virtual] : runs) {
+    if (runs.size() > 1) {
+      const std::string left = time_left_text(std::ssize(reports), std::ssize(runs), monotonic_time() - began);
+      terminal.line(fmt::format("[{}/{}{}] {}", reports.size() + 1, runs.size(), terminal.is_interactive() ? left : "",
+                                scenario.name));
+    }
+    // A benchmark would spend most of its time on the story.
+    const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty();
+    const Detail detail = is_benchmark ? Detail::kSteps : wanted.detail();
+    bool is_interrupted = false;
+    reports.push_back(is_virtual ? run_virtual(command, scenario, detail, terminal)
+                                 : run_real_time(command, scenario, detail, terminal, is_interrupted));
+    RunReport& report = reports.back();
+    report.command = repeating_command(command, file, scenario, report.is_virtual, report.seed, report.shuffle_seed);
+    if (!wanted.has_text()) {
+      terminal.line(verdict_line(report));
+    } else if (is_benchmark) {
+      print_text(verdict_line(report) + "\n" + measurements(report));
+    } else {
+      print_report(command, report, reports.size() == 1, runs.size() == 1);
+    }
+    if (is_interrupted || Interruption::is_requested()) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 int run_run(const RunCommand& command) {
+  if (command.lists_built_in) return list_scenarios(command.output == "json");
   Terminal terminal;
-  auto wanted = ReportFiles::parse(command.reports);
+  if (command.files.empty()) {
+    terminal.error("name a scenario, as in `kubeloop run pod-creation`; `kubeloop run --list` shows the built-in ones");
+    return static_cast<int>(Verdict::kUsage);
+  }
+  auto wanted = ReportFiles::parse(command.reports, command.output == "json");
   if (!wanted) {
     terminal.error(wanted.error().message);
     return static_cast<int>(Verdict::kUsage);
@@ -116,43 +175,22 @@ int run_run(const RunCommand& command) {
   if (!runs) return runs.error();
   if (command.seeds > 0) return run_sweep(command, *runs, *wanted, terminal);
   std::vector<RunReport> reports;
+  const bool is_complete = run_each(command, *runs, *wanted, reports, terminal);
   Verdict verdict = Verdict::kPassed;
-  bool is_interrupted = false;
-  bool has_several_runs = runs->size() > 1;
-  for (const auto& [file, scenario, is_virtual] : *runs) {
-    if (has_several_runs) terminal.line(fmt::format("[{}/{}] {}", reports.size() + 1, runs->size(), scenario.name));
-    // A benchmark would spend most of its time on the story.
-    const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty();
-    const Detail detail = is_benchmark ? Detail::kSteps : wanted->detail();
-    reports.push_back(is_virtual ? run_virtual(command, scenario, detail)
-                                 : run_real_time(command, scenario, detail, terminal, is_interrupted));
-    RunReport& report = reports.back();
-    if (is_interrupted) return 130;
-    report.command = repeating_command(command, file, scenario, report.is_virtual, report.seed, report.shuffle_seed);
-    verdict = worse(verdict, report.verdict);
-    // With several runs, print the whole story only of those that failed, unless the user asked for reports.
-    bool shows_story =
-        wanted->has_text() && (!has_several_runs || !command.reports.empty() || report.verdict != Verdict::kPassed);
-    if (is_benchmark) {
-      fmt::print("{}\n{}", verdict_line(report), measurements(report));
-    } else if (shows_story) {
-      fmt::print("{}{}", reports.size() > 1 ? "\n" : "", to_text(report));
-    } else if (wanted->has_text()) {
-      fmt::print("{}\n", verdict_line(report));
-    } else {
-      terminal.line(verdict_line(report));
-    }
-    std::fflush(stdout);
+  for (const auto& report : reports) verdict = worse(verdict, report.verdict);
+  if (runs->size() > 1) {
+    const std::size_t unrun = runs->size() - reports.size();
+    terminal.line(summary(reports) + (unrun > 0 ? fmt::format("; {} not run", unrun) : ""));
   }
-  if (has_several_runs) terminal.line(summary(reports));
   auto failed = std::ranges::find_if(reports, [](const auto& r) { return r.verdict != Verdict::kPassed; });
-  if (!command.shrink_to.empty() && failed != reports.end()) {
+  if (is_complete && !command.shrink_to.empty() && failed != reports.end()) {
     const SelectedRun& run = (*runs)[static_cast<std::size_t>(failed - reports.begin())];
     auto shrunk = shrink_failure(command, run, virtual_options(command, run.scenario), *failed, terminal);
     if (!shrunk) terminal.error(shrunk.error().message);
   }
   auto written = wanted->write(reports);
   if (!written) terminal.error(written.error().message);
+  if (!is_complete) return kInterrupted;
   return static_cast<int>(worse(verdict, written ? Verdict::kPassed : Verdict::kError));
 }
 

@@ -37,8 +37,8 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
 class ReportFiles {
  public:
   // Parses "text" and FORMAT=FILE with the formats json, html, mermaid and junit; no values at all mean text. 400 for
-  // anything else, and when two reports have the same file.
-  static Result<ReportFiles> parse(const std::vector<std::string>& wanted);
+  // anything else, and when two reports have the same file. With `prints_json`, stdout gets JSON instead of text.
+  static Result<ReportFiles> parse(const std::vector<std::string>& wanted, bool prints_json);
 
   // Checks that all files can be written. Fails naming the first one that cannot. Leaves no files behind.
   Result<void> check() const;
@@ -46,6 +46,7 @@ class ReportFiles {
   Result<void> write(const std::vector<simulator::RunReport>& reports) const;
 
   bool has_text() const { return has_text_; }
+  bool has_files() const { return !files_.empty(); }
   // The most detail that one of the reports needs.
   simulator::Detail detail() const;
 
@@ -53,7 +54,7 @@ class ReportFiles {
   struct File {
     std::string format, path;
   };
-  bool has_text_ = false;
+  bool has_text_ = false, prints_json_ = false;
   std::vector<File> files_;
 };
 

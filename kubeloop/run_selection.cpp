@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "kubeloop/built_in_files.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/scenario/engine.hpp"
@@ -109,7 +110,9 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
   }
   auto settings = read_settings(command.settings, terminal);
   if (!settings) return std::unexpected(kUsage);
-  auto files = find_scenario_files(command.files);
+  const auto paths = with_built_in_scenarios(command.files);
+  if (!paths) return std::unexpected(terminal.fail(paths.error()));
+  auto files = find_scenario_files(*paths);
   if (!files) {
     terminal.error(files.error().message);
     return std::unexpected(kUsage);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <nlohmann/json.hpp>
 #include <string_view>
 
 #include "kubeloop/command_runtime.hpp"
@@ -41,43 +42,81 @@ std::string reason_of_end(const std::string& log) {
 
 namespace {
 
-// The line about one daemon, without its name. `is_well` becomes false when something is wrong with it.
-awaitable<std::string> describe_daemon(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
-                                       ClusterRecord record, std::string name, bool& is_well) {
+struct DaemonStatus {
+  std::string name;
+  std::string state;    // running, frozen, dead, stopped or off
+  std::string problem;  // "" = it does what it should
+  int pid = 0, port = 0;
+
+  bool has_process() const { return state == "running" || state == "frozen"; }
+};
+
+awaitable<DaemonStatus> find_daemon_status(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
+                                           ClusterRecord record, std::string name) {
   const Daemon& daemon = record.daemons[name];
-  ProcessState state = state_of(daemon.process);
-  if (state == ProcessState::kGone && record.off.contains(name)) co_return "off      until a scenario starts it";
-  std::string where = fmt::format("pid {:<8} port {}", daemon.process.pid, daemon.port);
-  if (state == ProcessState::kRunning) {
-    std::string reason = co_await ask_daemon(env, context, directory, record, name);
-    if (reason.empty()) co_return "running  " + where;
-    is_well = false;
-    co_return "running  " + where + "  not ready: " + reason;
+  const ProcessState state = state_of(daemon.process);
+  DaemonStatus status;
+  status.name = name;
+  status.pid = daemon.process.pid;
+  status.port = daemon.port;
+  if (state == ProcessState::kGone && record.off.contains(name)) {
+    status.state = "off";
+  } else if (state == ProcessState::kRunning) {
+    status.state = "running";
+    const std::string reason = co_await ask_daemon(env, context, directory, record, name);
+    if (!reason.empty()) status.problem = "not ready: " + reason;
+  } else if (state == ProcessState::kFrozen) {
+    status.state = "frozen";
+    status.problem = fmt::format("kill -CONT {} lets it continue", daemon.process.pid);
+  } else {
+    const std::string log = directory.file(fmt::format("logs/{}.log", name));
+    const std::string end = end_of_file(log), reason = reason_of_end(end);
+    status.state = end.ends_with(": stopped\n") ? "stopped" : "dead";
+    status.problem = fmt::format("{}see {}", reason.empty() ? "" : reason + "; ", log);
   }
-  is_well = false;
-  if (state == ProcessState::kFrozen) {
-    co_return fmt::format("frozen   {}  kill -CONT {} lets it continue", where, daemon.process.pid);
+  co_return status;
+}
+
+std::string daemon_line(const DaemonStatus& daemon) {
+  std::string detail = daemon.state == "off" ? "until a scenario starts it" : daemon.problem;
+  if (daemon.has_process()) {
+    detail = fmt::format("pid {:<8} port {}{}{}", daemon.pid, daemon.port, detail.empty() ? "" : "  ", detail);
   }
-  std::string log = directory.file(fmt::format("logs/{}.log", name));
-  std::string reason = reason_of_end(end_of_file(log));
-  co_return fmt::format("dead     {}see {}", reason.empty() ? "" : reason + "; ", log);
+  return fmt::format("{:<20} {:<8} {}\n", daemon.name, daemon.state, detail);
+}
+
+nlohmann::ordered_json status_json(const ClusterRecord& record, const std::vector<DaemonStatus>& daemons,
+                                   bool is_well) {
+  auto result = cluster_json(record);
+  result["ready"] = is_well;
+  for (const auto& daemon : daemons) {
+    nlohmann::ordered_json entry = {{"name", daemon.name}, {"state", daemon.state}};
+    if (daemon.has_process()) entry.update({{"pid", daemon.pid}, {"port", daemon.port}});
+    if (!daemon.problem.empty()) entry["problem"] = daemon.problem;
+    result["daemons"].push_back(std::move(entry));
+  }
+  return result;
 }
 
 awaitable<int> status(const Env& env, boost::asio::io_context& context, StatusCommand command, Terminal& terminal) {
-  auto directory = ClusterDirectory::of(command.name);
-  auto record = directory ? directory->read() : Result<ClusterRecord>(std::unexpected(directory.error()));
+  const auto record = read_cluster(command.name);
   if (!record) co_return terminal.fail(record.error());
-  fmt::print("cluster {} ({}), {} nodes, {} in {}\n", record->name, server_url(*record), record->nodes, record->store,
-             record->data_dir);
-  bool is_well = true;
-  for (std::string name : kDaemons) {
-    std::string line = co_await describe_daemon(env, context, *directory, *record, name, is_well);
-    fmt::print("{:<20} {}\n", name, line);
+  const ClusterDirectory directory = *ClusterDirectory::of(command.name);
+  std::vector<DaemonStatus> daemons;
+  for (const char* name : kDaemons) {
+    auto daemon = co_await find_daemon_status(env, context, directory, *record, name);
+    daemons.push_back(std::move(daemon));
   }
-  bool is_complete = std::ranges::all_of(kDaemons, [&](const char* name) {
-    return record->off.contains(name) || is_alive(record->daemons[name].process);
-  });
-  if (!is_complete) terminal.line("kubeloop up --name " + command.name + " starts what is missing");
+  const bool is_well = std::ranges::all_of(daemons, [](const auto& daemon) { return daemon.problem.empty(); });
+  if (command.output == "json") {
+    print_json(status_json(*record, daemons, is_well));
+  } else {
+    print_text(fmt::format("cluster {} ({}), {} nodes, {} in {}\n", record->name, server_url(*record), record->nodes,
+                           record->store, record->data_dir));
+    for (const auto& daemon : daemons) print_text(daemon_line(daemon));
+  }
+  if (cluster_state(*record) != "running")
+    terminal.line("kubeloop up --name " + command.name + " starts what is missing");
   co_return is_well ? 0 : 1;
 }
 

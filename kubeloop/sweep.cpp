@@ -7,7 +7,9 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
+#include <nlohmann/json.hpp>
 
+#include "kubeloop/long_work.hpp"
 #include "simulator/sweep/sweep.hpp"
 
 namespace kubeloop::cli {
@@ -69,14 +71,21 @@ std::vector<Group> grouped(const std::vector<SweepFailure>& failures) {
   return groups;
 }
 
+std::string command_repeating_failure(const RunCommand& command, const SelectedRun& run, const SweepFailure& failure) {
+  std::optional<std::uint64_t> shuffle_seed;
+  if (sweep_options(command).shuffles) shuffle_seed = failure.seed;
+  return repeating_command(command, run.file, run.scenario, true, failure.seed, shuffle_seed) +
+         (failure.verdict == Verdict::kDiverged ? " --twice" : "");
+}
+
 void print_group(const RunCommand& command, const std::vector<SelectedRun>& runs, const Group& group) {
   const SweepFailure& failure = *group.first;
   const SelectedRun& run = runs[failure.scenario];
-  fmt::print("FAIL {}, seed {}: {}: {}\n", run.scenario.name, failure.seed, verdict_name(failure.verdict),
-             failure.message);
+  print_text(fmt::format("FAIL {}, seed {}: {}: {}\n", run.scenario.name, failure.seed, verdict_name(failure.verdict),
+                         failure.message));
   std::size_t shown = std::min(failure.causes.size(), kShownCauses);
   for (std::size_t i = 0; i < shown; ++i) {
-    fmt::print("     {}{}\n", i == 0 ? "          " : "because of ", failure.causes[i]);
+    print_text(fmt::format("     {}{}\n", i == 0 ? "          " : "because of ", failure.causes[i]));
   }
   if (!group.others.empty()) {
     std::string seeds;
@@ -86,10 +95,32 @@ void print_group(const RunCommand& command, const std::vector<SelectedRun>& runs
     if (group.others.size() > kShownSeeds) seeds += ", ...";
     fmt::print("     likewise with {} more: seeds {}\n", group.others.size(), seeds);
   }
-  std::optional<std::uint64_t> shuffle_seed;
-  if (sweep_options(command).shuffles) shuffle_seed = failure.seed;
-  fmt::print("     again: {}{}\n", repeating_command(command, run.file, run.scenario, true, failure.seed, shuffle_seed),
-             failure.verdict == Verdict::kDiverged ? " --twice" : "");
+  print_text("     again: " + command_repeating_failure(command, run, failure) + "\n");
+}
+
+nlohmann::ordered_json sweep_json(const RunCommand& command, const std::vector<SelectedRun>& runs,
+                                  const SweepResult& result) {
+  auto failures = nlohmann::ordered_json::array();
+  for (const auto& failure : result.failures) {
+    const SelectedRun& run = runs[failure.scenario];
+    failures.push_back({{"scenario", run.scenario.name},
+                        {"seed", failure.seed},
+                        {"verdict", verdict_name(failure.verdict)},
+                        {"message", failure.message},
+                        {"causes", failure.causes},
+                        {"command", command_repeating_failure(command, run, failure)}});
+  }
+  return {
+      {"runs", result.runs},     {"passed", result.runs - result.failures.size()}, {"failed", result.failures.size()},
+      {"faults", result.faults}, {"interrupted", Interruption::is_requested()},    {"failures", failures}};
+}
+
+void print_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, const SweepResult& result) {
+  for (const auto& group : grouped(result.failures)) print_group(command, runs, group);
+  double hours = static_cast<double>(result.virtual_time.count()) / 3.6e12;
+  fmt::print("{} runs: {} passed, {} failed; {:.1f} virtual hours, {} faults, {} turns, {:.0f} s of CPU\n", result.runs,
+             result.runs - result.failures.size(), result.failures.size(), hours, result.faults, result.loop_steps,
+             cpu_seconds_of_workers());
 }
 
 }  // namespace
@@ -107,17 +138,31 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   std::vector<Scenario> scenarios;
   for (const auto& run : runs) scenarios.push_back(run.scenario);
   auto options = sweep_options(command);
+  std::optional<Interruption> interruption(std::in_place);
+  options.has_quit = Interruption::is_requested;
   std::signal(SIGPIPE, SIG_IGN);
+  if (reports.has_files())
+    terminal.line("note: --seeds writes no --report files; -o json prints its result for programs");
   terminal.begin(fmt::format("{} {} with {} seeds each{}{}", scenarios.size(),
                              scenarios.size() == 1 ? "scenario" : "scenarios", options.seeds,
                              options.draws_faults ? ", with faults" : "", options.shuffles ? ", shuffled" : ""));
   auto progress = [&terminal](std::uint64_t done, std::uint64_t all, std::size_t failed) {
-    terminal.progress(fmt::format("{}/{} runs, {} failed", done, all, failed));
+    const std::string what = failed > 0 ? fmt::format("runs ({} failed)", failed) : "runs";
+    terminal.count(static_cast<std::int64_t>(done), static_cast<std::int64_t>(all), what);
   };
   auto result = sweep(scenarios, options, progress);
+  interruption.reset();
   if (!result) return terminal.fail(result.error());
-  result->failures.empty() ? terminal.done() : terminal.failed();
-  for (const auto& group : grouped(result->failures)) print_group(command, runs, group);
+  result->failures.empty() && !Interruption::is_requested() ? terminal.done() : terminal.failed();
+  if (command.output == "json") {
+    print_json(sweep_json(command, runs, *result));
+  } else {
+    print_sweep(command, runs, *result);
+  }
+  if (Interruption::is_requested()) {
+    terminal.line(fmt::format("interrupted after {} of {} runs", result->runs, options.seeds * scenarios.size()));
+    return kInterrupted;
+  }
   if (!command.shrink_to.empty() && !result->failures.empty()) {
     const SweepFailure& first = result->failures.front();
     const SelectedRun& run = runs[first.scenario];
@@ -126,10 +171,6 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
     auto shrunk = shrink_failure(command, run, one, failed, terminal);
     if (!shrunk) terminal.error(shrunk.error().message);
   }
-  double hours = static_cast<double>(result->virtual_time.count()) / 3.6e12;
-  fmt::print("{} runs: {} passed, {} failed; {:.1f} virtual hours, {} faults, {} turns, {:.0f} s of CPU\n",
-             result->runs, result->runs - result->failures.size(), result->failures.size(), hours, result->faults,
-             result->loop_steps, cpu_seconds_of_workers());
   return static_cast<int>(result->verdict());
 }
 

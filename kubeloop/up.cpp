@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 #include <set>
 
 #include "kubeloop/command_runtime.hpp"
@@ -26,7 +27,7 @@ using namespace simulator;
 std::string kubectl_flags(const UpCommand& command) {
   std::string flags;
   if (!command.kubeconfig.empty()) flags += "--kubeconfig " + shell_word(command.kubeconfig) + " ";
-  if (command.keeps_context) flags += "--context kubeloop-" + command.name + " ";
+  if (command.keeps_context) flags += "--context " + context_of(command.name) + " ";
   return flags;
 }
 
@@ -123,6 +124,22 @@ awaitable<Result<std::vector<std::string>>> add_with_retries(const Env& env, std
   }
 }
 
+// If the current context is that of another of our clusters, that one may be gone first: so its own follow it.
+std::vector<std::string> contexts_to_return_to(const ClusterRecord& record, const std::string& current) {
+  constexpr std::size_t kMaxContexts = 32;
+  std::vector<std::string> all = read_cluster(cluster_of_context(current)).value_or(ClusterRecord()).previous_contexts;
+  all.insert(all.begin(), current);
+  all.insert(all.end(), record.previous_contexts.begin(), record.previous_contexts.end());
+  std::vector<std::string> contexts;
+  for (auto& context : all) {
+    const bool is_useful = !context.empty() && context != context_of(record.name);
+    if (is_useful && std::ranges::count(contexts, context) == 0 && contexts.size() < kMaxContexts) {
+      contexts.push_back(std::move(context));
+    }
+  }
+  return contexts;
+}
+
 // Adds the context to the user's kubeconfig files, and records what was changed so that `down` can undo it.
 awaitable<Result<void>> publish_context(const Env& env, UpCommand command, ClusterDirectory directory,
                                         ClusterRecord record, std::vector<std::string> files,
@@ -134,8 +151,7 @@ awaitable<Result<void>> publish_context(const Env& env, UpCommand command, Clust
   std::set<std::string> all(record.kubeconfig_files.begin(), record.kubeconfig_files.end());
   all.insert(changed->begin(), changed->end());
   record.kubeconfig_files.assign(all.begin(), all.end());
-  bool is_ours = current_context == "kubeloop-" + command.name;
-  if (!command.keeps_context && !is_ours) record.previous_context = current_context;
+  if (!command.keeps_context) record.previous_contexts = contexts_to_return_to(record, current_context);
   co_return directory.write(record);
 }
 
@@ -179,7 +195,11 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   if (const auto port = served_port(*record); !port.empty()) {
     terminal.line("Ingresses answer at http://127.0.0.1:" + port + ", node ports at 127.0.0.1:NODEPORT");
   }
-  print_next_commands(command, *directory, *record);
+  if (command.output == "json") {
+    print_json(cluster_json(*record));
+  } else {
+    print_next_commands(command, *directory, *record);
+  }
   co_return 0;
 }
 

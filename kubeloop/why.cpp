@@ -76,8 +76,19 @@ awaitable<int> ask_why(const Env& env, asio::io_context& context, WhyCommand com
     objects[plural] = api::member_of(api::parse_document(*list), "items");
   }
   const auto status = api::member_of(api::parse_document(*answer), "status");
-  fmt::print("{}", apiserver::explain_access(access, status, objects));
-  co_return api::member_of(status, "allowed") == true ? 0 : 4;
+  const bool is_allowed = api::member_of(status, "allowed") == true;
+  const std::string explanation = apiserver::explain_access(access, status, objects);
+  if (command.output == "json") {
+    nlohmann::ordered_json result;
+    result["allowed"] = is_allowed;
+    result["request"] = apiserver::review_spec(access);
+    result["status"] = status;
+    result["explanation"] = explanation;
+    print_json(result);
+  } else {
+    print_text(explanation);
+  }
+  co_return is_allowed ? 0 : 4;
 }
 
 }  // namespace

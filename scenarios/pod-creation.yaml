@@ -9,12 +9,16 @@ metadata:
 spec:
   seed: 1
   times: [real, virtual]
-  cluster: {nodes: 3}
+  cluster:
+    nodePools:  # The pod asks for 250m of CPU: it does not fit on the first, and leaves the most room on the last.
+    - {name: small, count: 1, capacity: {cpu: 200m, memory: 512Mi}}
+    - {name: medium, count: 1, capacity: {cpu: 1, memory: 1Gi}}
+    - {name: big, count: 1, capacity: {cpu: 4, memory: 8Gi}}
   steps:
   - apply: {file: web.yaml}
   - wait: {object: pod/default/web, condition: Ready, within: 30s}
   - assert: {object: pod/default/web, matches: {status: {phase: Running}}}
-  - wait: {object: pod/default/web, event: {reason: Scheduled, message: Successfully assigned default/web to node-}, within: 10s}
+  - wait: {object: pod/default/web, event: {reason: Scheduled, message: Successfully assigned default/web to}, within: 10s}
   - wait: {object: pod/default/web, event: {reason: Started}, within: 10s}
   checks:
   - name: stages-in-order

@@ -19,7 +19,7 @@ int main(int argc, char** argv) {
   CommandLine line("kubeloop's scheduler: assigns pods to nodes");
   line.add("--config", path, "a KubeSchedulerConfiguration (v1); the flags of leader election take precedence");
   client::add_component_flags(line, options);
-  client::add_election_flags(line, config.election, config.is_elected);
+  client::add_election_flags(line, config.election, config.is_elected, options);
   if (auto code = line.parse(argc, argv)) return *code;
   if (!path.empty()) {
     auto text = read_text_file(path);

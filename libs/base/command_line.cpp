@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "libs/base/printable.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop {
@@ -23,6 +25,54 @@ const CLI::App* find_command(const CLI::App& app, const std::string& name) {
   return nullptr;
 }
 
+// The subcommand that the user has chosen, as far as the parser has come.
+const CLI::App& chosen_command(const CLI::App& app) {
+  const auto chosen = app.get_subcommands();
+  return chosen.empty() ? app : chosen_command(*chosen.front());
+}
+
+std::string path_of_command(const CLI::App& app) {
+  const std::string& name = app.get_name();
+  return app.get_parent() ? path_of_command(*app.get_parent()) + " " + name : name.substr(name.rfind('/') + 1);
+}
+
+// Replaces the parser's names of types.
+std::string value_name(const CLI::Option& option) {
+  const std::string type = option.get_type_name(), name = option.get_name();
+  const bool is_unnamed = type == "TEXT" || type == "INT" || type == "UINT" || type == "FLOAT";
+  if (!is_unnamed) return type;
+  if (option.get_positional()) return name;
+  if (type != "TEXT") return "N";
+  if (name.ends_with("-dir")) return "DIR";
+  return name.ends_with("-file") || name.ends_with("-path") || name.ends_with("config") ? "FILE" : "VALUE";
+}
+
+OptionHelp describe_option(const CLI::Option& option) {
+  OptionHelp help{.name = option.get_name(), .text = option.get_description(), .is_required = option.get_required()};
+  for (const auto& letter : option.get_snames()) help.words.push_back("-" + letter);
+  for (const auto& word : option.get_lnames()) help.words.push_back("--" + word);
+  if (option.get_items_expected_max() > 0) help.value = value_name(option);
+  if (help.value.contains('|')) {
+    for (const auto choice : split(help.value, '|')) help.choices.emplace_back(choice);
+    if (help.is_positional()) help.value = help.name;
+  }
+  if (!option.get_default_str().empty()) help.text += " (default: " + option.get_default_str() + ")";
+  return help;
+}
+
+CommandHelp describe_command(const CLI::App& app) {
+  CommandHelp help{.name = app.get_name(),
+                   .path = path_of_command(app),
+                   .summary = app.get_description(),
+                   .group = app.get_group(),
+                   .examples = app.get_footer()};
+  for (const auto* option : app.get_options()) {
+    if (option != app.get_help_ptr()) help.options.push_back(describe_option(*option));
+  }
+  for (const auto* command : commands_of(app)) help.commands.push_back(describe_command(*command));
+  return help;
+}
+
 }  // namespace
 
 CommandOption& CommandOption::required() {
@@ -31,8 +81,12 @@ CommandOption& CommandOption::required() {
 }
 
 CommandOption& CommandOption::in_range(double lowest, double highest) {
-  option_->check(CLI::Range(lowest, highest));
-  return *this;
+  auto check = [lowest, highest](const std::string& text) {
+    double number = 0;
+    bool is_within = CLI::detail::lexical_cast(text, number) && number >= lowest && number <= highest;
+    return is_within ? std::string() : fmt::format("{} is not a number from {} to {}", text, lowest, highest);
+  };
+  return checked(check);
 }
 
 CommandOption& CommandOption::at_least(double lowest) {
@@ -45,13 +99,17 @@ CommandOption& CommandOption::at_least(double lowest) {
 }
 
 CommandOption& CommandOption::one_of(std::vector<std::string> words) {
-  option_->check(CLI::IsMember(std::move(words)));
-  return *this;
+  const std::string type = fmt::format("{}", fmt::join(words, "|"));
+  auto check = [words = std::move(words)](const std::string& text) {
+    bool is_known = std::ranges::count(words, text) > 0;
+    return is_known ? std::string() : fmt::format("\"{}\" is not one of {}", text, fmt::join(words, ", "));
+  };
+  return checked(check, type);
 }
 
 CommandOption& CommandOption::checked(const ValueCheck& check, const std::string& type) {
-  option_->check(CLI::Validator([check](std::string& text) { return check(text); }, type));
-  return *this;
+  option_->check(CLI::Validator([check](std::string& text) { return check(text); }, ""));
+  return type.empty() ? *this : named(type);
 }
 
 CommandOption& CommandOption::excludes(const CommandOption& other) {
@@ -80,7 +138,11 @@ CommandOption& CommandOption::value_may_be_missing() {
 }
 
 CommandLine::CommandLine(const std::string& description, const std::string& program)
-    : owned_(std::make_unique<CLI::App>(description, program)), app_(owned_.get()) {}
+    : owned_(std::make_unique<CLI::App>(description, program)), app_(owned_.get()) {
+  app_->formatter_fn([](const CLI::App* command, const std::string&, CLI::AppFormatMode) {
+    return help_text(describe_command(*command));
+  });
+}
 CommandLine::CommandLine(CLI::App* command) : app_(command) {}
 CommandLine::~CommandLine() = default;
 CommandLine::CommandLine(CommandLine&&) noexcept = default;
@@ -121,36 +183,78 @@ CommandOption CommandLine::add_reader(const std::string& names, std::function<vo
   return CommandOption(app_->add_option_function<std::string>(names, take, help));
 }
 
-CommandLine CommandLine::add_command(const std::string& name, const std::string& help) {
-  app_->require_subcommand(1);
-  return CommandLine(app_->add_subcommand(name, help));
+CommandOption CommandLine::add_counter(const std::string& names, int& count, const std::string& help) {
+  return CommandOption(app_->add_flag(names, count, help));
 }
 
-void CommandLine::set_version(const std::string& version) {
-  app_->set_version_flag("--version", version);
+CommandLine CommandLine::add_command(const std::string& name, const std::string& help) {
+  app_->require_subcommand(1);
+  // Without the last call it would inherit the examples.
+  return CommandLine(app_->add_subcommand(name, help)->group(group_)->footer(std::string()));
+}
+
+void CommandLine::set_examples(const std::string& lines) {
+  app_->footer(lines);
+}
+
+void CommandLine::set_version(const std::string& version, const std::string& help) {
+  app_->set_version_flag("--version", version, help);
+}
+
+// CLI11 would only say that a subcommand is required.
+std::string CommandLine::unknown_command(int argc, char** argv) const {
+  const CLI::App* app = app_;
+  for (int i = 1; i < argc && argv[i][0] != '-' && !commands_of(*app).empty(); ++i) {
+    std::vector<std::string> names;
+    for (const auto* command : commands_of(*app)) names.push_back(command->get_name());
+    if (std::ranges::count(names, argv[i]) > 0) {
+      app = find_command(*app, argv[i]);
+      continue;
+    }
+    const std::string meant = guess_ ? guess_(argv[i], names) : "";
+    if (meant.empty()) return fmt::format("unknown command \"{}\"; choose one of: {}", argv[i], fmt::join(names, ", "));
+    return fmt::format("unknown command \"{}\"; did you mean `{} {}`?", argv[i], path_of_command(*app), meant);
+  }
+  return "";
+}
+
+// "" unless the parser has met an unknown option that is similar to a known one.
+std::string CommandLine::unknown_option() const {
+  if (!guess_) return "";
+  const CLI::App& command = chosen_command(*app_);
+  std::vector<std::string> known;
+  for (const auto* option : command.get_options()) {
+    for (const auto& word : option->get_lnames()) known.push_back(word);
+  }
+  for (const auto& word : command.remaining()) {
+    if (!word.starts_with("--")) continue;
+    const std::string name = word.substr(0, word.find('='));
+    const std::string meant = guess_(name.substr(2), known);
+    if (!meant.empty()) return fmt::format("unknown option {}; did you mean --{}?", name, meant);
+  }
+  return "";
 }
 
 std::optional<int> CommandLine::parse(int argc, char** argv) {
-  // CLI11 would only say that a subcommand is required.
-  std::string known;
-  for (int i = 1; i < argc && argv[i][0] != '-' && !command_names(known).empty(); ++i) {
-    const auto names = command_names(known);
-    if (std::ranges::count(names, argv[i]) == 0) {
-      return refuse("unknown command \"" + std::string(argv[i]) +
-                    "\"; choose one of: " + CLI::detail::join(names, ", "));
-    }
-    known += (known.empty() ? "" : " ") + std::string(argv[i]);
-  }
+  if (const auto problem = unknown_command(argc, argv); !problem.empty()) return refuse(problem);
   try {
     app_->parse(argc, argv);
+  } catch (const CLI::Success& done) {
+    return app_->exit(done);
   } catch (const CLI::ParseError& error) {
-    return app_->exit(error) == 0 ? 0 : kWrongUsage;
+    const CLI::App& command = chosen_command(*app_);
+    if (commands_of(command).empty() || !command.remaining().empty()) {
+      const auto problem = unknown_option();
+      return refuse(problem.empty() ? error.what() : problem);
+    }
+    fmt::print(stderr, "{}", help_text(describe_command(command)));
+    return kWrongUsage;
   }
   return std::nullopt;
 }
 
 int CommandLine::refuse(const std::string& problem) const {
-  app_->exit(CLI::ValidationError(problem));
+  app_->exit(CLI::ValidationError(printable(problem)));
   return kWrongUsage;
 }
 
@@ -159,25 +263,13 @@ bool CommandLine::has_command(const std::string& name) const {
   return command && command->parsed();
 }
 
-std::vector<std::string> CommandLine::command_names(const std::string& name) const {
-  const CLI::App* app = name.empty() ? app_ : find_command(*app_, name);
-  if (!app) return {};
-  std::vector<std::string> names;
-  for (const auto* command : commands_of(*app)) names.push_back(command->get_name());
-  return names;
+bool CommandLine::has_option(const std::string& word) const {
+  const CLI::Option* option = chosen_command(*app_).get_option_no_throw(word);
+  return option && option->count() > 0;
 }
 
-std::vector<OptionShape> CommandLine::options_of(const std::string& name) const {
-  const CLI::App* app = name.empty() ? app_ : find_command(*app_, name);
-  if (!app) return {};
-  std::vector<OptionShape> shapes;
-  for (const auto* option : app->get_options()) {
-    OptionShape shape{option->get_name(), {}, option->get_positional(), option->get_items_expected_max() > 0};
-    for (const auto& word : option->get_lnames()) shape.words.push_back("--" + word);
-    for (const auto& letter : option->get_snames()) shape.words.push_back("-" + letter);
-    shapes.push_back(std::move(shape));
-  }
-  return shapes;
+CommandHelp CommandLine::describe() const {
+  return describe_command(*app_);
 }
 
 }  // namespace kubeloop

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "libs/base/command_help.hpp"
+
 namespace CLI {
 class App;
 class Option;
@@ -38,13 +40,8 @@ class CommandOption {
   CLI::Option* option_;
 };
 
-// What shell completion needs to know about an option. Positional arguments have a name and no words.
-struct OptionShape {
-  std::string name;                // "--output", "-o" or "FILE"
-  std::vector<std::string> words;  // as typed: "--output", "-o"
-  bool is_positional = false;
-  bool takes_value = false;
-};
+// The known word that the user may have meant by another one, or "".
+using WordGuess = std::function<std::string(const std::string& word, const std::vector<std::string>& known)>;
 
 // The options of a program or of one subcommand.
 class CommandLine {
@@ -60,10 +57,19 @@ class CommandLine {
   // Like add(), but passes the text of the value to `take`.
   CommandOption add_reader(const std::string& names, std::function<void(const std::string&)> take,
                            const std::string& help);
+  // A flag that may be repeated, as in -vv; `count` is how often it was given.
+  CommandOption add_counter(const std::string& names, int& count, const std::string& help);
   // Adds a subcommand such as "up". The user must then give exactly one of the subcommands. The result must not outlive
   // this object.
   CommandLine add_command(const std::string& name, const std::string& help);
-  void set_version(const std::string& version);
+  // The subcommands that are added from now on stand under this heading in the help.
+  void begin_group(const std::string& heading) { group_ = heading; }
+  // Lines that the help shows as examples.
+  void set_examples(const std::string& lines);
+  // Adds --version.
+  void set_version(const std::string& version, const std::string& help = "print the version");
+  // Lets parse() suggest a command or an option in place of an unknown one.
+  void set_guess(WordGuess guess) { guess_ = std::move(guess); }
 
   // Parses the program's arguments. Returns an exit code when the program should end now: 0 after --help or --version,
   // 2 for wrong usage, which has been reported on stderr. Otherwise returns nothing.
@@ -72,15 +78,21 @@ class CommandLine {
   int refuse(const std::string& problem) const;
   // A `name` may have several words: "lab start".
   bool has_command(const std::string& name) const;
+  // Whether the user has given this option, such as "--name", to the subcommand that was chosen.
+  bool has_option(const std::string& word) const;
 
-  std::vector<std::string> command_names(const std::string& name = "") const;
-  // The options of the subcommand `name`, or of the program itself for "". Empty when there is no such subcommand.
-  std::vector<OptionShape> options_of(const std::string& name) const;
+  // This command with all its options and subcommands.
+  CommandHelp describe() const;
 
  private:
   explicit CommandLine(CLI::App* command);
+  std::string unknown_command(int argc, char** argv) const;
+  std::string unknown_option() const;
+
   std::unique_ptr<CLI::App> owned_;  // null for a command
   CLI::App* app_;
+  std::string group_ = "Commands";
+  WordGuess guess_;
 };
 
 }  // namespace kubeloop

@@ -12,6 +12,10 @@ namespace kubeloop {
 
 using SteadyClock = std::chrono::steady_clock;
 
+Duration monotonic_time() {
+  return std::chrono::steady_clock::now().time_since_epoch();
+}
+
 Duration thread_cpu_time() {
   timespec used{};
   clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);

@@ -11,6 +11,8 @@ namespace kubeloop {
 
 // The CPU time that the calling thread has used.
 Duration thread_cpu_time();
+// The real time since some fixed moment, for showing progress where there is no event loop.
+Duration monotonic_time();
 
 class RealClock final : public Clock {
  public:

@@ -19,6 +19,7 @@
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/version.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"
 #include "libs/http/server.hpp"
@@ -26,6 +27,7 @@
 namespace kubeloop::client {
 
 void add_component_flags(CommandLine& line, ComponentOptions& options) {
+  line.set_version(version_line());
   line.add("--kubeconfig", options.kubeconfig,
            "kubeconfig file with the address of the API server and the client certificate")
       .required();
@@ -40,8 +42,11 @@ void add_component_flags(CommandLine& line, ComponentOptions& options) {
   line.add("-v,--v", options.verbosity, "log level; 4 and more shows debug lines").shows_default();
 }
 
-void add_election_flags(CommandLine& line, LeaderElectionOptions& election, bool& is_elected) {
-  line.add("--leader-elect", is_elected, "act only while holding the lease").shows_default();
+void add_election_flags(CommandLine& line, LeaderElectionOptions& election, bool& is_elected,
+                        ComponentOptions& options) {
+  line.add("--leader-elect", is_elected, "act only while holding the lease; --leader-elect=false turns it off");
+  line.add("--leader-elect-rejoin", options.rejoins_election,
+           "after losing the lease, start again and rejoin the election instead of exiting");
   line.add("--leader-elect-lease-duration", election.timing.lease_duration,
            "how long other candidates wait after the leader's last renewal (15s)");
   line.add("--leader-elect-renew-deadline", election.timing.renew_deadline,
@@ -65,7 +70,7 @@ constexpr int kAddressInUse = 7;
 constexpr Duration kStopLimit = std::chrono::seconds(10);
 constexpr Duration kReadyPoll = std::chrono::milliseconds(20);
 
-// Shared by the program's own coroutines. Lives in run_component and outlives them.
+// Shared by the program's own coroutines. Lives in run_once and outlives them.
 struct Program {
   Program(Env e, http::Transport* h, const ComponentOptions& options)
       : env(std::move(e)), name(options.program), log_file(options.log_file), hub(h), tasks(env) {}
@@ -78,6 +83,8 @@ struct Program {
   std::unique_ptr<http::HttpServer> health;
   Signal end;
   bool is_stopping = false;
+  bool is_signalled = false;
+  bool may_start_again = false;  // it has lost its lease, and has stopped cleanly
   int exit_code = 0;
 };
 
@@ -85,6 +92,9 @@ awaitable<void> run_to_end(Program* program) {
   std::string reason = "the component ended by itself";
   try {
     co_await program->component.run();
+  } catch (const LeadershipLost& e) {
+    reason = e.what();
+    program->may_start_again = true;
   } catch (const std::exception& e) {
     reason = e.what();
   }
@@ -110,7 +120,10 @@ awaitable<void> stop_at_end(Program* program, asio::io_context* context) {
     co_return true;
   };
   auto stopped = co_await with_deadline(program->env, kStopLimit, joined(std::move(stopping)));
-  if (!stopped) program->env.log.error("the component did not stop in time");
+  if (!stopped) {
+    program->env.log.error("the component did not stop in time");
+    program->may_start_again = false;
+  }
   if (program->health) co_await program->health->stop();
   // After a failure, the last line of the log must be its reason.
   if (program->exit_code == 0) program->env.log.info("stopped");
@@ -158,25 +171,11 @@ int fail(const ComponentOptions& options, const Log& log, const Status& status) 
   return status.reason == "AddressInUse" ? kAddressInUse : kFailed;
 }
 
-}  // namespace
-
-std::string process_identity() {
-  const char* given = std::getenv(kIdentityVariable);
-  return given && *given ? given : new_identity();
-}
-
-std::string new_identity() {
-  char host[256] = {};
-  if (gethostname(host, sizeof(host) - 1) != 0) host[0] = '\0';
-  return make_identity(host[0] != '\0' ? host : "localhost", Rng(random_seed()));
-}
-
-int run_component(const ComponentOptions& options, const MakeComponent& make) {
+// One life of the component, which shares nothing with the next one. Returns nothing if there is to be a next one.
+std::optional<int> run_once(const ComponentOptions& options, const Log& log, const MakeComponent& make) {
   asio::io_context context(1);
   RealClock clock(context);
   ProcessFaults faults;
-  LogLevel level = options.verbosity >= 4 ? LogLevel::kDebug : LogLevel::kInfo;
-  Log log(options.program, make_spdlog_sink(options.log_file), level);
   std::uint64_t seed = options.seed ? *options.seed : random_seed();
   auto make_env = [&] { return Env(context.get_executor(), clock, Rng(seed), log, faults); };
 
@@ -198,7 +197,9 @@ int run_component(const ComponentOptions& options, const MakeComponent& make) {
 
   asio::signal_set signals(context, SIGTERM, SIGINT);
   signals.async_wait([&program](boost::system::error_code error, int) {
-    if (!error) program.end.notify();
+    if (error) return;
+    program.is_signalled = true;
+    program.end.notify();
   });
   log.info("starting, hub {}", config->server);
   program.tasks.spawn("component", run_to_end(&program));
@@ -206,7 +207,30 @@ int run_component(const ComponentOptions& options, const MakeComponent& make) {
   program.tasks.spawn("stop", stop_at_end(&program, &context));
   context.run();
   program.component = Component();
+  if (options.rejoins_election && program.may_start_again && !program.is_signalled) return std::nullopt;
   return program.exit_code;
+}
+
+}  // namespace
+
+std::string process_identity() {
+  const char* given = std::getenv(kIdentityVariable);
+  return given && *given ? given : new_identity();
+}
+
+std::string new_identity() {
+  char host[256] = {};
+  if (gethostname(host, sizeof(host) - 1) != 0) host[0] = '\0';
+  return make_identity(host[0] != '\0' ? host : "localhost", Rng(random_seed()));
+}
+
+int run_component(const ComponentOptions& options, const MakeComponent& make) {
+  LogLevel level = options.verbosity >= 4 ? LogLevel::kDebug : LogLevel::kInfo;
+  Log log(options.program, make_spdlog_sink(options.log_file), level);
+  for (;;) {
+    if (const auto exit_code = run_once(options, log, make)) return *exit_code;
+    log.info("starting again, to rejoin the election");
+  }
 }
 
 }  // namespace kubeloop::client

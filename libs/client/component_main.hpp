@@ -24,6 +24,7 @@ struct ComponentOptions {
   std::string log_file;                             // "" = stderr
   int verbosity = 0;                                // 4 or more shows debug lines
   std::optional<std::uint64_t> seed;                // absent = from the operating system
+  bool rejoins_election = false;  // a component that has lost its lease is made anew, in the same process
 };
 
 // What the program runs. All functions are called on the thread of the event loop.
@@ -50,12 +51,13 @@ std::string new_identity();
 std::string process_identity();
 inline constexpr const char* kIdentityVariable = "KUBELOOP_IDENTITY";
 
-// Adds --kubeconfig, --secure-port, --tls-cert-file, --tls-private-key-file, --log-file, --seed and -v, as Kubernetes'
-// components have them. The values in `options` are the defaults.
+// Adds --version, --kubeconfig, --secure-port, --tls-cert-file, --tls-private-key-file, --log-file, --seed and -v, as
+// Kubernetes' components have them. The values in `options` are the defaults.
 void add_component_flags(CommandLine& line, ComponentOptions& options);
 
 // Adds --leader-elect and the other flags of leader election.
-void add_election_flags(CommandLine& line, LeaderElectionOptions& election, bool& is_elected);
+void add_election_flags(CommandLine& line, LeaderElectionOptions& election, bool& is_elected,
+                        ComponentOptions& options);
 // Call after parsing: returns an error message when the election's durations are inconsistent, otherwise "".
 std::string check_election(const LeaderElectionOptions& election, bool is_elected);
 

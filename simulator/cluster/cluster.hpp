@@ -23,7 +23,7 @@ class Cluster {
   virtual awaitable<Result<void>> start_node(std::string name) = 0;
   virtual awaitable<Result<void>> stop_node(std::string name) = 0;
   // Kills the component at once if `place` is empty. Otherwise it dies when its code reaches that named place
-  // (libs/base/faults.hpp).
+  // (libs/base/env.hpp).
   virtual awaitable<Result<void>> kill_component(std::string name, std::string place) = 0;
   // Starts a dead component. If kill_component() has named a place, waits until the component has died there; 504 when
   // it does not reach the place in time.

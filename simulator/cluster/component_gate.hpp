@@ -73,7 +73,7 @@ class ComponentGate final : public Clock {
   std::deque<Task> held_;
 };
 
-// Implements the named places of one component (libs/base/faults.hpp). When the component reaches the armed place, it
+// Implements the named places of one component (libs/base/env.hpp). When the component reaches the armed place, it
 // waits there for ever, and `on_reach` is called, which kills it. A place can also throw an exception, as a bug in our
 // own code would.
 class SimFaults final : public Faults {

@@ -11,8 +11,6 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <nlohmann/json.hpp>
 
 namespace kubeloop::simulator {
@@ -22,13 +20,6 @@ namespace fs = std::filesystem;
 using nlohmann::json;
 
 constexpr int kFormat = 1;
-
-std::string clusters_root() {
-  if (const char* dir = std::getenv("KUBELOOP_HOME"); dir && *dir) return dir;
-  if (const char* dir = std::getenv("XDG_STATE_HOME"); dir && *dir) return std::string(dir) + "/kubeloop";
-  const char* dir = std::getenv("HOME");
-  return std::string(dir && *dir ? dir : "/tmp") + "/.local/state/kubeloop";
-}
 
 bool is_dns_label(const std::string& name) {
   auto is_plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
@@ -62,7 +53,8 @@ json record_json(const ClusterRecord& record) {
           {"flags", record.flags},
           {"off", record.off},
           {"kubeconfigFiles", record.kubeconfig_files},
-          {"previousContext", record.previous_context},
+          {"previousContext", record.previous_contexts.empty() ? "" : record.previous_contexts.front()},
+          {"previousContexts", record.previous_contexts},
           {"daemons", daemons}};
 }
 
@@ -80,7 +72,9 @@ ClusterRecord record_from(const json& value) {
   record.flags = value.value("flags", std::map<std::string, std::vector<std::string>>());
   record.off = value.value("off", std::set<std::string>());
   record.kubeconfig_files = value.value("kubeconfigFiles", std::vector<std::string>());
-  record.previous_context = value.value("previousContext", "");
+  const std::string latest_context = value.value("previousContext", "");
+  if (!latest_context.empty()) record.previous_contexts = {latest_context};
+  record.previous_contexts = value.value("previousContexts", record.previous_contexts);
   for (const auto& [name, entry] : value.at("daemons").items()) {
     Daemon daemon;
     daemon.process.pid = entry.at("pid");
@@ -129,8 +123,9 @@ Result<void> ClusterDirectory::create() const {
 Result<ClusterRecord> ClusterDirectory::read() const {
   auto text = read_file(file("cluster.json"));
   if (!text) {
-    return failure(404, "NotFound",
-                   "there is no cluster \"" + name_ + "\" (kubeloop up --name " + name_ + " creates one)");
+    std::string message = "there is no cluster \"" + name_ + "\" (kubeloop up --name " + name_ + " creates one)";
+    if (!cluster_names().empty()) message += "; `kubeloop list` shows those that exist";
+    return failure(404, "NotFound", message);
   }
   auto value = json::parse(*text, nullptr, false);
   std::string path = file("cluster.json");
@@ -163,6 +158,18 @@ Result<void> ClusterDirectory::remove(const ClusterRecord& record) const {
   return {};
 }
 
+Result<ClusterRecord> read_cluster(const std::string& name) {
+  const auto directory = ClusterDirectory::of(name);
+  return directory ? directory->read() : failure(directory.error());
+}
+
+std::string clusters_root() {
+  if (const char* dir = std::getenv("KUBELOOP_HOME"); dir && *dir) return dir;
+  if (const char* dir = std::getenv("XDG_STATE_HOME"); dir && *dir) return std::string(dir) + "/kubeloop";
+  const char* dir = std::getenv("HOME");
+  return std::string(dir && *dir ? dir : "/tmp") + "/.local/state/kubeloop";
+}
+
 std::vector<std::string> cluster_names() {
   std::vector<std::string> names;
   std::error_code ec;
@@ -190,31 +197,6 @@ Result<DirectoryLock> DirectoryLock::acquire(const ClusterDirectory& directory) 
 
 DirectoryLock::~DirectoryLock() {
   if (fd_ >= 0) ::close(fd_);
-}
-
-Result<void> write_file(const std::string& path, const std::string& text, int mode) {
-  std::string temporary = path + ".new";
-  int fd = open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode);
-  if (fd < 0) return system_failure(temporary);
-  std::size_t done = 0;
-  ssize_t n = 0;
-  while (done < text.size() && (n = ::write(fd, text.data() + done, text.size() - done)) > 0) {
-    done += static_cast<std::size_t>(n);
-  }
-  // A full disk may be noticed only by fsync. The old file stays unless the new one is complete.
-  bool is_complete = done == text.size() && fsync(fd) == 0;
-  Result<void> result;
-  if (!is_complete) result = system_failure(temporary);
-  ::close(fd);
-  if (is_complete && rename(temporary.c_str(), path.c_str()) != 0) result = system_failure(path);
-  if (!result) unlink(temporary.c_str());
-  return result;
-}
-
-Result<std::string> read_file(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  if (!in) return system_failure(path);
-  return std::string((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
 }
 
 }  // namespace kubeloop::simulator

@@ -34,7 +34,9 @@ struct ClusterRecord {
   std::map<std::string, std::vector<std::string>> flags;  // extra flags, by daemon
   std::set<std::string> off;                              // daemons that run only after an explicit start
   std::vector<std::string> kubeconfig_files;              // the user's files into which `up` wrote our context
-  std::string previous_context;                           // the current context before `up` switched to ours
+  // The contexts that were current before `up` switched to ours, the latest first. `down` restores the first that
+  // exists.
+  std::vector<std::string> previous_contexts;
   std::map<std::string, Daemon> daemons;
 };
 
@@ -60,6 +62,10 @@ class ClusterDirectory {
   std::string name_, path_;
 };
 
+// The record of the user's cluster with this name. Errors: those of ClusterDirectory::of() and read().
+Result<ClusterRecord> read_cluster(const std::string& name);
+// The folder of all clusters of this user.
+std::string clusters_root();
 // The names of this user's clusters, sorted.
 std::vector<std::string> cluster_names();
 
@@ -76,8 +82,12 @@ class DirectoryLock {
   int fd_;
 };
 
-// Writes the file atomically, with this mode.
-Result<void> write_file(const std::string& path, const std::string& text, int mode = 0600);
+enum class Durability : std::uint8_t { kSynced, kNone };
+
+// Replaces the file atomically, and touches no other. A link is followed. A file that exists keeps its mode and its
+// owner; a new one gets `mode`, less the umask.
+Result<void> write_file(const std::string& path, const std::string& text, int mode = 0600,
+                        Durability durability = Durability::kSynced);
 Result<std::string> read_file(const std::string& path);
 
 }  // namespace kubeloop::simulator

@@ -6,14 +6,19 @@
 #include <signal.h>
 
 #include <algorithm>
+#include <boost/asio/cancellation_state.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <exception>
 #include <filesystem>
 #include <set>
 
+#include "libs/base/version.hpp"
 #include "libs/client/component_main.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/running_cluster.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -57,6 +62,9 @@ class ClusterStarter {
     if (auto prepared = prepare(); !prepared) co_return prepared;
     auto configured = co_await configure_scheduler();
     if (configured) configured = co_await configure_hub();
+    if (configured && options_.nodes.value_or(0) > record.nodes) {
+      configured = co_await grow_cluster(env_, context_, directory_, record, *options_.nodes);
+    }
     if (!configured) co_return configured;
     for (int round = 1;; ++round) {
       auto up = co_await start_missing();
@@ -75,14 +83,18 @@ class ClusterStarter {
                      "cluster \"" + record.name + "\" has " + option + " " + recorded + "; run kubeloop down --name " +
                          record.name + " first to create a different one");
     };
-    if (options_.nodes && *options_.nodes != record.nodes) return refuse("--nodes", std::to_string(record.nodes));
+    const int nodes = options_.nodes.value_or(record.nodes);
+    if (nodes < record.nodes) return refuse("--nodes", fmt::format("{}, and can only grow", record.nodes));
+    if (nodes > record.nodes && record.has_machines) return refuse("the nodes of", "its --config");
     if (options_.store && *options_.store != record.store) return refuse("--store", record.store);
     if (options_.is_insecure && !record.is_insecure) return refuse("no", "--insecure");
     if (!options_.data_dir.empty() && std::filesystem::absolute(options_.data_dir).string() != record.data_dir) {
       return refuse("its data in", record.data_dir);
     }
-    if (options_.port > 0 && options_.port != record.port && record.port > 0) {
-      return refuse("--port", std::to_string(record.port));
+    if (options_.port > 0 && options_.port != record.port && is_daemon_alive(record, "apiserver")) {
+      return failure(409, "Conflict",
+                     fmt::format("cluster \"{0}\" has --port {1}; run kubeloop stop --name {0} first to move it",
+                                 record.name, record.port));
     }
     return {};
   }
@@ -99,7 +111,7 @@ class ClusterStarter {
     is_new_ = !directory_.exists();
     if (is_new_) {
       record.name = directory_.name();
-      record.version = "v1.35.0+kubeloop";
+      record.version = kKubernetesVersion;
       record.store = options_.store.value_or("sqlite");
       record.is_data_ours = options_.data_dir.empty();
       record.data_dir =
@@ -117,10 +129,10 @@ class ClusterStarter {
       record = std::move(*read);
       if (auto same = check_options(); !same) return same;
     }
-    if (options_.port > 0 && !is_daemon_alive(record, "apiserver")) record.port = options_.port;
     if (auto made = directory_.create(); !made) return made;
     std::error_code ec;
-    std::filesystem::create_directories(record.data_dir, ec);
+    const bool is_made = std::filesystem::create_directories(record.data_dir, ec);
+    if (is_made) std::filesystem::permissions(record.data_dir, std::filesystem::perms::owner_all, ec);
     if (ec) return failure(500, "InternalError", record.data_dir + ": " + ec.message());
     if (is_new_ && record.has_machines) {
       auto written = write_file(directory_.file(kMachinesFile), options_.machines);
@@ -180,8 +192,10 @@ class ClusterStarter {
       auto connected = co_await connect_and_wait(kRecoverLimit);
       if (!connected) co_return connected;
     } else {
-      // A hub with an in-memory store starts as a new cluster, so its clients have to restart too.
-      if (record.store == "memory") co_await stop_daemons(env_, record);
+      // A hub with an in-memory store starts as a new cluster, so its clients have to restart too; likewise if it
+      // moves.
+      const bool moves = options_.port > 0 && options_.port != record.port;
+      if (record.store == "memory" || moves) co_await stop_daemons(env_, record);
       progress_("Starting the API server");
       auto up = co_await start_hub();
       if (!up) co_return up;
@@ -221,17 +235,18 @@ class ClusterStarter {
     co_return Result<void>();
   }
 
-  // The recorded port, else the preferred one, else a free one. Only one, if the user named it or other daemons know it
-  // already.
+  // The recorded port, else the preferred one, else a free one. Only one, if the user named it or daemons that run
+  // know it already.
   std::vector<int> ports() const {
     if (options_.port > 0) return {options_.port};
-    if (record.port > 0 && record.daemons.size() > 1) return {record.port};
+    if (record.port > 0 && !living_daemons(record).empty()) return {record.port};
     if (options_.dies_with_parent) return {find_free_port(), find_free_port()};
     return {record.port > 0 ? record.port : options_.preferred_port, find_free_port(), find_free_port()};
   }
 
   awaitable<Result<void>> start_hub() {
     Status last(500, "InternalError", "no port");
+    const int known_port = record.port;
     for (int port : ports()) {
       record.port = port;
       auto written = write_component_configs(directory_, server_url(record), record.is_insecure);
@@ -239,10 +254,21 @@ class ClusterStarter {
       auto begun = co_await start("apiserver", apiserver_argv(directory_, record, options_), port);
       if (!begun) co_return begun;
       auto ready = co_await connect_and_wait(kStartLimit);
+      if (ready && known_port > 0 && port != known_port) {
+        progress_(fmt::format("Moving from port {} to {}", known_port, port));
+        co_return publish_address(directory_, record);
+      }
       if (ready) co_return ready;
       last = ready.error();
       if (last.reason != "AddressInUse" || last.message.find("Address already in use") == std::string::npos) break;
-      if (record.daemons.size() <= 1) record.port = 0;  // other daemons would keep the old one
+      last.message += "; `kubeloop up --port PORT` takes another port";
+    }
+    if (record.port != known_port && !is_new_) {
+      // The kubeconfigs still have the old port.
+      record.port = known_port;
+      auto restored = write_component_configs(directory_, server_url(record), record.is_insecure);
+      if (restored) restored = directory_.write(record);
+      if (!restored) co_return restored;
     }
     co_return failure(last);
   }
@@ -357,19 +383,33 @@ std::string server_url(const ClusterRecord& record) {
 awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_context& context,
                                                ClusterDirectory directory, UpOptions options, Progress progress) {
   ClusterStarter starter(env, context, directory, options, progress);
-  auto up = co_await starter.run();
-  if (up) co_return starter.record;
+  Result<void> up;
+  std::exception_ptr interruption;
+  try {
+    up = co_await starter.run();
+  } catch (...) {
+    interruption = std::current_exception();
+  }
+  if (up && !interruption) co_return starter.record;
+  if (interruption) co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());
   ClusterRecord begun = starter.record;
   std::erase_if(begun.daemons, [&](const auto& entry) { return !starter.started.contains(entry.first); });
   co_await stop_daemons(env, begun);
   if (starter.is_new()) {
     // A cluster that never started leaves nothing behind, not even its logs.
-    Status status = up.error();
     auto removed = directory.remove(starter.record);
     if (!removed) env.log.warning("{}", removed.error().message);
-    co_return failure(status);
   }
+  if (interruption) std::rethrow_exception(interruption);
   co_return failure(up.error());
+}
+
+std::vector<std::string> living_daemons(const ClusterRecord& record) {
+  std::vector<std::string> names;
+  for (const char* name : kDaemons) {
+    if (is_daemon_alive(record, name)) names.emplace_back(name);
+  }
+  return names;
 }
 
 awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record) {

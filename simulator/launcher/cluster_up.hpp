@@ -1,5 +1,6 @@
 // Starts and stops clusters of real daemons. There is no supervisor: a daemon that dies stays dead until `kubeloop up`
-// is called again, which starts the missing daemons with the same data, port and credentials.
+// is called again, which starts the missing daemons with the same data, port and credentials. A daemon that only loses
+// its lease does not die: it rejoins the election.
 #pragma once
 #include <boost/asio/io_context.hpp>
 
@@ -17,13 +18,14 @@ namespace kubeloop::simulator {
 
 struct UpOptions {
   // Unset options mean 3 nodes, SQLite and HTTPS for a new cluster, and the recorded values for an existing one.
-  std::optional<int> nodes;
+  std::optional<int> nodes;  // an existing cluster can only grow
   std::string data_dir;  // "" = data/ in the cluster's directory
   std::optional<std::string> store;
   int port = -1;  // -1: the recorded one, else the preferred one, else a free one
   int preferred_port = 6443;
   bool is_insecure = false;       // plain HTTP without authentication
   bool dies_with_parent = false;  // for the private cluster of `kubeloop run`
+  bool rejoins_elections = true;  // false: a component that loses its lease ends, as in virtual time
   std::vector<Timing> timings;    // timeouts and periods of Kubernetes that differ from their defaults
   // For a new cluster only: nodes and image behaviours in the format of kubelet-sim's --config; "" = plain nodes.
   // `nodes` must then be the number of nodes in it.
@@ -34,7 +36,7 @@ struct UpOptions {
   std::vector<std::string> apiserver_flags;
   std::string flags_folder = ".";  // to which the paths in these flags are relative
   std::uint64_t seed = 0;          // 0: random
-  std::string bin_dir;             // the directory of the daemons' programs
+  std::string bin_dir;             // the directory of the program kubeloop
 };
 
 // The options for the cluster that a scenario describes.
@@ -50,9 +52,13 @@ inline constexpr const char* kDaemons[] = {"apiserver", "scheduler", "controller
 // Starts the daemons that are not running, and waits until all of them serve and all nodes are Ready. Starts a daemon
 // again if it is killed in the meantime, and releases the leases of dead leaders. The caller must hold the directory's
 // lock. Errors: 409 AddressInUse (exit code 7), 504 Timeout, which says what is not ready, or 500 with the last line of
-// the log of the daemon that failed. After an error, the daemons that this call has started are stopped again.
+// the log of the daemon that failed. After an error, and when it is cancelled, the daemons that this call has started
+// are stopped again.
 awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_context& context,
                                                ClusterDirectory directory, UpOptions options, Progress progress);
+
+// The names of the daemons that run or are frozen.
+std::vector<std::string> living_daemons(const ClusterRecord& record);
 
 // Stops all daemons, the hub last: SIGTERM, then SIGKILL after 5 s. Returns when their ports and files are free.
 awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record);

@@ -9,6 +9,13 @@
 namespace kubeloop::simulator {
 namespace {
 
+// An installed kubeloop has its daemons in libexec/, so that they are not on the PATH. In a build they are beside it.
+std::string daemon_program(const UpOptions& options, const std::string& name) {
+  const auto installed = (std::filesystem::path(options.bin_dir) / "../libexec/kubeloop" / name).lexically_normal();
+  std::error_code ignored;
+  return std::filesystem::exists(installed, ignored) ? installed.string() : options.bin_dir + "/" + name;
+}
+
 std::string timing_of(const UpOptions& options, const std::string& name) {
   for (const auto& timing : options.timings) {
     if (timing.name == name) return format_duration(timing.value);
@@ -69,7 +76,7 @@ void add_seconds(std::vector<std::string>& argv, const ClusterRecord& record, co
 
 std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
                                         const UpOptions& options) {
-  std::vector<std::string> argv = {options.bin_dir + "/apiserver", fmt::format("--secure-port={}", record.port),
+  std::vector<std::string> argv = {daemon_program(options, "apiserver"), fmt::format("--secure-port={}", record.port),
                                    "--store=" + record.store};
   argv.push_back("--kubelet-key-file=" + directory.file("credentials/kubelet-sim.conf"));
   if (record.store == "sqlite") argv.push_back("--data-dir=" + record.data_dir);
@@ -93,10 +100,11 @@ std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const
 
 std::vector<std::string> component_argv(const ClusterDirectory& directory, const std::string& name,
                                         const ClusterRecord& record, const UpOptions& options, int port) {
-  std::vector<std::string> argv = {options.bin_dir + "/" + name,
+  std::vector<std::string> argv = {daemon_program(options, name),
                                    "--kubeconfig=" + directory.file("credentials/" + name + ".conf"),
                                    fmt::format("--secure-port={}", port)};
   if (options.seed != 0) argv.push_back(fmt::format("--seed={}", options.seed));
+  if (options.rejoins_elections && name != "kubelet-sim") argv.emplace_back("--leader-elect-rejoin");
   if (name == "controller-manager") {
     if (!record.is_insecure) {
       argv.push_back("--root-ca-file=" + directory.file("pki/ca.crt"));

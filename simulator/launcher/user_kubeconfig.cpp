@@ -2,7 +2,6 @@
 #include "simulator/launcher/user_kubeconfig.hpp"
 
 #include <fcntl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -10,9 +9,11 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
 
@@ -75,18 +76,33 @@ Result<json> read_config(const std::string& path) {
   return parse(*text, path);
 }
 
+// The entry of the list that has this name; null if there is none. `Json` is const or not.
+template <class Json>
+Json* find_named(Json& config, const char* list, const std::string& name) {
+  auto entries = config.find(list);
+  if (entries == config.end() || !entries->is_array()) return nullptr;
+  for (auto& entry : *entries) {
+    if (api::member_of(entry, "name") == name) return &entry;
+  }
+  return nullptr;
+}
+
 bool has_named(const json& config, const char* list, const std::string& name) {
-  auto it = config.find(list);
-  if (it == config.end() || !it->is_array()) return false;
-  return std::ranges::any_of(*it,
-                             [&](const json& entry) { return entry.is_object() && entry.value("name", "") == name; });
+  return find_named(config, list, name) != nullptr;
+}
+
+void keep_chosen_namespace(const json& config, json& context) {
+  const json* present = find_named(config, "contexts", context.value("name", ""));
+  if (!present) return;
+  const json& chosen = api::member_of(api::member_of(*present, "context"), "namespace");
+  if (chosen.is_string()) context["context"]["namespace"] = chosen;
 }
 
 void remove_named(json& config, const char* list, const std::string& name) {
   if (!has_named(config, list, name)) return;
   json kept = json::array();
   for (auto& entry : config[list]) {
-    if (!entry.is_object() || entry.value("name", "") != name) kept.push_back(std::move(entry));
+    if (api::member_of(entry, "name") != name) kept.push_back(std::move(entry));
   }
   config[list] = std::move(kept);
 }
@@ -116,9 +132,7 @@ std::size_t default_file(const std::vector<std::string>& files) {
 Result<void> save_kubeconfig(const std::string& path, json config) {
   if (!config.contains("apiVersion")) config["apiVersion"] = "v1";
   if (!config.contains("kind")) config["kind"] = "Config";
-  struct stat info{};
-  int mode = stat(path.c_str(), &info) == 0 ? static_cast<int>(info.st_mode & 0777) : 0600;
-  return write_file(path, api::to_yaml(config), mode);
+  return write_file(path, api::to_yaml(config));
 }
 
 Result<std::vector<json>> read_all(const std::vector<std::string>& files) {
@@ -155,7 +169,32 @@ std::optional<std::string> variable_of(const char* name) {
   return value && *value ? std::optional<std::string>(value) : std::nullopt;
 }
 
+// Applies `change` to each of the files that exists, under their locks.
+Result<void> change_each_kubeconfig(const std::vector<std::string>& given, const std::function<void(json&)>& change) {
+  std::vector<std::string> files;
+  for (auto& file : all_resolved(given)) {
+    if (fs::exists(file)) files.push_back(file);
+  }
+  KubeconfigLocks locks;
+  if (auto taken = locks.take(files); !taken) return taken;
+  auto before = read_all(files);
+  if (!before) return std::unexpected(before.error());
+  auto configs = *before;
+  std::ranges::for_each(configs, change);
+  return save_changed(files, configs, *before);
+}
+
+constexpr std::string_view kContextPrefix = "kubeloop-";
+
 }  // namespace
+
+std::string context_of(const std::string& cluster) {
+  return std::string(kContextPrefix) + cluster;
+}
+
+std::string cluster_of_context(const std::string& context) {
+  return context.starts_with(kContextPrefix) ? context.substr(kContextPrefix.size()) : "";
+}
 
 Result<std::vector<std::string>> kubeconfig_files(const std::string& flag, const std::optional<std::string>& variable,
                                                   const std::optional<std::string>& home) {
@@ -191,11 +230,16 @@ Result<std::string> check_kubeconfig(const std::vector<std::string>& given) {
   if (!can_be_written(changed)) {
     return failure(500, "InternalError", changed + ": cannot be written; name another file with --kubeconfig");
   }
-  for (const auto& config : *configs) {
-    auto current = config.find("current-context");
-    if (current != config.end() && current->is_string() && *current != "") return current->get<std::string>();
+  return current_context_in(files);
+}
+
+std::string current_context_in(const std::vector<std::string>& files) {
+  for (const auto& file : files) {
+    const json config = read_config(file).value_or(json());
+    const json& current = api::member_of(config, "current-context");
+    if (current.is_string() && current != "") return current.get<std::string>();
   }
-  return std::string();
+  return "";
 }
 
 Result<std::vector<std::string>> add_to_kubeconfig(const std::vector<std::string>& given,
@@ -217,6 +261,7 @@ Result<std::vector<std::string>> add_to_kubeconfig(const std::vector<std::string
       while (index < files.size() && !has_named(configs[index], list, name)) ++index;
       if (index == files.size()) index = default_index;
       auto& config = configs[index];
+      if (std::string_view(list) == "contexts") keep_chosen_namespace(config, entry);
       remove_named(config, list, name);
       if (!config.contains(list) || !config[list].is_array()) config[list] = json::array();
       config[list].push_back(std::move(entry));
@@ -233,27 +278,29 @@ Result<std::vector<std::string>> add_to_kubeconfig(const std::vector<std::string
   return result;
 }
 
-Result<void> remove_from_kubeconfig(const std::vector<std::string>& given, const std::string& name,
-                                    const std::string& previous_context) {
-  std::vector<std::string> files;
-  for (auto& file : all_resolved(given)) {
-    if (fs::exists(file)) files.push_back(file);
+Result<void> change_server(const std::vector<std::string>& files, const std::string& name, const std::string& server) {
+  return change_each_kubeconfig(files, [&](json& config) {
+    json* entry = find_named(config, "clusters", name);
+    if (entry && api::member_of(*entry, "cluster").is_object()) (*entry)["cluster"]["server"] = server;
+  });
+}
+
+std::string first_defined_context(const std::vector<std::string>& files, const std::vector<std::string>& contexts) {
+  std::vector<json> configs;
+  for (const auto& file : files) configs.push_back(read_config(file).value_or(json()));
+  for (const auto& context : contexts) {
+    auto defines = [&](const json& config) { return has_named(config, "contexts", context); };
+    if (std::ranges::any_of(configs, defines)) return context;
   }
-  KubeconfigLocks locks;
-  if (auto taken = locks.take(files); !taken) return taken;
-  auto before = read_all(files);
-  if (!before) return std::unexpected(before.error());
-  auto configs = *before;
-  bool has_previous = false;
-  for (auto& config : configs) {
+  return "";
+}
+
+Result<void> remove_from_kubeconfig(const std::vector<std::string>& files, const std::string& name,
+                                    const std::string& next_context) {
+  return change_each_kubeconfig(files, [&](json& config) {
     for (const char* list : kLists) remove_named(config, list, name);
-    has_previous = has_previous || has_named(config, "contexts", previous_context);
-  }
-  for (auto& config : configs) {
-    if (config.value("current-context", json()) == name)
-      config["current-context"] = has_previous ? previous_context : "";
-  }
-  return save_changed(files, configs, *before);
+    if (api::member_of(config, "current-context") == name) config["current-context"] = next_context;
+  });
 }
 
 }  // namespace kubeloop::simulator

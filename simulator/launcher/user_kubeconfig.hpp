@@ -10,6 +10,11 @@
 
 namespace kubeloop::simulator {
 
+// The name of a cluster's context, and of the cluster and the user in it: "kubeloop-NAME".
+std::string context_of(const std::string& cluster);
+// The reverse; "" for a context that is not named like ours.
+std::string cluster_of_context(const std::string& context);
+
 // The files that kubectl reads, in order of precedence: the --kubeconfig flag alone, else the list in $KUBECONFIG, else
 // ~/.kube/config. 400 when none of them names a file.
 Result<std::vector<std::string>> kubeconfig_files(const std::string& flag, const std::optional<std::string>& variable,
@@ -21,16 +26,25 @@ Result<std::vector<std::string>> kubeconfig_files(const std::string& flag);
 // writable. Returns the current context, or "".
 Result<std::string> check_kubeconfig(const std::vector<std::string>& files);
 
+// The current context of the files; "" if there is none, or if they cannot be read.
+std::string current_context_in(const std::vector<std::string>& files);
+
 // Merges the cluster, user and context of `config_text` (a kubeconfig) into the files. An entry replaces the one of the
-// same name; new entries go to the first file that exists, else to the last one, which is created with mode 0600. With
-// `switches_context` the context becomes the current one. Returns the files that now contain our entries. 409 when
-// another program holds a lock: try again.
+// same name, but a context keeps the namespace that the user has chosen; new entries go to the first file that exists,
+// else to the last one, which is created with mode 0600. With `switches_context` the context becomes the current one.
+// Returns the files that now contain our entries. 409 when another program holds a lock: try again.
 Result<std::vector<std::string>> add_to_kubeconfig(const std::vector<std::string>& files,
                                                    const std::string& config_text, bool switches_context);
 
+// Sets the server of the cluster called `name`, in those of the files that have it. 409 as above.
+Result<void> change_server(const std::vector<std::string>& files, const std::string& name, const std::string& server);
+
+// The first of `contexts` that one of the files defines; "" if there is none. Skips files that cannot be read.
+std::string first_defined_context(const std::vector<std::string>& files, const std::vector<std::string>& contexts);
+
 // Removes the cluster, user and context called `name` from the files, if they are there. If it was the current context,
-// `previous_context` becomes current again, provided it still exists. 409 as above.
+// `next_context` becomes current. 409 as above.
 Result<void> remove_from_kubeconfig(const std::vector<std::string>& files, const std::string& name,
-                                    const std::string& previous_context);
+                                    const std::string& next_context);
 
 }  // namespace kubeloop::simulator

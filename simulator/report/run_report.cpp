@@ -6,10 +6,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
-#include <sstream>
 
 #include "libs/api/time.hpp"
+#include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/word_wrap.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -21,39 +22,31 @@ std::string cause_text(const StoryLine& line) {
   return line.cause == "timer" ? "  because of a timer" : "  because of rev " + line.cause;
 }
 
+constexpr std::size_t kTitleWidth = 100;
 constexpr std::size_t kDetailWidth = 110;
+constexpr std::size_t kMaxStoryLines = 400;
 
 // Wraps `text` to lines of at most kDetailWidth characters, each indented by `indent` spaces.
 std::string wrapped(const std::string& text, std::size_t indent) {
-  std::string out, line;
-  std::istringstream words(text);
-  for (std::string word; words >> word;) {
-    if (!line.empty() && line.size() + 1 + word.size() > kDetailWidth) {
-      out += fmt::format("{:<{}}{}\n", "", indent, line);
-      line = "  ";
-    } else if (!line.empty()) {
-      line += ' ';
-    }
-    line += word;
-  }
-  return out + fmt::format("{:<{}}{}\n", "", indent, line);
+  return wrap_words(std::string(indent, ' '), printable_line(text), indent + 2, indent + kDetailWidth);
 }
 
-std::string story_text(const RunReport& report, std::size_t max_lines) {
+std::string story_text(const RunReport& report, bool shows_requests) {
   std::string out;
   std::size_t actor_width = 5;
   for (const auto& line : report.story) actor_width = std::max(actor_width, line.actor.size());
-  std::size_t shown = std::min(report.story.size(), max_lines);
+  std::size_t shown = std::min(report.story.size(), kMaxStoryLines);
   std::set<std::string_view> told;  // the rule that allows a kind of request is shown once
   for (std::size_t i = 0; i < shown; ++i) {
     const auto& line = report.story[i];
     double at = static_cast<double>((line.time - report.began).count()) / 1e9;
     std::string written = line.revision != 0 ? fmt::format("  -> rev {}", line.revision) : "";
-    out += fmt::format("{:>4} {:>9.3f}s  {:<{}}  {} {}{}{}\n", line.number, at, line.actor, actor_width, line.action,
-                       line.object, written, cause_text(line));
-    if (!line.stages.empty()) out += wrapped(stages_text(line), 19 + actor_width);
+    out += fmt::format("{:>4} {:>9.3f}s  {:<{}}  {} {}{}{}\n", line.number, at, printable_line(line.actor), actor_width,
+                       printable_line(line.action), printable_line(line.object), written,
+                       printable_line(cause_text(line)));
+    if (shows_requests && !line.stages.empty()) out += wrapped(stages_text(line), 19 + actor_width);
     for (const auto& detail : line.details) out += wrapped(detail, 19 + actor_width);
-    if (!line.access.empty() && (told.insert(line.access).second || line.code == 403)) {
+    if (!line.access.empty() && ((shows_requests && told.insert(line.access).second) || line.code == 403)) {
       out += wrapped(line.access, 19 + actor_width);
     }
   }
@@ -74,7 +67,7 @@ std::string faults_text(const RunReport& report) {
                        report.violation->text);
   }
   for (std::size_t i = 0; i < report.causes.size(); ++i) {
-    out += fmt::format("         {}{}\n", i == 0 ? "" : "because of ", report.causes[i]);
+    out += fmt::format("         {}{}\n", i == 0 ? "" : "because of ", printable_line(report.causes[i]));
   }
   return out;
 }
@@ -86,16 +79,19 @@ ordered faults_json(const std::vector<ReportedFault>& faults) {
   return list;
 }
 
-std::string steps_text(const RunReport& report) {
+std::string steps_text(const RunReport& report, bool shows_all) {
   std::string out;
   for (const auto& step : report.steps) {
     bool is_passed = step.verdict == Verdict::kPassed;
+    if (is_passed && step.message.empty() && !shows_all) continue;
     double took = static_cast<double>((step.ended - step.started).count()) / 1e9;
     out += fmt::format("  {} {:<6} {} ({:.3f}s)\n", is_passed ? "ok  " : "FAIL", fmt::format("l.{}", step.line),
                        step.text, took);
     if (!step.message.empty()) out += fmt::format("       {}\n", fmt::join(split(step.message, '\n'), "\n       "));
   }
-  for (const auto& check : report.checks) out += "  " + to_line(check) + "\n";
+  for (const auto& check : report.checks) {
+    if (shows_all || !check.is_passed()) out += "  " + to_line(check) + "\n";
+  }
   if (!report.checks.empty()) out += "  " + summary(report.checks) + "\n";
   return out;
 }
@@ -226,21 +222,26 @@ std::string verdict_line(const RunReport& report) {
   std::string text = fmt::format("{} ({}): {}, {} step{}", report.scenario, mode, verdict_name(report.verdict),
                                  report.steps.size(), report.steps.size() == 1 ? "" : "s");
   if (!report.message.empty()) text += ": " + report.message;
-  return text;
+  return printable(text);
 }
 
-std::string to_text(const RunReport& report, std::size_t max_lines) {
-  std::string out = report.scenario + (report.description.empty() ? "" : ": " + report.description) + "\n\n";
-  out += story_text(report, max_lines) + "\n";
-  std::string bars = gantt(report.pods);
-  if (!bars.empty()) out += bars + "\n";
-  out += steps_text(report);
+std::string to_text(const RunReport& report, Verbosity verbosity) {
+  const std::string title = report.scenario + (report.description.empty() ? "" : ": " + report.description);
+  std::string out;
+  if (verbosity == Verbosity::kPlain) {
+    out = wrap_words("", title, 2, kTitleWidth) + "\n" + to_text(report.plain_story, report.began) + "\n";
+  } else {
+    out = title + "\n\n" + story_text(report, verbosity == Verbosity::kRequests) + "\n";
+    std::string bars = gantt(report.pods);
+    if (!bars.empty()) out += bars + "\n";
+  }
+  out += steps_text(report, verbosity != Verbosity::kPlain);
   out += faults_text(report);
   for (const auto& timing : report.shortened) {
     out += fmt::format("  note: in real time {} is shortened to {}\n", timing.name, format_duration(timing.value));
   }
   if (report.is_truncated) out += "  note: more events happened than were recorded; the story has gaps\n";
-  return out + verdict_line(report) + "\n";
+  return printable(out) + verdict_line(report) + "\n";
 }
 
 std::string to_json_text(const std::vector<RunReport>& reports) {

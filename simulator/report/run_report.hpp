@@ -8,6 +8,7 @@
 
 #include "simulator/scenario/engine.hpp"
 #include "simulator/story/object_history.hpp"
+#include "simulator/story/plain_story.hpp"
 #include "simulator/story/pod_phases.hpp"
 #include "simulator/story/story.hpp"
 
@@ -49,6 +50,7 @@ struct RunReport {
   Duration virtual_time{};                     // virtual duration of the whole run
   std::uint64_t loop_steps = 0;                // tasks and timers that the virtual loop has run
   std::vector<StoryLine> story;
+  PlainStory plain_story;
   std::vector<PodPhases> pods;
   std::vector<Timing> shortened;  // timings that are shorter in real time than Kubernetes' defaults
   std::string history;            // hash of the whole flow log; virtual time only
@@ -61,8 +63,14 @@ struct RunReport {
   Duration duration() const;
 };
 
-// Shows at most `max_lines` lines of the story and says how many more there are.
-std::string to_text(const RunReport& report, std::size_t max_lines = 400);
+// How much the text tells.
+enum class Verbosity : std::uint8_t {
+  kPlain,     // the plain story, and of the steps and checks those that failed or have an answer
+  kWrites,    // each write with its cause, the phases of the pods, and all steps and checks
+  kRequests,  // also the stages of the user's requests, and the rule that allowed each request
+};
+// A long story is cut, with a line that says so. Control characters are escaped.
+std::string to_text(const RunReport& report, Verbosity verbosity = Verbosity::kRequests);
 // {"format":1,"scenarios":[...]}
 std::string to_json_text(const std::vector<RunReport>& reports);
 // One line: "pod-creation (virtual, seed 1): passed, 10 steps".

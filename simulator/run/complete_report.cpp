@@ -9,15 +9,52 @@
 #include "simulator/story/object_record.hpp"
 
 namespace kubeloop::simulator {
+namespace {
 
-void complete_report(RunReport& report, const FlowRecord& flow, const ObjectRecord& objects, const std::string& store,
+template <class... Kinds>
+bool is_step_of_kind(const Step& step) {
+  return (std::holds_alternative<Kinds>(step.action) || ...);
+}
+
+// Without a name from its author, a step needs one only if its writes do not speak for it.
+std::optional<Sentence> sentence_about(const Step& step, const StepOutcome& outcome) {
+  // The flow log has whole microseconds.
+  const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
+  if (is_step_of_kind<WaitStep, AssertStep, SustainedStep>(step)) {
+    if (step.name.empty() || outcome.verdict != Verdict::kPassed) return std::nullopt;
+    return Sentence{outcome.ended, "the scenario", "confirms: " + step.name};
+  }
+  if (!step.name.empty()) return Sentence{started, "the scenario", "says: " + step.name};
+  if (!is_step_of_kind<NodeStep, ComponentStep, FaultStep, HealStep, ExecStep, DrainStep, UndoStep>(step))
+    return std::nullopt;
+  return Sentence{started, "the scenario", "says: " + step.text};
+}
+
+}  // namespace
+
+StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scenario, const std::string& store) {
+  StoryFrame frame{.store = store, .first_step = WallTime::max()};
+  auto next = scenario.steps.begin();
+  for (const auto& outcome : steps) {
+    frame.first_step =
+        std::min<WallTime>(frame.first_step, std::chrono::floor<std::chrono::microseconds>(outcome.started));
+    const auto step = std::ranges::find(next, scenario.steps.end(), outcome.text, &Step::text);
+    if (step == scenario.steps.end()) continue;
+    next = step + 1;
+    if (auto sentence = sentence_about(*step, outcome)) frame.outside.push_back(std::move(*sentence));
+  }
+  return frame;
+}
+
+void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecord& flow, const ObjectRecord& objects,
                      Detail detail, WallTime since) {
   // The log is ordered by time.
   std::span<const FlowEvent> events(flow.events());
   auto first = std::ranges::find_if(events, [since](const FlowEvent& event) { return event.time >= since; });
   events = events.subspan(static_cast<std::size_t>(first - events.begin()));
   if (detail != Detail::kSteps) {
-    report.story = build_story(events, objects, store);
+    report.story = build_story(events, objects, frame.store);
+    report.plain_story = tell_story(events, objects, frame);
     report.pods = pod_phases(events, objects);
   }
   if (detail == Detail::kObjects) report.objects = object_histories(events, objects);
@@ -31,6 +68,15 @@ void complete_report(RunReport& report, const FlowRecord& flow, const ObjectReco
   for (const auto& check : report.checks) {
     if (!check.is_passed() && report.message.empty()) report.message = "check " + check.name + ": " + check.problem;
   }
+}
+
+void note_begun_step(std::vector<StepOutcome>& steps, const Step& step, WallTime now) {
+  if (!steps.empty()) {
+    steps.back().verdict = Verdict::kPassed;
+    steps.back().message.clear();
+    steps.back().ended = now;
+  }
+  steps.push_back({step.text, step.line, Verdict::kError, kInterruptedMessage, now, now});
 }
 
 void note_unrun_steps(RunReport& report, const Scenario& scenario) {

@@ -49,6 +49,7 @@ awaitable<Result<Started>> find_or_start_cluster(const Env& env, boost::asio::io
   }
   UpOptions up = up_options_of(scenario);
   up.dies_with_parent = !options.keeps_cluster;
+  up.rejoins_elections = false;
   up.seed = options.seed;
   up.bin_dir = options.bin_dir;
   Progress progress = options.progress;
@@ -98,8 +99,11 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
   std::exception_ptr error;
   try {
     readers.spawn("flow log", follow_flow(env, cluster.admin(), flow));
-    if (options.detail != Detail::kSteps) recorder.start(readers);
-    std::function<void(const Step&)> on_step = [&options](const Step& step) { report_step(options, step.text); };
+    if (options.detail != Detail::kSteps) co_await recorder.start(readers, options.on.empty());
+    std::function<void(const Step&)> on_step = [&](const Step& step) {
+      note_begun_step(report.steps, step, env.clock.wall());
+      report_step(options, step.text);
+    };
     StepContext context{env, cluster, flow, faults, WaitPolicy()};
     context.progress = options.step_progress;
     if (options.on.empty() && !scenario.starts_cold) {
@@ -111,12 +115,14 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
     report.verdict = outcome.verdict;
     report.steps = std::move(outcome.steps);
     report.checks = std::move(outcome.checks);
-    report.unrun.clear();
-    note_unrun_steps(report, scenario);
-    complete_report(report, flow, objects, cluster.store_name(), options.detail, since);
   } catch (...) {
     error = std::current_exception();
+    report.verdict = Verdict::kError;
   }
+  report.unrun.clear();
+  note_unrun_steps(report, scenario);
+  complete_report(report, frame_of(report.steps, scenario, cluster.store_name()), flow, objects, options.detail, since);
+  if (error && options.on_interruption) options.on_interruption(report);
   // Cleans up even when the run is interrupted, so that no process or file of a private cluster remains.
   co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());
   readers.stop();

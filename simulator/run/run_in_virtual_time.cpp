@@ -103,7 +103,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
       report.verdict = is_done ? Verdict::kError : Verdict::kTimeout;
       report.message = is_done ? "the scenario's driver failed" : "the virtual clock reached its horizon";
       if (!cluster.defect().empty()) report.message = cluster.defect();
-      if (options.spectator.has_quit && options.spectator.has_quit()) report.message = "the user quit before the end";
+      if (options.spectator.has_quit && options.spectator.has_quit()) report.message = kInterruptedMessage;
       loop.on_jump(nullptr);
       driver.stop();
       loop.run_until(horizon + kStopTime, [&] { return driver.live() == 0; });
@@ -118,9 +118,12 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
 
 RunReport run_and_compare(const Scenario& scenario, VirtualRunOptions options, bool is_twice) {
   RunReport report = run_in_virtual_time(scenario, options);
-  if (!is_twice) return report;
+  auto has_quit = options.spectator.has_quit;
+  if (!is_twice || (has_quit && has_quit())) return report;
   options.spectator = Spectator();
+  options.spectator.has_quit = has_quit;
   RunReport again = run_in_virtual_time(scenario, options);
+  if (has_quit && has_quit()) return again;
   if (to_json_text({report}) != to_json_text({again})) {
     report.verdict = Verdict::kDiverged;
     report.message = fmt::format("the same seed gave another history: {} and {}", report.history, again.history);

@@ -21,12 +21,18 @@ enum class Detail {
   kObjects,  // also all states of the objects
 };
 
+inline constexpr const char* kInterruptedMessage = "interrupted";  // the message of a run that the user has ended
+
+// Called now and then during a step with many objects.
+using StepProgress = std::function<void(std::int64_t done, std::int64_t all)>;
+
 // --- Virtual time.
 
 // Callbacks that show a run in virtual time to the user while it runs. All may be null, and each may block.
 struct Spectator {
   std::function<void(const FlowEvent&)> on_event;   // each event of the flow log as it happens
   std::function<void(const std::string&)> on_step;  // when a step begins
+  StepProgress on_progress;
   std::function<void(Duration)> on_jump;            // before the clock moves, with the length of the jump
   std::function<bool()> has_quit;                   // whether to abort the run
   bool needs_only_commits = false;                  // then `on_event` may miss the other events
@@ -87,8 +93,12 @@ awaitable<Result<void>> wait_until_ready(const Env& env, http::Transport& hub, c
 class FlowRecord;
 class ObjectRecord;
 // Fills the report from what was recorded, for both ways of running. Leaves out everything before `since`.
-void complete_report(RunReport& report, const FlowRecord& flow, const ObjectRecord& objects, const std::string& store,
+void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecord& flow, const ObjectRecord& objects,
                      Detail detail, WallTime since = WallTime{});
+// What the story needs to know about the steps that have begun.
+StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scenario, const std::string& store);
+// Keeps `steps` such that it could stand in the report if the run were interrupted during this step, which begins.
+void note_begun_step(std::vector<StepOutcome>& steps, const Step& step, WallTime now);
 // Lists the steps that the run did not reach.
 void note_unrun_steps(RunReport& report, const Scenario& scenario);
 
@@ -98,10 +108,11 @@ struct RealRunOptions {
   std::uint64_t seed = 1;
   std::string on;  // name of a running cluster; "" = create a private one
   bool keeps_cluster = false;
-  std::string bin_dir;  // the directory of the daemons' programs
+  std::string bin_dir;  // the directory of the program kubeloop
   Detail detail = Detail::kStory;
   std::function<void(const std::string&)> progress;       // called with each step that begins; may be null
-  std::function<void(const std::string&)> step_progress;  // called during long steps; may be null
+  StepProgress step_progress;                             // may be null
+  std::function<void(RunReport)> on_interruption;         // gets what is known if the run is cut short; may be null
 };
 
 struct RealRunResult {

@@ -139,9 +139,12 @@ awaitable<void> VirtualRun::run_phases() {
     report_.healed = env_.clock.wall() + (*healed - env_.clock.now());
     healing_.spawn("healing", heal_at(*healed));
   }
-  std::function<void(const Step&)> on_step;
-  if (options_.spectator.on_step) on_step = [this](const Step& step) { options_.spectator.on_step(step.text); };
+  std::function<void(const Step&)> on_step = [this](const Step& step) {
+    note_begun_step(begun_steps_, step, env_.clock.wall());
+    if (options_.spectator.on_step) options_.spectator.on_step(step.text);
+  };
   StepContext context{env_, cluster_, flow_, faults_, patience};
+  context.progress = options_.spectator.on_progress;
   auto outcome = co_await run_steps(context, scenario_, on_step);
   const Instant end = std::max(env_.clock.now() + kVirtualSettle, Instant{} + options_.lasts);
   co_await sleep_until(env_, end);
@@ -176,10 +179,14 @@ void VirtualRun::fill_report() {
     if (!attempt.error.empty()) text += " (not done: " + attempt.error + ")";
     report_.faults.push_back({zero + (attempt.at - Instant{}), std::move(text)});
   }
-  complete_report(report_, flow_, objects_, cluster_.store_name(), options_.detail);
+  const bool has_quit = options_.spectator.has_quit && options_.spectator.has_quit();
+  if (has_quit && report_.steps.empty()) report_.steps = begun_steps_;
+  complete_report(report_,
+                  frame_of(report_.steps.empty() ? begun_steps_ : report_.steps, scenario_, cluster_.store_name()),
+                  flow_, objects_, options_.detail);
   report_.history = cluster_.history_hash();
   if (options_.detail == Detail::kSteps) report_.flow_events = cluster_.flow_events();  // `flow_` has only the commits
-  if (report_.verdict == Verdict::kPassed && !checkers_.first()) return;
+  if (has_quit || (report_.verdict == Verdict::kPassed && !checkers_.first())) return;
   const Violation* first = checkers_.first();
   std::uint64_t revision = first ? first->revision : 0;
   WallTime when = first ? zero + (first->at - Instant{}) : env_.clock.wall();

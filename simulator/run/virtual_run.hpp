@@ -45,6 +45,7 @@ class VirtualRun {
   FaultDriver faults_;
   TaskGroup readers_;
   TaskGroup healing_;
+  std::vector<StepOutcome> begun_steps_;  // also when the run is aborted
   bool is_report_filled_ = false;
   bool is_done_ = false;
 };

@@ -39,7 +39,7 @@ awaitable<void> remove(client::ApiClient& client, api::Resource resource, std::s
 }
 
 void report_progress(const BulkProgress& progress, std::int64_t done, std::int64_t all) {
-  if (progress && done % kProgressEvery == 0) progress(fmt::format("{} of {}", done, all));
+  if (progress && done % kProgressEvery == 0) progress(done, all);
 }
 
 Result<void> failure_of(const FirstRefusal& refusal) {

@@ -38,7 +38,7 @@ class BoundedWrites {
 inline constexpr std::size_t kMaxBulkWrites = 16;  // concurrent requests
 
 // Called after every thousand objects: "3000 of 10000".
-using BulkProgress = std::function<void(const std::string&)>;
+using BulkProgress = std::function<void(std::int64_t done, std::int64_t all)>;
 
 // Creates the objects of the step. Returns the hub's error for the first object that it refused. `is_repeat`: the step
 // may have been tried before, so objects that already exist are not an error. `tasks` and `client` must outlive the

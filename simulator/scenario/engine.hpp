@@ -62,7 +62,7 @@ struct StepContext {
   FlowRecord& flow;
   FaultDriver& faults;
   WaitPolicy wait_policy;
-  std::function<void(const std::string&)> progress = nullptr;  // during long steps: "3000 of 10000"
+  std::function<void(std::int64_t done, std::int64_t all)> progress = nullptr;  // during steps with many objects
 };
 
 // Stops at the first step that fails. Calls `on_step` before each step.

@@ -8,6 +8,7 @@
 #include "libs/api/codec/view.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/printable.hpp"
 
 namespace kubeloop::simulator {
 
@@ -115,7 +116,7 @@ std::string flow_line(const FlowEvent& event) {
     case FlowKind::kGap:
       what = fmt::format("{} {}", apiserver::flow_kind_name(event.kind), data_of(event).dump());
   }
-  return fmt::format("{:<34} {}{}", event.actor(), what, flow_cause_text(event));
+  return printable_line(fmt::format("{:<34} {}{}", event.actor(), what, flow_cause_text(event)));
 }
 
 bool is_background(std::string_view object) {

@@ -2,6 +2,7 @@
 #include "simulator/story/object_recorder.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "libs/api/schema/discovery.hpp"
 
@@ -40,8 +41,12 @@ void add_watched_resources(std::vector<WatchedResource>& known, std::string_view
   }
 }
 
-void ObjectRecorder::start(TaskGroup& tasks) {
+awaitable<void> ObjectRecorder::start(TaskGroup& tasks, bool is_new_cluster) {
+  // The hub compacts revision 1 at once. "0" begins with the objects as they are.
+  first_version_ = is_new_cluster ? "2" : "0";
   tasks.spawn("record objects", find_resources(&tasks));
+  const Instant deadline = env_.clock.now() + std::chrono::seconds(10);
+  while (unopened_ != 0 && env_.clock.now() < deadline) co_await sleep_for(env_, std::chrono::milliseconds(2));
 }
 
 awaitable<bool> ObjectRecorder::discover(std::string path, std::vector<WatchedResource>* found) {
@@ -63,18 +68,19 @@ awaitable<void> ObjectRecorder::find_resources(TaskGroup* tasks) {
     if (has_core && has_groups) break;
     co_await sleep_for(env_, std::chrono::milliseconds(50));
   }
+  unopened_ = found.size();
   for (const auto& resource : found) tasks->spawn("record " + resource.name, watch(resource.name, resource.target));
 }
 
 awaitable<void> ObjectRecorder::watch(std::string resource, std::string target) {
-  // Starts at the first revision to record what happened before this watch too. If that is compacted, starts at the
-  // present.
-  std::string resource_version = "1";
+  std::string resource_version = first_version_;  // "" when that is compacted
+  bool was_asked = false;
   for (;;) {
     std::string from = resource_version.empty() ? "0" : resource_version;
     http::Request request("GET", target + "?watch=true&allowWatchBookmarks=true&resourceVersion=" + from);
     request.headers.add("User-Agent", "kubeloop-recorder");
     auto response = co_await transport_.send(std::move(request));
+    if (!std::exchange(was_asked, true) && unopened_) --*unopened_;
     if (response && response->is_stream()) {
       auto body = std::move(std::get<std::unique_ptr<http::BodyReader>>(response->body));
       std::string buffer;

@@ -1,6 +1,7 @@
 // Watches all kinds that the hub's discovery lists as watchable, except leases, and records every state of their
 // objects. Its requests are not part of the story.
 #pragma once
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,8 +30,9 @@ class ObjectRecorder {
   ObjectRecorder(const Env& env, http::Transport& transport, ObjectRecord& record)
       : env_(env), transport_(transport), record_(record) {}
 
-  // Starts the watches in `tasks`, which must be stopped before the recorder is destroyed.
-  void start(TaskGroup& tasks);
+  // Starts the watches in `tasks`, which must be stopped before the recorder is destroyed. A new cluster is recorded
+  // from its beginning, any other from now on. Returns when no later state can be missed, or after ten seconds.
+  awaitable<void> start(TaskGroup& tasks, bool is_new_cluster);
 
  private:
   awaitable<void> find_resources(TaskGroup* tasks);
@@ -40,6 +42,8 @@ class ObjectRecorder {
   const Env& env_;
   http::Transport& transport_;
   ObjectRecord& record_;
+  std::string first_version_;
+  std::optional<std::size_t> unopened_;  // watches; nothing until the kinds are known
 };
 
 }  // namespace kubeloop::simulator

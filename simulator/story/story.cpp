@@ -11,14 +11,12 @@
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
 #include "simulator/story/field_changes.hpp"
+#include "simulator/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
 using nlohmann::json;
-
-// The actor under which a scenario's own steps reach the hub.
-constexpr std::string_view kUser = "kubeloop";
 
 bool is_read(std::string_view verb) {
   return verb == "get" || verb == "list" || verb == "watch";
@@ -54,7 +52,7 @@ class StoryBuilder {
   void index() {
     for (const auto& event : events_) {
       if (event.kind == FlowKind::kStage) index_stage(event);
-      bool is_user_write = event.kind == FlowKind::kCommit && event.actor() == kUser;
+      bool is_user_write = event.kind == FlowKind::kCommit && event.actor() == kScenarioActor;
       if (is_user_write && first_user_seq_ == 0) first_user_seq_ = event.seq;
       bool is_first_node = event.kind == FlowKind::kCommit && first_node_.empty() && event.verb() == "create" &&
                            event.object_name().starts_with("nodes/");
@@ -63,13 +61,14 @@ class StoryBuilder {
     if (first_user_seq_ == 0) return;
     // The user's request is logged before its commit.
     for (const auto& event : events_) {
-      bool is_user_write = event.kind == FlowKind::kRequest && event.actor() == kUser && !is_read(event.verb());
+      bool is_user_write =
+          event.kind == FlowKind::kRequest && event.actor() == kScenarioActor && !is_read(event.verb());
       if (is_user_write) first_user_seq_ = std::min(first_user_seq_, event.seq);
     }
   }
 
   void index_stage(const FlowEvent& event) {
-    if (event.actor() == kUser) stages_[event.id()].push_back(&event);
+    if (event.actor() == kScenarioActor) stages_[event.id()].push_back(&event);
     if (event.code != 0) responses_[event.id()].push_back(&event);
   }
 
@@ -89,7 +88,7 @@ class StoryBuilder {
     line.object = event.object_name();
     line.about = object_key(event.object_name());
     line.revision = event.kind == FlowKind::kCommit ? event.revision : 0;
-    if (event.actor() != kUser) line.cause = event.cause();  // the user's own actions have no recorded cause
+    if (event.actor() != kScenarioActor) line.cause = event.cause();  // the user's own actions have no recorded cause
     // The response to a watch precedes its deliveries.
     const auto* response = event.kind == FlowKind::kDelivery ? nullptr : response_to(event);
     if (response) line.access = access_text(*response);
@@ -117,6 +116,14 @@ class StoryBuilder {
     return parts.resource == "nodes" && "nodes/" + parts.name == first_node_;
   }
 
+  // kubelet-sim registers no node with this taint, so if the node has it after the plugin has run, the plugin added it.
+  bool was_tainted_by_admission(const FlowEvent& creation, const std::vector<std::string>& phrases) const {
+    const bool has_taint = std::ranges::count(phrases, "taint node.kubernetes.io/not-ready:NoSchedule added") > 0;
+    return has_taint && std::ranges::any_of(events_, [&](const FlowEvent& event) {
+             return event.id() == creation.id() && std::string_view(event.stage).ends_with("/TaintNodesByCondition");
+           });
+  }
+
   void add_opening(const FlowEvent& event) {
     auto parts = object_parts(event.object_name());
     if (parts.resource != "nodes") return;
@@ -128,7 +135,9 @@ class StoryBuilder {
     if (phrases.empty()) return;
     StoryLine line = line_of(event, event.verb());
     line.details = std::move(phrases);
-    if (event.verb() == "create") line.details.push_back("the taint was added by admission (TaintNodesByCondition)");
+    if (event.verb() == "create" && was_tainted_by_admission(event, line.details)) {
+      line.details.push_back("the taint was added by admission (TaintNodesByCondition)");
+    }
     lines_.push_back(std::move(line));
   }
 
@@ -158,12 +167,13 @@ class StoryBuilder {
       return;
     }
     auto phrases = phrases_of(event);
-    if (event.actor() == kUser && event.verb() == "create") user_objects_.insert(object_key(event.object_name()));
+    if (event.actor() == kScenarioActor && event.verb() == "create")
+      user_objects_.insert(object_key(event.object_name()));
     bool is_recorded = objects_.find(event.revision) != nullptr;
     if (is_recorded && phrases.empty() && event.verb() != "create") return;  // a heartbeat, or nothing worth mentioning
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.details = std::move(phrases);
-    if (event.actor() == kUser) add_stages(event, line);
+    if (event.actor() == kScenarioActor) add_stages(event, line);
     lines_.push_back(std::move(line));
   }
 
@@ -187,25 +197,8 @@ class StoryBuilder {
     if (response->code != 403 && (is_read(event.verb()) || parts.resource == "leases")) return;
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.code = response->code;
-    line.details.push_back(fmt::format("refused with code {}{}", line.code, meaning_of(line.code)));
+    line.details.push_back(fmt::format("refused with code {}: {}", line.code, refusal_in_words(line.code, false)));
     lines_.push_back(std::move(line));
-  }
-
-  static std::string_view meaning_of(int code) {
-    switch (code) {
-      case 403:
-        return ": not allowed";
-      case 404:
-        return ": it does not exist";
-      case 409:
-        return ": it already exists, or another client has changed it";
-      case 422:
-        return ": the object is not valid";
-      case 429:
-        return ": not now, try again later";
-      default:
-        return "";
-    }
   }
 
   void add_event(const FlowEvent& event) {

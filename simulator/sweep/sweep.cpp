@@ -20,6 +20,8 @@ namespace {
 
 using nlohmann::json;
 
+constexpr int kQuitPollMs = 200;
+
 struct Job {
   std::size_t scenario = 0;
   std::uint64_t seed = 0;
@@ -42,7 +44,8 @@ class SweepRunner {
     for (int i = 0; i < wanted && has_job(); ++i) {
       if (!start_worker() && workers_.empty()) return failure(500, "InternalError", "no worker could be started");
     }
-    while (!workers_.empty()) wait();
+    while (!workers_.empty() && !(options_.has_quit && options_.has_quit())) wait();
+    workers_.clear();
     if (is_out_of_workers_) return failure(500, "InternalError", "no worker could be started");
     std::ranges::sort(result_.failures, {}, [](const auto& f) { return std::pair(f.scenario, f.seed); });
     return std::move(result_);
@@ -99,7 +102,7 @@ class SweepRunner {
   void wait() {
     std::vector<pollfd> polled;
     for (const auto& busy : workers_) polled.push_back({busy.worker.reading_end(), POLLIN, 0});
-    if (::poll(polled.data(), polled.size(), -1) < 0 && errno != EINTR) return;
+    if (::poll(polled.data(), polled.size(), kQuitPollMs) < 0 && errno != EINTR) return;
     for (std::size_t i = polled.size(); i-- > 0;) {
       if (polled[i].revents != 0) read_from(i);
     }

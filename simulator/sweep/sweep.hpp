@@ -22,6 +22,7 @@ struct SweepOptions {
   Medium medium = Medium::kMemory;
   int workers = 0;              // 0: one per core
   bool stops_at_first = false;  // per scenario: skip the remaining seeds once one has failed
+  std::function<bool()> has_quit;  // then the sweep ends at once, with the runs that are complete; may be null
 };
 
 // One run that did not pass.

@@ -126,7 +126,7 @@ TEST_CASE("reports of repeated virtual runs are identical and contain no paths o
   std::string report = read_text(home.file("a.json"));
   CHECK(report == read_text(home.file("b.json")));
   CHECK(report.find("/tmp") == std::string::npos);
-  CHECK(report.find("Successfully assigned default/web to node-") != std::string::npos);
+  CHECK(report.find("Successfully assigned default/web to big-1") != std::string::npos);
 }
 
 TEST_CASE("flow shows what happened to a pod") {
@@ -193,7 +193,7 @@ TEST_CASE("a second up with other options is refused") {
   RunningCluster cluster;
   REQUIRE(cluster.up.code == 0);
   for (const auto& options : std::vector<std::vector<std::string>>{
-           {"--nodes", "5"}, {"--store", "memory"}, {"--insecure"}, {"--data", cluster.home.file("elsewhere")}}) {
+           {"--nodes", "2"}, {"--store", "memory"}, {"--insecure"}, {"--data", cluster.home.file("elsewhere")}}) {
     std::vector<std::string> arguments = {"up"};
     arguments.insert(arguments.end(), options.begin(), options.end());
     auto result = cluster.home.kubeloop(arguments);
@@ -238,7 +238,7 @@ TEST_CASE("the user's kubeconfig keeps its symbolic link, its file mode and its 
 TEST_CASE("an interrupted run leaves no files behind") {
   Home home;
   {
-    RunningCommand run({program("kubeloop"), "run", scenario_path("pod-creation"), "--time", "real"},
+    RunningCommand run({program("kubeloop"), "run", scenario_path("pod-creation"), "--time", "real", "-v"},
                        home.environment());
     CHECK(run.wait_for_output("wait until"));
     run.kill(SIGINT);

@@ -16,11 +16,14 @@ using Words = std::vector<std::string>;
 }  // namespace
 
 TEST_CASE("the first word is a command") {
-  CHECK(at({""}).words == Words{"capacity", "check", "completion", "down", "exam", "explain", "flow", "import", "lab",
-                                "lint", "logs", "reach", "repair", "run", "sched", "ssh", "status", "up", "why"});
-  CHECK(at({"st"}).words == Words{"status"});
+  CHECK(at({""}).words == Words{"capacity", "check", "completion", "copy",       "down",  "exam", "explain",
+                                "flow",     "help",  "import",     "kubeconfig", "lab",   "lint", "list",
+                                "logs",     "reach", "repair",     "run",        "sched", "ssh",  "status",
+                                "stop",     "up",    "version",    "why"});
+  CHECK(at({"st"}).words == Words{"status", "stop"});
   CHECK(at({"--v"}).words == Words{"--version"});
-  CHECK(at({}).words.size() == 19);
+  CHECK(at({}).words.size() == 25);
+  CHECK(at({"help", "lab", "st"}).words == Words{"start", "stop"});
 }
 
 TEST_CASE("the options of a command, and their values") {
@@ -42,6 +45,7 @@ TEST_CASE("positional arguments") {
   CHECK(at({"logs", ""}).words == Words{"apiserver", "controller-manager", "kubelet-sim", "scheduler"});
   CHECK(at({"completion", "z"}).words == Words{"zsh"});
   CHECK(at({"run", "scen"}).are_files);
+  CHECK(at({"run", "pod-"}).words == Words{"pod-creation", "pod-pending"});
   CHECK_FALSE(at({"up", ""}).are_files);
   CHECK(at({"nonsense", ""}).words.empty());
 }

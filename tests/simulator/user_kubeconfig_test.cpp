@@ -82,7 +82,8 @@ TEST_CASE("removal keeps a current context that the user has changed, and restor
   REQUIRE(remove_from_kubeconfig({path}, "kubeloop-a", "elsewhere"));
   CHECK(parsed(path)["current-context"] == "work");
   REQUIRE(add_to_kubeconfig({path}, kOurs, true));
-  REQUIRE(remove_from_kubeconfig({path}, "kubeloop-a", "elsewhere"));
+  CHECK(first_defined_context({path}, {"elsewhere", "work"}) == "work");
+  REQUIRE(remove_from_kubeconfig({path}, "kubeloop-a", first_defined_context({path}, {"elsewhere"})));
   CHECK(parsed(path)["current-context"] == "");
 }
 

@@ -1,0 +1,64 @@
+// Writes the built-in files to the state folder, and removes those that other releases have left there.
+#include "kubeloop/built_in_files.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "lab-runner/attempt.hpp"
+#include "simulator/launcher/cluster_directory.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+// With a dot, so that no cluster can have such a name.
+constexpr std::string_view kBuiltInPrefix = "built-in.";
+// Two releases that are used in turn keep each other's files.
+constexpr auto kKeptBesideNewer = std::chrono::days(7);
+
+std::filesystem::path built_in_root() {
+  return std::filesystem::path(simulator::clusters_root()) / (std::string(kBuiltInPrefix) += built_in_digest());
+}
+
+// A lab or an exam that is under way may still read them.
+void remove_files_of_other_releases() {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path state = simulator::clusters_root();
+  if (!lab::attempt_names().empty() || fs::exists(state / "exam.json", error)) return;
+  const auto now = fs::last_write_time(built_in_root(), error);
+  if (error) return;
+  for (const auto& entry : fs::directory_iterator(state, error)) {
+    if (!entry.path().filename().string().starts_with(kBuiltInPrefix)) continue;
+    const auto written = entry.last_write_time(error);
+    if (!error && written + kKeptBesideNewer < now) fs::remove_all(entry.path(), error);
+  }
+}
+
+}  // namespace
+
+std::string built_in_folder(std::string_view tree) {
+  return built_in_root() / tree;
+}
+
+Result<std::string> unpack_built_in(std::string_view tree) {
+  std::error_code error;
+  const std::filesystem::path root = built_in_root();
+  const bool is_first_use = !std::filesystem::exists(root, error);
+  for (const auto& file : built_in_files()) {
+    if (!file.path.starts_with(tree)) continue;
+    const std::filesystem::path path = root / file.path;
+    if (simulator::read_file(path) == file.text) continue;
+    std::filesystem::create_directories(path.parent_path(), error);
+    if (error) {
+      return failure(500, "InternalError",
+                     root.string() + ": " + error.message() + "; set KUBELOOP_HOME to a folder that can be written");
+    }
+    // No fsync: what a crash has damaged is written again next time.
+    auto written = simulator::write_file(path, std::string(file.text), 0644, simulator::Durability::kNone);
+    if (!written) return failure(written.error());
+  }
+  if (is_first_use) remove_files_of_other_releases();
+  return built_in_folder(tree);
+}
+
+}  // namespace kubeloop::cli

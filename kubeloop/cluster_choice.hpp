@@ -1,0 +1,27 @@
+// Which cluster a command means when the user names none.
+#pragma once
+#include <string>
+#include <vector>
+
+namespace kubeloop::cli {
+
+inline constexpr const char* kDefaultCluster = "kubeloop";
+
+struct ClusterChoice {
+  std::string name;
+  std::string note;  // for stderr, when kubectl talks to another cluster; "" = none
+};
+
+// For commands that only ask or enter a cluster. They take "kubeloop" if it is among `clusters`, and otherwise the one
+// of kubectl's current context, if that is among them. Pure.
+ClusterChoice choose_cluster(const std::vector<std::string>& clusters, const std::string& current_context);
+
+// The cluster of the lab that $KUBECONFIG names, else "kubeloop". For commands that change or end a cluster, which
+// never follow the context.
+std::string default_cluster();
+// The cluster of the lab that $KUBECONFIG names, else the choice of choose_cluster(), whose note it prints.
+std::string cluster_to_ask();
+// The current context of the kubeconfig that kubectl would use; "" if there is none.
+std::string current_kubectl_context();
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,180 @@
+// `kubeloop help` and `kubeloop version`. The help of all commands is also written as a man page and as the page
+// docs/commands.md, from the definitions of the options.
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "kubeloop/command_runtime.hpp"
+#include "kubeloop/options.hpp"
+#include "libs/base/text.hpp"
+#include "libs/base/version.hpp"
+#include "simulator/scenario/did_you_mean.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using ManualRow = std::pair<std::string_view, std::string_view>;
+
+constexpr ManualRow kExitCodes[] = {
+    {"0", "success"},
+    {"1", "an error"},
+    {"2", "wrong usage"},
+    {"4", "the answer is no: an assertion or a check failed, a pod moved, a lab is not solved"},
+    {"5", "a timeout"},
+    {"6", "the same seed gave a different history"},
+    {"7", "an address or a lock is in use"},
+    {"8", "a checker found a violation"},
+    {"9", "the cluster did not reach the desired state after the faults had ended"},
+    {"130", "interrupted by Ctrl-C"},
+};
+
+constexpr ManualRow kVariables[] = {
+    {"KUBELOOP_HOME",
+     "the folder of clusters, labs and results; default: $XDG_STATE_HOME/kubeloop, else "
+     "~/.local/state/kubeloop"},
+    {"KUBECONFIG",
+     "the kubeconfig files, as for kubectl; if it names that of a lab, commands act on the lab's cluster"},
+    {"KUBELOOP_LABS", "a folder of labs to use instead of the built-in ones"},
+    {"NO_COLOR", "turns colours off"},
+};
+
+constexpr std::string_view kHabits =
+    "Results go to stdout; progress, notes and errors to stderr. Without --name, a command means the cluster "
+    "\"kubeloop\". If there is none of that name, the commands that only ask or enter a cluster follow kubectl's "
+    "current context; up, stop, down and repair never do. On a terminal, long work shows a count and the time left. "
+    "Ctrl-C prints what is known so far, and names the daemons that it leaves running.";
+
+// Those without subcommands, in the order of the help.
+void collect_commands(const CommandHelp& command, std::vector<const CommandHelp*>& found) {
+  if (command.commands.empty()) found.push_back(&command);
+  for (const auto& subcommand : command.commands) collect_commands(subcommand, found);
+}
+
+std::string as_sentence(std::string text) {
+  text[0] = static_cast<char>(std::toupper(text[0]));
+  return text + ".";
+}
+
+std::string roff_text(std::string_view text) {
+  std::string out = "\\&";  // a line may not begin with a dot
+  for (const char c : text) {
+    if (c == '\\') {
+      out += "\\e";
+    } else if (c == '-') {
+      out += "\\-";
+    } else if (c == '\'') {
+      out += "\\(aq";
+    } else {
+      out += c;
+    }
+  }
+  return out + "\n";
+}
+
+std::string roff_item(std::string_view term, std::string_view text) {
+  return ".TP\n.B\n" + roff_text(term) + roff_text(text);
+}
+
+std::string roff_examples(const CommandHelp& command) {
+  if (command.examples.empty()) return "";
+  std::string out = ".PP\n.RS\n.nf\n";
+  for (const auto line : split(command.examples, '\n')) out += roff_text(line);
+  return out + ".fi\n.RE\n";
+}
+
+std::string markdown_cell(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    if (c == '|') out += '\\';
+    out += c;
+  }
+  return out;
+}
+
+std::string markdown_row(std::string_view term, std::string_view text) {
+  return fmt::format("| `{}` | {} |\n", markdown_cell(term), markdown_cell(text));
+}
+
+std::string markdown_index(const CommandHelp& program) {
+  std::string out, group;
+  for (const auto& command : program.commands) {
+    if (std::exchange(group, command.group) != command.group) out += fmt::format("\n| {} | |\n|---|---|\n", group);
+    std::string anchor = command.commands.empty() ? command.path : command.commands.front().path;
+    std::ranges::replace(anchor, ' ', '-');
+    out += fmt::format("| [`{}`](#{}) | {} |\n", command.name, anchor, markdown_cell(command.summary));
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string man_page(const CommandHelp& program) {
+  std::string out =
+      fmt::format(".TH KUBELOOP 1 \"\" \"kubeloop {}\" \"User Commands\"\n.nh\n.ad l\n", release_version());
+  out += ".SH NAME\nkubeloop \\- a Kubernetes control plane in miniature\n.SH SYNOPSIS\n" + roff_text(program.usage());
+  out += ".SH DESCRIPTION\n" + roff_text(kHabits) + roff_examples(program) + ".SH COMMANDS\n";
+  std::vector<const CommandHelp*> commands;
+  collect_commands(program, commands);
+  for (const auto* command : commands) {
+    out += ".SS\n" + roff_text(command->usage()) + roff_text(as_sentence(command->summary)) + roff_examples(*command);
+    for (const auto& option : command->options) out += roff_item(option.spelling(), option.text);
+  }
+  out += ".SH EXIT STATUS\n";
+  for (const auto& [code, meaning] : kExitCodes) out += roff_item(code, meaning);
+  out += ".SH ENVIRONMENT\n";
+  for (const auto& [name, meaning] : kVariables) out += roff_item(name, meaning);
+  return out + ".SH SEE ALSO\n.BR kubectl (1)\n";
+}
+
+std::string markdown_page(const CommandHelp& program) {
+  std::string out = "# Commands\n\n<!-- Made by `kubeloop help --markdown`. To change it, change the help. -->\n\n";
+  out += std::string(kHabits) + "\n" + markdown_index(program);
+  out += "\n## Exit codes\n\n| code | meaning |\n|---|---|\n";
+  for (const auto& [code, meaning] : kExitCodes) out += markdown_row(code, meaning);
+  out += "\n## Environment\n\n| variable | meaning |\n|---|---|\n";
+  for (const auto& [name, meaning] : kVariables) out += markdown_row(name, meaning);
+  std::vector<const CommandHelp*> commands;
+  collect_commands(program, commands);
+  for (const auto* command : commands) {
+    out += fmt::format("\n## {}\n\n`{}`\n\n{}\n", command->path, command->usage(), as_sentence(command->summary));
+    if (!command->examples.empty()) out += "\n```\n" + command->examples + "\n```\n";
+    if (!command->options.empty()) out += "\n| option | meaning |\n|---|---|\n";
+    for (const auto& option : command->options) out += markdown_row(option.spelling(), option.text);
+  }
+  return out;
+}
+
+int run_help(const CommandHelp& program, const HelpCommand& command) {
+  if (command.wants_man_page || command.wants_markdown) {
+    fmt::print("{}", command.wants_man_page ? man_page(program) : markdown_page(program));
+    return 0;
+  }
+  const CommandHelp* topic = &program;
+  for (const auto& word : command.words) {
+    if (const CommandHelp* found = topic->find(word)) {
+      topic = found;
+      continue;
+    }
+    std::vector<std::string> names;
+    names.reserve(topic->commands.size());
+    for (const auto& known : topic->commands) names.push_back(known.name);
+    const std::string meant = simulator::did_you_mean(word, names);
+    Terminal().error(fmt::format("`{}` has no command \"{}\"{}", topic->path, word,
+                                 meant.empty() ? "" : "; did you mean " + meant + "?"));
+    return 2;
+  }
+  fmt::print("{}", help_text(*topic));
+  return 0;
+}
+
+int run_version(const VersionCommand& command) {
+  if (command.output == "json") {
+    print_json({{"version", release_version()}, {"commit", release_commit()}, {"kubernetes", kKubernetesVersion}});
+  } else {
+    fmt::print("{}\n", version_line());
+  }
+  return 0;
+}
+
+}  // namespace kubeloop::cli

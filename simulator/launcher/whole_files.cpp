@@ -1,0 +1,76 @@
+// Reads a file, and replaces one so that it is never seen half written. Declared in cluster_directory.hpp.
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+#include "simulator/launcher/cluster_directory.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+constexpr int kDraftNames = 100;  // tried until one is free
+
+std::unexpected<Status> file_failure(const std::string& path) {
+  return failure(500, "InternalError", path + ": " + std::strerror(errno));
+}
+
+// Creates a file beside `target`, under a name that no other file has. Returns its descriptor, or -1.
+int create_draft(const std::filesystem::path& target, mode_t mode, std::string& draft) {
+  for (int number = 0; number < kDraftNames; ++number) {
+    draft = target.parent_path() / fmt::format(".kubeloop-{}-{}", getpid(), number);
+    const int file = open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+    if (file >= 0 || errno != EEXIST) return file;
+  }
+  return -1;
+}
+
+bool write_whole_text(int file, std::string_view text) {
+  while (!text.empty()) {
+    const ssize_t written = ::write(file, text.data(), text.size());
+    if (written <= 0) return false;
+    text.remove_prefix(static_cast<std::size_t>(written));
+  }
+  return true;
+}
+
+}  // namespace
+
+Result<void> write_file(const std::string& path, const std::string& text, int mode, Durability durability) {
+  std::error_code error;
+  std::filesystem::path target = std::filesystem::weakly_canonical(path, error);
+  if (error) target = path;
+  struct stat before{};
+  const bool exists = stat(target.c_str(), &before) == 0;
+  std::string draft;
+  const int file = create_draft(target, exists ? 0600 : static_cast<mode_t>(mode), draft);
+  if (file < 0) return file_failure(path);
+  if (exists) {
+    // Both fail where they do not apply: for a user who may not give files away, on a file system without modes.
+    [[maybe_unused]] const int owned = fchown(file, before.st_uid, before.st_gid);
+    fchmod(file, before.st_mode & 0777U);
+  }
+  // A full disk may be noticed only by fsync. The old file stays unless the new one is complete.
+  const bool is_complete = write_whole_text(file, text) && (durability == Durability::kNone || fsync(file) == 0);
+  Result<void> result;
+  if (!is_complete || rename(draft.c_str(), target.c_str()) != 0) result = file_failure(path);
+  ::close(file);
+  if (!result) unlink(draft.c_str());
+  return result;
+}
+
+Result<std::string> read_file(const std::string& path) {
+  std::error_code ignored;
+  if (std::filesystem::is_directory(path, ignored)) return failure(500, "InternalError", path + ": is a folder");
+  std::ifstream in(path, std::ios::binary);
+  if (!in) return file_failure(path);
+  return std::string(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,78 @@
+// Tests the help of all commands, the pages made from it, the choice of a cluster, and the estimate of the time left.
+#include <doctest/doctest.h>
+
+#include <functional>
+
+#include "kubeloop/cluster_choice.hpp"
+#include "kubeloop/command_runtime.hpp"
+#include "kubeloop/options.hpp"
+#include "libs/base/text.hpp"
+#include "tests/support/command.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+CommandHelp help_of_program() {
+  Commands commands;
+  return define_commands(commands).describe();
+}
+
+void for_each_help(const CommandHelp& command, const std::function<void(const CommandHelp&)>& visit) {
+  visit(command);
+  for (const auto& subcommand : command.commands) for_each_help(subcommand, visit);
+}
+
+TEST_CASE("every help fits 100 columns, has an example, and shows none of the parser's types") {
+  for_each_help(help_of_program(), [](const CommandHelp& command) {
+    const std::string text = help_text(command);
+    INFO(text);
+    for (const auto line : split(text, '\n')) CHECK(line.size() <= 100);
+    CHECK(command.examples.contains(command.path));
+    CHECK_FALSE(tests::contains(text, "\\b(TEXT:|U?INT|FLOAT|e\\+0)"));
+    for (const auto& option : command.options) CHECK_FALSE(option.text.empty());
+  });
+}
+
+TEST_CASE("the help of the program lists its commands in groups") {
+  const std::string text = help_text(help_of_program());
+  CHECK(tests::contains(text, "\nSee what happens:\n  run "));
+  CHECK(tests::contains(text, "\nRun a cluster:\n  up .*\n  stop "));
+}
+
+TEST_CASE("docs/commands.md is what `kubeloop help --markdown` prints") {
+  CHECK(tests::read_text(source_folder() + "/docs/commands.md") == markdown_page(help_of_program()));
+}
+
+TEST_CASE("the man page has every command, and no text that roff would take for a request") {
+  const CommandHelp program = help_of_program();
+  const std::string page = man_page(program);
+  for_each_help(program, [&](const CommandHelp& command) { CHECK(page.contains(command.path)); });
+  for (const auto line : split(page, '\n')) {
+    if (line.starts_with('.'))
+      CHECK(tests::contains(std::string(line), "^\\.(TH|SH|SS|TP|PP|RS|RE|BR|B|nf|fi|nh|ad)\\b"));
+  }
+}
+
+TEST_CASE("commands that ask follow kubectl's context only where there is no cluster called kubeloop") {
+  CHECK(choose_cluster({"one", "two"}, "kubeloop-two").name == "two");
+  CHECK(choose_cluster({"one", "two"}, "kubeloop-two").note.empty());
+  const ClusterChoice kept = choose_cluster({"kubeloop", "two"}, "kubeloop-two");
+  CHECK(kept.name == "kubeloop");
+  CHECK(kept.note.contains("--name two"));
+  for (const char* context : {"", "production", "two", "kubeloop-gone", "kubeloop-kubeloop"}) {
+    CHECK(choose_cluster({"two"}, context).name == "kubeloop");
+    CHECK(choose_cluster({"kubeloop", "two"}, context).note.empty());
+  }
+}
+
+TEST_CASE("the time left follows from the time so far") {
+  CHECK(time_left_text(25, 100, 10s) == ", about 30 s left");
+  CHECK(time_left_text(1, 11, 30s) == ", about 5 min left");
+  CHECK(time_left_text(1, 4, 1h) == ", about 3.0 h left");
+  CHECK(time_left_text(0, 100, 10s).empty());
+  CHECK(time_left_text(100, 100, 10s).empty());
+  CHECK(time_left_text(1, 100, 10ms).empty());
+}
+
+}  // namespace
+}  // namespace kubeloop::cli

@@ -1,0 +1,149 @@
+// Tests the plain story of real runs: its steps and their order, its size, and that it says only what happened.
+#include "simulator/story/plain_story.hpp"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+
+#include "libs/base/text.hpp"
+#include "simulator/run/run_scenario.hpp"
+#include "tests/support/command.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+Scenario scenario_to_tell(const std::string& name) {
+  auto scenario = load_scenario(source_folder() + "/scenarios/" + name + ".yaml");
+  REQUIRE(scenario);
+  return *scenario;
+}
+
+std::string sentences_of(const RunReport& report) {
+  std::string text;
+  for (const auto& sentence : report.plain_story.sentences) text += sentence.subject + " " + sentence.predicate + "\n";
+  return text;
+}
+
+void check_told_in_order(const std::string& story, const std::vector<std::string>& phrases) {
+  std::size_t at = 0;
+  for (const auto& phrase : phrases) {
+    at = story.find(phrase, at);
+    REQUIRE_MESSAGE(at != std::string::npos, "\"", phrase, "\" is missing or too early in:\n", story);
+  }
+}
+
+TEST_CASE("the story of pod-creation has the steps of every course, in their order, whatever the order of tasks") {
+  const Scenario scenario = scenario_to_tell("pod-creation");
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    VirtualRunOptions options;
+    options.seed = seed;
+    if (seed > 1) options.shuffle_seed = seed;
+    const RunReport report = run_in_virtual_time(scenario, options);
+    check_told_in_order(
+        sentences_of(report),
+        {"the cluster starts, and 3 nodes register", "the user asks the API server to create the pod web",
+         "authenticates the request: it comes from kubernetes-admin", "authorizes", "admits",
+         "stores the pod, Pending and without a node", "the scheduler watches",
+         "rules out small-1 (Insufficient cpu), which leaves 2",
+         "big-1 wins with 492 points to 474 for medium-1, mainly for how full they are", "binds web to big-1",
+         "the kubelet of big-1 also watches", "accepts it", "mounts", "sandbox", "pull the image nginx:1.27",
+         "start the container nginx", "postStart", "reports web as Running and Ready; the API server stores that"});
+    const std::string text = to_text(report, Verbosity::kPlain);
+    CHECK(std::ranges::count(text, '\n') <= 30);
+    for (const auto line : split(text, '\n')) CHECK_MESSAGE(line.size() <= 100, line);
+    CHECK_FALSE(text.contains("works on"));  // the wording for a step of the kubelet that the story does not know
+  }
+}
+
+TEST_CASE("each level of detail adds to the one before") {
+  const RunReport report = run_in_virtual_time(scenario_to_tell("pod-creation"), VirtualRunOptions());
+  const std::string plain = to_text(report, Verbosity::kPlain), writes = to_text(report, Verbosity::kWrites),
+                    requests = to_text(report, Verbosity::kRequests);
+  CHECK_FALSE(plain.contains("-> rev"));
+  CHECK(writes.contains("bind pods/default/web/binding  -> rev"));
+  CHECK(writes.contains("assert that pod/default/web"));
+  CHECK_FALSE(writes.contains("mutating-admission/"));
+  CHECK_FALSE(writes.contains("ClusterRoleBinding"));
+  CHECK(requests.contains("mutating-admission/ServiceAccount"));
+  CHECK(requests.contains("ClusterRoleBinding system:kube-scheduler"));
+}
+
+TEST_CASE("a taint by admission is told only if that plugin has run") {
+  Scenario scenario = scenario_to_tell("pod-creation");
+  CHECK(to_text(run_in_virtual_time(scenario, VirtualRunOptions())).contains("the taint was added by admission"));
+  scenario.components["apiserver"].flags.emplace_back("disable-admission-plugins", "TaintNodesByCondition");
+  const RunReport report = run_in_virtual_time(scenario, VirtualRunOptions());
+  CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+  CHECK_FALSE(to_text(report).contains("added by admission"));
+}
+
+TEST_CASE("without a scheduler or a kubelet, the story ends where the pod does") {
+  for (const auto& [missing, last] :
+       {std::pair("scheduler", "without a node"), std::pair("kubelet-sim", "finds no node")}) {
+    Scenario scenario = scenario_to_tell("pod-creation");
+    scenario.components[missing].is_off = true;
+    const RunReport report = run_in_virtual_time(scenario, VirtualRunOptions());
+    REQUIRE_FALSE(report.plain_story.sentences.empty());
+    CHECK_MESSAGE(report.plain_story.sentences.back().predicate.contains(last), sentences_of(report));
+    CHECK(to_text(report, Verbosity::kPlain).contains("FAIL"));
+  }
+}
+
+TEST_CASE("the story names controllers, refusals, and what the scenario does past the API server") {
+  auto story_of = [](const char* name) {
+    return sentences_of(run_in_virtual_time(scenario_to_tell(name), VirtualRunOptions()));
+  };
+  check_told_in_order(
+      story_of("deployment-rollout"),
+      {"the user creates the Deployment web", "the Deployment controller creates the ReplicaSet web-",
+       "the ReplicaSet controller asks the API server to create the pod web-", "the user changes the Deployment web",
+       "the Deployment controller scales the ReplicaSet", "the ReplicaSet controller deletes the pod", "for good"});
+  check_told_in_order(story_of("node-failure"), {"as Running and Ready", "the scenario says: stop node",
+                                                 "Ready is Unknown", "the taint eviction controller deletes"});
+  check_told_in_order(story_of("access-refused"),
+                      {"the user creates the Role reader", "the scenario confirms: A role alone allows nothing",
+                       "the user creates the RoleBinding readers"});
+  check_told_in_order(story_of("lessons/quota-wants-limits"),
+                      {"does not let", "an admission plugin objects (code 403)"});
+}
+
+TEST_CASE("a long story is cut, and says so") {
+  const RunReport report = run_in_virtual_time(scenario_to_tell("load-with-churn"), VirtualRunOptions());
+  CHECK(report.plain_story.sentences.size() == kMaxSentences);
+  CHECK(to_text(report, Verbosity::kPlain).contains("... and more"));
+}
+
+TEST_CASE("a run that the user ends reports the steps so far") {
+  VirtualRunOptions options;
+  int begun = 0;
+  options.spectator.on_step = [&begun](const std::string&) { ++begun; };
+  options.spectator.has_quit = [&begun] { return begun >= 2; };
+  const RunReport report = run_in_virtual_time(scenario_to_tell("pod-creation"), options);
+  CHECK(report.message == kInterruptedMessage);
+  REQUIRE(report.steps.size() == 2);
+  CHECK(report.steps[0].verdict == Verdict::kPassed);
+  CHECK(report.steps[1].message == kInterruptedMessage);
+  CHECK(report.unrun.size() == 3);
+  CHECK(sentences_of(report).contains("stores the pod"));
+}
+
+TEST_CASE("text from outside cannot steer the terminal, or forge a line of the story") {
+  RunReport report;
+  report.scenario = "evil\x1b[2J";
+  report.message = "bad\x1b]0;title\a";
+  report.plain_story.sentences.push_back({WallTime(), "the client x\nFORGED", "creates \x1b[31m"});
+  StoryLine line;
+  line.actor = "x\nFORGED";
+  line.object = "pods/\x1b[31m\nFORGED";
+  line.details = {"a\nFORGED"};
+  report.story.push_back(line);
+  for (const auto verbosity : {Verbosity::kPlain, Verbosity::kWrites, Verbosity::kRequests}) {
+    const std::string text = to_text(report, verbosity);
+    CHECK_FALSE(text.contains('\x1b'));
+    CHECK_FALSE(text.contains("\nFORGED"));
+    CHECK(text.contains("\\nFORGED"));
+  }
+}
+
+}  // namespace
+}  // namespace kubeloop::simulator
