@@ -39,6 +39,7 @@ FAULTS = {
     "tools/unquoted": ("#!/usr/bin/env bash\nls $1\n", "SC2086"),
     "labs/a/solution.sh": ("cd {{folder}}\n", "SC2164"),
     "client/print.go": ('package client\n\nimport "fmt"\n\nfunc Print() { fmt.Printf("%d\\n", "x") }\n', "Printf"),
+    "client/tagged.go": ("//go:build slow\n\npackage client\n\nfunc Same(n int) { n = n }\n", "self-assignment"),
     "loose/loose.go": ("package loose\n\nfunc Same(n int) int {\n\tn = n\n\treturn n\n}\n", "self-assignment"),
 }
 FAULTY = {path: text for path, (text, _) in FAULTS.items()}

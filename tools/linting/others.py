@@ -8,6 +8,7 @@ import subprocess
 from linting.programs import CHECKOUT, Job, Result, breakdown, run
 
 LAB_PLACEHOLDER = re.compile(r"\{\{[^{}\n]*\}\}")
+GO_CONSTRAINT = re.compile(r"^//go:build (.*)", re.M)
 GO_FINDING = re.compile(r"(vet: )?(\S[^:]*\.go)(:\d+:.*)")
 
 
@@ -61,13 +62,20 @@ def shellcheck(job: Job) -> Result:
     return Result(findings)
 
 
+def build_tags(files: list[pathlib.Path]) -> list[str]:
+    """The tags that these Go files ask for. Without them, go vet would pass over the files without a word."""
+    constraints = [line for file in files for line in GO_CONSTRAINT.findall(file.read_text(errors="replace"))]
+    return sorted(set(re.findall(r"(?<![!\w.])[\w.]+", " ".join(constraints))))
+
+
 def go_vet(job: Job) -> Result:
     """Vets whole packages, and leaves out what it finds in their old files, unless they do not compile."""
     findings = []
     for folder, paths in by_folder(job.files).items():
         is_in_module = any((job.root / above / "go.mod").exists() for above in [folder, *folder.parents])
         targets = ["."] if is_in_module else sorted(file.name for file in (job.root / folder).glob("*.go"))
-        ended = run(["go", "vet", *targets], job.root / folder)
+        tags = ",".join(build_tags([job.root / path for path in paths]))
+        ended = run(["go", "vet", f"-tags={tags}", *targets], job.root / folder)
         located = [match for line in ended.stderr.splitlines() if (match := GO_FINDING.match(line))]
         if ended.returncode != 0 and not located:
             raise breakdown(ended)
