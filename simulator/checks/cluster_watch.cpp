@@ -167,17 +167,21 @@ awaitable<bool> ClusterWatch::list(Stream* stream) {
   event.revision = revision_of(document);
   event.is_snapshot = true;
   event.arrived = env_.clock.now();
-  std::uint64_t last = 0;
+  std::uint64_t first = UINT64_MAX, last = 0;
   if (document.contains("items") && document["items"].is_array()) {
     for (auto& item : document["items"]) {
+      first = std::min(first, revision_of(item));
       last = std::max(last, revision_of(item));
       event.objects.push_back(std::move(item));
     }
   }
-  if (replays_history_ && !stream->is_in_view) {  // the watch will deliver the listed objects again, change by change
-    stream->revision = 1;
+  if (replays_history_ && !stream->is_in_view) {
+    constexpr std::uint64_t kOldest = 2;  // the hub compacts revision 1 at once
     stream->in_view_at = last;
-    co_return true;
+    if (first > kOldest) {  // the watch will deliver the listed objects again, change by change
+      stream->revision = kOldest;
+      co_return true;
+    }
   }
   stream->revision = event.revision;
   merge_.push(std::move(event));

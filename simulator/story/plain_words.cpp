@@ -141,7 +141,7 @@ std::string filtering_in_words(const json& note) {
 
 std::string what_plugin_rates(const std::string& plugin) {
   static const std::map<std::string, std::string> kSubjects = {
-      {"NodeResourcesFit", "how full they are"},
+      {"NodeResourcesFit", "how full each is"},
       {"NodeResourcesBalancedAllocation", "the balance of CPU and memory"},
       {"ImageLocality", "the images that they have"},
       {"TaintToleration", "their taints"},
@@ -171,14 +171,14 @@ std::string scoring_in_words(const json& note) {
   if (!scores.is_array() || scores.size() < 2) return "";
   const std::int64_t tied = integer_at(member_of(note, "tie"), "count");
   if (tied > 1) {
-    return fmt::format("scores these: {} of them tie with {} points, and it takes {}", tied,
-                       integer_at(scores[0], "total"), word_at(note, "selected"));
+    return fmt::format("scores them: {} tie with {} points, and it takes {}", tied, integer_at(scores[0], "total"),
+                       word_at(note, "selected"));
   }
   std::string text =
-      fmt::format("scores these: {} wins with {} points to {} for {}", word_at(scores[0], "node"),
+      fmt::format("scores them: {0} ({1} points) beats {3} ({2})", word_at(scores[0], "node"),
                   integer_at(scores[0], "total"), integer_at(scores[1], "total"), word_at(scores[1], "node"));
   const std::string plugin = deciding_plugin(scores[0], scores[1]);
-  return plugin.empty() ? text : text + ", mainly for " + what_plugin_rates(plugin);
+  return plugin.empty() ? text : text + ", mainly on " + what_plugin_rates(plugin);
 }
 
 // --- The kubelet.

@@ -39,6 +39,9 @@ TEST_CASE("in real time, the story has every step too, on a new cluster and on o
                            "start the container[^]*Running and Ready"),
                   run.all());
   }
+  // A latency can be judged only from the history that the API server still has.
+  const auto checked = cluster.home.kubeloop({"check", scenario_path("pod-creation")});
+  CHECK_MESSAGE(checked.code == 0, checked.all());
 }
 
 TEST_CASE("every built-in scenario is found by its name, and its copy has all that it needs") {

@@ -45,7 +45,7 @@ TEST_CASE("the story of pod-creation has the steps of every course, in their ord
          "authenticates the request: it comes from kubernetes-admin", "authorizes", "admits",
          "stores the pod, Pending and without a node", "the scheduler watches",
          "rules out small-1 (Insufficient cpu), which leaves 2",
-         "big-1 wins with 492 points to 474 for medium-1, mainly for how full they are", "binds web to big-1",
+         "big-1 (492 points) beats medium-1 (474), mainly on how full each is", "binds web to big-1",
          "the kubelet of big-1 also watches", "accepts it", "mounts", "sandbox", "pull the image nginx:1.27",
          "start the container nginx", "postStart", "reports web as Running and Ready; the API server stores that"});
     const std::string text = to_text(report, Verbosity::kPlain);
