@@ -146,6 +146,7 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   terminal.begin(fmt::format("{} {} with {} seeds each{}{}", scenarios.size(),
                              scenarios.size() == 1 ? "scenario" : "scenarios", options.seeds,
                              options.draws_faults ? ", with faults" : "", options.shuffles ? ", shuffled" : ""));
+  terminal.progress(fmt::format("0 of {} runs", options.seeds * scenarios.size()));
   auto progress = [&terminal](std::uint64_t done, std::uint64_t all, std::size_t failed) {
     const std::string what = failed > 0 ? fmt::format("runs ({} failed)", failed) : "runs";
     terminal.count(static_cast<std::int64_t>(done), static_cast<std::int64_t>(all), what);

@@ -212,8 +212,14 @@ std::string program_folder() {
 
 int run_up(const UpCommand& command) {
   Terminal terminal;
-  return run_real(
-      [&](const Env& env, boost::asio::io_context& context) { return up(env, context, command, terminal); });
+  const int code =
+      run_real([&](const Env& env, boost::asio::io_context& context) { return up(env, context, command, terminal); });
+  if (code == kInterrupted) {
+    terminal.error(read_cluster(command.name)
+                       ? "interrupted; kubeloop status --name " + command.name + " shows what runs"
+                       : "interrupted; no cluster was created");
+  }
+  return code;
 }
 
 }  // namespace kubeloop::cli
