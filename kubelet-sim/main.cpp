@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/runtime/snapshot.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/component_main.hpp"
 
@@ -50,12 +51,14 @@ int main(int argc, char** argv) {
     if (!parsed) return line.refuse("--config: " + config_path + ": " + parsed.error().message);
     config = std::move(*parsed);
   }
+  const auto snapshot = kubelet_sim::read_snapshot(snapshot_path);
+  if (!snapshot) return line.refuse("--resume: " + snapshot.error().message);
 
   return client::run_component(options, [&](Env env, http::Transport& hub) {
     auto chosen = names.empty() ? kubelet_sim::Options::with_nodes(count) : kubelet_sim::Options::with_names(names);
     if (config) chosen = *config;
     chosen.timings = timings;
-    chosen.snapshot = read_text_file(snapshot_path).value_or("");
+    chosen.snapshot = *snapshot;
     if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());
     chosen.ingress_port = ingress_port;
     const std::string key = api::access_key(options.kubeconfig, options.secure_port);

@@ -64,7 +64,7 @@ int run_import(const ImportCommand& command) {
   if (auto settled = settle_dump(dump); !settled) return terminal.fail(settled.error());
   if (command.redacts) redact(dump);
   std::map<std::string, std::size_t> kinds;
-  std::string state = R"({"apiVersion":"v1","kind":"List","items":[)";
+  std::string state = fmt::format(R"({{"apiVersion":"v1","kind":"List","format":{},"items":[)", kStateFormat);
   for (const auto& object : dump.objects) {
     state += (kinds.empty() ? "\n" : ",\n") + object.dump();
     ++kinds[object["kind"].get<std::string>()];

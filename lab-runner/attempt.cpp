@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "lab-runner/handover.hpp"
+#include "libs/api/codec/format_mark.hpp"
 #include "libs/client/api_client.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/launcher/credentials.hpp"
@@ -18,6 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 using simulator::ClusterDirectory;
 
+constexpr int kAttemptFormat = 1;
 constexpr Duration kProcessTimeout = 10s;
 const simulator::Progress kQuiet = [](const std::string&) {};
 
@@ -84,7 +86,9 @@ bool Attempt::has_begun() const {
 }
 
 Result<void> Attempt::save() const {
-  return simulator::write_file(directory.file("attempt.json"), nlohmann::json(progress).dump(2) + "\n");
+  nlohmann::json file = progress;
+  file["format"] = kAttemptFormat;
+  return simulator::write_file(directory.file("attempt.json"), file.dump(2) + "\n");
 }
 
 Result<Attempt> plan_attempt(const std::string& cluster, const std::string& folder, std::uint64_t seed,
@@ -108,7 +112,9 @@ Result<Attempt> load_attempt(const std::string& cluster) {
   const std::string path = ClusterDirectory::of(cluster)->file("attempt.json");
   Progress progress;
   try {
-    progress = nlohmann::json::parse(simulator::read_file(path).value_or(""));
+    const auto file = nlohmann::json::parse(simulator::read_file(path).value_or(""));
+    if (auto known = api::check_format_mark(file, path, kAttemptFormat); !known) return failure(known.error());
+    progress = file;
   } catch (const nlohmann::json::exception&) {
     return failure(500, "InternalError", path + " is damaged; run `kubeloop lab stop`, and start the lab again");
   }

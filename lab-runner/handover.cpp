@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "libs/api/codec/format_mark.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/cluster/virtual_cluster.hpp"
@@ -15,6 +16,7 @@ namespace {
 
 using apiserver::Change;
 
+constexpr int kStartFormat = 1;
 constexpr Duration kTimeForWaits = 1min;  // a guess; if the steps take longer, the setup runs a second time
 
 // Comes before each setup: a failed request in a container must not tell the learner more than a real one does.
@@ -152,13 +154,16 @@ std::string start_text(const Situation& situation) {
     text += fmt::format("{}[\"{}\",{}]", text.empty() ? "" : ",\n", resource.substr(0, resource.find('.')),
                         change.object->text());
   }
-  return "[" + text + "]\n";
+  return fmt::format("{{\"format\":{},\"objects\":[\n{}]}}\n", kStartFormat, text);
 }
 
 Result<simulator::ClusterView> parse_start(const std::string& text) {
   simulator::ClusterView view;
   try {
-    for (auto& entry : nlohmann::json::parse(text)) {
+    auto file = nlohmann::json::parse(text);
+    if (auto known = api::check_format_mark(file, "start.json", kStartFormat); !known) return failure(known.error());
+    auto& objects = file.is_array() ? file : file.at("objects");  // without a mark, the file is only the list
+    for (auto& entry : objects) {
       view.put(entry.at(0).get<std::string>(), std::move(entry.at(1)));
       ++view.revision;
     }

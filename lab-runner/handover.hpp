@@ -38,7 +38,7 @@ Result<Play> run_play(const Lab& lab, std::uint64_t seed);
 
 // The objects as text, which the checks later compare with the cluster.
 std::string start_text(const Situation& situation);
-// 500 when the text is damaged.
+// 500 when the text is damaged, 400 when it has a newer format.
 Result<simulator::ClusterView> parse_start(const std::string& text);
 
 }  // namespace kubeloop::lab

@@ -8,6 +8,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "libs/api/codec/format_mark.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::lab {
@@ -19,6 +20,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, id, title, learner, finished, seed, 
                                    tasks)
 
 namespace {
+
+constexpr int kResultFormat = 1;
 
 constexpr std::string_view kResultStyle = R"(
 :root { color-scheme: light dark; --good: #1f9254; --bad: #d9423a; --quiet: #7b8190 }
@@ -35,7 +38,7 @@ std::string dump_safely(const nlohmann::json& value, int indent) {
 
 nlohmann::json with_checksum(const Outcome& outcome) {
   nlohmann::json document = outcome;
-  document["format"] = 1;
+  document["format"] = kResultFormat;
   document["percent"] = outcome.percent();
   const std::string sum = crypto::sha256_hex(dump_safely(document, -1));
   document["checksum"] = "sha256:" + sum;
@@ -158,6 +161,7 @@ std::string to_json_text(const Outcome& outcome) {
 Result<Outcome> parse_outcome(const std::string& text) {
   try {
     const auto document = nlohmann::json::parse(text);
+    if (auto known = api::check_format_mark(document, "it", kResultFormat); !known) return failure(known.error());
     auto outcome = document.get<Outcome>();
     if (with_checksum(outcome) == document) return outcome;
     return failure(400, "BadRequest", "its checksum is wrong: the file was changed");

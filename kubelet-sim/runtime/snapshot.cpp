@@ -1,14 +1,20 @@
 // The part of Runtime that hands containers over to another process, as labs need it. A process cannot be saved, so
 // each command runs again until it has caught up (Process::lag); then the saved logs and files replace what that has
 // made.
+#include "kubelet-sim/runtime/snapshot.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/runtime/runtime.hpp"
+#include "libs/api/codec/format_mark.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
 using nlohmann::json;
+
+constexpr int kSnapshotFormat = 1;
 
 // What is made on demand is left out: null.
 json saved_file(File& file) {
@@ -67,8 +73,20 @@ void restore_container(Container& inside, const json& saved) {
 
 }  // namespace
 
+Result<std::string> read_snapshot(const std::string& path) {
+  std::string bytes = read_text_file(path).value_or("");
+  if (bytes.empty()) return bytes;
+  const json saved = json::from_cbor(bytes, /*strict=*/true, /*allow_exceptions=*/false);
+  if (auto known = api::check_format_mark(saved, path, kSnapshotFormat); !known) return failure(known.error());
+  for (const char* key : {"began", "claims", "containers", "volumes"}) {
+    if (!saved.contains(key)) return failure(400, "BadRequest", path + " is damaged; `kubeloop lab reset` begins anew");
+  }
+  return bytes;
+}
+
 json Runtime::snapshot() const {
   json saved = {{"containers", json::object()}, {"volumes", json::object()}, {"claims", json::array()}};
+  saved["format"] = kSnapshotFormat;
   for (const auto& [name, entry] : nodes_) {
     for (const auto& [uid, pod] : entry.pods) {
       json& volumes = saved["volumes"][uid] = json::object();

@@ -15,6 +15,7 @@ namespace kubeloop::simulator {
 
 inline constexpr std::size_t kMaxDumpBytes = 1u << 30;
 inline constexpr std::size_t kMaxDumpObjects = 500'000;
+inline constexpr int kStateFormat = 1;  // of state.json, which `kubeloop import` writes
 
 // Marks the pods of DaemonSets and static pods, which are never scheduled again.
 inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";

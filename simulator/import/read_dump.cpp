@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "apiserver/strategies/strategy.hpp"
+#include "libs/api/codec/format_mark.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
@@ -44,6 +45,12 @@ std::string kind_in_block(BlockLines lines) {
   return found.size() == 1 ? text_at(read_block(found, KeptFields()).value_or(json()), "kind") : "";
 }
 
+// Only the lists that `kubeloop import` writes have this mark.
+void check_state_format(const json& mark) {
+  const auto known = api::check_format_mark({{"format", mark}}, "the imported state", kStateFormat);
+  if (!known) throw BrokenDump{known.error().message};
+}
+
 class DumpReader {
  public:
   DumpReader(std::string_view text, Dump& dump) : text_(text), dump_(dump) {}
@@ -70,9 +77,15 @@ class DumpReader {
   void read_json() {
     using Event = json::parse_event_t;
     bool is_in_items = false;
+    bool is_at_format = false;
     auto on_event = [&](int depth, Event event, json& value) {
       if (depth > api::kMaxJsonDepth) throw BrokenDump{"it is nested too deeply"};
-      if (depth == 1 && event == Event::key) is_in_items = value == "items";
+      if (depth == 1 && event == Event::key) {
+        is_in_items = value == "items";
+        is_at_format = value == "format";
+      }
+      // Before the items, which may mean something else in a newer format.
+      if (depth == 1 && event == Event::value && is_at_format) check_state_format(value);
       if (depth != 2 || event != Event::object_end || !is_in_items || !value.contains("kind")) return true;
       take(std::move(value));
       return false;

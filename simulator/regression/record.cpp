@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "libs/api/codec/format_mark.hpp"
 #include "scheduler/schedule_pod.hpp"
 #include "simulator/regression/recording.hpp"
 #include "simulator/run/run_scenario.hpp"
@@ -152,7 +153,8 @@ Result<SchedRecording> parse_recording(std::string_view text) {
   SchedRecording recording;
   try {
     const json file = json::parse(text);
-    if (file.at("format") != kRecordingFormat) return failure(400, "BadRequest", "a recording in an unknown format");
+    const auto known = api::check_format_mark(file, "the recording", kRecordingFormat);
+    if (!known) return failure(known.error());
     for (const json& run : file.at("runs")) {
       recording.push_back({run.at("scenario"), run.at("seed"), run.value("failure", "")});
       for (const json& line : run.at("pods")) recording.back().pods.push_back(read_decision(line));
