@@ -102,7 +102,7 @@ kubeloop_library(kubeloop_scheduler scheduler kubeloop_client)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client)
 kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client ZLIB::ZLIB)
 kubeloop_library(kubeloop_simulator simulator kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager
-                 kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss)
+                 kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_re2)
 kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_simulator)
 kubeloop_library(kubeloop_cli kubeloop kubeloop_lab_runner)
 

@@ -21,7 +21,7 @@
 #include "libs/base/real_clock.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/task_group.hpp"
-#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/base/version.hpp"
 #include "libs/base/worker_thread.hpp"
 #include "libs/http/server.hpp"
@@ -145,7 +145,7 @@ Result<std::optional<http::ServerTls>> read_tls(const ServerProgramOptions& opti
   tls.cipher_suites = options.tls_cipher_suites;
   for (auto [path, text] : {std::pair(&options.tls_cert_file, &tls.certificate_pem),
                             std::pair(&options.tls_private_key_file, &tls.key_pem)}) {
-    auto content = read_text_file(*path);
+    auto content = read_user_file(*path);
     if (!content) return std::unexpected(content.error());
     *text = std::move(*content);
   }
@@ -166,7 +166,7 @@ Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& 
   SqliteStoreOptions sqlite;
   sqlite.directory = options.data_dir;
   if (!options.encryption_file.empty()) {
-    const auto text = read_text_file(options.encryption_file);
+    const auto text = read_user_file(options.encryption_file);
     if (!text) return std::unexpected(text.error());
     auto encryption = parse_encryption_configuration(*text, options.encryption_file);
     if (!encryption) return std::unexpected(encryption.error());

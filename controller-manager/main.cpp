@@ -7,7 +7,7 @@
 #include "controller-manager/controller.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "libs/api/kubeconfig.hpp"
-#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
 
 using namespace kubeloop;
@@ -30,7 +30,7 @@ void add_option_flags(CommandLine& line, Options& options) {
 // Adds a flag that names a file, whose content goes to `pem`.
 void add_pem_flag(CommandLine& line, const char* name, std::string& pem, const char* help) {
   const auto read = [&pem](const std::string& path) {
-    const auto text = read_text_file(path);
+    const auto text = read_user_file(path);
     pem = text.value_or("");
     return text ? "" : text.error().message;
   };

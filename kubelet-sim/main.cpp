@@ -6,6 +6,7 @@
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/runtime/snapshot.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
 
 using namespace kubeloop;
@@ -46,7 +47,7 @@ int main(int argc, char** argv) {
   if (auto code = line.parse(argc, argv)) return *code;
   std::optional<kubelet_sim::Options> config;
   if (!config_path.empty()) {
-    auto text = read_text_file(config_path);
+    auto text = read_user_file(config_path);
     auto parsed = text ? kubelet_sim::parse_config(*text) : std::unexpected(text.error());
     if (!parsed) return line.refuse("--config: " + config_path + ": " + parsed.error().message);
     config = std::move(*parsed);

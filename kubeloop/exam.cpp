@@ -5,10 +5,12 @@
 
 #include "kubeloop/lab_commands.hpp"
 #include "lab-runner/judge.hpp"
+#include "libs/api/codec/format_mark.hpp"
 
 namespace kubeloop::cli {
 namespace {
 
+constexpr int kExamFormat = 1;
 constexpr std::int64_t kSecondsToHandIn = 60;
 
 struct ExamTask {
@@ -35,7 +37,9 @@ std::string exam_file() {
 Result<void> save_exam(const Exam& exam) {
   std::error_code ignored;
   std::filesystem::create_directories(lab::state_folder(), ignored);
-  return simulator::write_file(exam_file(), nlohmann::json(exam).dump(2) + "\n");
+  nlohmann::json file = exam;
+  file["format"] = kExamFormat;
+  return simulator::write_file(exam_file(), file.dump(2) + "\n");
 }
 
 // It must have a task with that number.
@@ -43,7 +47,9 @@ Result<Exam> load_exam(int number = 1) {
   const auto text = simulator::read_file(exam_file());
   if (!text) return failure(404, "NotFound", "no exam is running; start one with `kubeloop exam start --track ckad`");
   try {
-    Exam exam = nlohmann::json::parse(*text);
+    const auto file = nlohmann::json::parse(*text);
+    if (auto known = api::check_format_mark(file, exam_file(), kExamFormat); !known) return failure(known.error());
+    Exam exam = file;
     if (number >= 1 && number <= std::ssize(exam.tasks)) return exam;
     return failure(400, "BadRequest", fmt::format("the exam has the tasks 1 to {}", exam.tasks.size()));
   } catch (const nlohmann::json::exception&) {

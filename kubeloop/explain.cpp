@@ -8,6 +8,7 @@
 #include "libs/client/api_client.hpp"
 #include "simulator/launcher/credentials.hpp"
 #include "simulator/scenario/input_files.hpp"
+#include "simulator/scenario/manifest_file.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -29,7 +30,7 @@ nlohmann::json pod_like(const nlohmann::json& manifest) {
 // The first pod in the file, after a dry run at the API server, which adds defaults, its priority and default requests.
 awaitable<Result<std::string>> admitted_pod(const Env& env, asio::io_context& context, const ExplainCommand& command) {
   auto text = simulator::read_input_file(command.file);
-  auto documents = text ? api::parse_yaml(*text, command.file) : failure(text.error());
+  auto documents = text ? simulator::parse_manifests(*text, command.file) : failure(text.error());
   if (!documents) co_return failure(documents.error());
   auto found = std::ranges::find_if(*documents, [](const auto& one) { return pod_like(one.value).is_object(); });
   if (found == documents->end()) co_return failure(400, "", command.file + ": has neither a Pod nor a pod template");

@@ -350,7 +350,7 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   const bool is_json = call.command.output == "json";
   auto show = [&](const lab::TaskResult& task) {
     if (is_json) return !task.is_solved();
-    const std::string text = lab::to_text(task, call.has_color);
+    const std::string text = lab::to_text(task, call.has_color) + lab::describe_down_components(attempt);
     const bool redraws = call.command.is_watching && call.has_color;
     if (text != shown)
       fmt::print("{}{}",
@@ -367,6 +367,7 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   const auto task = co_await lab::grade(call.host, attempt, goes_on);
   if (!task) co_return failure(task.error());
   show(*task);
+  if (is_json) fmt::print(stderr, "{}", lab::describe_down_components(attempt));
   if (task->is_void() && !is_json) fmt::print("Undo that if you can; `kubeloop lab reset` begins anew.\n");
   const bool is_about_cluster = std::ranges::any_of(
       attempt.lab.checks, [](const auto& one) { return std::holds_alternative<simulator::Check>(one.what); });

@@ -5,7 +5,8 @@
 #include <filesystem>
 
 #include "kubeloop/lab_commands.hpp"
-#include "simulator/scenario/input_files.hpp"
+#include "lab-runner/handed_in.hpp"
+#include "libs/base/printable.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -27,8 +28,10 @@ awaitable<Result<void>> lint_one_lab(LabCall& call, std::string folder) {
                     attempt->lab.folder, check.line));
   }
   if (call.command.is_static) co_return Result<void>();
+  call.terminal.line("note: running the commands of solution.sh and brokenBy on this machine, with your rights: " +
+                     folder);
   auto note = [&](const std::string& sentence) {
-    if (call.command.is_verbose) fmt::print("   says: {}\n", sentence);
+    if (call.command.is_verbose) fmt::print("   says: {}\n", printable(sentence));
   };
   co_return co_await lab::try_lab(call.host, std::move(*attempt), note);
 }
@@ -63,7 +66,7 @@ awaitable<Result<int>> lab_lint(LabCall& call) {
     if (!linted) code = 1;
     const std::string proven =
         fmt::format("0 % before its solution, 100 % after it ({:.1f} s)", (call.host.env.clock.now() - began) / 1.0s);
-    fmt::print("{}\n", !linted ? linted.error().message
+    fmt::print("{}\n", !linted ? printable(linted.error().message)
                                : folder + ": ok, " + (call.command.is_static ? "its files can be read" : proven));
     std::fflush(stdout);
   }
@@ -71,27 +74,17 @@ awaitable<Result<int>> lab_lint(LabCall& call) {
 }
 
 awaitable<Result<int>> lab_results(LabCall& call) {
-  namespace fs = std::filesystem;
-  std::set<std::string> paths;
-  std::error_code ignored;
-  for (const auto& entry :
-       fs::recursive_directory_iterator(call.command.folder, fs::directory_options::skip_permission_denied, ignored)) {
-    if (entry.path().extension() == ".json") paths.insert(entry.path().string());
-  }
-  if (paths.empty())
+  const auto found = lab::read_handed_in(call.command.folder);
+  for (const auto& line : found.others) call.terminal.line("note: " + line);
+  for (const auto& line : found.damaged) call.terminal.error(line);
+  if (found.outcomes.empty())
     co_return failure(
         404, "NotFound",
         call.command.folder +
             ": there is no result in it; learners write one with `kubeloop lab check --report json=FILE`");
-  std::vector<lab::Outcome> outcomes;
-  for (const auto& path : paths) {
-    auto outcome = lab::parse_outcome(simulator::read_input_file(path).value_or(""));
-    outcome ? outcomes.push_back(std::move(*outcome))
-            : call.terminal.error(path + " is left out: " + outcome.error().message);
-  }
-  const auto table = lab::class_table(outcomes);
+  const auto table = lab::class_table(found.outcomes);
   fmt::print("{}", call.command.output == "csv" ? lab::to_csv(table) : lab::to_text(table));
-  co_return outcomes.size() == paths.size() ? 0 : 1;
+  co_return found.damaged.empty() ? 0 : 1;
 }
 
 }  // namespace kubeloop::cli

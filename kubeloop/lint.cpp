@@ -3,7 +3,6 @@
 #include <nlohmann/json.hpp>
 
 #include <cstdio>
-#include <filesystem>
 
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
@@ -23,23 +22,6 @@ std::vector<LintFinding> lint_files(const std::vector<std::string>& files) {
     for (auto& finding : lint_scenario_file(file)) found.push_back(std::move(finding));
   }
   return found;
-}
-
-// Replaces directories by the scenario files in them. Named files are kept even if they are not scenarios, so that the
-// linter reports them.
-Result<std::vector<std::string>> expand_folders(const std::vector<std::string>& named) {
-  std::vector<std::string> files;
-  for (const auto& name : named) {
-    std::error_code ignored;
-    if (!std::filesystem::is_directory(name, ignored)) {
-      files.push_back(name);
-      continue;
-    }
-    auto inside = find_scenario_files({name});
-    if (!inside) return std::unexpected(inside.error());
-    for (const auto& file : *inside) files.push_back(file.path);
-  }
-  return files;
 }
 
 int explain_codes(const std::vector<std::string>& codes) {
@@ -66,12 +48,14 @@ int run_lint(const LintCommand& command) {
     terminal.error("lint needs a FILE, or --explain CODE");
     return kLintUsage;
   }
-  auto files = expand_folders(command.files);
+  auto files = find_scenario_files(command.files, [&](const std::string& note) { terminal.line("note: " + note); });
   if (!files) {
     terminal.error(files.error().message);
     return kLintUsage;
   }
-  auto found = lint_files(*files);
+  std::vector<std::string> paths;
+  for (const auto& file : *files) paths.push_back(file.path);
+  auto found = lint_files(paths);
   if (command.output == "json") {
     fmt::print("{}\n", to_json(found, files->size()).dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
   } else {

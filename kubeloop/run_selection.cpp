@@ -112,7 +112,7 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
   if (!settings) return std::unexpected(kUsage);
   const auto paths = with_built_in_scenarios(command.files);
   if (!paths) return std::unexpected(terminal.fail(paths.error()));
-  auto files = find_scenario_files(*paths);
+  auto files = find_scenario_files(*paths, [&](const std::string& note) { terminal.line("note: " + note); });
   if (!files) {
     terminal.error(files.error().message);
     return std::unexpected(kUsage);

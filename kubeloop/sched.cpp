@@ -18,7 +18,6 @@ namespace {
 using namespace simulator;
 
 constexpr std::size_t kListedPods = 20;  // of each scenario, without --all
-constexpr std::uintmax_t kMaxRecordingBytes = 1u << 30;
 
 struct Side {
   std::string recording;  // a file; "" = the scenarios are run
@@ -29,18 +28,6 @@ struct Side {
     return (build.empty() ? "this build" : build) + (config.empty() ? "" : " with " + config);
   }
 };
-
-Result<SchedRecording> load_recording(const std::string& path) {
-  std::error_code error;
-  if (std::filesystem::file_size(path, error) > kMaxRecordingBytes) {
-    return failure(400, "BadRequest", path + ": " + (error ? error.message() : "larger than 1 GiB"));
-  }
-  const auto text = read_file(path);
-  if (!text) return failure(text.error());
-  auto recording = parse_recording(*text);
-  if (!recording) recording.error().message.insert(0, path + ": ");
-  return recording;
-}
 
 // "-" is stdout.
 Result<void> write_output(const std::string& path, const std::string& text) {
@@ -118,14 +105,6 @@ Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& 
   const std::string why = end ? fmt::format("exit code {} {}", end->exit_code, end->err) : end.error().message;
   return failure(500, "InternalError",
                  "--build " + side.build + " has recorded nothing: " + why.substr(0, why.find_last_not_of(" \n") + 1));
-}
-
-bool is_recording_file(const std::string& path) {
-  if (path.ends_with(".json")) return true;
-  std::string start(100, ' ');
-  if (std::error_code error; std::filesystem::is_regular_file(path, error))
-    std::ifstream(path).read(start.data(), std::ssize(start));
-  return start.contains("\"SchedulingRecording\"");
 }
 
 // Takes the recordings out of the files. They come first; a single --config or --build belongs to B.

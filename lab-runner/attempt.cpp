@@ -1,6 +1,8 @@
 // Begins, finds and ends attempts at labs: their files and their processes.
 #include "lab-runner/attempt.hpp"
 
+#include <fmt/format.h>
+
 #include <csignal>
 #include <filesystem>
 
@@ -39,6 +41,19 @@ void make_empty(const std::string& folder) {
   for (const auto& entry : fs::directory_iterator(folder, ignored)) fs::remove_all(entry.path(), ignored);
 }
 
+// A folder comes before the files in it.
+Result<void> write_work_files(const Attempt& attempt) {
+  for (const auto& [name, file] : attempt.lab.files) {
+    const std::string path = attempt.work_folder() + "/" + name;
+    if (name.ends_with('/')) {
+      make_empty(path);
+    } else if (auto written = simulator::write_file(path, file.bytes, file.is_executable ? 0700 : 0600); !written) {
+      return written;
+    }
+  }
+  return {};
+}
+
 Result<void> write_situation(const Attempt& attempt, const Situation& situation) {
   const ClusterDirectory& directory = attempt.directory;
   std::error_code ignored;
@@ -49,10 +64,10 @@ Result<void> write_situation(const Attempt& attempt, const Situation& situation)
   for (const auto& [name, setup] : situation.cluster.components) {
     if (setup.is_off) files["logs/" + name + ".log"] = "Killed\n";
   }
-  for (const auto& [name, text] : attempt.lab.files) files["work/" + name] = text;
   for (const auto& [name, text] : files) {
     if (auto written = simulator::write_file(directory.file(name), text); !written) return written;
   }
+  if (auto written = write_work_files(attempt); !written) return written;
   if (auto saved = attempt.save(); !saved) return saved;
   return simulator::write_database(situation.objects, directory.file("data"));
 }
@@ -166,7 +181,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   simulator::UpOptions options = situation->cluster;
   options.preferred_port = before ? before->port : simulator::find_free_port();
   options.bin_dir = host.bin_dir;
-  options.apiserver_flags = attempt.lab.apiserver_flags;
+  for (const auto& flag : attempt.lab.apiserver_flags) options.apiserver_flags.push_back(flag.text);
   options.flags_folder = attempt.work_folder();
   options.dies_with_parent = attempt.is_trial();
   options.components["kubelet-sim"].flags.push_back({"resume", directory.file("data/containers")});
@@ -193,6 +208,23 @@ awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {
   const auto record = co_await simulator::start_cluster(host.env, host.context, attempt.directory, options, kQuiet);
   if (!record) co_return failure(record.error());
   co_return Result<void>();
+}
+
+std::string describe_down_components(const Attempt& attempt) {
+  std::string lines;
+  auto record = attempt.directory.read();
+  if (!record) return lines;
+  for (const char* name : simulator::kDaemons) {
+    const simulator::ProcessId process = record->daemons[name].process;
+    const auto state = simulator::state_of(process);
+    if (state == simulator::ProcessState::kFrozen) {
+      lines += fmt::format("The {} of this lab is frozen; `kill -CONT {}` lets it continue.\n", name, process.pid);
+    } else if (state != simulator::ProcessState::kRunning) {
+      lines += fmt::format("The {} of this lab is down; `kubeloop up --name {}` starts it.\n", name,
+                           attempt.directory.name());
+    }
+  }
+  return lines;
 }
 
 awaitable<Result<void>> end_attempt(Host host, std::string cluster) {

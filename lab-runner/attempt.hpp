@@ -68,6 +68,8 @@ std::string state_folder();
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt);
 // Begins the attempt if it has not begun. Starts its daemons again, with their data, after a restart of the machine.
 awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt);
+// A line for each daemon of the attempt's cluster that does not run, with the command that starts it.
+std::string describe_down_components(const Attempt& attempt);
 // Ends the cluster and removes its directory, with the work folder.
 awaitable<Result<void>> end_attempt(Host host, std::string cluster);
 

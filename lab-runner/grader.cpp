@@ -90,15 +90,25 @@ class Grader {
   }
 
   awaitable<Result<std::string>> problem(const AnswerCheck& check) {
-    const auto text = simulator::read_input_file(attempt_.work_folder() + "/" + check.file);
-    co_return text ? answer_problem(check, *text, start_)
-                   : fmt::format("there is no {} in {}", check.file, attempt_.work_folder());
+    const auto text = simulator::read_referenced_file(attempt_.work_folder() + "/" + check.file);
+    if (text) co_return answer_problem(check, *text, start_);
+    if (text.error().code != 404) co_return text.error().message;
+    co_return fmt::format("there is no {} in {}", check.file, attempt_.work_folder());
+  }
+
+  // The file may have come with the lab, so its server and the keys that it names are a stranger's choice.
+  bool is_own_server(std::string server) const {
+    const auto record = attempt_.directory.read();
+    if (server.ends_with('/')) server.pop_back();
+    return record &&
+           (server == simulator::server_url(*record) || server == fmt::format("https://localhost:{}", record->port));
   }
 
   // Does what `kubectl --kubeconfig FILE auth whoami` does.
   awaitable<Result<std::string>> problem(const SignInCheck& check) {
     const auto config = api::load_kubeconfig(attempt_.work_folder() + "/" + check.kubeconfig);
     if (!config) co_return config.error().message;
+    if (!is_own_server(config->server)) co_return "its server " + config->server + " is not the cluster of this lab";
     const auto hub = api::connect_hub(context_, env_.child("sign-in"), *config);
     if (!hub) co_return hub.error().message;
     http::Request request("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews");

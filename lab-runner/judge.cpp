@@ -10,6 +10,7 @@
 #include "kubelet-sim/shell/patterns.hpp"
 #include "libs/base/text.hpp"
 #include "simulator/checks/object_state.hpp"
+#include "simulator/checks/pattern.hpp"
 #include "simulator/checks/track.hpp"
 
 namespace kubeloop::lab {
@@ -162,6 +163,7 @@ std::string history_problem(const HistoryCheck& check, ClusterView view, std::ve
   tracker->begin(view);
   for (auto next = changes.begin();; ++next) {
     const std::string problem = tracker->problem(view);
+    if (simulator::is_undecided(problem)) return problem;
     if (problem.empty() != check.must_hold) return "at one moment, " + (problem.empty() ? check.check.text : problem);
     if (next == changes.end()) return "";
     const std::string key = simulator::key_of(next->object);

@@ -79,12 +79,22 @@ struct Objective {
   std::string exam, domain, objective;
 };
 
+struct ApiserverFlag {
+  std::string text;  // "NAME=VALUE"
+  int line = 0;
+};
+
+struct WorkFile {
+  std::string bytes;
+  bool is_executable = false;
+};
+
 // What lab.yaml says.
 struct LabInfo {
   std::string id, folder, title, level;
   int minutes = 0, points = 0;
   std::vector<Objective> objectives;
-  std::vector<std::string> apiserver_flags;
+  std::vector<ApiserverFlag> apiserver_flags;
   std::map<std::string, std::string> variables;  // as the seed has drawn them
 };
 
@@ -93,7 +103,7 @@ struct Lab : LabInfo {
   std::string setup, task, solution, debrief, play;  // `play` may be empty
   std::vector<LabCheck> checks;
   std::vector<Hint> hints;
-  std::map<std::string, std::string> files;  // for the work folder
+  std::map<std::string, WorkFile> files;  // by their path in the work folder; that of a folder ends in "/"
 
   std::vector<const Question*> questions() const;
 };
@@ -107,13 +117,18 @@ struct Catalogue {
 
 // All errors are one line that begins with the file and the place in it.
 Result<Catalogue> load_catalogue(const std::vector<std::string>& folders);
-// Without `tracks`, the objectives are not checked.
+// Without `tracks`, the objectives are not checked. A lab that reaches outside its folder (confinement.hpp) is refused,
+// with a line for each breach.
 Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks* tracks = nullptr);
 Result<void> check_lab_id(const std::string& id);
 // The folder itself if it is a lab, else the labs in it, sorted.
 std::vector<std::string> lab_folders(const std::string& folder);
 
-// For the readers of the files. `rng` orders the choices of questions.
+// For the readers of the files. 400 when the folder has one of the `expected` files only under a similar name.
+Result<void> check_file_names(const std::string& folder, const std::vector<std::string>& expected);
+// The keys of Lab::files for the lab in that folder.
+Result<std::vector<std::string>> work_file_names(const std::string& folder);
+// `rng` orders the choices of questions.
 std::vector<LabCheck> parse_lab_checks(simulator::Source& source, Rng rng);
 // A list of strings and numbers, as text; empty when the key is missing.
 std::vector<std::string> parse_words(simulator::Source& source, simulator::Fields& fields, const std::string& key);

@@ -5,8 +5,11 @@
 #include <charconv>
 #include <filesystem>
 
+#include "lab-runner/confinement.hpp"
 #include "lab-runner/lab.hpp"
+#include "libs/base/invisible_characters.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "simulator/scenario/input_files.hpp"
 
 namespace kubeloop::lab {
@@ -17,19 +20,21 @@ using nlohmann::json;
 using simulator::Fields;
 using simulator::Source;
 
-constexpr std::size_t kMaxIdLength = 40, kMaxWorkFiles = 100;
+constexpr std::size_t kMaxIdLength = 40;
 
 std::unexpected<Status> file_error(const std::string& path, std::size_t line, const std::string& message) {
   return failure(400, "BadRequest", fmt::format("{}:{}: {}", path, line, message));
 }
 
-// Also accepts the text as editors on Windows save it.
+Result<void> refuse_breaches(const std::vector<std::string>& breaches) {
+  if (breaches.empty()) return {};
+  return failure(400, "BadRequest", fmt::format("{}", fmt::join(breaches, "\n")));
+}
+
 Result<std::string> read_lab_file(const std::string& path) {
-  auto text = simulator::read_input_file(path);
+  auto text = simulator::read_referenced_file(path);
   if (!text) return text;
-  if (text->starts_with("\xEF\xBB\xBF")) text->erase(0, 3);
-  if (text->contains('\0')) return file_error(path, 1, "this is not text; save it as UTF-8");
-  std::erase(*text, '\r');
+  if (auto valid = check_utf8(*text, path); !valid) return failure(valid.error());
   return text;
 }
 
@@ -110,7 +115,10 @@ void parse_info(Source& source, LabInfo& info, const Rng& rng, const Tracks* tra
   info.level = root.one_of("level", {"beginner", "intermediate", "advanced"});
   info.minutes = required_number(root, "minutes", 1, 600);
   info.points = required_number(root, "points", 1, 1000);
-  info.apiserver_flags = parse_words(source, root, "apiserverFlags");
+  for (auto& flag : parse_words(source, root, "apiserverFlags")) {
+    const int line = source.line(fmt::format("/apiserverFlags/{}", info.apiserver_flags.size()));
+    info.apiserver_flags.push_back({std::move(flag), line});
+  }
   root.require("tracks");
   const json* list = root.get("tracks");
   if (list && (!list->is_array() || list->empty()))
@@ -134,7 +142,13 @@ Result<LabInfo> load_info(const std::string& folder, std::uint64_t seed, const T
   std::error_code ignored;
   info.folder = (fs::path(folder) / "").parent_path().string();
   info.id = fs::weakly_canonical(info.folder, ignored).filename().string();
+  const auto named = check_file_names(info.folder, {"lab.yaml", "setup.yaml", "task.md", "checks.yaml", "hints.md",
+                                                    "solution.sh", "debrief.md", "play.yaml", "files"});
+  if (!named) return failure(named.error());
   const std::string path = info.folder + "/lab.yaml";
+  if (fs::is_symlink(path, ignored)) {
+    if (auto inside = refuse_breaches(find_outward_links(info.folder)); !inside) return failure(inside.error());
+  }
   const auto parsed =
       parse_yaml_file(path, read_lab_file(path), [&](Source& source) { parse_info(source, info, Rng(seed), tracks); });
   if (!parsed) return failure(parsed.error());
@@ -144,11 +158,7 @@ Result<LabInfo> load_info(const std::string& folder, std::uint64_t seed, const T
 }
 
 // Replaces each {{name}}. What belongs to Go templates, such as {{.status}} and {{end}}, stays.
-Result<std::string> read_with_variables(const LabInfo& info, const std::string& file) {
-  const std::string path = info.folder + "/" + file;
-  auto read = read_lab_file(path);
-  if (!read) return read;
-  const std::string_view text = *read;
+Result<std::string> with_variables(const LabInfo& info, const std::string& path, std::string_view text) {
   std::string result;
   for (std::size_t at = 0; at < text.size(); ++at) {
     std::size_t end = at + 2;
@@ -168,11 +178,41 @@ Result<std::string> read_with_variables(const LabInfo& info, const std::string& 
   return result;
 }
 
+Result<std::string> read_with_variables(const LabInfo& info, const std::string& file) {
+  const std::string path = info.folder + "/" + file;
+  auto text = read_lab_file(path);
+  return text ? with_variables(info, path, *text) : text;
+}
+
+// Text gets the values of the variables. Other files stay as they are.
+Result<WorkFile> read_work_file(const LabInfo& info, const std::string& path) {
+  auto bytes = read_user_bytes(path, {.pipes = Pipes::kRefuse});
+  if (!bytes) return failure(bytes.error());
+  if (const auto text = decode_user_text(*bytes, path)) bytes = with_variables(info, path, *text);
+  if (!bytes) return failure(bytes.error());
+  std::error_code ignored;
+  const bool has_x_bit = (fs::status(path, ignored).permissions() & fs::perms::owner_exec) != fs::perms::none;
+  return WorkFile{.bytes = std::move(*bytes), .is_executable = has_x_bit};
+}
+
+Result<void> read_work_files(Lab& lab) {
+  const auto names = work_file_names(lab.folder);
+  if (!names) return failure(names.error());
+  for (const auto& name : *names) {
+    auto file = name.ends_with('/') ? WorkFile() : read_work_file(lab, lab.folder + "/files/" + name);
+    if (!file) return failure(file.error());
+    lab.files[name] = std::move(*file);
+  }
+  return {};
+}
+
 Result<std::vector<Hint>> parse_hints(const std::string& path, std::string_view text, int points) {
   std::vector<Hint> hints;
   std::size_t number = 0;
   for (auto line : split(text, '\n')) {
     ++number;
+    if (const auto* invisible = line.starts_with("##") ? find_invisible_character(line.substr(2, 3)) : nullptr)
+      return file_error(path, number, fmt::format("{} stands for the space after ##", invisible->name));
     if (!line.starts_with("## ")) {
       if (!hints.empty()) hints.back().text.append(line).append("\n");
       continue;
@@ -191,24 +231,16 @@ Result<std::vector<Hint>> parse_hints(const std::string& path, std::string_view 
   return hints;
 }
 
-Result<void> read_texts(Lab& lab, std::string& hints) {
-  std::vector<std::pair<std::string, std::string*>> wanted = {{"setup.yaml", &lab.setup},
-                                                              {"task.md", &lab.task},
-                                                              {"hints.md", &hints},
-                                                              {"solution.sh", &lab.solution},
-                                                              {"debrief.md", &lab.debrief}};
+Result<void> read_texts(Lab& lab, std::string& hints, std::string& checks) {
+  std::vector<std::pair<std::string, std::string*>> wanted = {
+      {"setup.yaml", &lab.setup}, {"task.md", &lab.task},         {"hints.md", &hints},
+      {"checks.yaml", &checks},   {"solution.sh", &lab.solution}, {"debrief.md", &lab.debrief}};
   std::error_code ignored;
   if (fs::exists(lab.folder + "/play.yaml", ignored)) wanted.emplace_back("play.yaml", &lab.play);
-  for (const auto& entry : fs::directory_iterator(lab.folder + "/files", ignored)) {
-    const std::string name = entry.path().filename().string();
-    if (lab.files.size() == kMaxWorkFiles) return failure(400, "BadRequest", lab.folder + "/files: too many files");
-    wanted.emplace_back("files/" + name, &lab.files[name]);
-  }
   for (const auto& [file, target] : wanted) {
     auto text = read_with_variables(lab, file);
     if (!text) return failure(text.error());
-    if (std::ranges::all_of(*text, is_space) && !file.contains('/'))
-      return file_error(lab.folder + "/" + file, 1, "the file is empty");
+    if (std::ranges::all_of(*text, is_space)) return file_error(lab.folder + "/" + file, 1, "the file is empty");
     *target = std::move(*text);
   }
   return {};
@@ -237,31 +269,24 @@ Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks
   auto info = load_info(folder, seed, tracks);
   if (!info) return failure(info.error());
   Lab lab{std::move(*info)};
-  std::string hint_text;
-  if (auto read = read_texts(lab, hint_text); !read) return failure(read.error());
+  // What a link leads to is not even read. The other breaches are named too, as far as they can be found without it.
+  auto breaches = find_outward_links(lab.folder);
+  const bool reads_outside =
+      std::ranges::any_of(breaches, [&](const auto& line) { return !line.starts_with(lab.folder + "/files/"); });
+  std::string hint_text, check_text;
+  auto read = reads_outside ? Result<void>() : read_texts(lab, hint_text, check_text);
+  if (read && breaches.empty()) read = read_work_files(lab);
+  if (!read && breaches.empty()) return failure(read.error());
+  std::ranges::move(find_breaches(lab, check_text), std::back_inserter(breaches));
+  if (auto confined = refuse_breaches(breaches); !confined) return failure(confined.error());
   auto hints = parse_hints(lab.folder + "/hints.md", hint_text, lab.points);
   if (!hints) return failure(hints.error());
   lab.hints = std::move(*hints);
-  const auto parsed =
-      parse_yaml_file(lab.folder + "/checks.yaml", read_with_variables(lab, "checks.yaml"),
-                      [&](Source& source) { lab.checks = parse_lab_checks(source, Rng(seed).fork(lab.id)); });
+  const auto parsed = parse_yaml_file(lab.folder + "/checks.yaml", check_text, [&](Source& source) {
+    lab.checks = parse_lab_checks(source, Rng(seed).fork(lab.id));
+  });
   if (!parsed) return failure(parsed.error());
   return lab;
-}
-
-std::vector<std::string> lab_folders(const std::string& folder) {
-  std::error_code ignored;
-  auto is_lab = [&](const fs::path& path) {
-    return fs::exists(path / "lab.yaml", ignored) || fs::exists(path / "task.md", ignored);
-  };
-  if (is_lab(folder)) return {folder};
-  std::vector<std::string> found;
-  for (const auto& entry : fs::directory_iterator(folder, ignored)) {
-    if (is_lab(entry.path()) && !entry.path().filename().string().starts_with('_'))
-      found.push_back(entry.path().string());
-  }
-  std::ranges::sort(found);
-  return found;
 }
 
 Result<Catalogue> load_catalogue(const std::vector<std::string>& folders) {
@@ -270,6 +295,7 @@ Result<Catalogue> load_catalogue(const std::vector<std::string>& folders) {
   for (const auto& folder : folders) {
     if (!fs::is_directory(folder, ignored))
       return failure(404, "NotFound", folder + ": there is no such folder of labs");
+    if (auto named = check_file_names(folder, {"tracks.yaml"}); !named) return failure(named.error());
     if (const std::string path = folder + "/tracks.yaml"; fs::exists(path, ignored)) {
       const auto parsed =
           parse_yaml_file(path, read_lab_file(path), [&](Source& source) { parse_tracks(source, catalogue.tracks); });

@@ -53,8 +53,6 @@ ObjectChoice parse_choice(Source& source, Fields& fields, const std::string& poi
 AnswerCheck parse_answer(Source& source, Fields& fields, const std::string& pointer) {
   using enum AnswerCheck::Kind;
   const std::string file = fields.required_text("file");
-  if (file.starts_with('/') || file.contains(".."))
-    source.fail(fields.pointer("file"), "the file must lie in the work folder");
   const std::string key = only_key(source, fields, pointer, {"equals", "matches", "set", "json", "values"});
   if (key.empty()) return {};
   if (key == "equals") return {file, kEquals, scalar_text(*fields.get(key))};

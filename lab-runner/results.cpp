@@ -4,12 +4,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/format_mark.hpp"
+#include "libs/api/codec/json_file.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/invisible_characters.hpp"
+#include "libs/base/printable.hpp"
 
 namespace kubeloop::lab {
 
@@ -46,7 +50,7 @@ nlohmann::json with_checksum(const Outcome& outcome) {
 }
 
 std::string painted(std::string_view text, int color, bool has_color) {
-  return has_color ? fmt::format("\x1b[{}m{}\x1b[0m", color, text) : std::string(text);
+  return has_color ? fmt::format("\x1b[{}m{}\x1b[0m", color, printable(text)) : printable(text);
 }
 
 std::string html_text(std::string_view text) {
@@ -75,6 +79,15 @@ std::string verdict_line(const Outcome& outcome) {
   if (outcome.seconds_late > 0)
     return fmt::format("{}: not passed, handed in {} min late", line, outcome.seconds_late / 60);
   return fmt::format("{}: {}passed ({} % are needed)", line, outcome.is_passed() ? "" : "not ", outcome.pass_percent);
+}
+
+// Spreadsheets skip what is blank at the beginning of a cell, and some take the full-width signs for the plain ones.
+bool may_be_formula(std::string_view cell) {
+  if (cell.empty() || cell == "-") return false;
+  if (static_cast<unsigned char>(cell[0]) <= ' ') return true;
+  const auto begins_with = [cell](std::string_view sign) { return cell.starts_with(sign); };
+  return std::ranges::any_of(kInvisibleCharacters, begins_with, &InvisibleCharacter::bytes) ||
+         std::ranges::any_of(std::array{"=", "+", "-", "@", "＝", "＋", "－", "＠"}, begins_with);
 }
 
 std::size_t columns_of(std::string_view text) {
@@ -125,7 +138,8 @@ std::string to_text(const Outcome& outcome, bool has_color) {
   std::map<std::string, Outcome> by_domain;
   int number = 0;
   for (const auto& task : outcome.tasks) {
-    text += fmt::format("Task {}: {} ({})\n{}\n", ++number, task.title, task.id, to_text(task, has_color));
+    text += fmt::format("Task {}: {} ({})\n{}\n", ++number, printable_line(task.title), printable_line(task.id),
+                        to_text(task, has_color));
     by_domain[task.domain].tasks.push_back(task);
   }
   Table table = {{"DOMAIN", "TASKS", "RESULT"}};
@@ -159,14 +173,17 @@ std::string to_json_text(const Outcome& outcome) {
 }
 
 Result<Outcome> parse_outcome(const std::string& text) {
+  const std::string refusal = "this is not the result of a lab or an exam";
+  const auto parsed = api::parse_json_file(text);
+  if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message);
   try {
-    const auto document = nlohmann::json::parse(text);
+    const nlohmann::json& document = *parsed;
     if (auto known = api::check_format_mark(document, "it", kResultFormat); !known) return failure(known.error());
     auto outcome = document.get<Outcome>();
     if (with_checksum(outcome) == document) return outcome;
     return failure(400, "BadRequest", "its checksum is wrong: the file was changed");
   } catch (const nlohmann::json::exception&) {
-    return failure(400, "BadRequest", "this is not the result of a lab or an exam");
+    return failure(400, "BadRequest", refusal);
   }
 }
 
@@ -201,14 +218,16 @@ Table class_table(const std::vector<Outcome>& outcomes) {
 }
 
 std::string to_text(const Table& table) {
+  Table shown = table;
   std::map<std::size_t, std::size_t> widths;
-  for (const auto& row : table) {
+  for (auto& row : shown) {
+    std::ranges::transform(row, row.begin(), printable_line);  // learners choose their names
     for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], columns_of(row[i]));
   }
   std::string text;
-  for (const auto& row : table) {
+  for (const auto& row : shown) {
     for (std::size_t i = 0; i < row.size(); ++i) {
-      for (char c : row[i]) text += static_cast<unsigned char>(c) < ' ' ? '?' : c;  // learners choose their names
+      text += row[i];
       text += i + 1 < row.size() ? std::string(widths[i] - columns_of(row[i]) + 2, ' ') : "\n";
     }
   }
@@ -219,8 +238,8 @@ std::string to_csv(const Table& table) {
   std::string text;
   for (const auto& row : table) {
     for (const auto& cell : row) {
-      text += cell.size() > 1 && std::string_view("=+-@").contains(cell[0]) ? "\"'" : "\"";  // not a formula
-      for (char c : cell) text.append(c == '"' ? 2 : 1, c);
+      text += may_be_formula(cell) ? "\"'" : "\"";
+      for (char c : printable_line(cell)) text.append(c == '"' ? 2 : 1, c);
       text += "\",";
     }
     text.back() = '\n';

@@ -1,7 +1,7 @@
 // The main() of the scheduler: reads the flags and the configuration, and runs the Scheduler.
 #include <memory>
 
-#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
@@ -22,7 +22,7 @@ int main(int argc, char** argv) {
   client::add_election_flags(line, config.election, config.is_elected, options);
   if (auto code = line.parse(argc, argv)) return *code;
   if (!path.empty()) {
-    auto text = read_text_file(path);
+    auto text = read_user_file(path);
     auto read = text ? scheduler::parse_configuration(*text, path) : failure(text.error());
     if (!read) {
       fmt::print(stderr, "scheduler: {}\n", read.error().message);

@@ -3,7 +3,7 @@
 #include "apiserver/audit/auditor.hpp"
 #include "apiserver/outside_server.hpp"
 #include "libs/base/command_line.hpp"
-#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -44,7 +44,7 @@ class AuditFlags {
       env.log.warning("nothing is audited without both --audit-policy-file and a log or webhook");
     }
     if (policy_file_.empty()) return nullptr;
-    const auto text = read_text_file(policy_file_);
+    const auto text = read_user_file(policy_file_);
     if (!text) return failure(text.error());
     auto policy = parse_audit_policy(*text, policy_file_);
     if (!policy) return failure(policy.error());

@@ -2,7 +2,7 @@
 #include "apiserver/authentication/authentication.hpp"
 
 #include "libs/api/status.hpp"
-#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -48,7 +48,7 @@ void Authentication::reload_files() {
   next_reload_ = env_.clock.now() + kInterval;
   auto has_changed = [this](ReloadedFile& file) {
     if (file.path.empty()) return false;
-    auto text = read_text_file(file.path);
+    auto text = read_user_file(file.path);
     if (!text || *text == file.text) return false;
     file.text = std::move(*text);
     env_.log.info("{} has changed", file.path);

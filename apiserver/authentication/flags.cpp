@@ -9,6 +9,7 @@
 
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -71,7 +72,7 @@ std::unexpected<Status> unusable_flag(std::string message) {
 
 Result<void> read_ca_file(const std::string& path, std::string& pem) {
   if (path.empty()) return {};
-  auto text = read_text_file(path);
+  auto text = read_user_file(path);
   if (!text) return failure(text.error());
   if (auto valid = crypto::Authorities::read(*text); !valid) return unusable_flag(path + ": " + valid.error().message);
   pem = std::move(*text);
@@ -104,7 +105,7 @@ Result<void> read_certificate_flags(const AuthenticationFlags&, AuthenticationOp
 
 Result<void> read_token_file_flag(const AuthenticationFlags& flags, AuthenticationOptions& options) {
   if (flags.token_file.empty()) return {};
-  auto text = read_text_file(flags.token_file);
+  auto text = read_user_file(flags.token_file);
   if (!text) return failure(text.error());
   auto tokens = parse_token_file(*text, flags.token_file);
   if (!tokens) return failure(tokens.error());
@@ -138,7 +139,7 @@ Result<void> read_configuration_flag(const AuthenticationFlags& flags, Authentic
   options.anonymous.is_enabled = flags.allows_anonymous.value_or(true);
   auto& file = options.configuration;
   if (file.path.empty()) return {};
-  auto text = read_text_file(file.path);
+  auto text = read_user_file(file.path);
   if (!text) return failure(text.error());
   file.text = std::move(*text);
   auto configuration = parse_authentication_configuration(file, options.service_accounts.issuers);
@@ -155,7 +156,7 @@ Result<void> read_configuration_flag(const AuthenticationFlags& flags, Authentic
 Result<crypto::SigningKey> own_signing_key(const std::string& data_dir) {
   if (data_dir.empty()) return crypto::SigningKey::make();
   const auto path = data_dir + "/service-account.key";
-  if (auto pem = read_text_file(path)) return crypto::SigningKey::read(*pem);
+  if (auto pem = read_user_file(path)) return crypto::SigningKey::read(*pem);
   auto key = crypto::SigningKey::make();
   if (!key) return key;
   auto pem = key->private_pem();
@@ -178,7 +179,7 @@ Result<void> read_service_account_flags(const AuthenticationFlags& flags, Authen
   auto paths = flags.key_files;
   if (!flags.signing_key_file.empty()) paths.insert(paths.begin(), flags.signing_key_file);
   for (const auto& path : paths) {
-    auto pem = read_text_file(path);
+    auto pem = read_user_file(path);
     if (!pem) return failure(pem.error());
     auto found = crypto::SigningKey::read_all(*pem);
     if (!found) return unusable_flag(path + ": " + found.error().message);

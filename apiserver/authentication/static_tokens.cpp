@@ -1,7 +1,9 @@
 // The tokens of --token-auth-file, a CSV file that is read once at the start. They never expire.
 #include "apiserver/authentication/authenticator.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/invisible_characters.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -25,6 +27,39 @@ std::optional<std::vector<std::string>> csv_fields(std::string_view line) {
   }
   if (is_quoted) return std::nullopt;
   return fields;
+}
+
+// People put spaces after commas, and a name with a space at its edge would match no role binding.
+std::string_view without_outer_spaces(std::string_view field) {
+  while (!field.empty() && is_space(field.front())) field.remove_prefix(1);
+  while (!field.empty() && is_space(field.back())) field.remove_suffix(1);
+  return field;
+}
+
+// The headings of a spreadsheet would otherwise become a user with the token "token".
+bool are_column_headings(const std::vector<std::string>& fields) {
+  const std::string second = to_lower(fields[1]);
+  return to_lower(fields[0]) == "token" && (second.starts_with("user") || second == "name");
+}
+
+// Nothing but empty columns for a line that holds no token.
+Result<std::vector<std::string>> token_columns(std::string_view line) {
+  auto refuse = [](std::string why) { return failure(400, "BadRequest", std::move(why)); };
+  if (line.find_first_not_of(", \t\r") == line.npos || line == "sep=,") return std::vector<std::string>(3);
+  const std::string_view first = line.substr(0, line.find(','));
+  for (const auto& [separator, name] : {std::pair(';', "semicolons"), std::pair('\t', "tabs")}) {
+    if (std::ranges::count(first, separator) >= 2)
+      return refuse(fmt::format("has {} between its columns, not commas", name));
+  }
+  auto fields = csv_fields(line);
+  if (!fields) return refuse("quotes must enclose a whole column");
+  if (fields->size() < 3) return refuse("must have at least 3 columns (token, user name, user uid)");
+  for (auto& field : *fields) {
+    field = std::string(without_outer_spaces(field));
+    if (const auto* edge = find_invisible_edge(field))
+      return refuse(fmt::format("a column has {} at its edge", edge->name));
+  }
+  return std::move(*fields);
 }
 
 class ListedTokens final : public TokenAuthenticator {
@@ -52,23 +87,20 @@ TokenAuthenticatorPtr make_static_tokens(const StaticTokens& tokens) {
 }
 
 Result<StaticTokens> parse_token_file(std::string_view text, const std::string& name) {
+  if (auto valid = check_utf8(text, name); !valid) return failure(valid.error());
   StaticTokens tokens;
   int number = 0;
   for (auto line : split(text, '\n')) {
     ++number;
     if (line.ends_with('\r')) line.remove_suffix(1);
-    if (line.empty()) continue;
-    auto refuse = [&](const char* why) {
-      return failure(400, "BadRequest", fmt::format("{}:{}: {}", name, number, why));
-    };
-    const auto fields = csv_fields(line);
-    if (!fields) return refuse("quotes must enclose a whole column");
-    if (fields->size() < 3) return refuse("must have at least 3 columns (token, user name, user uid)");
+    const auto fields = token_columns(line);
+    if (!fields) return failure(400, "BadRequest", fmt::format("{}:{}: {}", name, number, fields.error().message));
+    if (fields->front().empty() || (tokens.empty() && are_column_headings(*fields))) continue;
     User user{.name = (*fields)[1], .uid = (*fields)[2]};
     if (fields->size() > 3 && !(*fields)[3].empty()) {
-      for (auto group : split((*fields)[3], ',')) user.groups.emplace_back(group);
+      for (auto group : split((*fields)[3], ',')) user.groups.emplace_back(without_outer_spaces(group));
     }
-    if (!fields->front().empty()) tokens[fields->front()] = std::move(user);
+    tokens[fields->front()] = std::move(user);
   }
   return tokens;
 }

@@ -9,6 +9,7 @@
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/http/http_transport.hpp"
 
 namespace kubeloop::api {
@@ -99,7 +100,7 @@ class KubeConfigReader {
     std::string path = text(pointer, object, key.c_str());
     if (path.empty()) return "";
     if (!path.starts_with('/')) path = folder_ + "/" + path;
-    auto content = read_text_file(path);
+    auto content = read_user_file(path);
     if (!content) fail(pointer + "/" + key, fmt::format("cannot read {}", path));
     return content.value_or("");
   }
@@ -141,7 +142,7 @@ class BearerTransport final : public http::Transport {
 }  // namespace
 
 Result<KubeConfig> load_kubeconfig(const std::string& path) {
-  auto text = read_text_file(path);
+  auto text = read_user_file(path);
   if (!text) return failure(std::move(text.error()));
   return parse_kubeconfig(*text, path, folder_of(path));
 }

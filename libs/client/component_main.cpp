@@ -18,7 +18,7 @@
 #include "libs/base/rng.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
-#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/base/version.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"
@@ -135,7 +135,7 @@ Result<std::optional<http::ServerTls>> read_tls(const ComponentOptions& options)
   http::ServerTls tls;
   for (auto [path, text] : {std::pair(&options.tls_cert_file, &tls.certificate_pem),
                             std::pair(&options.tls_private_key_file, &tls.key_pem)}) {
-    auto content = read_text_file(*path);
+    auto content = read_user_file(*path);
     if (!content) return failure(std::move(content.error()));
     *text = std::move(*content);
   }

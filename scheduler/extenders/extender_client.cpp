@@ -8,7 +8,7 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/http/http_transport.hpp"
 
 namespace kubeloop::scheduler {
@@ -82,7 +82,7 @@ Result<http::ClientTls> tls_of(const ExtenderSpec& extender) {
   for (auto [data, file, pem] : {std::tuple(given.caData, given.caFile, &tls.ca_pem),
                                  std::tuple(given.certData, given.certFile, &tls.certificate_pem),
                                  std::tuple(given.keyData, given.keyFile, &tls.key_pem)}) {
-    auto text = data.empty() && !file.empty() ? read_text_file(file) : crypto::base64_decode(data);
+    auto text = data.empty() && !file.empty() ? read_user_file(file) : crypto::base64_decode(data);
     if (!text) return failure(text.error());
     *pem = std::move(*text);
   }

@@ -6,27 +6,16 @@
 #include <compare>
 #include <functional>
 #include <map>
-#include <regex>
 
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
+#include "simulator/checks/pattern.hpp"
 #include "simulator/scenario/object_reference.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
 using nlohmann::json;
-
-// std::regex is recursive: longer texts could overflow the stack.
-constexpr std::size_t kMaxRegexText = 4096;
-
-std::optional<std::regex> compile(const std::string& text) {
-  try {
-    return std::regex(text, std::regex::ECMAScript);
-  } catch (const std::regex_error&) {
-    return std::nullopt;
-  }
-}
 
 std::optional<api::Quantity> quantity_of(const json& value) {
   if (value.is_number()) {
@@ -104,11 +93,11 @@ std::string match_elements(const std::string& name, const json& document, const 
 }
 
 std::string match_regex(const json& document, const json& operand, const std::string& path) {
-  auto expression = operand.is_string() ? compile(operand.get<std::string>()) : std::nullopt;
   if (!document.is_string()) return mismatch_text(path, document, "a string");
-  const auto& text = document.get_ref<const std::string&>();
-  if (text.size() > kMaxRegexText) return path + " is longer than " + std::to_string(kMaxRegexText) + " characters";
-  if (expression && std::regex_search(text, *expression)) return "";
+  if (operand.is_string()) {
+    const auto pattern = Pattern::parse(operand.get<std::string>());
+    if (pattern && pattern->is_found_in(document.get_ref<const std::string&>())) return "";
+  }
   return mismatch_text(path, document, describe_operator(json{{"$regex", operand}}));
 }
 
@@ -158,7 +147,7 @@ std::string check_operand(const std::string& name, const json& operand) {
   if (name == "$in") return operand.is_array() && !operand.empty() ? "" : "$in takes a list that is not empty";
   if (name == "$size") return check_count(operand).empty() ? "" : "$size takes a whole number or operators on it";
   if (name == "$regex") {
-    bool is_good = operand.is_string() && compile(operand.get<std::string>());
+    bool is_good = operand.is_string() && Pattern::parse(operand.get<std::string>());
     return is_good ? "" : operand.dump() + " is not a valid regular expression (ECMAScript)";
   }
   static const std::string kComparisons = " $gt $gte $lt $lte ";

@@ -1,7 +1,7 @@
 // Partial match of JSON documents: the fields that the pattern names must be present and equal, all others are ignored.
 // A mapping whose keys all begin with "$" is an operator: {$gte: 3}, {$in: [a, b]}, {$size: {$gt: 1}}. Also validates
-// and describes patterns and counts, and hides values of Secrets in them. Pure functions that never throw, whatever the
-// file or the object contains.
+// and describes patterns and counts, and hides values of Secrets in them. Pure functions. Whatever the file or the
+// object contains, they throw nothing but the PatternTooCostly of a $regex (pattern.hpp).
 #pragma once
 #include <nlohmann/json.hpp>
 

@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <regex>
 
 #include "simulator/checks/parse_check.hpp"
+#include "simulator/checks/pattern.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -68,11 +68,9 @@ TextCheck parse_text_check(Source& source, Fields& fields) {
     source.fail("KL105", fields.pointer("matches"), fmt::format("more than {} bytes", kMaxPatternBytes));
     return check;
   }
-  try {
-    std::regex tried(*check.matches);
-  } catch (const std::regex_error& error) {
+  if (const auto pattern = Pattern::parse(*check.matches); !pattern) {
     source.fail(fields.pointer("matches"),
-                "\"" + *check.matches + "\" is not a valid regular expression: " + error.what());
+                "\"" + *check.matches + "\" is not a valid regular expression: " + pattern.error().message);
   }
   return check;
 }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "libs/api/time.hpp"
+#include "simulator/checks/pattern.hpp"
 
 namespace kubeloop::simulator {
 
@@ -57,6 +58,7 @@ void SpanCheck::record(std::string problem, const std::string& when) {
   if (violation_.empty()) {
     if (mode_ == Mode::kAlways && !holds) violation_ = when + ": " + problem_;
     if (mode_ == Mode::kNever && holds) violation_ = when + ": " + check_.text;
+    if (mode_ == Mode::kNever && is_undecided(problem_)) violation_ = when + ": " + problem_;
   }
   if (on_update_) on_update_();
 }

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
-#include <regex>
 
 #include "libs/base/text.hpp"
+#include "simulator/checks/pattern.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -16,7 +16,7 @@ using nlohmann::json;
 
 constexpr std::size_t kMaxCommandShown = 120;
 constexpr std::size_t kMaxQuotedBytes = 300;
-constexpr std::size_t kMaxMatchedBytes = 8192;  // std::regex needs some hundred bytes of stack for each character
+constexpr std::size_t kLongTextBytes = 8192;
 
 // Without newlines at the beginning and the end.
 std::string_view trimmed(std::string_view text) {
@@ -29,14 +29,11 @@ std::string in_quotes(std::string_view text) {
   return json(text).dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
-// Searches long texts line by line, apart from their beginning.
-bool has_match(std::string_view text, const std::string& pattern) {
-  std::regex regex(pattern, std::regex::ECMAScript);
-  auto is_found_in = [&regex](std::string_view part) {
-    part = part.substr(0, kMaxMatchedBytes);
-    return std::regex_search(part.begin(), part.end(), regex);
-  };
-  return is_found_in(text) || (text.size() > kMaxMatchedBytes && std::ranges::any_of(split(text, '\n'), is_found_in));
+// In a long text, ^ and $ also match at the ends of each line.
+bool has_match(std::string_view text, const Pattern& pattern) {
+  auto is_found_in = [&pattern](std::string_view part) { return pattern.is_found_in(part); };
+  if (text.size() > kLongTextBytes && std::ranges::any_of(split(text, '\n'), is_found_in)) return true;
+  return is_found_in(text);
 }
 
 }  // namespace
@@ -50,10 +47,11 @@ std::string check_text(const TextCheck& check, const std::string& text, const st
     if (text.contains(part)) return name + " must not contain " + in_quotes(part);
   }
   if (!check.matches) return "";
+  const auto pattern = Pattern::parse(*check.matches);
   try {
-    return has_match(text, *check.matches) ? "" : name + " does not match /" + *check.matches + "/";
-  } catch (const std::regex_error&) {
-    return "/" + *check.matches + "/ is too complex for " + name;
+    return pattern && has_match(text, *pattern) ? "" : name + " does not match /" + *check.matches + "/";
+  } catch (const PatternTooCostly& error) {
+    return error.what();
   }
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "simulator/checks/pattern.hpp"
 #include "simulator/scenario/object_reference.hpp"
 
 namespace kubeloop::simulator {
@@ -19,6 +20,38 @@ struct MakeTracker {
   std::unique_ptr<CheckTracker> operator()(const LatencyCheck& check) const { return track_latency(check); }
   std::unique_ptr<CheckTracker> operator()(const ContainerCheck&) const { return nullptr; }
   std::unique_ptr<CheckTracker> operator()(const AccessCheck&) const { return nullptr; }
+};
+
+// Once a pattern has been given up, the inner tracker has missed a change, and the check stays undecided.
+class GuardedTracker final : public CheckTracker {
+ public:
+  explicit GuardedTracker(std::unique_ptr<CheckTracker> inner) : inner_(std::move(inner)) {}
+
+  void begin(const ClusterView& view) override {
+    guard([&] { inner_->begin(view); });
+  }
+  void apply(const ClusterView& view, const ViewChange& change) override {
+    guard([&] { inner_->apply(view, change); });
+  }
+  void on_commit(const FlowEvent& event) override { inner_->on_commit(event); }
+  std::string problem(const ClusterView& view) const override {
+    std::string found;
+    guard([&] { found = inner_->problem(view); });
+    return given_up_.empty() ? found : given_up_;
+  }
+
+ private:
+  template <class Action>
+  void guard(const Action& action) const {
+    try {
+      if (given_up_.empty()) action();
+    } catch (const PatternTooCostly& error) {
+      given_up_ = error.what();
+    }
+  }
+
+  std::unique_ptr<CheckTracker> inner_;
+  mutable std::string given_up_;
 };
 
 using Resources = std::vector<api::Resource>;
@@ -58,7 +91,9 @@ struct FindKinds {
 }  // namespace
 
 std::unique_ptr<CheckTracker> track(const Check& check) {
-  return std::visit(MakeTracker{}, check.what);
+  auto tracker = std::visit(MakeTracker{}, check.what);
+  if (!tracker) return nullptr;
+  return std::make_unique<GuardedTracker>(std::move(tracker));
 }
 
 std::string evaluate(const ClusterView& view, const Check& check) {

@@ -74,7 +74,7 @@ std::unique_ptr<http::CuttableTransport> VirtualCluster::State::connect(const st
                                                         name == "admin" ? Duration::zero() : options.latency);
   }
   transport = with_watch_mistakes(std::move(transport));
-  if (!options.observer) return transport;
+  if (!options.observer || !options.observes_requests) return transport;
   return std::make_unique<ObservedLink>(std::move(transport), *options.observer, env.clock, last_stream);
 }
 

@@ -47,6 +47,7 @@ struct VirtualClusterOptions {
   // Receives every durable change, every response to a client and every watch event. May be null; must outlive the
   // cluster.
   Observer* observer = nullptr;
+  bool observes_requests = true;  // false: the observer gets only the changes, which costs less
   // For tests: "scheduler/before-bind" makes the scheduler throw at that place, also after each restart.
   std::string throws_at;
 

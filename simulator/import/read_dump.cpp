@@ -3,14 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstring>
-#include <fstream>
 
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/base/invisible_characters.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/import/kept_fields.hpp"
 #include "simulator/scenario/object_reference.hpp"
@@ -95,7 +95,10 @@ class DumpReader {
     } catch (const json::parse_error& error) {
       // Not the parser's message, which quotes the text.
       at_ = text_.data() + std::min(error.byte, text_.size());
-      throw broken(error.byte > text_.size() ? "the JSON ends too early; is the file cut off?" : "invalid JSON");
+      if (error.byte > text_.size()) throw broken("the JSON ends too early; is the file cut off?");
+      if (!check_utf8(text_, "")) throw broken("bytes that are not UTF-8; save the file as UTF-8");
+      const auto* invisible = find_invisible_character(text_.substr(error.byte - 1, 3));
+      throw broken(invisible ? fmt::format("invalid JSON: {} stands for a space", invisible->name) : "invalid JSON");
     } catch (const json::out_of_range&) {
       throw broken("a number is too large");
     }
@@ -214,14 +217,10 @@ Result<void> parse_dump(std::string_view text, const std::string& path, Dump& du
 }
 
 Result<void> read_dump(const std::string& path, Dump& dump) {
-  std::ifstream file(path == "-" ? "/dev/stdin" : path, std::ios::binary);
-  std::string text;
-  for (char piece[1 << 16]; file.read(piece, sizeof piece).gcount() > 0;) {
-    if (text.size() >= kMaxDumpBytes) return failure(400, "BadRequest", path + ": larger than 1 GiB");
-    text.append(piece, static_cast<std::size_t>(file.gcount()));
-  }
-  if (!file.eof()) return failure(404, "NotFound", path + ": " + std::strerror(errno));
-  return parse_dump(text, path, dump);
+  const auto text = read_user_file(path, {.max_bytes = kMaxDumpBytes, .pipes = Pipes::kReadOnce});
+  if (!text) return failure(text.error());
+  if (std::ranges::all_of(*text, is_space)) ++dump.left_out["empty file " + path];  // as a failed kubectl leaves it
+  return parse_dump(*text, path, dump);
 }
 
 }  // namespace kubeloop::simulator

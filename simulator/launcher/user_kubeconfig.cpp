@@ -15,6 +15,7 @@
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/base/user_file.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
 
 namespace kubeloop::simulator {
@@ -71,7 +72,7 @@ Result<json> parse(const std::string& text, const std::string& name) {
 Result<json> read_config(const std::string& path) {
   if (!fs::exists(path)) return json::object();
   if (!fs::is_regular_file(path)) return failure(400, "BadRequest", path + ": is not a regular file");
-  auto text = read_file(path);
+  auto text = read_user_file(path);
   if (!text) return std::unexpected(text.error());
   return parse(*text, path);
 }

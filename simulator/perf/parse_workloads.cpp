@@ -2,8 +2,7 @@
 // that give it parameters. Declared in workload.hpp.
 #include <fmt/format.h>
 
-#include <filesystem>
-
+#include "libs/base/user_file.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/perf/workload.hpp"
 #include "simulator/scenario/input_files.hpp"
@@ -22,10 +21,6 @@ constexpr const char* kPerfNode = R"({metadata: {generateName: node-}, status: {
   capacity: {cpu: 4, memory: 32Gi, pods: 110}, conditions: [{type: Ready, status: "True"}] } })";
 constexpr const char* kPerfPod = R"({metadata: {generateName: pod-}, spec: {containers: [
   {name: pause, image: "registry.k8s.io/pause:3.10.1", resources: {limits: {cpu: 100m, memory: 500Mi} } }] } })";
-
-std::string beside_workload_file(const Source& source, const std::string& name) {
-  return (std::filesystem::path(source.path).parent_path() / name).string();
-}
 
 std::vector<std::string> strings_at(Source& source, Fields& fields, const std::string& key) {
   const json* list = fields.get(key);
@@ -59,8 +54,8 @@ struct OperationParser {
   }
 
   PerfTemplate load(const std::string& name, const std::string& pointer, const char* otherwise = "{}") {
-    PerfTemplate loaded{beside_workload_file(source, name)};
-    const auto text = name.empty() ? Result<std::string>(otherwise) : read_input_file(loaded.path);
+    PerfTemplate loaded{path_beside(source.path, name)};
+    const auto text = name.empty() ? Result<std::string>(otherwise) : read_referenced_file(loaded.path);
     loaded.text = text.value_or("");
     const auto first = text ? render_template(loaded, 0, 1) : failure(text.error());
     if (!first) source.fail(pointer, first.error().message);
@@ -191,7 +186,7 @@ Scenario perf_scenario(Source& source, Fields& test) {
   scenario.components["apiserver"].flags = {
       {"disable-admission-plugins", "ServiceAccount,TaintNodesByCondition,Priority"}};
   if (const std::string name = test.text("schedulerConfigPath"); !name.empty()) {
-    const auto config = load_scheduler_config(beside_workload_file(source, name));
+    const auto config = load_scheduler_config(path_beside(source.path, name));
     if (!config) source.fail(test.pointer("schedulerConfigPath"), config.error().message);
     scenario.components["scheduler"].config = config.value_or("");
   }

@@ -5,6 +5,9 @@
 #include <algorithm>
 
 #include "libs/api/codec/format_mark.hpp"
+#include "libs/api/codec/json_file.hpp"
+#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
 #include "scheduler/schedule_pod.hpp"
 #include "simulator/regression/recording.hpp"
 #include "simulator/run/run_scenario.hpp"
@@ -15,6 +18,7 @@ namespace {
 using nlohmann::json;
 
 constexpr int kRecordingFormat = 1;
+constexpr std::size_t kMaxRecordingBytes = 1u << 30;
 constexpr std::size_t kMaxFullyRated = 20;  // nodes; in a larger cluster only the winner and the runner-up are rated
 
 void rate_nodes(PodDecision& decision, const scheduler::Verdict& verdict, const std::string& rival) {
@@ -150,9 +154,12 @@ std::string recording_text(const SchedRecording& recording) {
 }
 
 Result<SchedRecording> parse_recording(std::string_view text) {
+  const std::string refusal = "not a recording of `kubeloop sched record`, or a damaged one";
+  const auto parsed = api::parse_json_file(text);
+  if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message);
   SchedRecording recording;
   try {
-    const json file = json::parse(text);
+    const json& file = *parsed;
     const auto known = api::check_format_mark(file, "the recording", kRecordingFormat);
     if (!known) return failure(known.error());
     for (const json& run : file.at("runs")) {
@@ -160,9 +167,24 @@ Result<SchedRecording> parse_recording(std::string_view text) {
       for (const json& line : run.at("pods")) recording.back().pods.push_back(read_decision(line));
     }
   } catch (const json::exception&) {
-    return failure(400, "BadRequest", "not a recording of `kubeloop sched record`, or a damaged one");
+    return failure(400, "BadRequest", refusal);
   }
   return recording;
+}
+
+Result<SchedRecording> load_recording(const std::string& path) {
+  const auto text = read_user_file(path, {.max_bytes = kMaxRecordingBytes});
+  if (!text) return failure(text.error());
+  if (auto valid = check_utf8(*text, path); !valid) return failure(valid.error());
+  auto recording = parse_recording(*text);
+  if (!recording) recording.error().message.insert(0, path + ": ");
+  return recording;
+}
+
+bool is_recording_file(const std::string& path) {
+  const std::string text = read_user_file(path, {.max_bytes = kMaxRecordingBytes}).value_or("");
+  if (text.contains("\"SchedulingRecording\"")) return true;
+  return to_lower(path).ends_with(".json") && !text.contains("\"Scenario\"");
 }
 
 }  // namespace kubeloop::simulator

@@ -1,5 +1,5 @@
 // Records where the scheduler puts the pods of a scenario and why, and compares two such recordings: the work behind
-// `kubeloop sched record` and `kubeloop sched diff`. All but record_run() is pure.
+// `kubeloop sched record` and `kubeloop sched diff`. Pure, except for record_run() and what reads files.
 #pragma once
 #include <map>
 #include <optional>
@@ -50,6 +50,10 @@ Result<RecordedRun> record_run(const Scenario& scenario, const SchedRecording& o
 // JSON with one line for each pod, so that a change is easy to review.
 std::string recording_text(const SchedRecording& recording);
 Result<SchedRecording> parse_recording(std::string_view text);
+// The same for a file or a pipe; errors begin with the path.
+Result<SchedRecording> load_recording(const std::string& path);
+// Whether the file is meant to be a recording, by its content or else by its name.
+bool is_recording_file(const std::string& path);
 
 // --- compare.cpp
 

@@ -8,6 +8,7 @@
 #include "simulator/import/import.hpp"
 #include "simulator/observe/observer.hpp"
 #include "simulator/run/virtual_run.hpp"
+#include "simulator/scenario/run_size.hpp"
 #include "simulator/sim_loop.hpp"
 
 namespace kubeloop::simulator {
@@ -20,6 +21,27 @@ constexpr Duration kStopTime = std::chrono::minutes(10);
 struct Recording final : Observer {
   void committed(const apiserver::Change& change, Instant) override { objects.take_change(change); }
   ObjectRecord objects;
+};
+
+// Ends a run that outgrows its limits in a way that its file did not show, such as by an autoscaler.
+class SizeGuard final : public Observer {
+ public:
+  void committed(const apiserver::Change& change, Instant) override {
+    const bool is_put = change.kind == apiserver::Change::Kind::kPut;
+    if (is_put && change.create_revision != change.revision) return;
+    const int growth = is_put ? 1 : -1;
+    objects_ += growth;
+    if (change.key.starts_with("/registry/pods/")) pods_ += growth;
+  }
+
+  bool is_exceeded() const { return pods_ > kMaxRunPods || objects_ > kMaxRunObjects; }
+  static std::string message() {
+    return fmt::format("the cluster has grown too large: a run can have at most {} pods and {} objects", kMaxRunPods,
+                       kMaxRunObjects);
+  }
+
+ private:
+  std::int64_t pods_ = 0, objects_ = 0;
 };
 
 VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRunOptions& options) {
@@ -77,7 +99,9 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   report.began = loop.wall();
   Checkers checkers(loop.wall());
   Recording recording;
+  SizeGuard size;
   Observers observers;
+  observers.add(size);
   // The checkers judge a history from its beginning, and a real cluster may well break their rules.
   if (options.has_checkers && !is_imported) observers.add(checkers);
   if (options.detail != Detail::kSteps) observers.add(recording);
@@ -85,8 +109,8 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   {
     auto chosen = cluster_options(scenario, options);
     chosen.objects = std::move(start->objects);
-    bool is_observed = options.observer || options.has_checkers || options.detail != Detail::kSteps;
-    if (is_observed) chosen.observer = &observers;
+    chosen.observer = &observers;
+    chosen.observes_requests = options.observer || options.has_checkers || options.detail != Detail::kSteps;
     VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));
     TaskGroup driver(env);
     VirtualRun run(loop, env, cluster, checkers, recording.objects, scenario, options, report, std::move(at_end));
@@ -95,6 +119,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
     auto is_over = [&] {
       if (options.spectator.has_quit && options.spectator.has_quit()) return true;
+      if (size.is_exceeded()) return true;
       return run.is_done() || driver.live() == 0 || !cluster.defect().empty() || checkers.count() > 0;
     };
     bool is_done = loop.run_until(horizon, is_over);
@@ -103,6 +128,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
       report.verdict = is_done ? Verdict::kError : Verdict::kTimeout;
       report.message = is_done ? "the scenario's driver failed" : "the virtual clock reached its horizon";
       if (!cluster.defect().empty()) report.message = cluster.defect();
+      if (size.is_exceeded()) report.message = SizeGuard::message();
       if (options.spectator.has_quit && options.spectator.has_quit()) report.message = kInterruptedMessage;
       loop.on_jump(nullptr);
       driver.stop();

@@ -4,11 +4,13 @@
 
 #include <fmt/format.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
 
+#include "libs/base/printable.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
 #include "simulator/launcher/process.hpp"
 
@@ -61,6 +63,9 @@ awaitable<Result<std::string>> ProgramRunner::run(const ExecStep& step) {
     auto written = write_file(call.stdin_file, step.stdin_text, 0600);
     if (!written) co_return failure(written.error());
   }
+  // A scenario may come from somebody else. On a terminal, the line of the step is still open.
+  fmt::print(stderr, "{}note: the scenario runs a program on this machine: {}\n", isatty(STDERR_FILENO) ? "\n" : "",
+             printable_line(describe(step)));
   auto end = co_await run_program(env_, call);
   if (!end) co_return failure(end.error());
   if (end->is_timed_out) {

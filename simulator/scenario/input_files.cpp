@@ -1,50 +1,13 @@
-// Finds and reads scenario files, and turns YAML errors into lint findings with their line and column.
+// Reads scenario files, and turns YAML errors into lint findings with their line and column.
 #include "simulator/scenario/input_files.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
+
+#include "libs/base/user_file.hpp"
 
 namespace kubeloop::simulator {
 namespace {
-
-constexpr std::size_t kMaxFileBytes = 8u << 20;
-constexpr int kMaxFolderDepth = 3;
-
-namespace fs = std::filesystem;
-
-bool may_be_scenario(const std::string& path) {
-  auto text = read_input_file(path);
-  if (!text) return false;
-  auto documents = api::parse_yaml(*text, path);
-  if (!documents) return text->find("kind: Scenario") != std::string::npos;
-  for (const auto& document : *documents) {
-    if (document.value.is_object() && document.value.value("kind", nlohmann::json()) == "Scenario") return true;
-  }
-  return false;
-}
-
-std::vector<std::string> scenarios_in(const std::string& folder) {
-  std::vector<std::string> paths;
-  std::error_code ec;
-  fs::recursive_directory_iterator entry(folder, fs::directory_options::skip_permission_denied, ec);
-  for (; !ec && entry != fs::recursive_directory_iterator(); entry.increment(ec)) {
-    bool is_hidden = entry->path().filename().string().starts_with('.');
-    if (is_hidden || entry.depth() >= kMaxFolderDepth) entry.disable_recursion_pending();
-    auto extension = entry->path().extension();
-    bool is_yaml = extension == ".yaml" || extension == ".yml";
-    std::error_code ignored;
-    if (is_yaml && entry->is_regular_file(ignored)) paths.push_back(entry->path().string());
-    if (paths.size() > kMaxScenarioFiles) break;
-  }
-  std::ranges::sort(paths);
-  std::erase_if(paths, [](const std::string& path) { return !may_be_scenario(path); });
-  return paths;
-}
 
 LintFinding make_finding(const std::string& path, const std::string& code, int line, int column,
                          const std::string& message, const std::string& suggestion) {
@@ -97,6 +60,7 @@ LintFinding refusal(const std::string& path, std::string_view text, const std::s
     return make_finding(path, "KL004", line, column, message, "");
   }
   if (found("not UTF-8")) return make_finding(path, "KL005", line, column, message, "");
+  if (found("(U+")) return make_finding(path, "KL008", line, column, message, "");
   if (found("already set in map")) {
     return make_finding(path, "KL006", line, column, message, "a mapping can have each key only once; merge the two");
   }
@@ -110,37 +74,21 @@ LintFinding refusal(const std::string& path, std::string_view text, const std::s
 }  // namespace
 
 Result<std::string> read_input_file(const std::string& path) {
-  std::error_code ec;
-  auto kind = std::filesystem::status(path, ec).type();
-  if (kind != std::filesystem::file_type::regular && kind != std::filesystem::file_type::not_found) {
-    return failure(400, "BadRequest", path + ": is not a regular file");
-  }
-  if (std::filesystem::file_size(path, ec) > kMaxFileBytes && !ec) {
-    return failure(413, "RequestEntityTooLarge", path + ": larger than 8 MiB");
-  }
-  std::ifstream in(path, std::ios::binary);
-  if (!in) return failure(404, "NotFound", path + ": no such file, or it cannot be read");
-  std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
-  if (text.size() > kMaxFileBytes) return failure(413, "RequestEntityTooLarge", path + ": larger than 8 MiB");
-  return text;
+  return read_user_file(path);
 }
 
-Result<std::vector<ScenarioFile>> find_scenario_files(const std::vector<std::string>& named) {
-  std::vector<ScenarioFile> files;
-  for (const auto& path : named) {
-    std::error_code ec;
-    if (!fs::is_directory(path, ec)) {
-      files.push_back({path, true});
-      continue;
-    }
-    auto found = scenarios_in(path);
-    if (found.empty()) return failure(400, "BadRequest", path + ": no scenario in this folder");
-    for (auto& one : found) files.push_back({std::move(one), false});
-  }
-  if (files.size() > kMaxScenarioFiles) {
-    return failure(413, "RequestEntityTooLarge", fmt::format("more than {} files", kMaxScenarioFiles));
-  }
-  return files;
+Result<std::string> read_referenced_file(const std::string& path) {
+  return read_user_file(path, {.pipes = Pipes::kRefuse});
+}
+
+LintFinding unreadable_finding(const std::string& path, const Status& error) {
+  std::string_view rest = error.message;
+  if (rest.starts_with(path + ":")) rest.remove_prefix(path.size() + 1);
+  const int line = take_number(rest);
+  if (rest.starts_with(' ')) rest.remove_prefix(1);
+  const char* code = error.code == 413 ? "KL004" : "KL401";
+  if (error.reason == kNotText) code = "KL005";
+  return make_finding(path, code, line, line > 0 ? 1 : 0, std::string(rest), "");
 }
 
 std::expected<api::YamlDocument, LintFinding> read_scenario_document(const std::string& path, std::string_view text) {

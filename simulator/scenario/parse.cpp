@@ -10,6 +10,7 @@
 #include "simulator/perf/workload.hpp"
 #include "simulator/scenario/input_files.hpp"
 #include "simulator/scenario/matrix.hpp"
+#include "simulator/scenario/run_size.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -84,6 +85,9 @@ Scenario read_scenario(Source& source) {
   scenario.comes_to_rest = !spec.boolean("restless");
   spec.finish();
   root.finish();
+  if (const auto oversize = source.has_error() ? std::nullopt : find_oversize(scenario)) {
+    source.fail("KL105", fmt::format("/spec/steps/{}", oversize->step), oversize->message);
+  }
   return scenario;
 }
 
@@ -95,6 +99,13 @@ Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::stri
   if (is_workload_file(document->value)) {
     auto workloads = parse_workloads(as_written, settings);
     if (auto error = as_written.first_error()) return failure(*error);
+    for (const auto& workload : workloads) {
+      const auto oversize = find_oversize(workload);
+      if (!oversize) continue;
+      return failure(
+          400, "BadRequest",
+          fmt::format("{}:{}: {}: {}", path, workload.steps[oversize->step].line, workload.name, oversize->message));
+    }
     return workloads;
   }
   auto combinations = expand_matrix(as_written, settings);

@@ -7,6 +7,7 @@
 
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/base/user_file.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
@@ -75,7 +76,7 @@ void parse_flags(Source& source, const json& flags, const std::string& pointer, 
 std::string parse_scheduler_config(Source& source, const json& value, const std::string& pointer) {
   Result<std::string> text = api::json_text(value);
   if (value.is_string()) {
-    text = load_scheduler_config(std::filesystem::path(source.path).parent_path() / value.get<std::string>());
+    text = load_scheduler_config(path_beside(source.path, value.get<std::string>()));
   } else if (auto parsed = scheduler::parse_configuration(*text); !parsed) {
     text = failure(parsed.error());
   }
@@ -160,7 +161,7 @@ void parse_behaviours(Source& source, const json& list, const std::string& point
 // The file can be large, so it is read only when the cluster starts.
 void parse_state_file(Source& source, Fields& cluster, StateFile& state) {
   if (cluster.has("state")) {
-    state.path = std::filesystem::path(source.path).parent_path() / cluster.text("state");
+    state.path = path_beside(source.path, cluster.text("state"));
     if (std::error_code error; !std::filesystem::is_regular_file(state.path, error)) {
       source.fail("KL401", cluster.pointer("state"), "there is no file " + state.path);
     }

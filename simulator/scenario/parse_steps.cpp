@@ -4,12 +4,13 @@
 
 #include <fmt/format.h>
 
-#include <filesystem>
 
 #include "libs/api/selectors/label_selector.hpp"
+#include "libs/base/user_file.hpp"
 #include "simulator/checks/match.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
 #include "simulator/scenario/input_files.hpp"
+#include "simulator/scenario/manifest_file.hpp"
 #include "simulator/scenario/object_reference.hpp"
 
 namespace kubeloop::simulator {
@@ -21,6 +22,12 @@ constexpr std::size_t kMaxSteps = 10'000;
 constexpr std::size_t kMaxStepName = 200;
 
 void add_manifest(Source& source, const std::string& pointer, const json& object, ApplyStep& step) {
+  if (is_manifest_list(object)) {
+    const json& items = object["items"];
+    for (std::size_t i = 0; i < items.size(); ++i)
+      add_manifest(source, fmt::format("{}/items/{}", pointer, i), items[i], step);
+    return;
+  }
   bool is_named = object.is_object() && object.contains("kind") && object.contains("apiVersion") &&
                   object.value("metadata", json::object()).is_object() &&
                   object.value("metadata", json::object()).contains("name");
@@ -32,13 +39,13 @@ void add_manifest(Source& source, const std::string& pointer, const json& object
 }
 
 void read_manifest_file(Source& source, const std::string& pointer, const std::string& name, ApplyStep& step) {
-  std::string path = (std::filesystem::path(source.path).parent_path() / name).string();
-  auto text = read_input_file(path);
+  std::string path = path_beside(source.path, name);
+  auto text = read_referenced_file(path);
   if (!text) {
     source.fail("KL401", pointer, text.error().message);
     return;
   }
-  auto documents = api::parse_yaml(*text, path);
+  auto documents = parse_manifests(*text, path);
   if (!documents) {
     source.fail("KL402", pointer, documents.error().message);
     return;

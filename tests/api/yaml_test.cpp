@@ -169,6 +169,40 @@ TEST_CASE("yaml: anchors, aliases and merge keys") {
   CHECK(yaml_error("a: {<<: [5]}\n") == "f:1:9: map merge requires map or sequence of maps as the value");
 }
 
+TEST_CASE("yaml: as in kubectl, a merge key replaces the keys before it") {
+  CHECK(parse_one("{p: own, <<: {p: merged}}") == json::parse(R"({"p":"merged"})"));
+  CHECK(parse_one("{<<: {p: 1, q: 1}, <<: {p: 2}}") == json::parse(R"({"p":2,"q":1})"));
+  CHECK(parse_one("{p: 0, <<: [{p: 1}, {p: 2, q: 2}], q: 3}") == json::parse(R"({"p":1,"q":3})"));
+  CHECK(yaml_error("{<<: {p: 1}, p: 2, p: 3}") == "f:1:20: key \"p\" already set in map");
+}
+
+TEST_CASE("yaml: as in kubectl, a line of a mapping needs its colon") {
+  CHECK(yaml_error("a: 1\nb") == "f:2:1: could not find expected ':'");
+  CHECK(yaml_error("a:\n  b: 1\n  c\n") == "f:3:3: could not find expected ':'");
+  CHECK(parse_one("a: {b}\n? c\nd:") == json::parse(R"({"a":{"b":null},"c":null,"d":null})"));
+}
+
+TEST_CASE("yaml: block scalars keep and fold their line breaks as in kubectl") {
+  const std::pair<const char*, const char*> cases[] = {{">+\n  x\n  y\n\n\nb: 1\n", "x y\n\n\n"},
+                                                       {">+\n  x\n\n", "x\n\n"},
+                                                       {">\n  x\n\n  y\n   z\n  w\n", "x\ny\n z\nw\n"},
+                                                       {"|+\n\n\nb: 1\n", "\n\n"},
+                                                       {"&n >-1 # c\n  x\n y\n", " x\ny"},
+                                                       {"|\n  x", "x\n"}};
+  for (const auto& [written, value] : cases) CHECK(parse_one(std::string("a: ") + written).at("a") == value);
+}
+
+TEST_CASE("yaml: an invisible character in the place of a space is named") {
+  for (const char* text : {"a:\u00a01\nb: 2\n", "a:\n\u00a0\u00a0b: 2\n", "a: \u00a0x\n", "a: x\u00a0\n",
+                           "a:\n  b:\u00a0x\n", "a:\n-\u00a0x\n", "{a:\u00a0x}", "a: 1\nb:\u00a02\nc: 3\n"}) {
+    CHECK_MESSAGE(yaml_error(text).contains("a no-break space (U+00A0)"), std::string(text));
+  }
+  CHECK(yaml_error("a:\n\tb: 1\n").ends_with("; YAML does not allow tabs as indentation"));
+  CHECK(yaml_error("```yaml\na: 1\n```\n").ends_with("; remove the ``` of Markdown"));
+  CHECK(yaml_error("a\u200b: 1\n").contains("a zero-width space"));
+  CHECK(parse_one("a: Note:\u00a010\u00a0km\nb: '\u00a0'\n") == json{{"a", "Note:\u00a010\u00a0km"}, {"b", "\u00a0"}});
+}
+
 TEST_CASE("yaml: errors and their positions") {
   CHECK(yaml_error("a: 1\nb: 2\na: 3\n") == "f:3:1: key \"a\" already set in map");
   CHECK(yaml_error("a: {b: 1, b: 2}\n") == "f:1:11: key \"b\" already set in map");

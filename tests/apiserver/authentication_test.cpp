@@ -81,6 +81,12 @@ TEST_CASE("a token file has quoted groups, and the last line for a token wins") 
   CHECK(hub.review("t", {"vault"})["error"] == "invalid bearer token");
   CHECK(parse_token_file("a,b,c\na,b", "f").error().message.starts_with("f:2: must have at least 3 columns"));
   CHECK_FALSE(parse_token_file("a,b,c,\"d", "f").has_value());
+  CHECK(parse_token_file("t;ada;1;a,b,c", "f").error().message ==
+        "f:1: has semicolons between its columns, not commas");
+  const auto saved = parse_token_file("Token,User,UID\n,,\n t, ada, 1,\"a, b\"\n", "f").value();
+  REQUIRE(saved.size() == 1);
+  CHECK(saved.at("t").name == "ada");
+  CHECK(saved.at("t").groups.back() == "b");
 }
 
 TEST_CASE("a WebSocket may bring its token as a subprotocol; kubelets and pods see no credentials") {

@@ -14,7 +14,7 @@ namespace kubeloop::api {
 inline Result<void> check_format_mark(const nlohmann::json& file, std::string_view name, int newest) {
   const auto mark = file.find("format");
   if (mark == file.end()) return {};
-  if (!mark->is_number_integer() || *mark < 1) {
+  if (!mark->is_number() || *mark < 1) {
     return failure(400, "BadRequest", fmt::format("{} is damaged: its \"format\" is not a positive number", name));
   }
   if (*mark <= newest) return {};

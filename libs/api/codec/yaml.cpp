@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <sstream>
 #include <utility>
 
@@ -12,6 +13,7 @@
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
 
+#include "libs/api/codec/yaml_text.hpp"
 #include "libs/api/field_error.hpp"
 
 namespace kubeloop::api {
@@ -99,7 +101,8 @@ int depth_of(const json& value) {
 // Builds one document from the parser's events.
 class Builder : public YAML::EventHandler {
  public:
-  Builder(std::size_t& values_left, RepeatedKeys repeated) : values_left_(values_left), repeated_(repeated) {}
+  Builder(std::string_view text, std::size_t& values_left, RepeatedKeys repeated)
+      : text_(text), values_left_(values_left), repeated_(repeated) {}
 
   std::optional<YamlDocument> take() {
     if (document_.value.is_null()) return std::nullopt;
@@ -114,6 +117,7 @@ class Builder : public YAML::EventHandler {
   void OnDocumentEnd() override {}
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+    if (is_value_without_colon(mark)) throw Refusal{position_of(mark), "could not find expected ':'"};
     value(position_of(mark), anchor, json(), false);
   }
 
@@ -121,7 +125,14 @@ class Builder : public YAML::EventHandler {
                 const std::string& text) override {
     Position at = position_of(mark);
     last_scalar_ = mark;
-    value(at, anchor, scalar_value(at, tag, with_whole_characters(text)), tag == "?" && text == "<<");
+    if (is_key_next()) frames_.back().key_offset = mark.pos;
+    std::string whole = with_whole_characters(text);
+    if (tag == "?" && repeated_ == RepeatedKeys::kRefuse) {
+      const std::string problem = find_invisible_syntax(whole, is_key_next() || begins_line(text_, offset_of(mark)));
+      if (!problem.empty()) throw Refusal{at, problem};
+    }
+    if (tag != "?") whole = reread_block_scalar(text_, offset_of(mark), std::move(whole));
+    value(at, anchor, scalar_value(at, tag, whole), tag == "?" && text == "<<");
   }
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -140,14 +151,11 @@ class Builder : public YAML::EventHandler {
   void OnSequenceEnd() override { close(); }
 
   void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
-                  YAML::EmitterStyle::value) override {
+                  YAML::EmitterStyle::value style) override {
     open(position_of(mark), tag, anchor, json::object());
+    frames_.back().is_block_map = style == YAML::EmitterStyle::Block;
   }
-  void OnMapEnd() override {
-    Frame& frame = frames_.back();
-    for (const auto& merged : frame.merged) frame.value.insert(merged.begin(), merged.end());
-    close();
-  }
+  void OnMapEnd() override { close(); }
 
  private:
   // A list or map that is still open.
@@ -158,8 +166,29 @@ class Builder : public YAML::EventHandler {
     bool is_key_next = false;
     bool is_merge = false;  // the next value belongs to "<<"
     std::string key;
-    std::vector<json> merged;  // maps merged by "<<"; the map's own keys take precedence
+    int key_offset = -1;  // in the text
+    bool is_block_map = false;
+    std::set<std::string> merged_keys;  // those that only "<<" has set so far
   };
+
+  std::size_t offset_of(const YAML::Mark& mark) const {
+    return std::min(static_cast<std::size_t>(std::max(mark.pos, 0)), text_.size());
+  }
+
+  // yaml-cpp takes a last line without a colon for a key, and gives it a null at the place of the key.
+  bool is_value_without_colon(const YAML::Mark& mark) const {
+    if (frames_.empty() || !frames_.back().is_block_map || is_key_next()) return false;
+    return mark.pos <= frames_.back().key_offset && !text_.substr(offset_of(mark)).starts_with('?');
+  }
+
+  // As in kubectl, and unlike the specification, "<<" replaces the keys before it.
+  static void merge(const Position& at, Frame& frame, json map) {
+    if (!map.is_object()) throw Refusal{at, "map merge requires map or sequence of maps as the value"};
+    for (const auto& entry : map.items()) {
+      if (!frame.value.contains(entry.key())) frame.merged_keys.insert(entry.key());
+      frame.value[entry.key()] = std::move(entry.value());
+    }
+  }
 
   static Refusal too_deep(const Position& at) {
     return Refusal{at, fmt::format("nested deeper than {} levels", kMaxYamlDepth)};
@@ -229,7 +258,7 @@ class Builder : public YAML::EventHandler {
     frame.is_merge = is_merge_mark;
     frame.key = key_text(at, read);
     if (is_merge_mark) return;
-    if (frame.value.contains(frame.key)) {
+    if (frame.merged_keys.erase(frame.key) == 0 && frame.value.contains(frame.key)) {
       auto message = fmt::format("key {} already set in map", go_quoted(frame.key));
       if (repeated_ == RepeatedKeys::kRefuse) throw Refusal{at, std::move(message)};
       document_.repeated_keys.push_back(fmt::format("line {}: {}", at.line, message));
@@ -253,17 +282,15 @@ class Builder : public YAML::EventHandler {
     frame.is_key_next = true;
     if (!std::exchange(frame.is_merge, false)) {
       frame.value[frame.key] = std::move(read);
-    } else if (read.is_object()) {
-      frame.merged.push_back(std::move(read));
+    } else if (read.is_array()) {
+      for (auto map = read.rbegin(); map != read.rend(); ++map)
+        merge(at, frame, std::move(*map));  // the first one wins
     } else {
-      if (!read.is_array()) throw Refusal{at, "map merge requires map or sequence of maps as the value"};
-      for (auto& map : read) {
-        if (!map.is_object()) throw Refusal{at, "map merge requires map or sequence of maps as the value"};
-        frame.merged.push_back(std::move(map));
-      }
+      merge(at, frame, std::move(read));
     }
   }
 
+  std::string_view text_;
   std::size_t& values_left_;
   RepeatedKeys repeated_;
   YAML::Mark start_ = YAML::Mark::null_mark();
@@ -364,6 +391,9 @@ Result<std::vector<YamlDocument>> parse_yaml(std::string_view text, std::string_
   if (text.size() > kMaxYamlBytes) return refused(name, {1, 1}, fmt::format("larger than {} bytes", kMaxYamlBytes));
   if (auto bad = find_bad_character(text)) return refused(name, *bad, "control characters or bytes that are not UTF-8");
   if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
+  // kubectl ends the last line of a file, which shows in a block scalar. The API server takes a body as it is.
+  std::string ended;
+  if (repeated == RepeatedKeys::kRefuse && !text.ends_with('\n')) ended = std::string(text) + '\n';
   std::vector<YamlDocument> documents;
   std::size_t values_left = kMaxYamlValues;
   bool is_first = true;
@@ -371,17 +401,17 @@ Result<std::vector<YamlDocument>> parse_yaml(std::string_view text, std::string_
     std::istringstream stream{std::string(text)};
     YAML::Parser parser(stream);
     for (;;) {
-      Builder builder(values_left, repeated);
+      Builder builder(ended.empty() ? text : ended, values_left, repeated);
       if (!parser.HandleNextDocument(builder)) return documents;
       auto misread = find_misread_document(text, builder, is_first);
-      if (misread) return refused(name, misread->position, misread->message);
+      if (misread) throw *misread;
       is_first = false;
       if (auto document = builder.take()) documents.push_back(std::move(*document));
     }
   } catch (const Refusal& refusal) {
-    return refused(name, refusal.position, refusal.message);
+    return refused(name, refusal.position, with_probable_cause(text, refusal.position.line, refusal.message));
   } catch (const YAML::Exception& error) {
-    return refused(name, position_of(error.mark), error.msg);
+    return refused(name, position_of(error.mark), with_probable_cause(text, error.mark.line + 1, error.msg));
   }
 }
 

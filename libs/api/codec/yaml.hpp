@@ -35,7 +35,8 @@ struct YamlDocument {
   std::vector<std::string> repeated_keys;
 };
 
-// What happens when a map has the same key twice.
+// What happens when a map has the same key twice. kUseLast is for the bodies of requests. kRefuse is for files, in
+// which an invisible character in the place of a space is refused too.
 enum class RepeatedKeys { kRefuse, kUseLast };
 
 // All documents of the text in order, without empty ones (nothing but comments between "---"). The error is a 400 with

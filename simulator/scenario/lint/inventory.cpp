@@ -2,10 +2,11 @@
 #include "simulator/scenario/lint/inventory.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <set>
 
+#include "libs/base/user_file.hpp"
 #include "simulator/scenario/input_files.hpp"
+#include "simulator/scenario/manifest_file.hpp"
 #include "simulator/scenario/object_template.hpp"
 
 namespace kubeloop::simulator {
@@ -45,7 +46,9 @@ class InventoryBuilder {
  private:
   void add_applied(std::size_t step, const json& value, const std::string& pointer) {
     if (value.is_array()) {
-      for (std::size_t i = 0; i < value.size(); ++i) add(step, value[i], pointer + "/" + std::to_string(i), "", "");
+      for (std::size_t i = 0; i < value.size(); ++i) add_applied(step, value[i], pointer + "/" + std::to_string(i));
+    } else if (is_manifest_list(value)) {
+      add_applied(step, value["items"], pointer + "/items");
     } else if (value.is_object() && value.contains("kind")) {
       add(step, value, pointer, "", "");
     } else if (value.is_object() && value.contains("inline")) {
@@ -57,10 +60,10 @@ class InventoryBuilder {
 
   void add_file(std::size_t step, const std::string& name, const std::string& pointer) {
     if (name.empty()) return;
-    std::string path = (std::filesystem::path(source_.path).parent_path() / name).string();
-    auto text = read_input_file(path);
+    std::string path = path_beside(source_.path, name);
+    auto text = read_referenced_file(path);
     if (!text) return;
-    auto documents = api::parse_yaml(*text, path);
+    auto documents = parse_manifests(*text, path);
     if (!documents) return;
     for (const auto& document : *documents) add(step, document.value, pointer, "", "");
   }

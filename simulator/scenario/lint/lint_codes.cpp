@@ -20,6 +20,8 @@ constexpr LintCode kCodes[] = {
     {"KL006", "a key appears twice in a mapping", "merge the two", "cluster: {nodes: 3}\ncluster: {nodes: 4}",
      "cluster: {nodes: 4}"},
     {"KL007", "a tab in the indentation", "indent with spaces, two per level", "", ""},
+    {"KL008", "an invisible character where a space or nothing belongs",
+     "retype that place; if the character is meant, put the text in quotes", "", ""},
     {"KL100", "an invalid value", "the message says what is allowed", "rate: fast", "rate: 10/s"},
     {"KL101", "an unknown key", "correct the name, or move the key to the mapping it belongs to",
      "wait: {object: pod/default/web, conditon: Ready, within: 30s}",

@@ -82,13 +82,8 @@ std::vector<LintFinding> lint_scenario(const std::string& path, std::string_view
 
 std::vector<LintFinding> lint_scenario_file(const std::string& path) {
   auto text = read_input_file(path);
-  if (text) return lint_scenario(path, *text);
-  LintFinding finding;
-  finding.code = text.error().code == 413 ? "KL004" : "KL401";
-  finding.path = path;
-  finding.message = text.error().message;
-  if (finding.message.starts_with(path + ": ")) finding.message.erase(0, path.size() + 2);
-  return {finding};
+  if (!text) return {unreadable_finding(path, text.error())};
+  return lint_scenario(path, *text);
 }
 
 bool has_errors(const std::vector<LintFinding>& findings) {

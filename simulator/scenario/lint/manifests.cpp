@@ -3,14 +3,14 @@
 
 #include <nlohmann/json.hpp>
 
-#include <filesystem>
-
 #include "apiserver/registry/metadata.hpp"
 #include "apiserver/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/base/user_file.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
 #include "simulator/scenario/input_files.hpp"
 #include "simulator/scenario/lint/schema_walk.hpp"
+#include "simulator/scenario/manifest_file.hpp"
 #include "simulator/scenario/object_template.hpp"
 
 namespace kubeloop::simulator {
@@ -159,10 +159,10 @@ void check_manifest(Source& source, const std::string& pointer, const json& mani
 }
 
 void check_file(Source& source, const std::string& name, bool is_template) {
-  std::string path = (std::filesystem::path(source.path).parent_path() / name).string();
-  auto text = read_input_file(path);
+  std::string path = path_beside(source.path, name);
+  auto text = read_referenced_file(path);
   auto documents =
-      text ? api::parse_yaml(*text, path) : Result<std::vector<api::YamlDocument>>(std::unexpected(Status()));
+      text ? parse_manifests(*text, path) : Result<std::vector<api::YamlDocument>>(std::unexpected(Status()));
   if (!documents) return;  // already reported by the parser
   for (const auto& document : *documents) {
     Source inner(path, document);
@@ -179,6 +179,7 @@ void check_manifests(Source& source) {
     if (pointer == "/spec/cluster") return false;  // the scheduler's configuration only looks like a manifest
     if (pointer.starts_with("/spec/steps/") && value.contains("refused")) return false;  // it may be wrong
     bool is_template = !pointer.starts_with("/spec/steps/") || pointer.ends_with("/object");
+    if (!is_template && is_manifest_list(value)) return true;
     if (value.contains("apiVersion") && value.contains("kind")) {
       check_manifest(source, pointer, value, is_template);
       return false;
