@@ -164,6 +164,7 @@ int Terminal::fail(const Status& status) {
 
 int exit_code(const Status& status) {
   using simulator::Verdict;
+  if (status.reason == kInterruptedReason) return kInterrupted;
   if (status.reason == "AddressInUse") return static_cast<int>(Verdict::kInUse);
   return static_cast<int>(status.code == 504 ? Verdict::kTimeout : Verdict::kError);
 }

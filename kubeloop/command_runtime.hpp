@@ -14,6 +14,7 @@
 namespace kubeloop::cli {
 
 inline constexpr int kInterrupted = 130;  // the exit code after Ctrl-C
+inline constexpr const char* kInterruptedReason = "Interrupted";  // of an error that has this exit code
 
 // Both print a result on stdout, with control characters escaped.
 void print_text(std::string_view text);
@@ -59,7 +60,7 @@ class Terminal {
   Duration began_{}, shown_at_{};  // of monotonic_time()
 };
 
-// 5 for a timeout, 7 when an address or lock is in use, 1 for everything else (see commands.hpp).
+// 5 for a timeout, 7 when an address or lock is in use, 130 after Ctrl-C, 1 for everything else.
 int exit_code(const Status& status);
 
 // Runs one coroutine in real time on its own event loop. Ctrl-C and SIGTERM cancel it and let it clean up. Returns the

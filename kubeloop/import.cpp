@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "kubeloop/long_work.hpp"
 #include "kubeloop/run.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
 
@@ -53,14 +54,34 @@ Result<void> write_imported(const std::filesystem::path& folder, const std::stri
   return write_file(folder / "state.json", state, 0644);
 }
 
+// Lets the next phase of the work show its count, in units of `unit`, and end at Ctrl-C.
+void begin_import_phase(Dump& dump, Terminal& terminal, const std::string& text, std::size_t unit,
+                        const char* unit_name) {
+  terminal.begin_briefly(text);
+  dump.goes_on = [&terminal, unit, unit_name](std::size_t done, std::size_t all) {
+    terminal.count(static_cast<std::int64_t>(done / unit), static_cast<std::int64_t>(all / unit), unit_name);
+    return !Interruption::is_requested();
+  };
+}
+
+int end_interrupted_import(Terminal& terminal, std::size_t objects) {
+  terminal.error(fmt::format("interrupted after reading {} objects; nothing was written", objects));
+  return kInterrupted;
+}
+
 }  // namespace
 
 int run_import(const ImportCommand& command) {
   Terminal terminal;
+  const Interruption interruption;
   Dump dump;
   for (const auto& file : command.files) {
-    if (auto read = read_dump(file, dump); !read) return terminal.fail(read.error());
+    begin_import_phase(dump, terminal, "Reading " + file, 1'000'000, "MB");
+    const auto read = read_dump(file, dump);
+    if (Interruption::is_requested()) return end_interrupted_import(terminal, dump.objects.size());
+    if (!read) return terminal.fail(read.error());
   }
+  begin_import_phase(dump, terminal, "Checking", 1, "objects");
   if (auto settled = settle_dump(dump); !settled) return terminal.fail(settled.error());
   if (command.redacts) redact(dump);
   std::map<std::string, std::size_t> kinds;
@@ -69,12 +90,20 @@ int run_import(const ImportCommand& command) {
     state += (kinds.empty() ? "\n" : ",\n") + object.dump();
     ++kinds[object["kind"].get<std::string>()];
   }
-  const std::string left_out = counts_text(dump.left_out);
-  if (auto tried = make_start_state(std::move(dump), {}); !tried) return terminal.fail(tried.error());
+  const auto left_out = dump.left_out;
+  const std::size_t objects = dump.objects.size();
+  const auto tried = make_start_state(std::move(dump), {});
+  if (Interruption::is_requested()) return end_interrupted_import(terminal, objects);
+  if (!tried) return terminal.fail(tried.error());
   const std::filesystem::path folder = command.folder;
   if (auto written = write_imported(folder, state + "\n]}\n"); !written) return terminal.fail(written.error());
+  terminal.done();
+  if (command.output == "json") {
+    print_json({{"folder", command.folder}, {"imported", kinds}, {"leftOut", left_out}});
+    return 0;
+  }
   terminal.line("imported: " + counts_text(kinds));
-  if (!left_out.empty()) terminal.line("left out: " + left_out);
+  if (!left_out.empty()) terminal.line("left out: " + counts_text(left_out));
   fmt::print("kubeloop up --config {}\nkubeloop sched record {} -o golden.json\n", shell_word(folder / "cluster.yaml"),
              shell_word(folder / "replay.yaml"));
   return 0;

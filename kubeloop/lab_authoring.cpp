@@ -3,10 +3,10 @@
 #include <unistd.h>
 
 #include <filesystem>
+#include <nlohmann/json.hpp>
 
 #include "kubeloop/lab_commands.hpp"
 #include "lab-runner/handed_in.hpp"
-#include "libs/base/printable.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -31,9 +31,22 @@ awaitable<Result<void>> lint_one_lab(LabCall& call, std::string folder) {
   call.terminal.line("note: running the commands of solution.sh and brokenBy on this machine, with your rights: " +
                      folder);
   auto note = [&](const std::string& sentence) {
-    if (call.command.is_verbose) fmt::print("   says: {}\n", printable(sentence));
+    if (call.command.is_verbose && call.command.output != "json") print_text("   says: " + sentence + "\n");
   };
   co_return co_await lab::try_lab(call.host, std::move(*attempt), note);
+}
+
+// Every result that was handed in, not only the best of each learner.
+nlohmann::ordered_json class_json(const std::vector<lab::Outcome>& outcomes) {
+  auto results = nlohmann::ordered_json::array();
+  for (const auto& outcome : outcomes) {
+    results.push_back({{"learner", outcome.learner},
+                       {"id", outcome.id},
+                       {"percent", outcome.percent()},
+                       {"sawSolution", outcome.saw_solution()},
+                       {"finished", outcome.finished}});
+  }
+  return {{"results", results}};
 }
 
 }  // namespace
@@ -60,16 +73,20 @@ awaitable<Result<int>> lab_lint(LabCall& call) {
   if (folders.empty())
     co_return failure(404, "NotFound", call.command.folder + ": there is no lab.yaml in it, or in a folder in it");
   int code = 0;
+  auto labs = nlohmann::ordered_json::array();
   for (const auto& folder : folders) {
     const Instant began = call.host.env.clock.now();
     const auto linted = co_await lint_one_lab(call, folder);
     if (!linted) code = 1;
+    labs.push_back({{"folder", folder}, {"ok", linted.has_value()}});
+    if (!linted) labs.back()["problem"] = linted.error().message;
+    if (call.command.output == "json") continue;
     const std::string proven =
         fmt::format("0 % before its solution, 100 % after it ({:.1f} s)", (call.host.env.clock.now() - began) / 1.0s);
-    fmt::print("{}\n", !linted ? printable(linted.error().message)
-                               : folder + ": ok, " + (call.command.is_static ? "its files can be read" : proven));
-    std::fflush(stdout);
+    const std::string good = folder + ": ok, " + (call.command.is_static ? "its files can be read" : proven);
+    print_text((linted ? good : linted.error().message) + "\n");
   }
+  if (call.command.output == "json") print_json({{"labs", labs}});
   co_return code;
 }
 
@@ -83,7 +100,11 @@ awaitable<Result<int>> lab_results(LabCall& call) {
         call.command.folder +
             ": there is no result in it; learners write one with `kubeloop lab check --report json=FILE`");
   const auto table = lab::class_table(found.outcomes);
-  fmt::print("{}", call.command.output == "csv" ? lab::to_csv(table) : lab::to_text(table));
+  if (call.command.output == "json") {
+    print_json(class_json(found.outcomes));
+  } else {
+    fmt::print("{}", call.command.output == "csv" ? lab::to_csv(table) : lab::to_text(table));
+  }
   co_return found.damaged.empty() ? 0 : 1;
 }
 

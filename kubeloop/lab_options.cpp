@@ -43,7 +43,7 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "solution", "[ID]", "show the solution; then this attempt sets no record", on_attempt<lab_solution>},
     {"lab", "stop", "[ID] --all", "end the lab, and remove its cluster and its work folder", lab_stop},
     {"lab", "new", "FOLDER", "make the folder of a new lab", lab_new, "my-lab"},
-    {"lab", "lint", "FOLDER --seed --static --labs", "find what is wrong with a lab, or with each in a folder",
+    {"lab", "lint", "FOLDER --seed --static --labs --output", "find what is wrong with a lab, or with each in a folder",
      lab_lint, "my-lab"},
     {"lab", "results", "FOLDER --table", "make a table of the JSON results in a folder", lab_results,
      "handed-in -o csv"},

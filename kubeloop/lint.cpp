@@ -4,8 +4,10 @@
 
 #include <cstdio>
 
+#include "kubeloop/built_in_files.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "libs/base/printable.hpp"
 #include "simulator/scenario/input_files.hpp"
 #include "simulator/scenario/lint/lint.hpp"
 
@@ -48,7 +50,9 @@ int run_lint(const LintCommand& command) {
     terminal.error("lint needs a FILE, or --explain CODE");
     return kLintUsage;
   }
-  auto files = find_scenario_files(command.files, [&](const std::string& note) { terminal.line("note: " + note); });
+  const auto named = with_built_in_scenarios(command.files);
+  if (!named) return terminal.fail(named.error());
+  auto files = find_scenario_files(*named, [&](const std::string& note) { terminal.line("note: " + note); });
   if (!files) {
     terminal.error(files.error().message);
     return kLintUsage;
@@ -59,7 +63,7 @@ int run_lint(const LintCommand& command) {
   if (command.output == "json") {
     fmt::print("{}\n", to_json(found, files->size()).dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
   } else {
-    fmt::print("{}{}\n", to_text(found), summary(found, files->size()));
+    print_text(to_text(found) + summary(found, files->size()) + "\n");
   }
   return has_errors(found) ? 1 : 0;
 }
@@ -67,7 +71,7 @@ int run_lint(const LintCommand& command) {
 bool lint_before_run(const std::vector<std::string>& files) {
   auto found = lint_files(files);
   if (found.empty()) return true;
-  fmt::print(stderr, "{}", to_text(found));
+  fmt::print(stderr, "{}", printable(to_text(found)));
   if (!has_errors(found)) return true;
   Terminal terminal;
   terminal.error(summary(found, files.size()) + ": nothing was run");

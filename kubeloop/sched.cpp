@@ -7,7 +7,10 @@
 #include <filesystem>
 #include <fstream>
 
+#include "kubeloop/built_in_files.hpp"
+#include "kubeloop/long_work.hpp"
 #include "kubeloop/run.hpp"
+#include "libs/base/real_clock.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
 #include "simulator/regression/recording.hpp"
@@ -32,7 +35,7 @@ struct Side {
 // "-" is stdout.
 Result<void> write_output(const std::string& path, const std::string& text) {
   if (path == "-") {
-    fmt::print("{}", text);
+    print_text(text);
   } else if (!(std::ofstream(path) << text << std::flush)) {
     return failure(500, "InternalError", path + " cannot be written: " + std::strerror(errno));
   }
@@ -54,16 +57,32 @@ std::expected<std::vector<SelectedRun>, int> select_recorded(RunCommand selectio
   return runs;
 }
 
+std::string placement_line(const RecordedRun& run) {
+  const auto pending = std::ranges::count(run.pods, "", &PodDecision::node);
+  return fmt::format("{}: {} placed, {} Pending", run.scenario, std::ssize(run.pods) - pending, pending);
+}
+
+// An incomplete recording would pass for a complete one, so after Ctrl-C it is only summed up.
 Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const std::string& config_file,
-                                   const SchedRecording& other) {
+                                   const SchedRecording& other, Terminal& terminal) {
   const auto config = config_file.empty() ? Result<std::string>() : load_scheduler_config(config_file);
   if (!config) return failure(config.error());
+  const Interruption interruption;
+  const Duration began = monotonic_time();
   SchedRecording recording;
   for (auto& run : runs) {
     if (!config_file.empty()) run.scenario.components["scheduler"].config = *config;
-    auto recorded = record_run(run.scenario, other);
+    const std::string left = time_left_text(std::ssize(recording), std::ssize(runs), monotonic_time() - began);
+    const std::string title = fmt::format("[{}/{}{}] {}", recording.size() + 1, runs.size(), left, run.scenario.name);
+    const Spectator spectator = progress_spectator(terminal, title, run.scenario.steps.size());
+    auto recorded = record_run(run.scenario, other, &spectator);
+    terminal.done();
+    if (recorded) recording.push_back(std::move(*recorded));
+    if (Interruption::is_requested()) {
+      for (const auto& known : recording) terminal.line(placement_line(known));
+      return failure(500, kInterruptedReason, "interrupted; nothing was written");
+    }
     if (!recorded) return failure(recorded.error());
-    recording.push_back(std::move(*recorded));
   }
   return recording;
 }
@@ -90,7 +109,7 @@ Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& 
   std::error_code error;
   std::string folder = std::filesystem::temp_directory_path(error) / "kubeloop-diff-XXXXXX";
   if (!mkdtemp(folder.data())) return failure(500, "InternalError", folder + ": " + std::strerror(errno));
-  Result<ProgramEnd> end = failure(500, "InternalError", "interrupted");
+  Result<ProgramEnd> end = failure(500, kInterruptedReason, "interrupted");
   if (auto written = write_output(folder + "/other.json", recording_text(other)); !written) {
     end = failure(written.error());
   } else {
@@ -102,6 +121,7 @@ Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& 
   auto recording = load_recording(folder + "/own.json");
   std::filesystem::remove_all(folder, error);
   if (recording) return recording;
+  if (!end && end.error().reason == kInterruptedReason) return failure(end.error());
   const std::string why = end ? fmt::format("exit code {} {}", end->exit_code, end->err) : end.error().message;
   return failure(500, "InternalError",
                  "--build " + side.build + " has recorded nothing: " + why.substr(0, why.find_last_not_of(" \n") + 1));
@@ -133,14 +153,13 @@ int run_sched_record(const SchedCommand& command) {
   const auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
   const auto other = command.against.empty() ? SchedRecording() : load_recording(command.against);
-  const auto recording = other ? record_here(*runs, command.config, *other) : other;
+  const auto recording = other ? record_here(*runs, command.config, *other, terminal) : other;
   if (!recording) return terminal.fail(recording.error());
   if (auto written = write_output(command.file, recording_text(*recording)); !written)
     return terminal.fail(written.error());
   Verdict verdict = Verdict::kPassed;
   for (const auto& run : *recording) {
-    const auto pending = std::ranges::count(run.pods, "", &PodDecision::node);
-    terminal.line(fmt::format("{}: {} placed, {} Pending", run.scenario, std::ssize(run.pods) - pending, pending));
+    terminal.line(placement_line(run));
     if (run.failure.empty()) continue;
     terminal.error(run.scenario + " fails: " + run.failure);
     verdict = Verdict::kAssertion;
@@ -161,11 +180,15 @@ int run_sched_diff(SchedCommand command) {
     if (file.empty() || command.builds != std::vector<std::string>(2)) continue;
     if (auto config = load_scheduler_config(file); !config) return terminal.fail(config.error());
   }
+  // Another build gets paths, so that both run the same scenarios.
+  auto paths = with_built_in_scenarios(command.selection.files);
+  if (!paths) return terminal.fail(paths.error());
+  command.selection.files = std::move(*paths);
   const auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
   auto obtain = [&](const Side& side, const SchedRecording& other) {
     if (!side.recording.empty()) return load_recording(side.recording);
-    return side.build.empty() ? record_here(*runs, side.config, other)
+    return side.build.empty() ? record_here(*runs, side.config, other, terminal)
                               : record_by_build(command.selection, side, other);
   };
   const auto& [side_a, side_b] = *sides;

@@ -2,6 +2,7 @@
 // The steps, one file each: read what matters for scheduling, make it consistent, redact it on request, and turn it
 // into the first contents of the store. docs/regression-testing.md says what is kept.
 #pragma once
+#include <functional>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -23,6 +24,9 @@ inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";
 struct Dump {
   std::vector<nlohmann::json> objects;          // their fields have the types that the schema wants
   std::map<std::string, std::size_t> left_out;  // how many, by kind or reason
+  // Called before each object with the bytes of the text that are read, and by make_start_state() with the number of
+  // objects that are checked. When it returns false, they fail. May be null.
+  std::function<bool(std::size_t done, std::size_t all)> goes_on;
 };
 
 // read_dump.cpp. Add the objects of a text or a file to `dump`. The error is one line that begins with the path.

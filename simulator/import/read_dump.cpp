@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <spanstream>
 
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/format_mark.hpp"
@@ -78,6 +79,7 @@ class DumpReader {
     using Event = json::parse_event_t;
     bool is_in_items = false;
     bool is_at_format = false;
+    std::ispanstream input(text_);
     auto on_event = [&](int depth, Event event, json& value) {
       if (depth > api::kMaxJsonDepth) throw BrokenDump{"it is nested too deeply"};
       if (depth == 1 && event == Event::key) {
@@ -87,11 +89,12 @@ class DumpReader {
       // Before the items, which may mean something else in a newer format.
       if (depth == 1 && event == Event::value && is_at_format) check_state_format(value);
       if (depth != 2 || event != Event::object_end || !is_in_items || !value.contains("kind")) return true;
+      report_position(static_cast<std::size_t>(input.tellg()));
       take(std::move(value));
       return false;
     };
     try {
-      take(json::parse(text_, on_event));
+      take(json::parse(input, on_event));
     } catch (const json::parse_error& error) {
       // Not the parser's message, which quotes the text.
       at_ = text_.data() + std::min(error.byte, text_.size());
@@ -105,6 +108,10 @@ class DumpReader {
   }
 
  private:
+  void report_position(std::size_t bytes) const {
+    if (dump_.goes_on && !dump_.goes_on(bytes, text_.size())) throw BrokenDump{"interrupted"};
+  }
+
   BrokenDump broken(std::string message) const {
     return {std::move(message), at_ ? 1 + std::count(text_.data(), at_, '\n') : 0};
   }
@@ -144,6 +151,7 @@ class DumpReader {
   void read_object(BlockLines lines) {
     const BlockLine first = lines.front(), last = lines.back();
     at_ = first.text.data();
+    report_position(static_cast<std::size_t>(at_ - text_.data()));
     const std::string kind = kind_in_block(lines);
     std::optional<json> object;
     if (const KeptFields* wanted = kept_fields_of(kind)) {

@@ -205,7 +205,9 @@ class StateMaker {
 
 Result<StartState> make_start_state(Dump dump, const std::set<std::string>& rescheduled) {
   StateMaker maker(rescheduled);
+  std::size_t done = 0;
   for (json& object : dump.objects) {
+    if (dump.goes_on && !dump.goes_on(done++, dump.objects.size())) return failure(500, "InternalError", "interrupted");
     if (auto added = maker.add(std::move(object)); !added) return failure(added.error());
   }
   return std::move(maker.state);

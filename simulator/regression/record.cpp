@@ -121,7 +121,7 @@ PodDecision read_decision(const json& line) {
 
 }  // namespace
 
-Result<RecordedRun> record_run(const Scenario& scenario, const SchedRecording& other) {
+Result<RecordedRun> record_run(const Scenario& scenario, const SchedRecording& other, const Spectator* spectator) {
   RecordedRun run{scenario.name, scenario.seed};
   DecisionRecorder recorder(run, other);
   VirtualRunOptions options;
@@ -130,6 +130,7 @@ Result<RecordedRun> record_run(const Scenario& scenario, const SchedRecording& o
   options.has_checkers = false;
   options.detail = Detail::kSteps;
   options.on_decision = std::ref(recorder);
+  if (spectator) options.spectator = *spectator;
   const RunReport report = run_in_virtual_time(scenario, options);
   if (report.verdict == Verdict::kPassed) return run;
   if (report.steps.empty()) return failure(400, "BadRequest", scenario.name + ": " + report.message);

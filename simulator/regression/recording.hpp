@@ -12,6 +12,7 @@
 namespace kubeloop::simulator {
 
 struct Scenario;
+struct Spectator;
 
 // Stands in for a filter when the search had found enough nodes before it came to this one.
 inline constexpr const char* kNotExamined = "percentageOfNodesToScore";
@@ -46,7 +47,8 @@ using SchedRecording = std::vector<RecordedRun>;
 
 // Runs the scenario in virtual time. For each pod it also rates the node that the pod has in `other`. Fails when the
 // cluster does not start; a step that fails is only noted.
-Result<RecordedRun> record_run(const Scenario& scenario, const SchedRecording& other);
+Result<RecordedRun> record_run(const Scenario& scenario, const SchedRecording& other,
+                               const Spectator* spectator = nullptr);
 // JSON with one line for each pod, so that a change is easy to review.
 std::string recording_text(const SchedRecording& recording);
 Result<SchedRecording> parse_recording(std::string_view text);

@@ -62,6 +62,19 @@ VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRun
   return out;
 }
 
+// The run of an imported cluster is mostly the scheduling of its Pending pods, so these are its progress. Only for a run
+// that hears the decisions anyway: doing so takes them out of the flow log.
+void count_decisions(VirtualClusterOptions& cluster, const StepProgress& progress) {
+  const std::int64_t pending = std::ranges::count_if(cluster.objects, [](const apiserver::Change& change) {
+    return change.key.starts_with("/registry/pods/") && !change.object->text().contains(R"("nodeName":)");
+  });
+  cluster.on_decision = [inner = cluster.on_decision, progress, pending,
+                         done = std::int64_t{0}](const auto&... decision) mutable {
+    inner(decision...);
+    if (done < pending) progress(++done, pending);
+  };
+}
+
 // A safety violation outweighs any other verdict.
 void add_violations(const Checkers& checkers, const SimLoop& loop, RunReport& report) {
   const Violation* first = checkers.first();
@@ -109,6 +122,8 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   {
     auto chosen = cluster_options(scenario, options);
     chosen.objects = std::move(start->objects);
+    const StepProgress& progress = options.spectator.on_progress;
+    if (is_imported && progress && chosen.on_decision) count_decisions(chosen, progress);
     chosen.observer = &observers;
     chosen.observes_requests = options.observer || options.has_checkers || options.detail != Detail::kSteps;
     VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));

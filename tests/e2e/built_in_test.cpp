@@ -105,6 +105,18 @@ TEST_CASE("-o json prints the report of a run, and the result of a sweep") {
   CHECK(sweep["failures"].empty());
 }
 
+TEST_CASE("import and the commands for teachers print JSON too") {
+  const Home home;
+  const auto imported = home.kubeloop(
+      {"import", source_folder() + "/docs/examples/regression/dump.yaml", "-o", home.file("prod"), "--output", "json"});
+  CHECK(nlohmann::json::parse(imported.out)["imported"]["Node"] == 2);
+  CHECK(nlohmann::json::parse(imported.out)["leftOut"]["Secret"] == 1);
+  REQUIRE(home.kubeloop({"lab", "new", home.file("mine")}).code == 0);
+  const auto linted = home.kubeloop({"lab", "lint", home.file("mine"), "--static", "-o", "json"});
+  CHECK(nlohmann::json::parse(linted.out)["labs"][0]["ok"] == true);
+  CHECK(nlohmann::json::parse(home.kubeloop({"lab", "list", "-o", "json"}).out)["labs"].size() > 50);
+}
+
 TEST_CASE("a report harms no file beside it, and follows a link") {
   const Home home;
   write_text(home.file("report.json.new"), "mine");
