@@ -61,6 +61,7 @@ awaitable<void> CheckRunner::keep_sampling(std::weak_ptr<SpanCheck> span) {
 }
 
 awaitable<Result<void>> CheckRunner::follow_history(std::vector<const Check*> checks) {
+  std::vector<const Check*> added;
   for (const auto* check : checks) {
     if (!needs_history(*check) || history_.contains(check)) continue;
     auto span = std::make_unique<SpanCheck>(*check, SpanCheck::Mode::kFollow, env_.clock);
@@ -70,6 +71,10 @@ awaitable<Result<void>> CheckRunner::follow_history(std::vector<const Check*> ch
     }
     watch().add(*span);
     history_[check] = std::move(span);
+    added.push_back(check);
+  }
+  // Only now, because the history of a kind is delivered once, to those that listen by then.
+  for (const auto* check : added) {
     auto followed = co_await watch().follow(kinds_of(*check));
     if (!followed) co_return followed;
   }

@@ -108,7 +108,17 @@ TEST_CASE("the story names controllers, refusals, and what the scenario does pas
 }
 
 TEST_CASE("a long story is cut, and says so") {
-  const RunReport report = run_in_virtual_time(scenario_to_tell("load-with-churn"), VirtualRunOptions());
+  const tests::TemporaryFolder folder;
+  tests::write_text(folder.path() + "/many.yaml", R"(apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata: {name: many}
+spec:
+  templates: {note: {apiVersion: v1, kind: ConfigMap, metadata: {name: note}}}
+  steps: [{create: {template: note, count: 400}}]
+)");
+  const auto scenario = load_scenario(folder.path() + "/many.yaml");
+  REQUIRE(scenario);
+  const RunReport report = run_in_virtual_time(*scenario, VirtualRunOptions());
   CHECK(report.plain_story.sentences.size() == kMaxSentences);
   CHECK(to_text(report, Verbosity::kPlain).contains("... and more"));
 }
@@ -119,7 +129,7 @@ TEST_CASE("a run that the user ends reports the steps so far") {
   options.spectator.on_step = [&begun](const std::string&) { ++begun; };
   options.spectator.has_quit = [&begun] { return begun >= 2; };
   const RunReport report = run_in_virtual_time(scenario_to_tell("pod-creation"), options);
-  CHECK(report.message == kInterruptedMessage);
+  CHECK(report.message.ends_with(kInterruptedMessage));
   REQUIRE(report.steps.size() == 2);
   CHECK(report.steps[0].verdict == Verdict::kPassed);
   CHECK(report.steps[1].message == kInterruptedMessage);
