@@ -87,6 +87,17 @@ Result<void> run_mutating_plugins(const HubPtr& hub, const RequestPtr& ctx, Admi
   return {};
 }
 
+// A controller makes the service account `default` a moment after its namespace. Like Kubernetes, a pod that comes
+// sooner waits for it: ten looks in all.
+awaitable<void> wait_for_default_account(HubPtr hub, const AdmissionAttributes* attributes) {
+  constexpr int kMostPauses = 9;
+  constexpr Duration kPause = std::chrono::milliseconds(150);
+  if (std::ranges::count(hub->options.disabled_admission_plugins, "ServiceAccount") > 0) co_return;
+  for (int pauses = 0; pauses < kMostPauses && lacks_default_account(*attributes, hub->objects); ++pauses) {
+    co_await sleep_for(hub->env, kPause);
+  }
+}
+
 Result<void> run_validating_plugins(const HubPtr& hub, const AdmissionAttributes& attributes,
                                     std::vector<NeededRight>& needed) {
   AdmissionContext context(hub->objects, hub->names, hub->options);
@@ -112,6 +123,7 @@ std::string disable_admission_plugins(HubOptions& options, const std::string& na
 }
 
 awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, AdmissionAttributes* attributes) {
+  if (lacks_default_account(*attributes, hub->objects)) co_await wait_for_default_account(hub, attributes);
   auto outcome = run_mutating_plugins(hub, ctx, *attributes);
   for (std::size_t i = 0; outcome && i < hub->options.waiting_admission.size(); ++i) {
     StageTimer timer(hub->flow, *ctx, "mutating-admission/waiting");

@@ -74,6 +74,10 @@ class WaitingAdmission {
 // Adds `escalate` or `bind` to `needed` if a role or binding grants more than its writer has (escalation.cpp).
 void check_escalation(const AdmissionAttributes& attributes, const Policy& policy, std::vector<NeededRight>& needed);
 
+// Whether this creates a pod that will use the service account `default`, and that account does not exist yet
+// (service_account.cpp).
+bool lacks_default_account(const AdmissionAttributes& attributes, const ObjectMap& objects);
+
 // One for each plugin; chain.cpp lists them in running order.
 std::unique_ptr<AdmissionPlugin> make_namespace_lifecycle();
 std::unique_ptr<AdmissionPlugin> make_limit_ranger();

@@ -1,4 +1,4 @@
-// ResourceQuota: refuses a new object with which the namespace would use more than its quotas allow. This plugin only
+// ResourceQuota: refuses a write with which the namespace would use more than its quotas allow. This plugin only
 // checks against the recorded usage; registry/charge_quota.hpp then adds the object to that usage.
 #include "apiserver/admission/plugins.hpp"
 #include "apiserver/registry/charge_quota.hpp"
@@ -13,17 +13,17 @@ class ResourceQuota final : public AdmissionPlugin {
   bool may_mutate() const override { return false; }
 
   Result<void> validate(const AdmissionAttributes& a, const AdmissionContext& context) const override {
-    if (a.operation != Operation::kCreate || a.namespace_.empty()) return {};
+    if (a.operation == Operation::kDelete || a.subresource == "status" || a.namespace_.empty()) return {};
     auto prefix = "/registry/resourcequotas/" + a.namespace_ + "/";
     auto quotas = context.objects.list(prefix, prefix);
     if (quotas.empty()) return {};
-    // The time matters only for pods whose grace period may be over; a new one is not being deleted.
-    auto item = quota_item(a, WallTime());
-    if (!item) return {};
+    // The time matters only for pods whose grace period may be over; these count like others here.
+    const auto charge = quota_charge_of(a, WallTime());
+    if (!charge) return {};
     for (const auto& stored : quotas) {
       auto quota = stored->object->view<api::ResourceQuota>();
       if (!quota) continue;
-      if (auto fits = check_quota(**quota, *item); !fits) return failure(a.forbidden(fits.error()));
+      if (auto fits = check_quota(**quota, *charge); !fits) return failure(a.forbidden(fits.error()));
     }
     return {};
   }

@@ -40,25 +40,30 @@ class RuntimeClass final : public AdmissionPlugin {
     if (a.operation != Operation::kCreate || !a.is_for("pods")) return {};
     Json& spec = (*a.object)["spec"];
     const auto class_name = text_at(spec, "runtimeClassName");
-    if (class_name.empty() && member(spec, "overhead").is_null()) return {};
-    StoredObjectPtr stored;
-    if (!class_name.empty()) {
-      stored = context.objects.get("/registry/runtimeclasses/" + class_name);
-      if (!stored) return failure(a.forbidden(fmt::format("pod rejected: RuntimeClass \"{}\" not found", class_name)));
+    if (!spec.contains("runtimeClassName")) return {};
+    const auto stored = context.objects.get("/registry/runtimeclasses/" + class_name);
+    if (!stored) {
+      return failure(a.forbidden(fmt::format("pod rejected: RuntimeClass {} not found", api::go_quoted(class_name))));
     }
-    const Json found = stored ? stored->object->document() : Json();
+    const Json& found = stored->object->document();
     const Json &overhead = member(member(found, "overhead"), "podFixed"), &own = member(spec, "overhead");
-    if (!own.empty() && own != overhead) {
-      return failure(a.forbidden(overhead.empty()
-                                     ? "pod rejected: Pod Overhead set without corresponding RuntimeClass defined "
-                                       "Overhead"
-                                     : "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"));
+    if (!own.empty() && !overhead.empty() && own != overhead) {
+      return failure(a.forbidden("pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"));
     }
     if (!overhead.empty()) spec["overhead"] = overhead;
     const Json& scheduling = member(found, "scheduling");
     if (auto ok = add_node_selector(a, scheduling, spec); !ok) return ok;
     add_tolerations(scheduling, spec);
     return {};
+  }
+
+  Result<void> validate(const AdmissionAttributes& a, const AdmissionContext& context) const override {
+    if (a.operation != Operation::kCreate || !a.is_for("pods")) return {};
+    const Json& spec = member(*a.object, "spec");
+    if (member(spec, "overhead").is_null()) return {};
+    const auto stored = context.objects.get("/registry/runtimeclasses/" + text_at(spec, "runtimeClassName"));
+    if (stored && stored->object->document().contains("overhead")) return {};
+    return failure(a.forbidden("pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead"));
   }
 };
 

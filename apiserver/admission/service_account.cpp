@@ -59,6 +59,10 @@ void add_token(Json& spec, Rng& rng) {
   volumes.push_back(token_volume(name));
 }
 
+bool is_mirror_pod(const Json& pod) {
+  return member(member(pod, "metadata"), "annotations").contains("kubernetes.io/config.mirror");
+}
+
 class ServiceAccountPlugin final : public AdmissionPlugin {
  public:
   std::string_view name() const override { return "ServiceAccount"; }
@@ -66,8 +70,7 @@ class ServiceAccountPlugin final : public AdmissionPlugin {
   Result<void> mutate(AdmissionAttributes& a, AdmissionContext& context) const override {
     if (a.operation != Operation::kCreate || !a.is_for("pods")) return {};
     auto& pod = *a.object;
-    const auto& annotations = member(member(pod, "metadata"), "annotations");
-    if (annotations.is_object() && annotations.contains("kubernetes.io/config.mirror")) {
+    if (is_mirror_pod(pod)) {
       if (text_at(member(pod, "spec"), "serviceAccountName").empty()) return {};
       return failure(a.forbidden("a mirror pod may not reference service accounts"));
     }
@@ -92,6 +95,15 @@ class ServiceAccountPlugin final : public AdmissionPlugin {
 };
 
 }  // namespace
+
+bool lacks_default_account(const AdmissionAttributes& a, const ObjectMap& objects) {
+  if (a.operation != Operation::kCreate || !a.is_for("pods") || is_mirror_pod(*a.object)) return false;
+  const auto& account = text_at(member(*a.object, "spec"), "serviceAccountName");
+  if (!account.empty() && account != "default") return false;
+  if (objects.get("/registry/serviceaccounts/" + a.namespace_ + "/default")) return false;
+  const auto home = objects.get("/registry/namespaces/" + a.namespace_);
+  return home && text_at(member(home->object->document(), "metadata"), "deletionTimestamp").empty();
+}
 
 std::unique_ptr<AdmissionPlugin> make_service_account() {
   return std::make_unique<ServiceAccountPlugin>();

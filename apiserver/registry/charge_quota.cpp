@@ -1,4 +1,4 @@
-// Checks a new object against the ResourceQuotas of its namespace, and adds it to their recorded usage. A lock for each
+// Checks a write against the ResourceQuotas of its namespace, and adds it to their recorded usage. A lock for each
 // namespace avoids conflicts between simultaneous creations.
 #include "apiserver/registry/charge_quota.hpp"
 
@@ -65,22 +65,48 @@ api::Amounts masked(const api::Amounts& amounts, const std::set<std::string>& na
   return out;
 }
 
-}  // namespace
-
-std::optional<api::QuotaItem> quota_item(const AdmissionAttributes& attributes, WallTime now) {
-  bool is_counted = attributes.operation == Operation::kCreate && attributes.subresource.empty() &&
-                    attributes.kind->is_namespaced && attributes.kind->plural != "events";
-  if (!is_counted) return std::nullopt;
-  if (attributes.is_for("pods")) {
-    return api::quota_item_of_pod(std::make_shared<const api::Pod>(api::view_of<api::Pod>(*attributes.object)), now);
-  }
-  if (attributes.is_for("services")) return api::quota_item_of_service(api::view_of<api::Service>(*attributes.object));
-  if (attributes.is_for("persistentvolumeclaims"))
-    return api::quota_item_of_claim(api::view_of<api::PersistentVolumeClaim>(*attributes.object));
-  return api::quota_item_of_object(attributes.kind->group_resource());
+bool can_change_usage(const AdmissionAttributes& a) {
+  if (!a.kind->is_namespaced || a.kind->plural == "events") return false;
+  if (a.operation == Operation::kCreate) return a.subresource.empty();
+  if (a.operation != Operation::kUpdate) return false;
+  auto has_deadline = [](const Json& pod) { return member(pod, "spec").contains("activeDeadlineSeconds"); };
+  if (a.is_for("pods")) return has_deadline(*a.object) != has_deadline(*a.old_object);
+  return a.is_for("pods", "resize") || a.is_for("services") || a.is_for("persistentvolumeclaims");
 }
 
-std::expected<api::Amounts, std::string> check_quota(const api::ResourceQuota& quota, const api::QuotaItem& item) {
+api::QuotaItem item_of(const std::string& resource, const Json& object, WallTime now) {
+  if (resource == "pods") {
+    return api::quota_item_of_pod(std::make_shared<const api::Pod>(api::view_of<api::Pod>(object)), now);
+  }
+  if (resource == "services") return api::quota_item_of_service(api::view_of<api::Service>(object));
+  if (resource != "persistentvolumeclaims") return api::quota_item_of_object(resource);
+  return api::quota_item_of_claim(api::view_of<api::PersistentVolumeClaim>(object));
+}
+
+// What the object uses of the quota beyond what it used before. What it gives back is left to the quota controller.
+api::Amounts added_usage(const api::ResourceQuota& quota, const QuotaCharge& charge) {
+  auto added = api::charge_of(charge.item, quota.spec, quota.status.hard);
+  if (!charge.before) return added;
+  api::subtract_amounts(added, api::charge_of(*charge.before, quota.spec, quota.status.hard));
+  std::erase_if(added, [](const auto& entry) { return entry.second.nano() <= 0; });
+  return added;
+}
+
+}  // namespace
+
+std::optional<QuotaCharge> quota_charge_of(const AdmissionAttributes& attributes, WallTime now) {
+  if (!can_change_usage(attributes)) return std::nullopt;
+  QuotaCharge charge;
+  charge.namespace_ = attributes.namespace_;
+  charge.resource = attributes.kind->group_resource();
+  charge.name = attributes.shown_name();
+  charge.item = item_of(charge.resource, *attributes.object, now);
+  if (attributes.operation == Operation::kUpdate) charge.before = item_of(charge.resource, *attributes.old_object, now);
+  return charge;
+}
+
+std::expected<api::Amounts, std::string> check_quota(const api::ResourceQuota& quota, const QuotaCharge& charge) {
+  const api::QuotaItem& item = charge.item;
   std::vector<std::string> concerned;
   for (const auto& [name, amount] : quota.status.hard) {
     if (api::concerns(item, name)) concerned.push_back(name);
@@ -95,7 +121,7 @@ std::expected<api::Amounts, std::string> check_quota(const api::ResourceQuota& q
   if (!is_known) {
     return std::unexpected("status unknown for quota: " + name + ", resources: " + joined(concerned, ","));
   }
-  auto wanted = api::charge_of(item, quota.spec, quota.status.hard);
+  auto wanted = added_usage(quota, charge);
   auto used = api::read_amounts(quota.status.used);
   auto hard = api::read_amounts(quota.status.hard);
   std::set<std::string> exceeded;
@@ -134,7 +160,7 @@ class QuotaLock {
 // The quota with the item added to its status; 403 when it does not fit.
 Result<Json> charged(const Json& current, const QuotaCharge& charge) {
   auto quota = api::view_of<api::ResourceQuota>(current);
-  auto added = check_quota(quota, charge.item);
+  auto added = check_quota(quota, charge);
   if (!added) return failure(api::forbidden(charge.resource, charge.name, added.error()));
   Json wanted = current;
   auto used = api::read_amounts(quota.status.used);
@@ -148,7 +174,7 @@ Result<Json> charged(const Json& current, const QuotaCharge& charge) {
 bool quota_applies(const StoredObject& stored, const QuotaCharge& charge) {
   auto quota = stored.object->view<api::ResourceQuota>();
   if (!quota) return false;
-  auto added = check_quota(**quota, charge.item);
+  auto added = check_quota(**quota, charge);
   return !added || !added->empty();
 }
 
@@ -169,17 +195,13 @@ awaitable<Result<void>> charge_one(HubPtr hub, RequestPtr ctx, Endpoint quotas, 
 
 std::shared_ptr<const QuotaCharge> find_quota_charge(const ObjectMap& objects, const AdmissionAttributes& attributes,
                                                      WallTime now) {
-  if (attributes.is_dry_run || attributes.namespace_.empty()) return nullptr;
+  if (attributes.is_dry_run || !can_change_usage(attributes)) return nullptr;
   auto prefix = prefix_of(attributes.namespace_);
   auto quotas = objects.list(prefix, prefix);
   if (quotas.empty()) return nullptr;
-  auto item = quota_item(attributes, now);
-  if (!item) return nullptr;
-  auto charge = std::make_shared<QuotaCharge>();
-  charge->namespace_ = attributes.namespace_;
-  charge->resource = attributes.kind->group_resource();
-  charge->name = attributes.shown_name();
-  charge->item = std::move(*item);
+  auto found = quota_charge_of(attributes, now);
+  if (!found) return nullptr;
+  auto charge = std::make_shared<const QuotaCharge>(std::move(*found));
   for (const auto& stored : quotas) {
     if (quota_applies(*stored, *charge)) return charge;
   }

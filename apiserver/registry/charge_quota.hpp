@@ -1,4 +1,4 @@
-// Counts new objects against the ResourceQuotas of their namespace. First the admission plugin ResourceQuota refuses an
+// Counts new and grown objects against the ResourceQuotas of their namespace. First the plugin ResourceQuota refuses an
 // object that does not fit (check_quota). Then, before the object is written, charge_quotas() adds it to status.used of
 // every quota that applies to it, by compare-and-set, so that two creations never use the same remainder. Source:
 // k8s.io/apiserver/pkg/admission/plugin/resourcequota.
@@ -14,19 +14,21 @@
 
 namespace kubeloop::apiserver {
 
-// What a new object uses of quotas; nothing when no quota can apply to it. Pure.
-std::optional<api::QuotaItem> quota_item(const AdmissionAttributes& attributes, WallTime now);
-
-// What the item adds to status.used of one quota; empty when the quota does not apply to it. The error is the text of
-// the denial. Pure. Source: CheckRequest.
-std::expected<api::Amounts, std::string> check_quota(const api::ResourceQuota& quota, const api::QuotaItem& item);
-
 struct QuotaCharge {
   std::string namespace_, resource, name;  // the object, as a denial names it
   api::QuotaItem item;
+  std::optional<api::QuotaItem> before;  // of an update: what the object has used so far
 };
 
-// What to charge for the creation in `attributes`; null when no quota of the namespace applies, and for dry runs.
+// What the write uses of quotas; nothing when no quota can apply to it. Updates count for services, claims, and pods
+// that are resized or get a deadline. Pure.
+std::optional<QuotaCharge> quota_charge_of(const AdmissionAttributes& attributes, WallTime now);
+
+// What the charge adds to status.used of one quota; empty when the quota does not apply to it. The error is the text of
+// the denial. Pure. Source: CheckRequest.
+std::expected<api::Amounts, std::string> check_quota(const api::ResourceQuota& quota, const QuotaCharge& charge);
+
+// What to charge for the write in `attributes`; null when no quota of the namespace applies, and for dry runs.
 std::shared_ptr<const QuotaCharge> find_quota_charge(const ObjectMap& objects, const AdmissionAttributes& attributes,
                                                      WallTime now);
 

@@ -16,6 +16,9 @@
 namespace kubeloop::apiserver {
 namespace {
 
+// How often a name is generated before the request fails, as in Kubernetes.
+constexpr int kMaxNameAttempts = 8;
+
 // The request's body in the stored version, with the namespace of the URL.
 Result<Json> decode_new_object(const RequestPtr& ctx, const Endpoint& endpoint) {
   auto object = decode_body(*ctx, *ctx->schema, *endpoint.kind);
@@ -29,6 +32,7 @@ Result<Json> decode_new_object(const RequestPtr& ctx, const Endpoint& endpoint) 
   endpoint.to_stored(*object);
   if (endpoint.strategy->set_defaults) endpoint.strategy->set_defaults(*object);
   wipe_system_fields(*object);
+  drop_repeated_owners(*object, OwnersFrom::kRequest, ctx->warnings);
   return object;
 }
 
@@ -53,12 +57,11 @@ Rng& name_source(HubState& hub) {
   return hub.names;
 }
 
-// A name with this prefix that no object has yet. Like Kubernetes, gives up after 8 attempts.
+// A name with this prefix that no object has yet.
 Result<std::string> generate_free_name(HubState& hub, const Endpoint& endpoint, const std::string& namespace_,
                                        const std::string& prefix) {
-  constexpr int kMaxAttempts = 8;
   std::string name;
-  for (int attempt = 0; attempt < kMaxAttempts; ++attempt) {
+  for (int attempt = 0; attempt < kMaxNameAttempts; ++attempt) {
     name = generate_name(prefix, name_source(hub));
     if (!hub.objects.get(endpoint.key(namespace_, name))) return name;
   }
@@ -119,6 +122,7 @@ awaitable<Result<StoredObjectPtr>> create_decoded(HubPtr hub, RequestPtr ctx, En
   auto mutating = attributes_of_create(*ctx, endpoint, object);
   auto admitted = co_await run_mutating_admission(hub, ctx, &mutating);
   if (!admitted) co_return std::unexpected(admitted.error());
+  drop_repeated_owners(object, OwnersFrom::kAdmission, ctx->warnings);
   AddressReservation addresses(hub->addresses, ctx->is_dry_run(), hub->env.clock.now());
   StageTimer validation(hub->flow, *ctx, "validation");
   auto valid = prepare_new_object(hub, ctx, endpoint, object, addresses);
@@ -156,14 +160,21 @@ awaitable<http::Response> create(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
   auto output = negotiate_output(*ctx, false);
   if (!output) co_return status_response(*ctx, output.error());
   if (auto ok = check_write_options(*ctx, "CreateOptions"); !ok) co_return status_response(*ctx, ok.error());
-  StageTimer decoding(hub->flow, *ctx, "decoding");
   auto decode = [&] { return decode_new_object(ctx, endpoint); };
-  auto object = co_await run_aside(hub->options.worker, ctx->request.body.size(), decode);
-  decoding.finish();
-  if (!object) co_return status_response(*ctx, object.error());
-  auto created = co_await create_decoded(hub, ctx, endpoint, std::move(*object));
-  if (!created) co_return status_response(*ctx, created.error());
-  co_return object_response(*ctx, endpoint, *output, 201, (*created)->object, hub->env.clock.wall());
+  const auto earlier_warnings = ctx->warnings.size();
+  for (int attempt = 1;; ++attempt) {
+    StageTimer decoding(hub->flow, *ctx, "decoding");
+    auto object = co_await run_aside(hub->options.worker, ctx->request.body.size(), decode);
+    decoding.finish();
+    if (!object) co_return status_response(*ctx, object.error());
+    const bool is_name_generated = text_at(member(*object, "metadata"), "name").empty();
+    auto created = co_await create_decoded(hub, ctx, endpoint, std::move(*object));
+    if (created) co_return object_response(*ctx, endpoint, *output, 201, (*created)->object, hub->env.clock.wall());
+    // Another creation that was under way has drawn the same name.
+    const bool draws_again = is_name_generated && created.error().reason == "AlreadyExists";
+    if (!draws_again || attempt == kMaxNameAttempts) co_return status_response(*ctx, created.error());
+    ctx->warnings.resize(earlier_warnings);
+  }
 }
 
 }  // namespace kubeloop::apiserver

@@ -1,7 +1,10 @@
 // Sets and restores the system fields in the metadata of objects of every kind, and generates names.
 #include "apiserver/registry/metadata.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <set>
 
 #include "libs/api/time.hpp"
 #include "libs/base/planted.hpp"
@@ -63,11 +66,9 @@ void keep_system_fields(Json& object, const Json& old) {
   keep("creationTimestamp", true);
   keep("generation", true);
   keep("deletionTimestamp", is_deleting);
-  keep("deletionGracePeriodSeconds", is_deleting);
+  keep("deletionGracePeriodSeconds", false);
   metadata.erase("selfLink");
   metadata.erase("resourceVersion");
-  // generateName only records how the name was made, so an update that leaves it out does not remove it.
-  keep("generateName", false);
 }
 
 void bump_generation(Json& object, const Json& old, const Strategy& strategy) {
@@ -78,6 +79,27 @@ void bump_generation(Json& object, const Json& old, const Strategy& strategy) {
   if (!is_changed || is_planted("generation-stands-still")) return;
   const auto& before = member(member(old, "metadata"), "generation");
   object["metadata"]["generation"] = (before.is_number_integer() ? before.get<std::int64_t>() : 0) + 1;
+}
+
+void drop_repeated_owners(Json& object, OwnersFrom from, std::vector<std::string>& warnings) {
+  const Json& owners = member(member(object, "metadata"), "ownerReferences");
+  if (owners.size() < 2) return;
+  Json kept = Json::array();
+  std::set<std::string> seen;
+  std::vector<std::string> repeated;
+  for (const Json& owner : owners) {
+    if (seen.insert(owner.dump()).second) {
+      kept.push_back(owner);
+    } else {
+      repeated.push_back(text_at(owner, "uid"));
+    }
+  }
+  if (repeated.empty()) return;
+  object["metadata"]["ownerReferences"] = std::move(kept);
+  warnings.push_back(fmt::format(
+      ".metadata.ownerReferences contains duplicate entries{}; API server dedups owner references in 1.20+, and may "
+      "reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: {}",
+      from == OwnersFrom::kAdmission ? " after mutating admission happens" : "", fmt::join(repeated, ", ")));
 }
 
 }  // namespace kubeloop::apiserver

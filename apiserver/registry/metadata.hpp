@@ -26,4 +26,8 @@ void bump_generation(Json& object, const Json& old, const Strategy& strategy);
 // metadata.deletionTimestamp; "" when the object is not being deleted.
 std::string deletion_timestamp(const Json& object);
 
+// Removes owner references that equal an earlier one, and adds a warning that says at which step they were found.
+enum class OwnersFrom { kRequest, kAdmission };
+void drop_repeated_owners(Json& object, OwnersFrom from, std::vector<std::string>& warnings);
+
 }  // namespace kubeloop::apiserver

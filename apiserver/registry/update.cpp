@@ -10,6 +10,7 @@
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
+#include "apiserver/registry/charge_quota.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/registry/metadata.hpp"
@@ -113,12 +114,7 @@ Result<void> prepare_update(const UpdateCall& call, Json& object, const Json& ol
 }
 
 // Adds each warning once, even if the update takes several attempts.
-void add_update_warnings(RequestContext& ctx, const Strategy& strategy, const Json& object, const Json& old,
-                         std::vector<std::string> warnings) {
-  auto generation = [](const Json& one) -> const Json& { return member(member(one, "metadata"), "generation"); };
-  if (strategy.warnings_on_update && (!strategy.has_generation || generation(object) != generation(old))) {
-    for (auto& warning : strategy.warnings_on_update(object)) warnings.push_back(std::move(warning));
-  }
+void add_update_warnings(RequestContext& ctx, std::vector<std::string> warnings) {
   for (auto& warning : warnings) {
     bool is_new = std::ranges::find(ctx.warnings, warning) == ctx.warnings.end();
     if (is_new) ctx.warnings.push_back(std::move(warning));
@@ -135,7 +131,7 @@ Result<void> prepare_and_validate_update(const RequestPtr& ctx, const UpdateCall
   if (!findings.errors.empty()) {
     return failure(api::invalid(endpoint.stored->group_kind(), call.name, std::move(findings.errors)));
   }
-  if (call.subresource.empty()) add_update_warnings(*ctx, strategy, object, old, findings.warnings);
+  add_update_warnings(*ctx, std::move(findings.warnings));
   return {};
 }
 
@@ -172,6 +168,7 @@ awaitable<Result<Json>> prepare_attempt(HubPtr hub, RequestPtr ctx, std::shared_
   auto attributes = attributes_of_update(*ctx, *call, *wanted, old);
   auto admitted = co_await run_mutating_admission(hub, ctx, &attributes);
   if (!admitted) co_return std::unexpected(admitted.error());
+  drop_repeated_owners(*wanted, OwnersFrom::kAdmission, ctx->warnings);
   if (auto ok = check_update_preconditions(*call, *current, *wanted); !ok) co_return std::unexpected(ok.error());
   StageTimer validation(hub->flow, *ctx, "validation");
   const auto& strategy = *call->endpoint.strategy;
@@ -190,6 +187,10 @@ awaitable<Result<Json>> prepare_attempt(HubPtr hub, RequestPtr ctx, std::shared_
   if (note_time) note_time(*wanted, old, hub->env.clock.wall());
   admitted = co_await run_validating_admission(hub, ctx, &attributes);
   if (!admitted) co_return std::unexpected(admitted.error());
+  if (auto charge = find_quota_charge(hub->objects, attributes, hub->env.clock.wall())) {
+    auto charged = co_await charge_quotas(hub, ctx, charge);
+    if (!charged) co_return std::unexpected(charged.error());
+  }
   co_return std::move(wanted);
 }
 
@@ -277,6 +278,7 @@ awaitable<http::Response> update(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
     if (!body) return body;
     endpoint.to_stored(*body);
     if (endpoint.strategy->set_defaults) endpoint.strategy->set_defaults(*body);
+    drop_repeated_owners(*body, OwnersFrom::kRequest, ctx->warnings);
     return body;
   };
   StageTimer decoding(hub->flow, *ctx, "decoding");

@@ -39,25 +39,6 @@ void set_autoscaler_defaults(Json& object) {
   set_absent_rule((*behavior)["scaleDown"], "policies", Json::array({policy("Percent", 100)}));
 }
 
-// Kubernetes does not check the selectors of metrics.
-Json without_metric_selectors(const Json& object, bool) {
-  Json out = object;
-  for (auto& metric : out["spec"]["metrics"]) {
-    for (const char* source : {"object", "pods", "external"}) {
-      if (member(metric, source).contains("metric")) metric[source]["metric"].erase("selector");
-    }
-  }
-  return out;
-}
-
-// Whether the reference names an API group, or the one kind of the core group that can be scaled.
-bool has_group(const Json& reference) {
-  const auto& version = text_at(reference, "apiVersion");
-  const auto slash = version.find('/');
-  if (slash != std::string::npos) return slash != 0;
-  return version == "v1" && text_at(reference, "kind") == "ReplicationController";
-}
-
 }  // namespace
 
 void check_reference(const api::FieldValue& reference, FieldErrors& errors) {
@@ -70,11 +51,18 @@ void check_reference(const api::FieldValue& reference, FieldErrors& errors) {
 
 void check_scale_target(const api::FieldValue& target, api::Findings& findings) {
   check_reference(target, findings.errors);
-  const bool was_without = target.old != nullptr && !has_group(*target.old);
-  if (has_group(*target.value) || was_without) return;
-  const auto& version = text_at(*target.value, "apiVersion");
-  findings.errors.push_back(
-      api::field::invalid(target.path("apiVersion"), version, "apiVersion must specify API group"));
+  const auto &version = text_at(*target.value, "apiVersion"), &kind = text_at(*target.value, "kind");
+  if (target.old != nullptr && text_at(*target.old, "apiVersion") == version && text_at(*target.old, "kind") == kind) {
+    return;
+  }
+  const bool has_group = version.contains('/') && !version.starts_with('/');
+  if (std::ranges::count(version, '/') > 1) {
+    findings.errors.push_back(
+        api::field::invalid(target.path("apiVersion"), version, "unexpected GroupVersion string: " + version));
+  } else if (!has_group && kind != "ReplicationController") {
+    findings.errors.push_back(
+        api::field::invalid(target.path("apiVersion"), version, "apiVersion must specify API group"));
+  }
 }
 
 void check_replica_limits(const api::FieldValue& most, api::Findings& findings) {
@@ -100,7 +88,6 @@ const Strategy& autoscaler_strategy() {
   static const Strategy kStrategy{
       .resource = "horizontalpodautoscalers.autoscaling",
       .set_defaults = set_autoscaler_defaults,
-      .validated_form = without_metric_selectors,
   };
   return kStrategy;
 }

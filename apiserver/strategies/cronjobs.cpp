@@ -1,6 +1,7 @@
 // The strategy of CronJobs, and the functions that check their schedule and time zone. Source: ValidateCronJobCreate
 // and validateScheduleFormat of Kubernetes.
 #include "apiserver/strategies/field_checks.hpp"
+#include "apiserver/strategies/jobs.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/pods.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
@@ -19,15 +20,36 @@ void set_cron_job_defaults(Json& object) {
 }
 
 // The names of the jobs are the name of the CronJob and up to 11 further characters.
-api::Messages check_cron_job_name(std::string_view name) {
+void validate_cron_job_name(const Json& object, FieldErrors& errors) {
   constexpr std::size_t kMostCharacters = 52;
-  auto messages = api::check_dns1123_subdomain(name);
-  if (name.size() > kMostCharacters) messages.emplace_back("must be no more than 52 characters");
-  return messages;
+  const auto& name = text_at(member(object, "metadata"), "name");
+  if (name.size() <= kMostCharacters) return;
+  errors.push_back(api::field::invalid("metadata.name", name, "must be no more than 52 characters"));
 }
 
-std::vector<std::string> warn_of_cron_job(const Json& object) {
-  return warn_of_pod_spec(pod_spec_of(object), "spec.jobTemplate.spec.template.spec");
+// Why the schedule cannot be read; "" when it can. Kubernetes' parser takes a time zone in front of it.
+std::string schedule_problem(std::string_view text) {
+  if (text.starts_with("TZ=") || text.starts_with("CRON_TZ=")) {
+    const auto equals = text.find('='), blank = text.find(' ');
+    if (blank == text.npos) return "invalid schedule format: runtime error: slice bounds out of range [:-1]";
+    const std::string zone(text.substr(equals + 1, blank - equals - 1));
+    if (!zone.empty() && zone != "Local" && !api::check_time_zone(zone).empty()) {
+      return "provided bad location " + zone + ": unknown time zone " + zone;
+    }
+    text.remove_prefix(std::min(text.find_first_not_of(' ', blank), text.size()));
+  }
+  const auto schedule = api::parse_cron_schedule(text);
+  return schedule ? "" : schedule.error();
+}
+
+Warnings warn_of_changed_cron_job(const Json& object) {
+  return warn_of_job_spec(member(member(member(object, "spec"), "jobTemplate"), "spec"), "spec.jobTemplate.spec");
+}
+
+Warnings warn_of_cron_job(const Json& object) {
+  auto out = warn_of_names(object, "Pod names and hostnames");
+  append(out, warn_of_changed_cron_job(object));
+  return out;
 }
 
 }  // namespace
@@ -35,8 +57,8 @@ std::vector<std::string> warn_of_cron_job(const Json& object) {
 void check_schedule(const api::FieldValue& at, api::Findings& findings) {
   if (!at.value->is_string()) return;
   const auto& text = at.value->get_ref<const std::string&>();
-  auto schedule = api::parse_cron_schedule(text);
-  if (!schedule) findings.errors.push_back(api::field::invalid(at.path(), text, schedule.error()));
+  const auto problem = schedule_problem(text);
+  if (!problem.empty()) findings.errors.push_back(api::field::invalid(at.path(), text, problem));
   if (!text.contains("TZ")) return;
   findings.errors.push_back(
       api::field::invalid(at.path(), text, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead"));
@@ -53,10 +75,11 @@ void check_time_zone(const api::FieldValue& at, api::Findings& findings) {
 const Strategy& cron_job_strategy() {
   static const Strategy kStrategy{
       .resource = "cronjobs.batch",
-      .check_name = check_cron_job_name,
       .set_defaults = set_cron_job_defaults,
+      .validate = validate_cron_job_name,
+      .validate_update = [](const Json&, const Json&, FieldErrors&) {},
       .warnings_on_create = warn_of_cron_job,
-      .warnings_on_update = warn_of_cron_job,
+      .warnings_on_update = warn_of_changed_cron_job,
       .has_generation = true,
   };
   return kStrategy;

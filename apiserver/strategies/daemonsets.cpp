@@ -82,6 +82,7 @@ const Strategy& daemon_set_strategy() {
       .prepare_for_create = prepare_daemon_set_for_create,
       .prepare_for_update = prepare_daemon_set_for_update,
       .prepare_for_status_update = prepare_daemon_set_for_status_update,
+      .validate_status_update = check_collision_count,
       .warnings_on_create = warn_of_pod_template,
       .warnings_on_update = warn_of_pod_template,
       .has_generation = true,

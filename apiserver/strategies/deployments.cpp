@@ -1,5 +1,5 @@
-// The strategy of Deployments: defaults and validation of the rollout settings, and the rule that collisionCount never
-// decreases. Changes of annotations increment the generation too, because annotations are copied to the ReplicaSets.
+// The strategy of Deployments: defaults and validation of the rollout settings. Changes of annotations increment the
+// generation too, because annotations are copied to the ReplicaSets.
 // Source: k8s.io/kubernetes/pkg/registry/apps/deployment and pkg/apis/apps/validation.
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
@@ -38,17 +38,6 @@ bool is_zero(const Json& value) {
   return api::check_percent(text).empty() && text.find_first_not_of("0%") == std::string::npos;
 }
 
-// collisionCount never decreases.
-void validate_deployment_status(const Json& object, const Json& old, FieldErrors& errors) {
-  const auto& before = member(member(old, "status"), "collisionCount");
-  const auto& after = member(member(object, "status"), "collisionCount");
-  if (!before.is_number_integer()) return;
-  auto count = after.is_number_integer() ? after.get<std::int64_t>() : 0;
-  if (after.is_null() || count < before.get<std::int64_t>()) {
-    errors.push_back(api::field::invalid("status.collisionCount", count, "cannot be decremented"));
-  }
-}
-
 }  // namespace
 
 // maxUnavailable and maxSurge must not both be 0, because the rollout could then never replace a pod.
@@ -83,7 +72,7 @@ const Strategy& deployment_strategy() {
       .resource = "deployments.apps",
       .set_defaults = set_deployment_defaults,
       .prepare_for_status_update = prepare_deployment_for_status_update,
-      .validate_status_update = validate_deployment_status,
+      .validate_status_update = check_collision_count,
       .warnings_on_create = warn_of_workload,
       .warnings_on_update = warn_of_pod_template,
       .has_generation = true,

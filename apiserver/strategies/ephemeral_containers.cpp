@@ -22,12 +22,6 @@ void refuse_pod_change(const char* why, FieldErrors& errors) {
   errors.push_back(field::forbidden("[]", why));
 }
 
-void keep_pod_metadata(Json& pod, const Json& old) {
-  for (const char* name : {"labels", "annotations", "finalizers", "ownerReferences"}) {
-    take_member(pod["metadata"], member(old, "metadata"), name);
-  }
-}
-
 Strategy pod_part_strategy(void (*prepare)(Json&, const Json&),
                            void (*validate)(const Json&, const Json&, FieldErrors&)) {
   Strategy strategy = pod_strategy();
@@ -39,7 +33,7 @@ Strategy pod_part_strategy(void (*prepare)(Json&, const Json&),
 namespace {
 
 void prepare_for_debugging(Json& pod, const Json& old) {
-  keep_pod_metadata(pod, old);
+  keep_metadata(pod, old);
   Json spec = member(old, "spec");
   take_member(spec, member(pod, "spec"), "ephemeralContainers");
   pod["spec"] = std::move(spec);

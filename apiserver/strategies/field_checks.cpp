@@ -2,6 +2,8 @@
 // and finalizers. Also shows structs and their differences in errors.
 #include "apiserver/strategies/field_checks.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "libs/api/rules/internal_form.hpp"
@@ -20,6 +22,18 @@ StatusCause invalid_struct(const std::string& path, std::string_view type, const
   api::Field field;
   field.type = api::Schema::builtin().find_type(type);
   return api::field::invalid_text(path, api::shown_value(&field, value.is_null() ? Json::object() : value), detail);
+}
+
+StatusCause duplicate_struct(const std::string& path, std::string_view type, const Json& value,
+                             std::string_view detail) {
+  auto cause = invalid_struct(path, type, value, detail);
+  cause.reason = "FieldValueDuplicate";
+  cause.message.replace(0, std::string_view("Invalid").size(), "Duplicate");
+  return cause;
+}
+
+std::string shown_field(std::string_view type, std::string_view name, const Json& value) {
+  return api::shown_value(api::Schema::builtin().find_type(type)->find(name), value);
 }
 
 std::string struct_diff(std::string_view type, const Json& before, const Json& after) {
@@ -93,6 +107,36 @@ void check_labels_and_annotations(const Json& metadata, const std::string& path,
     bytes += key.size() + (value.is_string() ? value.get_ref<const std::string&>().size() : 0);
   }
   if (bytes > kMaxAnnotationBytes) errors.push_back(api::field::too_long(path + ".annotations", kMaxAnnotationBytes));
+}
+
+void check_collision_count(const Json& workload, const Json& old, FieldErrors& errors) {
+  const Json &status = member(workload, "status"), &before = member(old, "status");
+  if (member(before, "collisionCount").is_null()) return;
+  const auto count = number_at(status, "collisionCount");
+  if (status.contains("collisionCount") && count >= number_at(before, "collisionCount")) return;
+  errors.push_back(api::field::invalid("status.collisionCount", count, "cannot be decremented"));
+}
+
+std::optional<std::size_t> position_of(const Json& list, const std::string& name, api::Findings& findings) {
+  auto [entry, is_new] = findings.positions.try_emplace(&list);
+  auto& positions = entry->second;
+  for (std::size_t i = 0; is_new && i < list.size(); ++i) positions.emplace(text_at(list[i], "name"), i);
+  const auto found = positions.find(name);
+  return found == positions.end() ? std::nullopt : std::optional(found->second);
+}
+
+const Json& annotations_of(const Json& object) {
+  return member(member(object, "metadata"), "annotations");
+}
+
+void keep_metadata(Json& object, const Json& old) {
+  for (const char* name : {"labels", "annotations", "finalizers", "ownerReferences"}) {
+    take_member(object["metadata"], member(old, "metadata"), name);
+  }
+}
+
+std::string joined_messages(const api::Messages& messages, std::string_view between) {
+  return fmt::format("{}", fmt::join(messages, between));
 }
 
 }  // namespace kubeloop::apiserver

@@ -6,6 +6,7 @@
 #include <array>
 #include <cmath>
 
+#include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
 
@@ -122,6 +123,7 @@ const Strategy& flow_schema_strategy() {
   static const Strategy kStrategy{
       .resource = "flowschemas.flowcontrol.apiserver.k8s.io",
       .set_defaults = set_flow_schema_defaults,
+      .prepare_for_status_update = keep_metadata,
       .has_generation = true,
   };
   return kStrategy;
@@ -131,6 +133,7 @@ const Strategy& priority_level_strategy() {
   static const Strategy kStrategy{
       .resource = "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io",
       .set_defaults = set_priority_level_defaults,
+      .prepare_for_status_update = keep_metadata,
       .has_generation = true,
   };
   return kStrategy;

@@ -29,7 +29,7 @@ void validate_ingress(const Json& ingress, FieldErrors& errors) {
 }
 
 std::vector<std::string> warn_of_class_annotation(const Json& ingress) {
-  if (class_annotation(ingress).is_null()) return {};
+  if (class_annotation(ingress).is_null() || member(ingress, "spec").contains("ingressClassName")) return {};
   return {fmt::format("annotation \"{}\" is deprecated, please use 'spec.ingressClassName' instead", kClassAnnotation)};
 }
 
@@ -96,6 +96,7 @@ void check_domain_path(const api::FieldValue& path, api::Findings& findings) {
 const Strategy& ingress_strategy() {
   static const Strategy kStrategy{
       .resource = "ingresses.networking.k8s.io",
+      .rechecks_metadata = true,
       .validate = validate_ingress,
       .validate_update = [](const Json&, const Json&, FieldErrors&) {},
       .warnings_on_create = warn_of_class_annotation,
@@ -107,6 +108,7 @@ const Strategy& ingress_strategy() {
 const Strategy& ingress_class_strategy() {
   static const Strategy kStrategy{
       .resource = "ingressclasses.networking.k8s.io",
+      .rechecks_metadata = true,
       .has_generation = true,
   };
   return kStrategy;

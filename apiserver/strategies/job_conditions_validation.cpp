@@ -1,6 +1,7 @@
 // Validates the conditions in the status of a Job: which of them exclude each other, which other fields they require
 // (such as completionTime for Complete), and that final conditions are never removed.
 #include "apiserver/strategies/conditions.hpp"
+#include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/jobs.hpp"
 
 namespace kubeloop::apiserver {
@@ -16,6 +17,7 @@ class Checks {
   bool is_changed(std::string_view type) const { return is(type) != was(type); }
   bool is_field_changed(const char* name) const { return field(name) != member(old_status_, name); }
   const Json& field(const char* name) const { return member(status_, name); }
+  std::int64_t count(const char* name) const { return number_at(status_, name); }
 
   bool is_finished() const { return is("Complete") || is("Failed"); }
   bool is_finished_changed() const { return is_finished() != (was("Complete") || was("Failed")); }
@@ -27,7 +29,8 @@ class Checks {
     errors_.push_back(std::move(cause));
   }
   void refuse(const char* name, const std::string& detail) {
-    errors_.push_back(api::field::invalid(std::string("status.") + name, field(name), detail));
+    errors_.push_back(api::field::invalid_text(std::string("status.") + name,
+                                               shown_field("batch/v1.JobStatus", name, field(name)), detail));
   }
   void require(const char* name, const std::string& detail) {
     errors_.push_back(api::field::required(std::string("status.") + name, detail));
@@ -58,7 +61,38 @@ void check_completion(Checks& checks) {
   if (!has_time && is_complete) checks.require("completionTime", "completionTime is required for Complete jobs");
 }
 
-void check_finish(Checks& checks) {
+// The times can be compared as strings, because they all have the same format (RFC 3339 in UTC, whole seconds).
+void check_order_of_times(Checks& checks) {
+  if (!checks.is_field_changed("startTime") && !checks.is_field_changed("completionTime")) return;
+  const Json &start = checks.field("startTime"), &end = checks.field("completionTime");
+  if (!start.is_string() || !end.is_string() || end >= start) return;
+  checks.refuse("completionTime", "must be equal to or after `startTime`");
+}
+
+// A job first says how it will end, and ends when its pods are gone.
+void check_announced_end(Checks& checks) {
+  const bool is_failure_changed = checks.is_changed("Failed") || checks.is_field_changed("failedIndexes");
+  if (is_failure_changed && checks.is("Failed") && !checks.is("FailureTarget")) {
+    checks.refuse_conditions("cannot set Failed=True condition without the FailureTarget=true condition");
+  }
+  const bool is_success_changed = checks.is_changed("Complete") || checks.is_changed("SuccessCriteriaMet");
+  if (is_success_changed && checks.is("Complete") && !checks.is("SuccessCriteriaMet")) {
+    checks.refuse_conditions("cannot set Complete=True condition without the SuccessCriteriaMet=true condition");
+  }
+}
+
+void check_pod_counts(Checks& checks) {
+  const bool is_end_changed = checks.is_finished_changed() || checks.is_field_changed("terminating");
+  if (is_end_changed && checks.is_finished() && checks.count("terminating") > 0) {
+    checks.refuse("terminating", "terminating>0 is invalid for finished job");
+  }
+  const bool is_changed = checks.is_field_changed("ready") || checks.is_field_changed("active");
+  if (is_changed && !checks.field("ready").is_null() && checks.count("ready") > checks.count("active")) {
+    checks.refuse("ready", "cannot set more ready pods than active");
+  }
+}
+
+void check_finish(Checks& checks, const Json& spec) {
   if (!checks.is_finished()) return;
   bool is_new = checks.is_finished_changed();
   const auto& active = checks.field("active");
@@ -66,13 +100,14 @@ void check_finish(Checks& checks) {
   if ((is_new || checks.is_field_changed("active")) && is_active) {
     checks.refuse("active", "active>0 is invalid for finished job");
   }
-  if ((is_new || checks.is_field_changed("startTime")) && checks.field("startTime").is_null()) {
+  const bool never_starts = member(spec, "suspend") == true && member(spec, "completions") == 0;
+  if (!never_starts && (is_new || checks.is_field_changed("startTime")) && checks.field("startTime").is_null()) {
     checks.require("startTime", "startTime is required for finished job");
   }
   const auto& uncounted = checks.field("uncountedTerminatedPods");
   bool has_uncounted = !member(uncounted, "succeeded").empty() || !member(uncounted, "failed").empty();
   if ((is_new || checks.is_field_changed("uncountedTerminatedPods")) && has_uncounted) {
-    checks.refuse("uncountedTerminatedPods", "uncountedTerminatedPods needs to be empty for finished job");
+    checks.refuse("uncountedTerminatedPods", "must be empty for finished job");
   }
 }
 
@@ -107,7 +142,11 @@ void check_final_conditions(Checks& checks) {
 void validate_job_conditions(const Json& job, const Json& old, FieldErrors& errors) {
   Checks checks(job, old, errors);
   check_completion(checks);
-  check_finish(checks);
+  check_order_of_times(checks);
+  check_announced_end(checks);
+  check_finish(checks, member(job, "spec"));
+  validate_status_indexes(job, old, errors);
+  check_pod_counts(checks);
   check_success_criteria(checks, !member(member(job, "spec"), "successPolicy").is_null());
   check_final_conditions(checks);
 }

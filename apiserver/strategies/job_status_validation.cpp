@@ -2,6 +2,7 @@
 // job_conditions_validation.cpp.
 #include <set>
 
+#include "apiserver/strategies/conditions.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/jobs.hpp"
 
@@ -36,16 +37,13 @@ void validate_times(const Json& job, const Json& old_job, FieldErrors& errors) {
   const auto& end = member(status, "completionTime");
   bool is_start_changed = start != member(old, "startTime");
   bool is_end_changed = end != member(old, "completionTime");
-  // The times can be compared as strings, because they all have the same format (RFC 3339 in UTC, whole seconds).
-  if ((is_start_changed || is_end_changed) && start.is_string() && end.is_string() && end < start) {
-    errors.push_back(
-        api::field::invalid("status.completionTime", end, "completionTime cannot be set before startTime"));
-  }
   if (is_end_changed && !end.is_null() && !member(old, "completionTime").is_null()) {
-    errors.push_back(api::field::invalid("status.completionTime", end, "completionTime cannot be mutated"));
+    errors.push_back(api::field::invalid("status.completionTime", end, "field is immutable"));
   }
   bool is_suspended = member(member(job, "spec"), "suspend") == true;
-  if (is_start_changed && !member(old, "startTime").is_null() && !is_suspended) {
+  const bool is_resuming =
+      has_true_condition(old_job, "Suspended") && text_at(find_condition(status, "Suspended"), "status") == "False";
+  if (is_start_changed && !member(old, "startTime").is_null() && !is_suspended && !is_resuming) {
     errors.push_back(api::field::required("status.startTime", "startTime cannot be removed for unsuspended job"));
   }
 }
@@ -95,7 +93,6 @@ void validate_job_status_update(const Json& job, const Json& old, FieldErrors& e
   const auto& old_status = member(old, "status");
   validate_uncounted(member(status, "uncountedTerminatedPods"), errors);
   validate_job_conditions(job, old, errors);
-  validate_status_indexes(job, old, errors);
   check_not_decreased(status, old_status, "failed", errors);
   // completions of an Indexed job can be reduced when they equal parallelism. The number of succeeded pods can then
   // decrease.

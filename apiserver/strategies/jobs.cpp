@@ -66,7 +66,28 @@ void prepare_job_for_update(Json& object, const Json&) {
   take_template_labels(object);
 }
 
+Warnings warn_of_changed_job(const Json& job) {
+  return warn_of_job_spec(member(job, "spec"), "spec");
+}
+
+Warnings warn_of_job(const Json& job) {
+  auto out = warn_of_names(job, "Pod names and hostnames");
+  append(out, warn_of_changed_job(job));
+  return out;
+}
+
 }  // namespace
+
+Warnings warn_of_job_spec(const Json& spec, const std::string& path) {
+  Warnings out;
+  if (is_indexed_job(spec) && number_at(spec, "completions") > 100'000 && number_at(spec, "parallelism") > 10'000) {
+    out.push_back(path +
+                  ": In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, "
+                  "Kubernetes might not be able to track completedIndexes when a big number of indexes fail");
+  }
+  append(out, warn_of_template(member(spec, "template"), path + ".template"));
+  return out;
+}
 
 const Strategy& job_strategy() {
   static const Strategy kStrategy{
@@ -78,8 +99,8 @@ const Strategy& job_strategy() {
       .prepare_for_update = prepare_job_for_update,
       .validate_update = validate_job_update,
       .validate_status_update = validate_job_status_update,
-      .warnings_on_create = warn_of_workload,
-      .warnings_on_update = warn_of_pod_template,
+      .warnings_on_create = warn_of_job,
+      .warnings_on_update = warn_of_changed_job,
       .has_generation = true,
       .orphans_by_default = true,
   };

@@ -18,11 +18,13 @@ void validate_job_update(const Json& job, const Json& old, FieldErrors& errors);
 // changed.
 void validate_job_status_update(const Json& job, const Json& old, FieldErrors& errors);
 
-// Called by validate_job_status_update().
+// Parts of validate_job_status_update().
 void validate_job_conditions(const Json& job, const Json& old, FieldErrors& errors);
 void validate_status_indexes(const Json& job, const Json& old, FieldErrors& errors);
 
 bool is_indexed_job(const Json& spec);
+// Warnings about the JobSpec at `path`, and its pod template.
+std::vector<std::string> warn_of_job_spec(const Json& spec, const std::string& path);
 
 // The status of an Indexed Job has sets of indexes as texts, such as "1,3-5,7". This is the number of indexes in the
 // text, or what is wrong with it. They must be below `completions` and in increasing order.

@@ -11,6 +11,8 @@ const Strategy& pod_resize_strategy();
 const Strategy& ephemeral_containers_strategy();
 const Strategy& node_strategy();
 const Strategy& namespace_strategy();
+// Validates a write to the subresource `finalize` of a namespace.
+void validate_namespace_finalizers(const Json& object, FieldErrors& errors);
 const Strategy& event_strategy();
 const Strategy& lease_strategy();
 const Strategy& config_map_strategy();

@@ -175,6 +175,8 @@ void validate_limit_range(const Json& object, FieldErrors& errors) {
 const Strategy& limit_range_strategy() {
   static const Strategy kStrategy{
       .resource = "limitranges",
+      .rechecks_metadata = true,
+      .rechecks_metadata_change = false,
       .set_defaults = set_limit_range_defaults,
       .prepare_for_create = name_limit_range,  // a LimitRange without a name gets its uid as name
       .validate = validate_limit_range,

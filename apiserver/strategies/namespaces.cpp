@@ -32,14 +32,15 @@ void prepare_namespace_for_update(Json& object, const Json& old) {
   }
 }
 
+void check_finalizer(const Json& name, const std::string& path, FieldErrors& errors) {
+  if (!name.is_string()) return;
+  add_errors(errors, path, name, api::check_qualified_name(name.get_ref<const std::string&>()));
+  check_known_finalizer(name, path, errors);
+}
+
 void validate_namespace(const Json& object, FieldErrors& errors) {
-  const auto& finalizers = member(member(object, "spec"), "finalizers");
-  for (const auto& one : finalizers) {
-    if (!one.is_string()) continue;
-    const auto& name = one.get_ref<const std::string&>();
-    add_errors(errors, "spec.finalizers", name, api::check_qualified_name(name));
-    check_known_finalizer(one, "spec.finalizers", errors);
-  }
+  for (const auto& name : member(member(object, "spec"), "finalizers"))
+    check_finalizer(name, "spec.finalizers", errors);
 }
 
 void validate_namespace_status_update(const Json& object, const Json&, FieldErrors& errors) {
@@ -55,6 +56,11 @@ void validate_namespace_status_update(const Json& object, const Json&, FieldErro
 }
 
 }  // namespace
+
+void validate_namespace_finalizers(const Json& object, FieldErrors& errors) {
+  const auto& names = member(member(object, "spec"), "finalizers");
+  for (std::size_t i = 0; i < names.size(); ++i) check_finalizer(names[i], indexed("spec.finalizers", i), errors);
+}
 
 const Strategy& namespace_strategy() {
   static const Strategy kStrategy{

@@ -4,6 +4,7 @@
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
 #include "libs/api/ip_address.hpp"
+#include "libs/api/rules/ip_forms.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -27,7 +28,7 @@ void check_end_port(const api::FieldValue& end, api::Findings& findings) {
   auto refuse = [&](const Json& value, const char* why) {
     findings.errors.push_back(field::invalid(end.path(), value, why));
   };
-  if (first.is_null()) return refuse(last, "must be specified when `port` is also specified");
+  if (first.is_null()) return refuse(last, "may not be specified when `port` is not specified");
   if (!first.is_number()) return refuse(last, "may not be specified when `port` is non-numeric");
   // Kubernetes shows the first port in this message.
   if (last < first.get<std::int64_t>()) refuse(first, "must be greater than or equal to `port`");
@@ -49,7 +50,7 @@ void check_excepted_networks(const api::FieldValue& excepted, api::Findings& fin
     const api::FieldValue at(excepted, i);
     if (!at.value->is_string()) continue;
     const auto& text = at.value->get_ref<const std::string&>();
-    const auto part = api::parse_network(text);
+    const auto part = api::parse_network(api::without_leading_zeros(text));
     if (!part) {
       add_errors(findings.errors, at.path(), text, api::check_cidr(text));
     } else if (!block->contains(part->ip) || part->bits <= block->bits) {

@@ -8,6 +8,8 @@
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/resource_list_validation.hpp"
+#include "libs/api/ip_address.hpp"
+#include "libs/api/rules/ip_forms.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -40,7 +42,8 @@ void validate_taints(const Json& taints, FieldErrors& errors) {
     auto path = "metadata.taints[" + std::to_string(i) + "]";  // the path that Kubernetes reports
     auto key = text_at(taints[i], "key"), value = text_at(taints[i], "value"), effect = text_at(taints[i], "effect");
     add_errors(errors, path + ".key", key, api::check_qualified_name(key));
-    add_errors(errors, path + ".value", value, api::check_label_value(value));
+    const auto why = joined_messages(api::check_label_value(value), ";");
+    if (!why.empty()) errors.push_back(api::field::invalid(path + ".value", value, why));
     std::vector<std::string> effects{"NoSchedule", "PreferNoSchedule", "NoExecute"};
     if (effect.empty()) {
       errors.push_back(api::field::required(path + ".effect"));
@@ -48,27 +51,66 @@ void validate_taints(const Json& taints, FieldErrors& errors) {
       errors.push_back(api::field::not_supported(path + ".effect", effect, effects));
     }
     if (!seen.emplace(key, effect).second) {
-      auto duplicate =
-          invalid_struct(path, "core/v1.Taint", taints[i], "taints must be unique by key and effect pair");
-      duplicate.reason = "FieldValueDuplicate";
-      duplicate.message.replace(0, std::string_view("Invalid").size(), "Duplicate");
-      errors.push_back(std::move(duplicate));
+      errors.push_back(
+          duplicate_struct(path, "core/v1.Taint", taints[i], "taints must be unique by key and effect pair"));
     }
   }
 }
 
-void validate_node(const Json& object, FieldErrors& errors) {
-  validate_taints(member(member(object, "spec"), "taints"), errors);
+void validate_node_amounts(const Json& node, FieldErrors& errors) {
   for (const char* list : {"capacity", "allocatable"}) {
-    for (const auto& [name, amount] : member(member(object, "status"), list).items()) {
+    for (const auto& [name, amount] : member(member(node, "status"), list).items()) {
       validate_resource_amount(name, amount, fmt::format("status.{}.{}", list, name), errors);
     }
   }
 }
 
-void validate_node_update(const Json& object, const Json&, FieldErrors& errors) {
-  validate_node(object, errors);
-  validate_taints(member(member(object, "spec"), "taints"), errors);  // Kubernetes reports these errors twice
+void validate_pod_cidrs(const Json& cidrs, FieldErrors& errors) {
+  std::set<bool> families;
+  for (std::size_t i = 0; i < cidrs.size(); ++i) {
+    const auto text = api::without_leading_zeros(cidrs[i].get_ref<const std::string&>());
+    if (const auto network = api::parse_network(text)) families.insert(network->ip.is_v4);
+    add_errors(errors, indexed("spec.podCIDRs", i), cidrs[i], api::check_cidr(text));
+  }
+  if (cidrs.size() < 2 || families.size() == cidrs.size()) return;
+  errors.push_back(api::field::invalid("spec.podCIDRs", cidrs, "may specify no more than one CIDR for each IP family"));
+}
+
+void validate_node(const Json& node, FieldErrors& errors) {
+  validate_taints(member(member(node, "spec"), "taints"), errors);
+  validate_node_amounts(node, errors);
+  const Json& swap = member(member(member(node, "status"), "nodeInfo"), "swap");
+  if (swap.contains("capacity") && number_at(swap, "capacity") <= 0) {
+    errors.push_back(
+        api::field::invalid("metadata.nodeSwapStatus.capacity", swap["capacity"], "must be greater than zero"));
+  }
+  validate_pod_cidrs(member(member(node, "spec"), "podCIDRs"), errors);
+}
+
+void validate_node_status(const Json& node, const Json&, FieldErrors& errors) {
+  validate_node_amounts(node, errors);
+  const Json& addresses = member(member(node, "status"), "addresses");
+  std::set<std::pair<std::string_view, std::string_view>> seen;
+  for (std::size_t i = 0; i < addresses.size(); ++i) {
+    if (seen.emplace(text_at(addresses[i], "type"), text_at(addresses[i], "address")).second) continue;
+    errors.push_back(duplicate_struct(indexed("status.addresses", i), "core/v1.NodeAddress", addresses[i]));
+  }
+}
+
+void validate_node_update(const Json& node, const Json& old, FieldErrors& errors) {
+  validate_node(node, errors);
+  const Json &spec = member(node, "spec"), &before = member(old, "spec");
+  auto check_set_once = [&](const std::string& name, const char* shown) {
+    if (member(before, name).is_null() || member(spec, name) == member(before, name)) return;
+    errors.push_back(api::field::forbidden(
+        "spec." + name, fmt::format("node updates may not change {} except from \"\" to valid", shown)));
+  };
+  check_set_once("podCIDRs", "podCIDR");
+  check_set_once("providerID", "providerID");
+  validate_taints(member(spec, "taints"), errors);  // Kubernetes reports these errors twice
+  if (text_at(spec, "externalID") != text_at(before, "externalID")) {
+    errors.push_back(api::field::forbidden("spec.externalID", "may not be updated"));
+  }
 }
 
 }  // namespace
@@ -80,6 +122,7 @@ const Strategy& node_strategy() {
       .set_defaults = set_node_defaults,
       .validate = validate_node,
       .validate_update = validate_node_update,
+      .validate_status_update = validate_node_status,
       .takes_given_status = true,  // a kubelet creates its node together with the status
   };
   return kStrategy;

@@ -4,6 +4,7 @@
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/resource_list_validation.hpp"
+#include "apiserver/strategies/warnings.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -27,7 +28,10 @@ void complete_sources(Json& claim, const Json& old) {
   if (!spec.is_object()) spec = Json::object();
   const Json& before = member(old, "spec");
   const bool had_source = !member(before, "dataSource").is_null() || !member(before, "dataSourceRef").is_null();
-  if (!had_source && !is_known_source(member(spec, "dataSource"))) spec.erase("dataSource");
+  // References into other namespaces are an alpha feature.
+  if (!text_at(member(spec, "dataSourceRef"), "namespace").empty()) spec.erase("dataSourceRef");
+  if (!had_source && !spec.contains("dataSourceRef") && !is_known_source(member(spec, "dataSource")))
+    spec.erase("dataSource");
   copy_source(spec, "dataSource", "dataSourceRef");
   copy_source(spec, "dataSourceRef", "dataSource");
 }
@@ -36,28 +40,45 @@ void prepare_claim(Json& claim) {
   complete_sources(claim, Json());
 }
 
-void check_attributes_class(const Json& spec, const Json& old, FieldErrors& errors) {
+// Once a class has been applied to the volume, the claim must name one.
+void check_attributes_class(const Json& spec, const Json& old_claim, FieldErrors& errors) {
   const char* name = "volumeAttributesClassName";
-  const Json &now = member(spec, name), &before = member(old, name);
-  if (before.is_null() || now == before || !text_at(spec, name).empty()) return;
+  if (!member(old_claim, "status").contains("currentVolumeAttributesClassName")) return;
+  if (member(spec, name) == member(member(old_claim, "spec"), name) || !text_at(spec, name).empty()) return;
   errors.push_back(api::field::forbidden(std::string("spec.") + name,
-                                         now.is_null() ? "update from non-nil value to nil is forbidden"
-                                                       : "update from non-nil value to an empty string is "
-                                                         "forbidden"));
+                                         std::string("update to ") + (spec.contains(name) ? "empty string" : "nil") +
+                                             " is forbidden when status.currentVolumeAttributesClassName is not nil"));
+}
+
+// A claim without a class may get one, which must be that of its annotation if it has one. The annotation cannot
+// change, but may be removed then. Returns whether the claim gets a class in this way.
+bool validate_class_change(const Json& claim, const Json& old, FieldErrors& errors) {
+  const Json& annotation = member(annotations_of(claim), kBetaStorageClass);
+  const Json& before = member(annotations_of(old), kBetaStorageClass);
+  const Json& name = member(member(claim, "spec"), "storageClassName");
+  const bool gets_class =
+      !name.is_null() && !member(old, "spec").contains("storageClassName") && (before.is_null() || before == name);
+  const auto& text = text_at(annotations_of(claim), kBetaStorageClass);
+  if (text != text_at(annotations_of(old), kBetaStorageClass) && !(gets_class && annotation.is_null())) {
+    errors.push_back(
+        api::field::invalid(std::string("metadata.annotations.") + kBetaStorageClass, text, "field is immutable"));
+  }
+  return gets_class;
 }
 
 void validate_claim_update(const Json& claim, const Json& old_claim, FieldErrors& errors) {
   const Json &spec = member(claim, "spec"), &old = member(old_claim, "spec"), &status = member(old_claim, "status");
+  const bool gets_class = validate_class_change(claim, old_claim, errors);
   if (spec == old) return;
   // Restores all fields that may change. The result must be equal to the old spec.
   Json restored = spec, before = old;
   if (text_at(old, "volumeName").empty()) take_member(before, spec, "volumeName");
-  if (member(old, "storageClassName").is_null()) take_member(restored, old, "storageClassName");
+  if (gets_class) take_member(restored, old, "storageClassName");
   const Json& old_request = member(member(member(old, "resources"), "requests"), "storage");
   const Json& request = member(member(member(spec, "resources"), "requests"), "storage");
   if (text_at(status, "phase") == "Bound") {
     if (!request.is_null()) restored["resources"]["requests"]["storage"] = old_request;
-    if (spec.contains("volumeAttributesClassName")) take_member(restored, old, "volumeAttributesClassName");
+    take_member(restored, old, "volumeAttributesClassName");
   }
   if (auto diff = struct_diff("core/v1.PersistentVolumeClaimSpec", before, restored); !diff.empty()) {
     errors.push_back(api::field::forbidden(
@@ -73,18 +94,13 @@ void validate_claim_update(const Json& claim, const Json& old_claim, FieldErrors
   if (const Json& mode = member(spec, "volumeMode"); mode != member(old, "volumeMode")) {
     errors.push_back(api::field::invalid("volumeMode", mode, "field is immutable"));
   }
-  check_attributes_class(spec, old, errors);
+  check_attributes_class(spec, old_claim, errors);
 }
 
-std::vector<std::string> warn_of_claim(const Json& claim) {
-  std::vector<std::string> out;
-  const Json& resources = member(member(claim, "spec"), "resources");
-  for (const char* list : {"requests", "limits"}) {
-    const Json& storage = member(member(resources, list), "storage");
-    if (amount_of(storage).milli_value() % 1000 == 0) continue;
-    out.push_back(std::string("spec.resources.") + list + "[storage]: fractional byte value " +
-                  api::printed_value(storage) + " is invalid, must be an integer");
-  }
+Warnings warn_of_claim(const Json& claim) {
+  Warnings out;
+  warn_of_annotation(claim, "", kBetaStorageClass, kUseStorageClassName, out);
+  warn_of_claim_spec(member(claim, "spec"), "spec", out);
   return out;
 }
 

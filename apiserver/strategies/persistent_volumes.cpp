@@ -2,6 +2,7 @@
 // changes. Source: persistentvolume/strategy.go and ValidatePersistentVolumeUpdate of Kubernetes.
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
+#include "apiserver/strategies/warnings.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::apiserver {
@@ -16,8 +17,42 @@ void prepare_volume(Json& volume) {
 // Whoever changes the phase may also give the time of the change.
 void note_transition(Json& volume, const Json& old, WallTime now) {
   const Json &status = member(volume, "status"), &before = member(old, "status");
-  if (text_at(status, "phase") == text_at(before, "phase")) return;
-  if (member(status, kTransition) == member(before, kTransition)) volume["status"][kTransition] = api::format_time(now);
+  const Json& given = member(status, kTransition);
+  if (text_at(status, "phase") == text_at(before, "phase")) {
+    if (given.is_null()) take_member(volume["status"], before, kTransition);
+  } else if (given.is_null() || given == member(before, kTransition)) {
+    volume["status"][kTransition] = api::format_time(now);
+  }
+}
+
+// The old affinity, with those deprecated labels replaced that the new one replaces with their successors.
+Json with_successors(Json old, const Json& affinity) {
+  const Json now = affinity.flatten();
+  const Json before = old.flatten();
+  for (const auto& [place, label] : before.items()) {
+    if (!place.ends_with("/key") || !label.is_string() || !now.contains(place)) continue;
+    if (!deprecation_of_label(label).contains("; use " + now[place].dump())) continue;
+    old[Json::json_pointer(place)] = now[place];
+  }
+  return old;
+}
+
+Warnings warn_of_volume(const Json& volume) {
+  Warnings out;
+  warn_of_annotation(volume, "", kBetaStorageClass, kUseStorageClassName, out);
+  warn_of_annotation(volume, "", "volume.beta.kubernetes.io/mount-options",
+                     R"(deprecated since v1.31; use "mountOptions" attribute instead)", out);
+  const Json& spec = member(volume, "spec");
+  if (text_at(spec, "persistentVolumeReclaimPolicy") == "Recycle") {
+    out.emplace_back(
+        "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended "
+        "approach is to use dynamic provisioning.");
+  }
+  warn_of_node_selector(member(member(spec, "nodeAffinity"), "required"), "spec.nodeAffinity.required", out);
+  for (const char* type : {"cephfs", "photonPersistentDisk", "scaleIO", "storageos", "glusterfs", "rbd"}) {
+    warn_of_volume_type(spec, type, "spec", out);
+  }
+  return out;
 }
 
 void validate_volume_update(const Json& volume, const Json& old_volume, FieldErrors& errors) {
@@ -35,10 +70,15 @@ void validate_volume_update(const Json& volume, const Json& old_volume, FieldErr
     errors.push_back(api::field::invalid("volumeMode", mode, "field is immutable"));
   }
   const Json &affinity = member(spec, "nodeAffinity"), &old_affinity = member(old, "nodeAffinity");
-  if (old_affinity.is_null() || affinity == old_affinity) return;
-  const char* why = "field is immutable, except for updating from beta label to GA";
-  errors.push_back(affinity.is_null() ? api::field::invalid("nodeAffinity", affinity, why)
-                                      : invalid_struct("nodeAffinity", "core/v1.VolumeNodeAffinity", affinity, why));
+  if (!old_affinity.is_null() && affinity != with_successors(old_affinity, affinity)) {
+    errors.push_back(api::field::invalid_text("nodeAffinity",
+                                              shown_field("core/v1.PersistentVolumeSpec", "nodeAffinity", affinity),
+                                              "field is immutable, except for updating from beta label to GA"));
+  }
+  if (old.contains("volumeAttributesClassName") && !spec.contains("volumeAttributesClassName")) {
+    errors.push_back(
+        api::field::forbidden("spec.volumeAttributesClassName", "update from non-nil value to nil is forbidden"));
+  }
 }
 
 }  // namespace
@@ -51,6 +91,8 @@ const Strategy& persistent_volume_strategy() {
       .prepare_for_create = prepare_volume,
       .note_time = note_transition,
       .validate_update = validate_volume_update,
+      .warnings_on_create = warn_of_volume,
+      .warnings_on_update = warn_of_volume,
       .returns_deleted_object = true,
   };
   return kStrategy;

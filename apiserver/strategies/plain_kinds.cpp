@@ -1,6 +1,8 @@
 // The strategies of Leases, ReplicaSets, ServiceAccounts and Endpoints. Their validation rules are all in the schema.
+#include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/pods.hpp"
+#include "apiserver/strategies/rule_functions.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -17,6 +19,14 @@ void keep_secret_names(Json& object) {
 }
 
 }  // namespace
+
+void check_mountable_secrets(const api::FieldValue& account, api::Findings& findings) {
+  constexpr const char* kKey = "kubernetes.io/enforce-mountable-secrets";
+  if (account.old != nullptr && annotations_of(*account.old).contains(kKey)) return;
+  warn_of_annotation(*account.value, "", kKey,
+                     "deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets",
+                     findings.warnings);
+}
 
 const Strategy& lease_strategy() {
   static const Strategy kStrategy{
@@ -53,6 +63,7 @@ const Strategy& service_account_strategy() {
 const Strategy& endpoints_strategy() {
   static const Strategy kStrategy{
       .resource = "endpoints",
+      .rechecks_metadata = true,
       .deprecation = "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",
       .creates_on_update = true,
   };

@@ -64,6 +64,13 @@ void set_pod_spec_defaults(Json& spec) {
       container["imagePullPolicy"] = pull_policy_for(text_at(container, "image"));
     }
   }
+  if (const auto volumes = spec.find("volumes"); volumes != spec.end() && volumes->is_array()) {
+    for (auto& volume : *volumes) {
+      const Json& image = member(volume, "image");
+      if (image.is_null() || image.contains("pullPolicy")) continue;
+      volume["image"]["pullPolicy"] = pull_policy_for(text_at(image, "reference"));
+    }
+  }
   if (!spec.contains("securityContext")) spec["securityContext"] = Json::object();
   // `serviceAccount` is the old name of serviceAccountName. Both always have the same value.
   auto account = text_at(spec, "serviceAccountName");

@@ -1,10 +1,8 @@
-// Functions that the schema's rules call (see rule_functions.hpp) for the resource requirements of containers, and for
-// references to fields and resources of a pod. Source: ValidateContainerResourceRequirements,
-// validateObjectFieldSelector and validateContainerResourceFieldSelector of Kubernetes.
+// Functions that the schema's rules call (see rule_functions.hpp) for references to fields and resources of a pod.
+// Source: validateObjectFieldSelector and validateContainerResourceFieldSelector of Kubernetes.
 #include <algorithm>
 
 #include "apiserver/strategies/field_checks.hpp"
-#include "apiserver/strategies/resource_list_validation.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
 
 namespace kubeloop::apiserver {
@@ -24,37 +22,7 @@ bool is_in_variable(const FieldValue& reference) {
   return reference.up->name == "valueFrom";
 }
 
-void check_request(const FieldValue& resources, const std::string& name, const Json& amount, FieldErrors& errors) {
-  const auto& limit = member(member(*resources.value, "limits"), name);
-  const bool is_overcommit_allowed = api::is_overcommit_allowed(name);
-  if (limit.is_null()) {
-    if (is_overcommit_allowed) return;
-    errors.push_back(field::required(resources.path("limits"), "Limit must be set for non overcommitable resources"));
-    return;
-  }
-  const auto wanted = amount_of(amount), most = amount_of(limit);
-  if (wanted == most || (is_overcommit_allowed && wanted < most)) return;
-  errors.push_back(field::invalid(resources.path("requests"), amount,
-                                  std::string("must be ") + (is_overcommit_allowed ? "less than or " : "") +
-                                      "equal to " + name + " limit of " + limit.get<std::string>()));
-}
-
 }  // namespace
-
-void check_container_resources(const FieldValue& resources, Findings& findings) {
-  for (const char* list : {"limits", "requests"}) {
-    for (const auto& [name, amount] : member(*resources.value, list).items()) {
-      const auto before = findings.errors.size();
-      if (before >= field::kEnoughErrors) return;
-      validate_container_resource_name(name, "", findings.errors);
-      validate_resource_amount(name, amount, "", findings.errors);
-      for (auto i = before; i < findings.errors.size(); ++i) {  // the path is built only for errors
-        findings.errors[i].field = resources.path(list) + "[" + name + "]";
-      }
-      if (list[0] == 'r') check_request(resources, name, amount, findings.errors);
-    }
-  }
-}
 
 void check_field_path(const FieldValue& at, Findings& findings) {
   static const Names kKnown{"metadata.annotations", "metadata.labels", "metadata.name",      "metadata.namespace",
@@ -71,16 +39,20 @@ void check_field_path(const FieldValue& at, Findings& findings) {
   const bool has_key = bracket != std::string::npos && path.ends_with("']");
   const auto base = path.substr(0, has_key ? bracket : path.size());
   auto& errors = findings.errors;
-  if (!is_among(kKnown, base)) {
+  if (const auto& version = text_at(*at.up->value, "apiVersion"); version != "v1") {
+    errors.push_back(
+        field::invalid(at.path(), path, "error converting fieldPath: unsupported pod version: " + version));
+  } else if (has_key && base != "metadata.annotations" && base != "metadata.labels") {
+    errors.push_back(
+        field::invalid(at.path(), path, "error converting fieldPath: field label does not support subscript: " + path));
+  } else if (!is_among(kKnown, base)) {
     errors.push_back(field::invalid(at.path(), path, "error converting fieldPath: field label not supported: " + path));
   } else if (has_key) {
     auto key = path.substr(bracket + 2, path.size() - bracket - 4);
-    if (base == "metadata.annotations" || base == "metadata.labels") {
-      add_errors(errors, at.up->path(), key,
-                 base == "metadata.labels" ? api::check_qualified_name(key) : api::check_annotation_key(key));
-    } else {
-      errors.push_back(field::invalid(at.up->path(), base, "does not support subscript"));
-    }
+    add_errors(errors, at.up->path(), key,
+               base == "metadata.labels" ? api::check_qualified_name(key) : api::check_annotation_key(key));
+  } else if (base == "spec.host" && is_in_variable(*at.up)) {
+    return;  // the old name of spec.nodeName
   } else if (const Names& legal = is_in_variable(*at.up) ? kInVariables : kInVolumes; !is_among(legal, base)) {
     errors.push_back(field::not_supported(at.path(), path, legal));
   }
@@ -91,10 +63,13 @@ void check_resource_field(const FieldValue& at, Findings& findings) {
                                 "requests.cpu", "requests.ephemeral-storage", "requests.memory"};
   const Json& reference = *at.up->value;
   auto resource = text_at(reference, "resource");
+  const bool is_huge_pages = resource.starts_with("limits.hugepages-") || resource.starts_with("requests.hugepages-");
   auto& errors = findings.errors;
   if (!is_in_variable(*at.up) && text_at(reference, "containerName").empty()) {
     errors.push_back(field::required(at.up->path("containerName")));
-  } else if (!is_among(kResources, resource) && !resource.contains("s.hugepages-")) {
+  } else if (resource.empty()) {
+    errors.push_back(field::required(at.path()));
+  } else if (!is_among(kResources, resource) && !is_huge_pages) {
     errors.push_back(field::not_supported(at.path(), resource, kResources));
   }
   auto divisor = text_at(reference, "divisor");
@@ -102,8 +77,11 @@ void check_resource_field(const FieldValue& at, Findings& findings) {
   static const Names kCpuDivisors{"", "0", "1m", "1"};
   static const Names kByteDivisors{"",   "0",   "1",   "1k",  "1M",  "1G",  "1T", "1P",
                                    "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi", "1Ei"};
-  if (is_among(is_cpu ? kCpuDivisors : kByteDivisors, divisor) || !is_among(kResources, resource)) return;
-  const auto kind = resource.substr(resource.find('.') + 1);
+  if (is_among(is_cpu ? kCpuDivisors : kByteDivisors, divisor)) return;
+  if (!is_among(kResources, resource) && !is_huge_pages) return;
+  const std::string kind = is_huge_pages                   ? "hugepages"
+                           : resource.ends_with(".memory") ? "memory"
+                                                           : "local ephemeral storage";
   errors.push_back(field::invalid(
       at.up->path("divisor"), resource,
       is_cpu ? "only divisor's values 1m and 1 are supported with the cpu resource"

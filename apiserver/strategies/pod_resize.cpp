@@ -28,7 +28,7 @@ void prepare_for_resize(Json& pod, const Json& old) {
   for (const char* list : kLists) {
     if (member(wanted, list).size() != member(before, list).size()) return;
   }
-  keep_pod_metadata(pod, old);
+  keep_metadata(pod, old);
   Json spec = before;
   for (const char* list : kLists) {
     if (!has_same_names(member(wanted, list), member(before, list))) {

@@ -1,13 +1,13 @@
-// Functions that the schema's rules for pods call (see rule_functions.hpp): volume mounts, host ports, sources of
-// environment variables, the resize policy, and other checks that involve several fields. Source:
+// Functions that the schema's rules for containers call (see rule_functions.hpp): their names, host ports, sources of
+// environment variables, the resize policy, and what an ephemeral container may have. Source:
 // k8s.io/kubernetes/pkg/apis/core/validation.
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <optional>
 #include <set>
 
 #include "apiserver/strategies/field_checks.hpp"
+#include "apiserver/strategies/pods.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
 
 namespace kubeloop::apiserver {
@@ -17,114 +17,102 @@ namespace field = api::field;
 using api::FieldValue;
 using api::Findings;
 
-// The position of the volume with this name; nothing when there is none.
-std::optional<std::size_t> find_volume(const Json& volumes, const std::string& name, Findings& findings) {
-  auto [found, is_new] = findings.positions.try_emplace(&volumes);
-  auto& positions = found->second;
-  for (std::size_t i = 0; is_new && i < volumes.size(); ++i) {
-    const auto& one = member(volumes[i], "name");
-    if (one.is_string()) positions.emplace(one.get_ref<const std::string&>(), i);
+void check_host_ports(const FieldValue& container, std::size_t shown_index, std::set<std::string>& seen,
+                      FieldErrors& errors) {
+  const Json& ports = member(*container.value, "ports");
+  for (std::size_t i = 0; i < ports.size() && errors.size() < field::kEnoughErrors; ++i) {
+    const auto number = number_at(ports[i], "hostPort");
+    if (number == 0) continue;
+    const auto id = fmt::format("{}/{}/{}", text_at(ports[i], "protocol"), text_at(ports[i], "hostIP"), number);
+    if (seen.insert(id).second) continue;
+    errors.push_back(
+        field::duplicate(fmt::format("{}[{}].ports[{}].hostPort", container.up->path(), shown_index, i), id));
   }
-  auto it = positions.find(name);
-  return it == positions.end() ? std::nullopt : std::optional(it->second);
 }
 
-// Whether the pod has a volume of this name in which no errors have been found.
-bool is_volume(const FieldValue& at, const std::string& name, Findings& findings) {
-  const FieldValue* spec = &at;
-  while (spec != nullptr && member(*spec->value, "volumes").is_null()) spec = spec->up;
-  if (spec == nullptr) return false;
-  auto i = find_volume(member(*spec->value, "volumes"), name, findings);
-  if (!i) return false;
-  const auto path = findings.errors.empty() ? "" : indexed(spec->path("volumes"), *i);
-  return std::ranges::none_of(findings.errors, [&](const auto& one) { return one.field.starts_with(path); });
-}
-
-void check_named_volume(const FieldValue& item, Findings& findings) {
-  auto name = text_at(*item.value, "name");
-  if (name.empty()) findings.errors.push_back(field::required(item.path("name")));
-  if (!is_volume(item, name, findings)) findings.errors.push_back(field::not_found(item.path("name"), name));
-}
-
-void check_mount_options(const FieldValue& mounts, const Json& mount, FieldErrors& errors) {
-  const auto& propagation = member(mount, "mountPropagation");
-  if (propagation.is_string()) {
-    const auto path = mounts.path("mountPropagation");
-    bool is_privileged = member(member(*mounts.up->value, "securityContext"), "privileged") == true;
-    if (!check_one_of(propagation, {"Bidirectional", "HostToContainer", "None"}, path, errors)) return;
-    if (propagation == "Bidirectional" && !is_privileged) {
-      errors.push_back(
-          field::forbidden(path, "Bidirectional mount propagation is available only to privileged containers"));
-    }
+// Whether a container that Kubernetes checks before this one has the same name.
+bool is_name_taken(const FieldValue& container, Findings& findings) {
+  const auto& name = text_at(*container.value, "name");
+  for (const std::string_view list : {"containers", "initContainers", "ephemeralContainers"}) {
+    const Json& others = member(*container.up->up->value, list);
+    const bool is_own = list == container.up->name;
+    if (is_own && (container.index == 0 || (name.empty() && list == "initContainers"))) return false;
+    const auto first = others.empty() ? std::nullopt : position_of(others, name, findings);
+    if (is_own) return first && std::cmp_less(*first, container.index);
+    if (first) return true;
   }
-  const auto& recursive = member(mount, "recursiveReadOnly");
-  if (!recursive.is_string()) return;
-  check_one_of(recursive, {"Disabled", "Enabled", "IfPossible"}, mounts.path("recursiveReadOnly"), errors);
+  return false;
 }
 
 }  // namespace
 
-void check_volume_mounts(const FieldValue& mounts, Findings& findings) {
+// Called for a field of the container, at the step at which Kubernetes compares the names.
+void check_container_name(const FieldValue& at, Findings& findings) {
+  const FieldValue& container = *at.up;
+  if (is_name_taken(container, findings)) {
+    findings.errors.push_back(field::duplicate(container.path("name"), text_at(*container.value, "name")));
+  }
+  if (container.up->name != "initContainers") return;
+  // Init containers run one after the other, so each may use all host ports.
+  std::set<std::string> seen;
+  check_host_ports(container, 0, seen, findings.errors);
+}
+
+void check_shared_host_ports(const FieldValue& containers, Findings& findings) {
+  std::set<std::string> seen;
+  for (std::size_t i = 0; i < containers.value->size(); ++i) {
+    check_host_ports(FieldValue(containers, i), i, seen, findings.errors);
+  }
+}
+
+// Called for a field of the spec. In a template, a hostPort may be left out.
+void check_host_network_ports(const FieldValue& at, Findings& findings) {
+  if (member(*at.up->value, "hostNetwork") != true) return;
+  const FieldValue containers(*at.up, "containers");
+  for (std::size_t i = 0; i < containers.value->size(); ++i) {
+    const Json& ports = member((*containers.value)[i], "ports");
+    for (std::size_t j = 0; j < ports.size(); ++j) {
+      const auto number = number_at(ports[j], "hostPort");
+      if (number == 0 || number == number_at(ports[j], "containerPort")) continue;
+      findings.errors.push_back(field::invalid(fmt::format("{}[{}].ports[{}].hostPort", containers.path(), i, j),
+                                               number, "must match `containerPort` when `hostNetwork` is true"));
+    }
+  }
+}
+
+void check_ephemeral_container(const FieldValue& container, Findings& findings) {
+  constexpr const char* kNotHere = "cannot be set for an Ephemeral Container";
   auto& errors = findings.errors;
-  std::set<std::string> paths;
-  for (std::size_t i = 0; i < mounts.value->size(); ++i) {
-    const FieldValue at(mounts, i);
-    const Json& mount = *at.value;
-    check_named_volume(at, findings);
-    auto mount_path = text_at(mount, "mountPath");
-    if (mount_path.empty()) {
-      errors.push_back(field::required(at.path("mountPath")));
-    } else if (!paths.insert(mount_path).second) {
-      errors.push_back(field::invalid(at.path("mountPath"), mount_path, "must be unique"));
-    }
-    auto sub_path = text_at(mount, "subPath"), expression = text_at(mount, "subPathExpr");
-    if (!sub_path.empty()) add_errors(errors, mounts.path("subPath"), sub_path, api::check_descending_path(sub_path));
-    if (!expression.empty()) {
-      if (!sub_path.empty()) {
-        errors.push_back(
-            field::invalid(at.path("subPathExpr"), expression, "subPathExpr and subPath are mutually exclusive"));
-      }
-      add_errors(errors, mounts.path("subPathExpr"), expression, api::check_descending_path(expression));
-    }
-    check_mount_options(mounts, mount, errors);
-  }
-}
-
-void check_volume_devices(const FieldValue& devices, Findings& findings) {
-  for (std::size_t i = 0; i < devices.value->size(); ++i) check_named_volume(FieldValue(devices, i), findings);
-}
-
-// Checks the volumes from whose files environment variables are read.
-void check_file_volumes(const FieldValue& env, Findings& findings) {
-  for (std::size_t i = 0; i < env.value->size(); ++i) {
-    const auto& file = member(member((*env.value)[i], "valueFrom"), "fileKeyRef");
-    auto name = text_at(file, "volumeName");
-    if (file.is_null() || is_volume(env, name, findings)) continue;
-    findings.errors.push_back(field::not_found(FieldValue(env, i).path("valueFrom.fileKeyRef.volumeName"), name));
-  }
-}
-
-// Each host port may be used only once. With hostNetwork, it must equal the containerPort.
-void check_host_port(const FieldValue& port, Findings& findings) {
-  if (number_at(*port.up->value, "hostPort") == 0) return;
-  const FieldValue* containers = port.up->up->up->up;
-  if (containers->up != nullptr && member(*containers->up->value, "hostNetwork") == true &&
-      *port.value != member(*port.up->value, "containerPort")) {
-    findings.errors.push_back(
-        field::invalid(port.path(), *port.value, "must match `containerPort` when `hostNetwork` is true"));
-  }
-  auto id_of = [](const Json& one) {
-    return fmt::format("{}/{}/{}", text_at(one, "protocol"), text_at(one, "hostIP"), number_at(one, "hostPort"));
+  check_image_space(*container.value, container.path(), errors);
+  const FieldValue target(container, "targetContainerName");
+  check_container_name(target, findings);
+  auto has_target = [&](const char* list) {
+    const Json& others = member(*container.up->up->value, list);
+    return !others.empty() && position_of(others, text_at(*container.value, target.name), findings);
   };
-  const auto id = id_of(*port.up->value);
-  for (const auto& container : *containers->value) {
-    for (const auto& other : member(container, "ports")) {
-      if (&other == port.up->value) return;
-      if (id_of(other) != id) continue;
-      findings.errors.push_back(field::duplicate(port.path(), id));
-      return;
+  if (!target.value->is_null() && !has_target("containers") && !has_target("initContainers")) {
+    errors.push_back(field::not_found(target.path(), *target.value));
+  }
+  for (const std::string_view name : {"ports", "resources", "resizePolicy", "restartPolicy", "restartPolicyRules",
+                                      "livenessProbe", "readinessProbe", "startupProbe", "lifecycle"}) {
+    const Json& value = member(*container.value, name);
+    const bool is_set = name == "resources" ? !value.empty() : !value.is_null();
+    if (is_set) errors.push_back(field::forbidden(container.path(name), kNotHere));
+  }
+  const FieldValue mounts(container, "volumeMounts");
+  for (std::size_t i = 0; i < mounts.value->size(); ++i) {
+    const FieldValue mount(mounts, i);
+    for (const char* name : {"subPath", "subPathExpr"}) {
+      if (mount.value->contains(name)) errors.push_back(field::forbidden(mount.path(name), kNotHere));
     }
   }
+}
+
+void check_sidecar_rules(const FieldValue& rules, Findings& findings) {
+  if (rules.value->empty() || rules.up->up->name != "initContainers") return;
+  if (text_at(*rules.up->value, "restartPolicy") != "Always") return;
+  findings.errors.push_back(field::forbidden(
+      rules.path(), "restartPolicyRules are not allowed for init containers with restart policy Always"));
 }
 
 void check_env_source(const FieldValue& source, Findings& findings) {
@@ -147,7 +135,7 @@ void check_env_from_source(const FieldValue& source, Findings& findings) {
 
 void check_resize_policy(const FieldValue& policies, Findings& findings) {
   const auto path = policies.value->empty() ? "" : policies.path();
-  const bool is_never = policies.find_in_parents("restartPolicy") == "Never";
+  const bool is_never = member(*policies.up->up->up->value, "restartPolicy") == "Never";
   auto check = [&](const std::string& value, const std::vector<std::string>& legal) {
     if (value.empty()) {
       findings.errors.push_back(field::required(path));
@@ -179,15 +167,12 @@ void check_sleep_seconds(const FieldValue& sleep, Findings& findings) {
                      fmt::format("must be non-negative and less than terminationGracePeriodSeconds ({})", limit)));
 }
 
-// An init container must not have the name of another container.
-void check_init_container_names(const FieldValue& init, Findings& findings) {
-  for (std::size_t i = 0; i < init.value->size(); ++i) {
-    auto name = text_at((*init.value)[i], "name");
-    for (const auto& container : member(*init.up->value, "containers")) {
-      if (!name.empty() && text_at(container, "name") == name) {
-        findings.errors.push_back(field::duplicate(FieldValue(init, i).path("name"), name));
-      }
-    }
+// Kubernetes reports the list of headers, without the number of the item.
+void check_header_names(const FieldValue& headers, Findings& findings) {
+  for (const Json& header : *headers.value) {
+    const auto& name = text_at(header, "name");
+    const auto messages = api::check_http_header(name);
+    if (!messages.empty()) add_errors(findings.errors, headers.path(), name, messages);
   }
 }
 

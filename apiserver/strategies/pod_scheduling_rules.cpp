@@ -1,8 +1,9 @@
 // Functions that the schema's rules for the scheduling fields of a pod call (see rule_functions.hpp): tolerations,
-// affinity, topology spread, scheduling gates, resource claims and the operating system. Source:
+// affinity, topology spread, scheduling gates and resource claims. Source:
 // k8s.io/kubernetes/pkg/apis/core/validation.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -35,7 +36,10 @@ void check_toleration(const FieldValue& at, Findings& findings) {
       errors.push_back(field::invalid(at.path("operator"), value, "value must be empty when `operator` is 'Exists'"));
     }
   } else if (op == "Equal" || op.empty()) {
-    add_errors(errors, at.path("operator"), value, api::check_label_value(value));
+    const auto why = joined_messages(api::check_label_value(value), ";");
+    if (!why.empty()) errors.push_back(field::invalid(at.path("operator"), value, why));
+  } else if (op == "Lt" || op == "Gt") {  // behind a feature gate that is off
+    errors.push_back(field::not_supported(at.path("operator"), op, {"Equal", "Exists", "Lt", "Gt"}));
   } else {
     errors.push_back(field::not_supported(at.path("operator"), op, {"Equal", "Exists"}));
   }
@@ -55,8 +59,49 @@ void check_match_fields(const FieldValue& fields, Findings& findings) {
           field::required(at.path("values"),
                           "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"));
     }
-    if (key == "metadata.name") continue;
-    findings.errors.push_back(field::invalid(at.path("key"), key, "not a valid field selector key"));
+    if (key != "metadata.name") {
+      findings.errors.push_back(field::invalid(at.path("key"), key, "not a valid field selector key"));
+      continue;
+    }
+    const Json& names = member(*at.value, "values");
+    for (std::size_t j = 0; j < names.size(); ++j) {
+      const auto messages = api::check_dns1123_subdomain(names[j].get_ref<const std::string&>());
+      if (!messages.empty()) add_errors(findings.errors, indexed(at.path("values"), j), names[j], messages);
+    }
+  }
+}
+
+// In a preferred term, values that are no labels only get a warning.
+void check_requirement_values(const FieldValue& requirement, Findings& findings) {
+  if (requirement.up->up->name == "preference") return;
+  const FieldValue values(requirement, "values");
+  for (std::size_t i = 0; i < values.value->size(); ++i) {
+    const FieldValue at(values, i);
+    const auto messages = api::check_label_value(at.value->get_ref<const std::string&>());
+    if (!messages.empty()) add_errors(findings.errors, at.path(), *at.value, messages);
+  }
+}
+
+// Called for a field of the term. A pod has each of its matchLabelKeys once in the selector; twice is an error.
+void check_label_keys(const FieldValue& at, Findings& findings) {
+  const Json &term = *at.up->value, &keys = member(term, "matchLabelKeys"), &selector = member(term, "labelSelector");
+  if (keys.empty()) return;
+  std::map<std::string, std::size_t> positions;
+  for (std::size_t i = 0; i < keys.size(); ++i) positions[keys[i].get<std::string>()] = i;
+  std::set<std::string> selected;
+  for (const auto& label : member(selector, "matchLabels").items()) selected.insert(label.key());
+  for (const Json& expression : member(selector, "matchExpressions")) {
+    const auto& key = text_at(expression, "key");
+    if (selected.insert(key).second || !positions.contains(key)) continue;
+    findings.errors.push_back(
+        field::invalid(indexed(at.up->path(), positions[key]), key, "exists in both matchLabelKeys and labelSelector"));
+  }
+  std::set<std::string> others;
+  for (const Json& key : member(term, "mismatchLabelKeys")) others.insert(key.get<std::string>());
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (!others.contains(keys[i].get<std::string>())) continue;
+    findings.errors.push_back(field::invalid(indexed(at.up->path("matchLabelKeys"), i), keys[i],
+                                             "exists in both matchLabelKeys and mismatchLabelKeys"));
   }
 }
 
@@ -79,17 +124,21 @@ void check_scheduling_gates(const FieldValue& gates, Findings& findings) {
   }
 }
 
-void check_spread_constraints(const FieldValue& constraints, Findings& findings) {
-  // Kubernetes reports the first of two duplicates.
-  std::map<std::string, std::size_t> seen;
-  for (std::size_t i = 0; i < constraints.value->size(); ++i) {
-    const Json& one = (*constraints.value)[i];
-    auto pair = fmt::format("{{{}, {}}}", text_at(one, "topologyKey"), text_at(one, "whenUnsatisfiable"));
-    auto [first, is_new] = seen.emplace(pair, i);
-    if (is_new) continue;
-    const FieldValue at(constraints, first->second);
-    findings.errors.push_back(field::duplicate(at.path("{topologyKey, whenUnsatisfiable}"), pair));
-  }
+// Called for a field of the constraint. Kubernetes reports all but the last of equal ones.
+void check_repeated_constraint(const FieldValue& at, Findings& findings) {
+  const FieldValue& constraint = *at.up;
+  const Json& all = *constraint.up->value;
+  const auto &key = text_at(*constraint.value, "topologyKey"),
+             &action = text_at(*constraint.value, "whenUnsatisfiable");
+  // Each is compared with this many of those after it, so that a huge list takes no long time.
+  constexpr std::int64_t kMostCompared = 100;
+  const auto end = all.begin() + std::min(constraint.index + 1 + kMostCompared, std::ssize(all));
+  auto is_same = [&](const Json& other) {
+    return text_at(other, "topologyKey") == key && text_at(other, "whenUnsatisfiable") == action;
+  };
+  if (std::none_of(all.begin() + constraint.index + 1, end, is_same)) return;
+  findings.errors.push_back(
+      field::duplicate(constraint.path("{topologyKey, whenUnsatisfiable}"), fmt::format("{{{}, {}}}", key, action)));
 }
 
 void check_resource_claim(const FieldValue& claim, Findings& findings) {
@@ -100,16 +149,6 @@ void check_resource_claim(const FieldValue& claim, Findings& findings) {
       invalid_struct(claim.path(), "core/v1.PodResourceClaim", *claim.value,
                      has_name ? "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified"
                               : "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`"));
-}
-
-// For an unknown name, Kubernetes reports the path of `os`, not of `os.name`.
-void check_os_name(const FieldValue& os, Findings& findings) {
-  auto name = text_at(*os.value, "name");
-  if (name.empty()) {
-    findings.errors.push_back(field::required(os.path("name")));
-  } else {
-    check_one_of(name, {"linux", "windows"}, os.path(), findings.errors);
-  }
 }
 
 void check_min_domains(const FieldValue& domains, Findings& findings) {

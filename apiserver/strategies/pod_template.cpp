@@ -57,6 +57,12 @@ Result<TemplateSelector> read_selector(const Json& selector) {
 
 void check_template_metadata(const FieldValue& pod_template, Findings& findings) {
   check_labels_and_annotations(member(*pod_template.value, "metadata"), pod_template.path(), findings.errors);
+  if (annotations_of(*pod_template.value).empty()) return;
+  validate_pod_annotations(*pod_template.value, pod_template.path("annotations"), findings.errors);
+}
+
+void check_template_profiles(const FieldValue& pod_template, Findings& findings) {
+  validate_profiles_agree(pod_template, findings.errors);
 }
 
 void check_no_ephemeral_containers(const FieldValue& pod_template, Findings& findings) {

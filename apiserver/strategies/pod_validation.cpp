@@ -7,15 +7,10 @@
 namespace kubeloop::apiserver {
 namespace {
 
-// Not checked in templates, where the image may be a placeholder.
 void validate_image_space(const Json& spec, const char* list, FieldErrors& errors) {
-  constexpr std::string_view kSpace = " \t\n";
-  const auto& containers = member(spec, list);
+  const Json& containers = member(spec, list);
   for (std::size_t i = 0; i < containers.size(); ++i) {
-    auto image = text_at(containers[i], "image");
-    if (image.empty() || (!kSpace.contains(image.front()) && !kSpace.contains(image.back()))) continue;
-    auto path = indexed(std::string("spec.") + list, i) + ".image";
-    errors.push_back(api::field::invalid(path, image, "must not have leading or trailing whitespace"));
+    check_image_space(containers[i], indexed(std::string("spec.") + list, i), errors);
   }
 }
 
@@ -36,11 +31,22 @@ void validate_token_volumes(const Json& spec, FieldErrors& errors) {
 
 }  // namespace
 
+bool is_padded(std::string_view text) {
+  constexpr std::string_view kSpace = " \t\n\r\v\f";
+  return !text.empty() && (kSpace.contains(text.front()) || kSpace.contains(text.back()));
+}
+
+void check_image_space(const Json& container, const std::string& path, FieldErrors& errors) {
+  const auto& image = text_at(container, "image");
+  if (!is_padded(image)) return;
+  errors.push_back(api::field::invalid(path + ".image", image, "must not have leading or trailing whitespace"));
+}
+
 void validate_pod_spec(const Json& pod, FieldErrors& errors) {
   const auto& spec = member(pod, "spec");
-  validate_image_space(spec, "initContainers", errors);
-  validate_image_space(spec, "containers", errors);
   validate_token_volumes(spec, errors);
+  validate_image_space(spec, "containers", errors);
+  validate_image_space(spec, "initContainers", errors);
 }
 
 void validate_pod(const Json& pod, FieldErrors& errors) {
@@ -48,6 +54,11 @@ void validate_pod(const Json& pod, FieldErrors& errors) {
   if (!member(member(pod, "spec"), "ephemeralContainers").empty()) {
     errors.push_back(api::field::forbidden("spec.ephemeralContainers", "cannot be set on create"));
   }
+  if (!text_at(member(pod, "spec"), "nodeName").empty() && !member(member(pod, "spec"), "schedulingGates").empty()) {
+    errors.push_back(
+        api::field::forbidden("spec.nodeName", "cannot be set until all schedulingGates have been cleared"));
+  }
+  validate_profiles_agree(api::FieldValue(pod), errors);
 }
 
 }  // namespace kubeloop::apiserver

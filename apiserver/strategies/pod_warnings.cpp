@@ -1,88 +1,39 @@
-// Finds probable mistakes in a pod's spec: deprecated node labels, absent selectors, fractional byte values, and
-// duplicate pull secrets, environment variables and ports.
+// Finds probable mistakes in a pod or template: deprecated annotations, fractional byte values, and duplicate pull
+// secrets, host aliases and environment variables. The other pod_*_warnings.cpp files add theirs.
 #include "apiserver/strategies/pods.hpp"
 
 #include <fmt/format.h>
 
-#include <map>
 #include <set>
 
 #include "apiserver/strategies/field_checks.hpp"
-#include "libs/api/quantity.hpp"
+#include "libs/api/rules/ip_forms.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
-using Warnings = std::vector<std::string>;
-
-// Pods may have many thousands of ports, and each of them may conflict with all the others. An answer has room for
-// fewer warnings than this, and one port is compared with at most as many others.
-constexpr std::size_t kMostPortWarnings = 100;
-
-// Why this node label should no longer be used; "" when it is not deprecated.
-std::string deprecation_of(const std::string& label) {
-  static const std::map<std::string, std::pair<const char*, const char*>> kSuccessors{
-      {"beta.kubernetes.io/arch", {"v1.14", "kubernetes.io/arch"}},
-      {"beta.kubernetes.io/os", {"v1.14", "kubernetes.io/os"}},
-      {"beta.kubernetes.io/instance-type", {"v1.17", "node.kubernetes.io/instance-type"}},
-      {"failure-domain.beta.kubernetes.io/region", {"v1.17", "topology.kubernetes.io/region"}},
-      {"failure-domain.beta.kubernetes.io/zone", {"v1.17", "topology.kubernetes.io/zone"}},
-  };
-  auto found = kSuccessors.find(label);
-  if (found == kSuccessors.end()) return "";
-  return fmt::format("deprecated since {}; use \"{}\" instead", found->second.first, found->second.second);
-}
-
-void warn_of_no_selector(const Json& term, const std::string& path, Warnings& out) {
-  if (!member(term, "labelSelector").is_null()) return;
-  out.push_back(path + ".labelSelector: a null labelSelector results in matching no pod");
-}
-
-void warn_of_node_labels(const Json& spec, const std::string& path, Warnings& out) {
-  for (const auto& [label, value] : member(spec, "nodeSelector").items()) {
-    auto why = deprecation_of(label);
-    if (!why.empty()) out.push_back(fmt::format("{}.nodeSelector[{}]: {}", path, label, why));
-  }
-  const auto& spreads = member(spec, "topologySpreadConstraints");
-  for (std::size_t i = 0; i < spreads.size(); ++i) {
-    const auto at = indexed(path + ".topologySpreadConstraints", i);
-    const auto key = text_at(spreads[i], "topologyKey"), why = deprecation_of(key);
-    if (!why.empty()) out.push_back(fmt::format("{}.topologyKey: {} is {}", at, key, why));
-    warn_of_no_selector(spreads[i], at, out);
+void warn_of_repeated(const api::FieldValue& list, const char* key, Warnings& out) {
+  std::set<std::string_view> seen;
+  for (std::size_t i = 0; i < list.value->size(); ++i) {
+    const auto& text = text_at((*list.value)[i], key);
+    if (seen.insert(text).second) continue;
+    out.push_back(fmt::format("{}[{}].{}: duplicate {} {}", list.path(), i, key, key, api::go_quoted(text)));
   }
 }
 
-void warn_of_affinity(const Json& affinity, const std::string& path, Warnings& out) {
-  for (const std::string when : {"required", "preferred"}) {
-    const std::string list = when + "DuringSchedulingIgnoredDuringExecution";
-    const std::string inside = when == "preferred" ? ".podAffinityTerm" : "";
-    const Json& terms = member(affinity, list);
-    for (std::size_t i = 0; i < terms.size(); ++i) {
-      const Json& term = inside.empty() ? terms[i] : member(terms[i], "podAffinityTerm");
-      warn_of_no_selector(term, indexed(path + "." + list, i) + inside, out);
-    }
-  }
-}
-
-void warn_of_pull_secrets(const Json& spec, const std::string& path, Warnings& out) {
-  const auto& secrets = member(spec, "imagePullSecrets");
-  std::set<std::string> seen;
-  for (std::size_t i = 0; i < secrets.size(); ++i) {
-    auto at = indexed(path + ".imagePullSecrets", i) + ".name";
-    auto name = text_at(secrets[i], "name");
-    const char* const why = name.empty() ? "invalid empty" : seen.insert(name).second ? nullptr : "duplicate";
-    if (why != nullptr) out.push_back(fmt::format("{}: {} name {}", at, why, api::go_quoted(name)));
+void warn_of_pull_secrets(const api::FieldValue& secrets, Warnings& out) {
+  warn_of_repeated(secrets, "name", out);
+  for (std::size_t i = 0; i < secrets.value->size(); ++i) {
+    if (!text_at((*secrets.value)[i], "name").empty()) continue;
+    out.push_back(fmt::format("{}[{}].name: invalid empty name \"\"", secrets.path(), i));
   }
 }
 
 void warn_of_fractions(const Json& container, const std::string& path, Warnings& out) {
   for (const char* resource : {"memory", "ephemeral-storage"}) {
     for (const char* list : {"limits", "requests"}) {
-      auto text = text_at(member(member(container, "resources"), list), resource);
-      auto amount = api::parse_quantity(text);
-      if (text.empty() || !amount || amount->milli_value() % 1000 == 0) continue;
-      out.push_back(fmt::format("{}.resources.{}[{}]: fractional byte value {} is invalid, must be an integer", path,
-                                list, resource, api::go_quoted(text)));
+      const Json& amounts = member(member(container, "resources"), list);
+      if (amounts.contains(resource)) warn_of_fraction(amounts, resource, path + ".resources." + list, out);
     }
   }
 }
@@ -101,98 +52,93 @@ void warn_of_variables(const Json& container, const std::string& path, Warnings&
   }
 }
 
-struct HostPort {
-  std::string path;  // of the port in the spec
-  std::int64_t number = 0;
-  std::string ip;
-};
-
-// How two ports with the same containerPort and protocol conflict; "" when they do not.
-const char* port_conflict(const HostPort& port, const HostPort& other) {
-  if (port.number == other.number && port.ip == other.ip) return "duplicate";
-  if (port.number == 0 || other.number == 0) return "overlapping";
-  return port.number == other.number && port.ip.empty() != other.ip.empty() ? "dangerously ambiguous" : "";
+void warn_of_dead_annotations(const Json& pod, const std::string& path, Warnings& out) {
+  warn_of_annotation(pod, path, "scheduler.alpha.kubernetes.io/critical-pod",
+                     R"(non-functional in v1.16+; use the "priorityClassName" field instead)", out);
+  for (const char* key : {"security.alpha.kubernetes.io/sysctls", "security.alpha.kubernetes.io/unsafe-sysctls"}) {
+    warn_of_annotation(pod, path, key, R"(non-functional in v1.11+; use the "sysctls" field instead)", out);
+  }
 }
 
-void warn_of_unused_ip(const Json& port, const std::string& at, Warnings& out) {
-  auto ip = text_at(port, "hostIP");
-  if (ip.empty() || number_at(port, "hostPort") != 0) return;
-  out.push_back(
-      fmt::format("{}: hostIP set without hostPort: {{Name:{} HostPort:0 ContainerPort:{} Protocol:{} HostIP:{}}}", at,
-                  text_at(port, "name"), number_at(port, "containerPort"), text_at(port, "protocol"), ip));
+// `owner` is the spec or the container that the annotation is about.
+void warn_of_seccomp(const Json& pod, const std::string& path, const Json& owner, std::string_view key, Warnings& out) {
+  if (member(owner, "securityContext").contains("seccompProfile")) return;
+  warn_of_annotation(pod, path, key, R"(non-functional in v1.27+; use the "seccompProfile" field instead)", out);
 }
 
-class PortWarnings {
- public:
-  void add(const Json& container, const std::string& path, Warnings& out) {
-    const auto& ports = member(container, "ports");
-    for (std::size_t i = 0; i < ports.size() && out.size() < kMostPortWarnings; ++i) {
-      auto at = indexed(path + ".ports", i);
-      auto& same = by_number_[{number_at(ports[i], "containerPort"), text_at(ports[i], "protocol")}];
-      HostPort port{at, number_at(ports[i], "hostPort"), text_at(ports[i], "hostIP")};
-      for (const auto& other : same) {
-        std::string_view how = port_conflict(port, other);
-        if (!how.empty()) out.push_back(fmt::format("{}: {} port definition with {}", at, how, other.path));
-      }
-      if (same.size() < kMostPortWarnings) same.push_back(std::move(port));
-      add_name(text_at(ports[i], "name"), at, out);
-      warn_of_unused_ip(ports[i], at, out);
-    }
-  }
+// A new pod has the profile of the annotation as a field by now, so that a pod gets the warning with that field too.
+void warn_of_app_armor(const Json& pod, const std::string& path, const Json& container, Warnings& out) {
+  const auto key = std::string(kAppArmorPrefix) + text_at(container, "name");
+  if (!path.empty() && member(container, "securityContext").contains("appArmorProfile")) return;
+  const Json& of_pod = member(member(member(pod, "spec"), "securityContext"), "appArmorProfile");
+  if (!of_pod.is_null() && of_pod == app_armor_profile_of(text_at(annotations_of(pod), key))) return;
+  warn_of_annotation(pod, path, key, R"(deprecated since v1.30; use the "appArmorProfile" field instead)", out);
+}
 
- private:
-  void add_name(const std::string& name, const std::string& at, Warnings& out) {
-    if (name.empty()) return;
-    auto [first, is_new] = names_.emplace(name, at);
-    if (is_new) return;
-    out.push_back(
-        fmt::format("{}: duplicate port name {} with {}, services and probes that select ports by name will use {}", at,
-                    api::go_quoted(name), first->second, first->second));
+void warn_of_addresses(const Json& spec, const std::string& path, Warnings& out) {
+  const Json& servers = member(member(spec, "dnsConfig"), "nameservers");
+  if (!servers.empty()) warn_of_each(servers, path + ".dnsConfig.nameservers", api::warn_of_ip, out);
+  const Json& aliases = member(spec, "hostAliases");
+  for (std::size_t i = 0; i < aliases.size(); ++i) {
+    add_field_warnings(indexed(path + ".hostAliases", i) + ".ip", api::warn_of_ip(text_at(aliases[i], "ip")), out);
   }
-
-  std::map<std::pair<std::int64_t, std::string>, std::vector<HostPort>> by_number_;
-  std::map<std::string, std::string> names_;
-};
+}
 
 }  // namespace
 
-std::vector<std::string> warn_of_pod_spec(const Json& spec, const std::string& path) {
+Warnings warn_of_template(const Json& pod, const std::string& path) {
+  api::FieldValue root(pod);
+  root.name = path;
+  const api::FieldValue at(root, "spec");
+  const Json& spec = *at.value;
+  const auto spec_path = at.path();
   Warnings out;
-  warn_of_node_labels(spec, path, out);
-  warn_of_pull_secrets(spec, path, out);
-  PortWarnings ports;
-  for (const char* list : {"initContainers", "containers"}) {
-    const auto& containers = member(spec, list);
-    for (std::size_t i = 0; i < containers.size(); ++i) {
-      auto at = indexed(path + "." + list, i);
-      warn_of_fractions(containers[i], at, out);
-      warn_of_variables(containers[i], at, out);
-      ports.add(containers[i], at, out);
-    }
+  warn_of_node_labels(spec, spec_path, out);
+  warn_of_dead_annotations(pod, path, out);
+  warn_of_volumes(spec, spec_path, out);
+  warn_of_repeated(api::FieldValue(at, "hostAliases"), "ip", out);
+  warn_of_pull_secrets(api::FieldValue(at, "imagePullSecrets"), out);
+  for (const char* resource : {"memory", "ephemeral-storage"}) {
+    warn_of_fraction(member(spec, "overhead"), resource, spec_path + ".overhead", out);
   }
+  warn_of_seccomp(pod, path, spec, kSeccompOfPod, out);
+  visit_containers(at, [&](const api::FieldValue& item) {
+    const Json& container = *item.value;
+    if (!annotations_of(pod).empty()) {
+      warn_of_seccomp(pod, path, container, std::string(kSeccompPrefix) + text_at(container, "name"), out);
+      if (!path.empty()) warn_of_app_armor(pod, path, container, out);
+    }
+    warn_of_fractions(container, item.path(), out);
+    warn_of_variables(container, item.path(), out);
+  });
+  warn_of_ports(at, out);
   if (number_at(spec, "terminationGracePeriodSeconds") < 0) {
     const char* const why = "must be >= 0; negative values are invalid and will be treated as 1";
-    out.push_back(fmt::format("{}.terminationGracePeriodSeconds: {}", path, why));
+    out.push_back(fmt::format("{}.terminationGracePeriodSeconds: {}", spec_path, why));
   }
-  const auto& affinity = member(spec, "affinity");
-  warn_of_affinity(member(affinity, "podAffinity"), path + ".affinity.podAffinity", out);
-  warn_of_affinity(member(affinity, "podAntiAffinity"), path + ".affinity.podAntiAffinity", out);
+  warn_of_pod_affinities(spec, spec_path, out);
+  warn_of_addresses(spec, spec_path, out);
   return out;
 }
 
-std::vector<std::string> warn_of_pod(const Json& pod) {
-  auto out = warn_of_names(pod, "the Pod's hostname");
-  for (auto& warning : warn_of_pod_spec(member(pod, "spec"), "spec")) out.push_back(std::move(warning));
+Warnings warn_of_pod(const Json& pod) {
+  Warnings out;
+  if (!annotations_of(pod).empty() && text_at(member(member(pod, "spec"), "os"), "name") != "windows") {
+    visit_containers(api::FieldValue(member(pod, "spec")),
+                     [&](const api::FieldValue& container) { warn_of_app_armor(pod, "", *container.value, out); });
+  }
+  append(out, warn_of_names(pod, "the Pod's hostname"));
+  append(out, warn_of_template(pod, ""));
   return out;
 }
 
-std::vector<std::string> warn_of_pod_template(const Json& workload) {
-  return warn_of_pod_spec(member(member(member(workload, "spec"), "template"), "spec"), "spec.template.spec");
+Warnings warn_of_pod_template(const Json& workload) {
+  return warn_of_template(member(member(workload, "spec"), "template"), "spec.template");
 }
 
-std::vector<std::string> warn_of_workload(const Json& workload) {
+Warnings warn_of_workload(const Json& workload) {
   auto out = warn_of_names(workload, "Pod names and hostnames");
-  for (auto& warning : warn_of_pod_template(workload)) out.push_back(std::move(warning));
+  append(out, warn_of_pod_template(workload));
   return out;
 }
 

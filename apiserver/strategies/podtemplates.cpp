@@ -16,7 +16,7 @@ void prepare_pod_template_for_update(Json& object, const Json& old) {
 }
 
 std::vector<std::string> warn_of_own_template(const Json& object) {
-  return warn_of_pod_spec(member(member(object, "template"), "spec"), "template.spec");
+  return warn_of_template(member(object, "template"), "template");
 }
 
 void set_replication_controller_defaults(Json& object) {
@@ -46,7 +46,7 @@ const Strategy& replication_controller_strategy() {
   static const Strategy kStrategy{
       .resource = "replicationcontrollers",
       .set_defaults = set_replication_controller_defaults,
-      .warnings_on_create = warn_of_pod_template,
+      .warnings_on_create = warn_of_workload,
       .has_generation = true,
       .orphans_by_default = true,
   };

@@ -4,6 +4,7 @@
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
 #include "libs/api/ip_address.hpp"
+#include "libs/api/rules/ip_forms.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -14,29 +15,26 @@ StatusCause immutable_cidr(const api::FieldValue& at) {
   return field::invalid(at.path(), *at.value, "field is immutable");
 }
 
-bool has_both_families(const Json& cidrs) {
-  auto first = api::parse_network(cidrs[0].get<std::string>()),
-       second = api::parse_network(cidrs[1].get<std::string>());
-  return first && second && first->ip.is_v4 != second->ip.is_v4;
+bool has_one_family_twice(const Json& cidrs) {
+  const auto first = api::parse_network(cidrs[0].get<std::string>());
+  const auto second = api::parse_network(cidrs[1].get<std::string>());
+  return first && second && first->ip.is_v4 == second->ip.is_v4;
 }
 
 void check_new_cidrs(const api::FieldValue& cidrs, FieldErrors& errors) {
   const Json& list = *cidrs.value;
-  auto refuse = [&](const char* why) {
-    errors.push_back(invalid_struct(cidrs.path(), "networking/v1.ServiceCIDRSpec", *cidrs.up->value, why));
-  };
-  if (list.empty()) {
-    errors.push_back(field::required(cidrs.path(), "at least one CIDR required"));
-  } else if (list.size() > 2) {
-    refuse("may only hold up to 2 values");
-  } else if (list.size() == 2 && !has_both_families(list)) {
-    refuse("may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
-  } else {
-    for (std::size_t i = 0; i < list.size(); ++i) {
-      const auto& text = list[i].get_ref<const std::string&>();
-      add_errors(errors, api::FieldValue(cidrs, i).path(), text, api::check_cidr(text));
-    }
+  if (list.empty()) return errors.push_back(field::required(cidrs.path(), "at least one CIDR required"));
+  if (list.size() > 2) {
+    return errors.push_back(invalid_struct(cidrs.path(), "networking/v1.ServiceCIDRSpec", *cidrs.up->value,
+                                           "may only hold up to 2 values"));
   }
+  for (std::size_t i = 0; i < list.size(); ++i) {
+    const auto& text = list[i].get_ref<const std::string&>();
+    add_errors(errors, api::FieldValue(cidrs, i).path(), text, api::check_canonical_cidr(text));
+  }
+  if (list.size() < 2 || !has_one_family_twice(list)) return;
+  errors.push_back(field::invalid(
+      cidrs.path(), list, "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64"));
 }
 
 }  // namespace
@@ -58,13 +56,17 @@ void check_service_cidrs(const api::FieldValue& cidrs, api::Findings& findings) 
 const Strategy& ip_address_strategy() {
   static const Strategy kStrategy{
       .resource = "ipaddresses.networking.k8s.io",
-      .check_name = api::check_ip,
+      .check_name = api::check_canonical_ip,
+      .rechecks_metadata = true,
   };
   return kStrategy;
 }
 
 const Strategy& service_cidr_strategy() {
-  static const Strategy kStrategy{.resource = "servicecidrs.networking.k8s.io"};
+  static const Strategy kStrategy{
+      .resource = "servicecidrs.networking.k8s.io",
+      .prepare_for_status_update = keep_metadata,
+  };
   return kStrategy;
 }
 

@@ -14,8 +14,9 @@ namespace form = service_form;
 namespace field = api::field;
 
 void validate_external_name(const Json& spec, FieldErrors& errors) {
-  if (!member(spec, "clusterIPs").empty()) {
-    errors.push_back(field::forbidden("spec.clusterIPs", "may not be set for ExternalName services"));
+  for (const std::string name : {"clusterIPs", "ipFamilies", "ipFamilyPolicy"}) {
+    if (member(spec, name).empty()) continue;
+    errors.push_back(field::forbidden("spec." + name, "may not be set for ExternalName services"));
   }
   auto name = text_at(spec, "externalName");
   if (name.ends_with('.')) name.pop_back();
@@ -27,16 +28,8 @@ void validate_external_name(const Json& spec, FieldErrors& errors) {
 }
 
 void validate_service_by_type(const Json& spec, FieldErrors& errors) {
-  constexpr std::int64_t kKubeletPort = 10250;
   auto type = form::type(spec);
   if (type == "ExternalName") return validate_external_name(spec, errors);
-  if (type == "LoadBalancer") {
-    for (std::size_t i = 0; i < form::ports(spec).size(); ++i) {
-      if (number_at(form::ports(spec)[i], "port") != kKubeletPort) continue;
-      errors.push_back(field::invalid(indexed("spec.ports", i), kKubeletPort,
-                                      "may not expose port 10250 externally since it is used by kubelet"));
-    }
-  }
   if ((type == "LoadBalancer" || type == "NodePort") && form::is_headless(spec)) {
     errors.push_back(
         field::invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for " + type + " services"));
@@ -103,21 +96,44 @@ void validate_list_change(const char* name, const char* singular, const Json& sp
 
 }  // namespace
 
-void check_service_form(const api::FieldValue& at, api::Findings& findings) {
+void check_service_type(const api::FieldValue& at, api::Findings& findings) {
   const auto& spec = *at.value;
+  const Json& annotations = annotations_of(at.object());
+  const Json &mode = member(annotations, kTopologyMode), &hints = member(annotations, kTopologyHints);
+  if (!mode.is_null() && !hints.is_null() && mode != hints) {
+    findings.errors.push_back(
+        field::invalid(std::string("metadata.annotations[") + kTopologyMode + "]", mode,
+                       std::string("must match annotations[") + kTopologyHints + "] when both are specified"));
+  }
+  if (form::ports(spec).empty() && !form::is_headless(spec) && form::type(spec) != "ExternalName") {
+    findings.errors.push_back(field::required(at.path("ports")));
+  }
   validate_service_by_type(spec, findings.errors);
-  validate_service_cluster_ips(spec, findings.errors);
-  validate_external_traffic(spec, findings.errors);
 }
 
-void validate_service_update(const Json& object, const Json& old_object, FieldErrors& errors) {
+void check_cluster_ips(const api::FieldValue& at, api::Findings& findings) {
+  validate_service_cluster_ips(*at.up->value, findings.errors);
+}
+
+void check_external_traffic(const api::FieldValue& at, api::Findings& findings) {
+  validate_external_traffic(*at.up->value, findings.errors);
+}
+
+void check_service_change(const api::FieldValue& at, api::Findings& findings) {
+  const Json &object = *at.value, &old_object = *at.old;
+  auto& errors = findings.errors;
   const auto& spec = member(object, "spec");
   const auto& old = member(old_object, "spec");
   bool is_headless = form::is_headless(spec), was_headless = form::is_headless(old);
-  if (form::needs_cluster_ip(spec) && form::needs_cluster_ip(old)) {
+  if (form::type(spec) != "ExternalName" && form::type(old) != "ExternalName") {
     if (!is_headless || !was_headless) validate_list_change("clusterIPs", "clusterIP", spec, old, errors);
     if (!is_headless && !was_headless) validate_list_change("ipFamilies", "ipFamily", spec, old, errors);
   }
+  const api::FieldValue at_spec(at, "spec"), class_name(at_spec, "loadBalancerClass");
+  if (form::type(spec) == "LoadBalancer" && form::type(old) == "LoadBalancer" && *class_name.value != *class_name.old) {
+    errors.push_back(field::invalid(class_name.path(), *class_name.value, "may not change once set"));
+  }
+  check_load_balancer_class(class_name, findings);  // Kubernetes reports these errors twice
   bool keeps_check = form::needs_health_check_port(spec) && form::needs_health_check_port(old);
   if (keeps_check && !form::is_same(spec, old, "healthCheckNodePort")) {
     errors.push_back(field::forbidden("spec.healthCheckNodePort", "field is immutable"));

@@ -1,7 +1,16 @@
 // The strategy of Services: their defaults, their warnings, and which fields an update removes when the type changes.
 // service_allocation.cpp allocates the addresses; the validation is in the files service_*validation.cpp.
 #include "apiserver/strategies/services.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
+#include "apiserver/strategies/warnings.hpp"
+#include "libs/api/rules/ip_forms.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -46,7 +55,9 @@ void set_service_defaults(Json& object) {
   if (form::is_reached_from_outside(spec)) set_if_absent(spec, "externalTrafficPolicy", "Cluster");
   if (form::needs_cluster_ip(spec)) set_if_absent(spec, "internalTrafficPolicy", "Cluster");
   bool is_alias = form::type(spec) == "ExternalName";
-  if (is_alias && text_at(spec, "internalTrafficPolicy") == "Cluster") spec.erase("internalTrafficPolicy");
+  if (is_alias &&
+      (text_at(spec, "internalTrafficPolicy") == "Cluster" || text_at(spec, "internalTrafficPolicy") == "Local"))
+    spec.erase("internalTrafficPolicy");
   bool is_balanced = form::type(spec) == "LoadBalancer";
   if (is_balanced) set_if_absent(spec, "allocateLoadBalancerNodePorts", true);
   auto& status = object["status"];
@@ -65,23 +76,25 @@ void drop_unchanged(Json& spec, const Json& old, std::initializer_list<const cha
   }
 }
 
-std::vector<std::int64_t> node_ports(const Json& spec) {
-  std::vector<std::int64_t> out;
-  for (const auto& port : form::ports(spec)) out.push_back(number_at(port, "nodePort"));
+std::set<std::int64_t> node_ports(const Json& spec) {
+  std::set<std::int64_t> out;
+  for (const auto& port : form::ports(spec)) out.insert(number_at(port, "nodePort"));
+  out.erase(0);
   return out;
 }
 
 // Removes fields that the old type needed and the new one does not, unless the client has changed them; validation then
 // refuses them. Source: dropTypeDependentFields.
 void drop_fields_of_old_type(Json& spec, const Json& old) {
-  if (form::needs_cluster_ip(old) && !form::needs_cluster_ip(spec)) {
+  if (form::needs_cluster_ip(old) && form::type(spec) == "ExternalName") {
     if (form::is_same(spec, old, "clusterIP") && form::is_same(spec, old, "clusterIPs")) {
       spec.erase("clusterIP");
       spec.erase("clusterIPs");
     }
     drop_unchanged(spec, old, {"ipFamilies", "ipFamilyPolicy"});
   }
-  if (form::may_have_node_ports(old) && !form::may_have_node_ports(spec) && node_ports(old) == node_ports(spec)) {
+  if (form::may_have_node_ports(old) && !form::may_have_node_ports(spec) &&
+      std::ranges::includes(node_ports(old), node_ports(spec))) {
     auto ports = spec.find("ports");
     for (std::size_t i = 0; ports != spec.end() && i < ports->size(); ++i) ports->at(i).erase("nodePort");
   }
@@ -103,16 +116,29 @@ void prepare_service_for_update(Json& object, const Json& old) {
 }
 
 // Warns about fields that have no effect for this type or for headless services. Source: GetWarningsForService.
-std::vector<std::string> warnings_on_create(const Json& object) {
-  std::vector<std::string> out;
-  const auto& spec = member(object, "spec");
-  if (!text_at(spec, "externalName").empty() && form::type(spec) != "ExternalName") {
-    out.push_back("spec.externalName is ignored when spec.type is not \"ExternalName\"");
+Warnings warn_of_service(const Json& service) {
+  Warnings out;
+  const auto& spec = member(service, "spec");
+  if (annotations_of(service).contains(kTopologyHints)) {
+    out.push_back(fmt::format("annotation {} is deprecated, please use {} instead", kTopologyHints, kTopologyMode));
   }
-  if (!form::is_headless(spec)) return out;
-  if (!text_at(spec, "loadBalancerIP").empty()) out.push_back("spec.loadBalancerIP is ignored for headless services");
-  if (!member(spec, "externalIPs").empty()) out.push_back("spec.externalIPs is ignored for headless services");
-  if (spec["sessionAffinity"] != "None") out.push_back("spec.SessionAffinity is ignored for headless services");
+  const Json& external = member(spec, "externalIPs");
+  if (form::is_headless(spec)) {
+    if (spec.contains("loadBalancerIP")) out.emplace_back("spec.loadBalancerIP is ignored for headless services");
+    if (!external.empty()) out.emplace_back("spec.externalIPs is ignored for headless services");
+    if (spec["sessionAffinity"] != "None") out.emplace_back("spec.SessionAffinity is ignored for headless services");
+  }
+  warn_of_each(external, "spec.externalIPs", api::warn_of_ip, out);
+  add_field_warnings("spec.loadBalancerIP", api::warn_of_ip(text_at(spec, "loadBalancerIP")), out);
+  warn_of_each(member(spec, "loadBalancerSourceRanges"), "spec.loadBalancerSourceRanges", api::warn_of_cidr, out);
+  if (form::type(spec) == "ExternalName") {
+    if (!external.empty()) out.emplace_back(R"(spec.externalIPs is ignored when spec.type is "ExternalName")");
+  } else if (spec.contains("externalName")) {
+    out.emplace_back(R"(spec.externalName is ignored when spec.type is not "ExternalName")");
+  }
+  if (text_at(spec, "trafficDistribution") == "PreferClose") {
+    out.emplace_back(R"(spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone")");
+  }
   return out;
 }
 
@@ -125,8 +151,8 @@ const Strategy& service_strategy() {
       .set_defaults = set_service_defaults,
       .allocate = allocate_service_addresses,
       .prepare_for_update = prepare_service_for_update,
-      .validate_update = validate_service_update,
-      .warnings_on_create = warnings_on_create,
+      .warnings_on_create = warn_of_service,
+      .warnings_on_update = warn_of_service,
       .creates_on_update = true,
       .returns_deleted_object = true,
   };

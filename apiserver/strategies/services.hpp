@@ -12,6 +12,10 @@
 
 namespace kubeloop::apiserver {
 
+// Annotations of a Service: the second has replaced the first.
+inline constexpr const char* kTopologyHints = "service.kubernetes.io/topology-aware-hints";
+inline constexpr const char* kTopologyMode = "service.kubernetes.io/topology-mode";
+
 // Questions about the spec of a Service, asked by its defaults, allocation and validation. Pure. Source: Kubernetes'
 // api/service and the strategy of services.
 
@@ -54,8 +58,6 @@ void keep_allocated_addresses(Json& spec, const Json* old);
 // Sets missing ipFamilyPolicy and ipFamilies, except for services of type ExternalName.
 FieldErrors fill_ip_families(Json& spec, const Json* old);
 
-// Validates what an update may change. Pure. Source: ValidateServiceUpdate of Kubernetes.
-void validate_service_update(const Json& object, const Json& old, FieldErrors& errors);
 // Validates clusterIP, clusterIPs, ipFamilies and ipFamilyPolicy.
 void validate_service_cluster_ips(const Json& spec, FieldErrors& errors);
 

@@ -5,12 +5,9 @@
 #include <array>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/pods.hpp"
-#include "apiserver/strategies/resource_list_validation.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
 
 namespace kubeloop::apiserver {
@@ -47,11 +44,11 @@ Json volumes_of(const Json& spec) {
   std::set<std::string_view> names;
   for (const auto& claim : member(spec, "volumeClaimTemplates")) {
     const auto& name = text_at(member(claim, "metadata"), "name");
+    if (!names.insert(name).second) continue;
     Json volume = Json::object();
     volume["name"] = name;
     volume["persistentVolumeClaim"]["claimName"] = name;
     volumes.push_back(std::move(volume));
-    names.insert(name);
   }
   for (const auto& volume : member(member(member(spec, "template"), "spec"), "volumes")) {
     if (!names.contains(text_at(volume, "name"))) volumes.push_back(volume);
@@ -59,14 +56,21 @@ Json volumes_of(const Json& spec) {
   return volumes;
 }
 
-// The template is checked with the volumes that the pods will have. The claims themselves are checked only on creation,
-// because they cannot change.
+// The template is checked with the volumes that the pods will have, and without the host name that the controller
+// replaces. The claims themselves are checked only on creation, because they cannot change.
 Json with_claimed_volumes(const Json& object, bool is_update) {
   const auto& spec = member(object, "spec");
-  if (member(spec, "volumeClaimTemplates").empty()) return nullptr;
+  if (!member(member(spec, "template"), "spec").is_object()) return nullptr;
   Json out = object;
+  out["spec"]["template"]["spec"].erase("hostname");
+  out["spec"]["template"]["spec"].erase("subdomain");
   out["spec"]["template"]["spec"]["volumes"] = volumes_of(spec);
   if (is_update) out["spec"].erase("volumeClaimTemplates");
+  if (member(out["spec"], "volumeClaimTemplates").is_array()) {
+    for (auto& claim : out["spec"]["volumeClaimTemplates"]) {
+      if (claim.is_object()) claim.erase("status");
+    }
+  }
   return out;
 }
 
@@ -81,17 +85,20 @@ void validate_stateful_set_change(const Json& object, const Json& old, FieldErro
       "'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"));
 }
 
-std::vector<std::string> warn_of_stateful_set(const Json& object) {
+void warn_of_history_limit(const Json& spec, Warnings& out) {
+  if (number_at(spec, "revisionHistoryLimit") >= 0) return;
+  out.emplace_back(
+      "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended");
+}
+
+// `inside` is what Kubernetes adds to the path of a claim.
+Warnings warn_of_stateful_set(const Json& object, const char* inside) {
   auto out = warn_of_pod_template(object);
   const auto& claims = member(member(object, "spec"), "volumeClaimTemplates");
   for (std::size_t i = 0; i < claims.size(); ++i) {
-    const auto& amount = text_at(member(member(member(claims[i], "spec"), "resources"), "requests"), "storage");
-    if (amount.empty() || amount_of(amount).milli_value() % 1000 == 0) continue;
-    out.push_back(fmt::format(
-        "spec.volumeClaimTemplates[{}].resources.requests[storage]: fractional byte value {} is invalid, must be an "
-        "integer",
-        i, api::go_quoted(amount)));
+    warn_of_claim_spec(member(claims[i], "spec"), indexed("spec.volumeClaimTemplates", i) + inside, out);
   }
+  warn_of_history_limit(member(object, "spec"), out);
   return out;
 }
 
@@ -102,6 +109,12 @@ void check_stateful_set_update(const api::FieldValue& strategy, api::Findings& f
   if (type == "RollingUpdate" || type == "OnDelete") return;
   findings.errors.push_back(invalid_struct(strategy.path(), "apps/v1.StatefulSetUpdateStrategy", *strategy.value,
                                            "must be 'RollingUpdate' or 'OnDelete'"));
+}
+
+void check_revision_data(const api::FieldValue& data, api::Findings& findings) {
+  if (data.value->is_object()) return;
+  findings.errors.push_back(api::field::required(
+      data.path(), data.value->is_null() ? "data is mandatory" : "data must be a valid JSON object"));
 }
 
 const Strategy& controller_revision_strategy() {
@@ -116,8 +129,9 @@ const Strategy& stateful_set_strategy() {
       .set_defaults = set_stateful_set_defaults,
       .validated_form = with_claimed_volumes,
       .validate_update = validate_stateful_set_change,
-      .warnings_on_create = warn_of_stateful_set,
-      .warnings_on_update = warn_of_pod_template,
+      .validate_status_update = check_collision_count,
+      .warnings_on_create = [](const Json& object) { return warn_of_stateful_set(object, ""); },
+      .warnings_on_update = [](const Json& object) { return warn_of_stateful_set(object, ".Spec"); },
       .has_generation = true,
   };
   return kStrategy;

@@ -21,8 +21,8 @@ void check_positive(const Json& amount, const std::string& path, FieldErrors& er
 }  // namespace
 
 void check_access_modes(const FieldValue& modes, Findings& findings) {
-  const auto single = std::ranges::count(*modes.value, Json("ReadWriteOncePod"));
-  if (single == 0 || static_cast<std::size_t>(single) == modes.value->size()) return;
+  auto has = [&](const char* mode) { return std::ranges::find(*modes.value, Json(mode)) != modes.value->end(); };
+  if (!has("ReadWriteOncePod") || (!has("ReadWriteOnce") && !has("ReadOnlyMany") && !has("ReadWriteMany"))) return;
   findings.errors.push_back(field::forbidden(modes.path(), "may not use ReadWriteOncePod with other access modes"));
 }
 
@@ -77,6 +77,55 @@ void check_volume_capacity(const FieldValue& capacity, Findings& findings) {
   check_resource_amounts(capacity, findings);
   for (const auto& [name, amount] : amounts.items()) {
     check_positive(amount, capacity.path() + "[" + name + "]", findings.errors);
+  }
+}
+
+// Called for a field of the spec, after its source.
+void check_volume_place(const FieldValue& at, Findings& findings) {
+  const Json& spec = *at.up->value;
+  if (spec.contains("local") && !spec.contains("nodeAffinity")) {
+    findings.errors.push_back(field::required(at.up->path("nodeAffinity"), "Local volume requires node affinity"));
+  }
+  const auto& path = text_at(member(spec, "hostPath"), "path");
+  const bool is_root = path.starts_with('/') && path.find_first_not_of("/.") == std::string::npos;
+  if (is_root && text_at(spec, "persistentVolumeReclaimPolicy") == "Recycle") {
+    findings.errors.push_back(field::forbidden(at.up->path("persistentVolumeReclaimPolicy"),
+                                               "may not be 'recycle' for a hostPath mount of '/'"));
+  }
+}
+
+// The spec of a volume in a VolumeAttachment has only what is needed to attach it.
+void check_inline_volume(const FieldValue& spec, Findings& findings) {
+  auto refuse = [&](const char* name, const std::string& why) {
+    findings.errors.push_back(field::forbidden(spec.path(name), why + " in the context of inline volumes"));
+  };
+  for (const char* name : {"claimRef", "capacity", "nodeAffinity", "storageClassName"}) {
+    if (spec.value->contains(name)) refuse(name, "may not be specified");
+  }
+  if (!spec.value->contains("csi")) {
+    findings.errors.push_back(
+        field::required(spec.path("csi"), "has to be specified in the context of inline volumes"));
+  }
+  const auto& policy = text_at(*spec.value, "persistentVolumeReclaimPolicy");
+  if (!policy.empty() && policy != "Retain") refuse("persistentVolumeReclaimPolicy", "may only be Retain");
+  if (spec.value->value("volumeMode", "Filesystem") != "Filesystem") {
+    refuse("volumeMode", "may not specify volumeMode other than Filesystem");
+  }
+}
+
+// The names in a claim's status of what is allocated to it.
+void check_allocated_names(const FieldValue& allocated, Findings& findings) {
+  const std::vector<std::string> states{"ControllerResizeInProgress", "ControllerResizeInfeasible",
+                                        "NodeResizeInProgress", "NodeResizeInfeasible", "NodeResizePending"};
+  for (const auto& [name, value] : allocated.value->items()) {
+    const auto messages = api::check_qualified_name(name);
+    add_errors(findings.errors, allocated.path(), name, messages);
+    if (messages.empty() && api::is_native_resource(name) && name != "storage") {
+      findings.errors.push_back(field::not_supported(allocated.path(), name, {"storage"}));
+    }
+    if (allocated.name != "allocatedResourceStatuses" || std::ranges::count(states, value.get<std::string>()) > 0)
+      continue;
+    findings.errors.push_back(field::not_supported(allocated.path(), name, states));
   }
 }
 

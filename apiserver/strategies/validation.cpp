@@ -2,13 +2,11 @@
 // ValidateObjectMetaUpdate.
 #include "apiserver/strategies/validation.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "apiserver/strategies/field_checks.hpp"
+#include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
-#include "libs/base/planted.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -39,31 +37,6 @@ void check_names(const Json& metadata, bool is_namespaced, NameCheck check, Fiel
     add_errors(errors, "metadata.namespace", namespace_, api::check_dns1123_label(namespace_));
   }
   check_not_negative(metadata, "generation", "metadata", errors);
-}
-
-void check_owners(const Json& owners, FieldErrors& errors) {
-  const std::string path = "metadata.ownerReferences";
-  std::string controller;
-  for (const auto& owner : owners) {
-    const auto& api_version = text_at(owner, "apiVersion");
-    if (api_version.empty() || api_version.ends_with('/')) {
-      errors.push_back(field::invalid(path + ".apiVersion", api_version, "version must not be empty"));
-    }
-    for (const char* name : {"kind", "name", "uid"}) {
-      if (text_at(owner, name).empty()) errors.push_back(field::invalid(path + "." + name, "", "must not be empty"));
-    }
-    if (api_version == "v1" && text_at(owner, "kind") == "Event") {
-      errors.push_back(field::invalid(path, owner, "/v1, Kind=Event is disallowed from being an owner"));
-    }
-    if (member(owner, "controller") != true) continue;
-    if (!controller.empty() && !is_planted("hub-allows-two-controllers")) {
-      errors.push_back(field::invalid(
-          path, owners,
-          fmt::format("Only one reference can have Controller set to true. Found \"true\" in references for {} and {}",
-                      controller, text_at(owner, "name"))));
-    }
-    controller = text_at(owner, "name");
-  }
 }
 
 void check_finalizers(const Json& finalizers, FieldErrors& errors) {
@@ -105,6 +78,7 @@ void check_added_finalizers(const Json& metadata, const Json& before, FieldError
     if (finalizer.is_string()) added.push_back(finalizer.get<std::string>());
   }
   if (added.empty()) return;
+  std::ranges::sort(added);
   errors.push_back(field::forbidden(
       "metadata.finalizers",
       "no new finalizers can be added if the object is being deleted, found new finalizers " + go_list(added)));
@@ -127,7 +101,7 @@ void check_metadata_change(const ObjectWrite& write, FieldErrors& errors) {
 void check_metadata_again(const ObjectWrite& write, FieldErrors& errors) {
   const auto& strategy = write.strategy;
   const bool is_fine = errors.empty();
-  if (strategy.rechecks_metadata) {
+  if (strategy.rechecks_metadata && !is_status_write(write.subresource) && write.subresource != "finalize") {
     if (!is_fine) check_metadata(write, strategy.check_name, errors);
     if (strategy.has_core_finalizers) check_plain_finalizers(member(write.object, "metadata"), errors);
   }
@@ -139,8 +113,9 @@ void check_metadata_again(const ObjectWrite& write, FieldErrors& errors) {
 
 void validate_fields(const ObjectWrite& write, api::Findings& findings) {
   const auto& strategy = write.strategy;
-  const bool is_status = is_status_write(write.subresource), is_finalize = write.subresource == "finalize";
-  const bool is_change = write.old != nullptr && !is_status && !is_finalize;
+  if (write.subresource == "finalize") return validate_namespace_finalizers(write.object, findings.errors);
+  const bool is_status = is_status_write(write.subresource);
+  const bool is_change = write.old != nullptr && !is_status;
   const bool has_form = strategy.validated_form != nullptr && !is_status;
   const Json form = has_form ? strategy.validated_form(write.object, write.old != nullptr) : Json();
   auto check_rules = [&] {
@@ -164,6 +139,15 @@ void validate_fields(const ObjectWrite& write, api::Findings& findings) {
   }
 }
 
+// Kinds with a generation warn only when it changes.
+void add_strategy_warnings(const ObjectWrite& write, std::vector<std::string>& warnings) {
+  const auto& strategy = write.strategy;
+  if (!strategy.warnings_on_update || !write.subresource.empty()) return;
+  auto generation = [](const Json& object) { return number_at(member(object, "metadata"), "generation"); };
+  if (strategy.has_generation && generation(write.object) == generation(*write.old)) return;
+  for (auto& warning : strategy.warnings_on_update(write.object)) warnings.push_back(std::move(warning));
+}
+
 }  // namespace
 
 api::Findings validate_write(const ObjectWrite& write) {
@@ -178,6 +162,7 @@ api::Findings validate_write(const ObjectWrite& write) {
       check_metadata_again(write, errors);
     }
     validate_fields(write, findings);
+    if (errors.empty()) add_strategy_warnings(write, findings.warnings);
     return findings;
   }
   if (strategy.check_name) {

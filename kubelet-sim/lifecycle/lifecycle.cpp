@@ -123,7 +123,7 @@ void Stepper::note(std::string step) {
 
 // Takes a new status, to be published at the end of the turn, unless it says the same as the one before.
 void Stepper::report(api::PodStatus status) {
-  if (state_.has_generated && is_same_status(status, state_.generated)) return;
+  if (state_.has_generated && is_same_status(state_.generated, status)) return;
   state_.generated = std::move(status);
   state_.has_generated = true;
   has_report_ = true;
@@ -132,7 +132,7 @@ void Stepper::report(api::PodStatus status) {
 // Writes the newest status if the API server has another one.
 void Stepper::publish() {
   api::PodStatus status = published_status(state_, state_.stage < Stage::kTerminated);
-  if (is_same_status(status, state_.published)) return;
+  if (is_same_status(state_.published, status)) return;
   PatchStatus patch;
   patch.status = std::move(status);
   emit(Action(std::move(patch)));

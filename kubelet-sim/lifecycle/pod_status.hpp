@@ -40,6 +40,7 @@ struct ConditionInput {
 std::vector<api::Condition> pod_conditions(const ConditionInput& input);
 
 // Whether both agree in all fields and conditions that the kubelet owns.
+// A DisruptionTarget that only `a` has is no difference: it is somebody else's.
 bool is_same_status(const api::PodStatus& a, const api::PodStatus& b);
 
 // The strategic merge patch for pods/NAME/status that turns `before` into `after`. Fields and conditions of others are

@@ -16,6 +16,11 @@ constexpr std::array<std::string_view, 8> kOwnConditions = {
     "DisruptionTarget", "PodResizePending", "PodResizeInProgress", "PodReadyToStartContainers", "Initialized", "Ready",
     "ContainersReady",  "PodScheduled"};
 
+// Evictions, preemption and controllers set this condition too. The kubelet may replace it, but never removes it.
+bool is_shared(std::string_view type) {
+  return type == "DisruptionTarget";
+}
+
 void put(json& object, const char* name, const std::string& value) {
   if (!value.empty()) object[name] = value;
 }
@@ -150,7 +155,7 @@ json conditions_difference(const api::PodStatus& before, const api::PodStatus& a
     const auto* to = api::find_condition(after.conditions, type);
     const auto* from = api::find_condition(before.conditions, type);
     if (!to) {
-      if (from) changed.push_back(json{{"$patch", "delete"}, {"type", type}});
+      if (from && !is_shared(type)) changed.push_back(json{{"$patch", "delete"}, {"type", type}});
       continue;
     }
     json wanted = pod_condition_json(*to);
@@ -178,6 +183,7 @@ bool is_same_status(const api::PodStatus& a, const api::PodStatus& b) {
   return std::ranges::all_of(kOwnConditions, [&](std::string_view type) {
     const auto* left = api::find_condition(a.conditions, type);
     const auto* right = api::find_condition(b.conditions, type);
+    if (!right && is_shared(type)) return true;
     if (!left || !right) return left == right;
     return left->status == right->status && left->reason == right->reason && left->message == right->message &&
            left->lastTransitionTime == right->lastTransitionTime &&

@@ -112,6 +112,19 @@ TEST_CASE("fields with a special encoding, such as times, quantities, int-or-str
       "securityContext":{"supplementalGroups":[7,8,9],"runAsUser":-1}}})"));
 }
 
+TEST_CASE("times far from today are read, and the first second of the year 1 is no time") {
+  auto deletion_time = [](std::int64_t seconds) {
+    const std::string meta = wire_bytes(9, wire_number(1, static_cast<std::uint64_t>(seconds)));
+    auto decoded = decode_body(envelope("Pod", wire_bytes(1, meta)), "Pod");
+    REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+    return decoded->object["metadata"]["deletionTimestamp"];
+  };
+  CHECK(deletion_time(-62135596800).is_null());
+  CHECK(deletion_time(-62135596799) == "0001-01-01T00:00:01Z");
+  CHECK(deletion_time(0) == "1970-01-01T00:00:00Z");
+  CHECK(deletion_time(253402300799) == "9999-12-31T23:59:59Z");
+}
+
 TEST_CASE("bodies that are not Protobuf, have the wrong kind, or contain invalid values") {
   CHECK(protobuf_error("{}", "Pod").find("must be of type Pod") != std::string::npos);
   CHECK(protobuf_error("", "Pod").find("must be of type Pod") != std::string::npos);

@@ -55,7 +55,7 @@ TEST_CASE("the status of a budget is written through /status") {
   auto text = message_of(bad);
   for (const char* part :
        {"status.conditions[0].status: Unsupported value: \"Maybe\": supported values: \"False\", \"True\", \"Unknown\"",
-        "status.conditions[0].lastTransitionTime: Required value: must be set",
+        "status.conditions[0].lastTransitionTime: Required value",
         "status.conditions[0].reason: Invalid value: \"not good\": a condition reason must start with alphabetic",
         "status.currentHealthy: Invalid value: -1: must be greater than or equal to 0"}) {
     CHECK_MESSAGE(text.find(part) != std::string::npos, text);

@@ -232,4 +232,14 @@ TEST_CASE("a status patch contains only the changed fields, and null for removed
   CHECK(is_same_status(after, foreign));
 }
 
+TEST_CASE("the kubelet may set the condition DisruptionTarget, but does not remove it") {
+  api::PodStatus evicted, own;
+  evicted.phase = own.phase = "Running";
+  evicted.conditions.emplace_back().type = "DisruptionTarget";
+  CHECK(is_same_status(evicted, own));
+  CHECK_FALSE(is_same_status(own, evicted));
+  own.phase = "Failed";
+  CHECK(status_patch("u1", evicted, own) == R"({"metadata":{"uid":"u1"},"status":{"phase":"Failed"}})");
+}
+
 }  // namespace kubeloop::kubelet_sim

@@ -233,7 +233,7 @@ class Transcoder {
     return true;
   }
 
-  // {1: seconds since 1970, 2: nanoseconds}; both zero means no time.
+  // {1: seconds since 1970, 2: nanoseconds}; an empty message means no time.
   bool read_time(const Field& field, std::string_view message, JsonNode& out) {
     std::int64_t seconds = 0;
     std::int64_t nanos = 0;
@@ -244,13 +244,20 @@ class Transcoder {
     }
     if (reader.failed()) return false;
     out = JsonNode();
-    if (seconds == 0 && nanos == 0) return true;
-    constexpr std::int64_t kLargest = 9'000'000'000;  // WallTime counts nanoseconds: the years 1684 to 2255
-    if (seconds < -kLargest || seconds > kLargest || nanos < 0 || nanos >= 1'000'000'000) {
+    constexpr std::int64_t kYearOne = -62'135'596'800;  // Go's zero time
+    constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;
+    if (message.empty() || (seconds == kYearOne && nanos == 0)) return true;
+    if (seconds < kYearOne || seconds > kEndOfYear9999 || nanos < 0 || nanos >= 1'000'000'000) {
       return fail(fmt::format("protobuf: {} is out of range", field.name));
     }
-    const WallTime time{std::chrono::seconds(seconds) + std::chrono::nanoseconds(nanos)};
-    out = JsonNode::make_string(field.scalar == Scalar::kTime ? format_time(time) : format_micro_time(time));
+    // WallTime ends some 290 years from 1970, so it only gives the time of day.
+    const auto day = std::chrono::floor<std::chrono::days>(std::chrono::sys_seconds(std::chrono::seconds(seconds)));
+    const WallTime time{std::chrono::seconds(seconds) - day.time_since_epoch() + std::chrono::nanoseconds(nanos)};
+    const std::chrono::year_month_day date(day);
+    const std::string of_day = field.scalar == Scalar::kTime ? format_time(time) : format_micro_time(time);
+    out = JsonNode::make_string(fmt::format("{:04}-{:02}-{:02}{}", static_cast<int>(date.year()),
+                                            static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
+                                            of_day.substr(of_day.find('T'))));
     return true;
   }
 

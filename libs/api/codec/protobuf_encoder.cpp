@@ -227,9 +227,16 @@ class Encoder {
   // {1: seconds since 1970, 2: nanoseconds}
   void add_time(const Field& field, int number) {
     const std::size_t start = out_.size();
-    if (const auto time = in_.peek() == '"' ? parse_time(in_.string()) : (in_.value(), std::nullopt)) {
-      const auto seconds = std::chrono::floor<std::chrono::seconds>(*time);
-      const auto rest = field.scalar == Scalar::kMicroTime ? (*time - seconds).count() : 0;
+    const std::string text = in_.peek() == '"' ? std::string(in_.string()) : (in_.value(), std::string());
+    // WallTime ends some 290 years from 1970. So the text is read as a time in a leap year, and then moved to its own.
+    int year = 0;
+    std::from_chars(text.data(), text.data() + text.size(), year);
+    if (const auto time = text.size() > 4 ? parse_time("2000" + text.substr(4)) : std::nullopt) {
+      const std::chrono::year_month_day date(std::chrono::floor<std::chrono::days>(*time));
+      const std::chrono::sys_days own_day(std::chrono::year(year) / date.month() / date.day());
+      const auto whole = std::chrono::floor<std::chrono::seconds>(*time);
+      const auto seconds = whole + (own_day - std::chrono::sys_days(date));
+      const auto rest = field.scalar == Scalar::kMicroTime ? (*time - whole).count() : 0;
       append_number(out_, 1, static_cast<std::uint64_t>(seconds.time_since_epoch().count()));
       append_number(out_, 2, static_cast<std::uint64_t>(rest));
     }

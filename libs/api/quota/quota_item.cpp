@@ -1,4 +1,4 @@
-// Computes the quota usage of pods, services and other objects, and matches pods with the scopes of a quota.
+// Computes the quota usage of pods, services and other objects, and matches them with the scopes of a quota.
 #include "libs/api/quota/quota_item.hpp"
 
 #include <algorithm>
@@ -71,6 +71,21 @@ bool is_overdue(const Pod& pod, WallTime now) {
   return at && now > *at + std::chrono::seconds(*metadata.deletionGracePeriodSeconds);
 }
 
+// Whether the requirement holds for an object with this class; "" for one without.
+bool selects(const ScopeRequirement& scope, const std::string& class_name) {
+  if (scope.operator_ == "Exists") return !class_name.empty();
+  if (scope.operator_ == "DoesNotExist") return class_name.empty();
+  const bool is_named = !class_name.empty() && is_listed(scope.values, class_name);
+  return scope.operator_ == "In" ? is_named : !is_named;
+}
+
+bool crosses_namespaces(const PodAffinity& affinity) {
+  auto crosses = [](const PodAffinityTerm& term) { return !term.namespaces.empty() || term.namespaceSelector; };
+  return std::ranges::any_of(affinity.requiredDuringSchedulingIgnoredDuringExecution, crosses) ||
+         std::ranges::any_of(affinity.preferredDuringSchedulingIgnoredDuringExecution, crosses,
+                             &WeightedPodAffinityTerm::podAffinityTerm);
+}
+
 bool is_in_scope(const Pod& pod, const ScopeRequirement& scope) {
   const auto& name = scope.scopeName;
   bool is_ending = pod.spec.activeDeadlineSeconds && *pod.spec.activeDeadlineSeconds >= 0;
@@ -78,12 +93,18 @@ bool is_in_scope(const Pod& pod, const ScopeRequirement& scope) {
   if (name == "NotTerminating") return !is_ending;
   if (name == "BestEffort") return pod.status.qosClass == "BestEffort";
   if (name == "NotBestEffort") return pod.status.qosClass != "BestEffort";
-  if (name != "PriorityClass") return false;
-  const auto& priority = pod.spec.priorityClassName;
-  if (scope.operator_ == "Exists") return !priority.empty();
-  if (scope.operator_ == "DoesNotExist") return priority.empty();
-  bool is_named = !priority.empty() && std::ranges::find(scope.values, priority) != scope.values.end();
-  return scope.operator_ == "In" ? is_named : !is_named;
+  if (name == "CrossNamespacePodAffinity") {
+    const auto& affinity = pod.spec.affinity;
+    return affinity && (crosses_namespaces(affinity->podAffinity) || crosses_namespaces(affinity->podAntiAffinity));
+  }
+  return name == "PriorityClass" && selects(scope, pod.spec.priorityClassName);
+}
+
+bool is_in_scope(const QuotaItem& item, const ScopeRequirement& scope) {
+  if (item.pod) return is_in_scope(*item.pod, scope);
+  if (item.resource != kClaims || scope.scopeName != "VolumeAttributesClass") return false;
+  if (item.attributes_classes.empty()) return selects(scope, "");
+  return std::ranges::any_of(item.attributes_classes, [&](const std::string& name) { return selects(scope, name); });
 }
 
 // In whole bytes. While a claim shrinks after a failed expansion, its volume may still have more than it requests.
@@ -107,8 +128,8 @@ QuotaItem quota_item_of_pod(std::shared_ptr<const Pod> pod, WallTime now) {
 QuotaItem quota_item_of_service(const Service& service) {
   auto item = quota_item_of_object("services");
   bool is_balanced = service.spec.type == "LoadBalancer";
-  bool has_node_ports = is_balanced || service.spec.type == "NodePort";
-  auto ports = has_node_ports ? static_cast<std::int64_t>(service.spec.ports.size()) : 0;
+  // A load balancer can do without node ports. The API server has assigned all others before it charges a quota.
+  const auto ports = std::ranges::count_if(service.spec.ports, [](const auto& port) { return port.nodePort != 0; });
   item.usage["services.nodeports"] = Quantity::from_value(ports);
   item.usage["services.loadbalancers"] = Quantity::from_value(is_balanced ? 1 : 0);
   return item;
@@ -121,6 +142,10 @@ QuotaItem quota_item_of_claim(const PersistentVolumeClaim& claim) {
     prefix += kOfClass;
     item.usage[prefix + std::string(kClaims)] = one();
     item.usage[prefix + std::string(kStorage)] = storage_of(claim);
+  }
+  for (const auto* name : {&claim.spec.volumeAttributesClassName, &claim.status.currentVolumeAttributesClassName,
+                           &claim.status.modifyVolumeStatus.targetVolumeAttributesClassName}) {
+    if (!name->empty()) item.attributes_classes.push_back(*name);
   }
   return item;
 }
@@ -138,16 +163,14 @@ bool concerns(const QuotaItem& item, std::string_view name) {
 }
 
 bool is_covered(const QuotaItem& item, const ResourceQuotaSpec& quota) {
-  bool has_scopes = !quota.scopes.empty() || !quota.scopeSelector.matchExpressions.empty();
-  if (!item.pod) return !has_scopes;
   for (const auto& name : quota.scopes) {
     ScopeRequirement scope;
     scope.scopeName = name;
     scope.operator_ = "Exists";
-    if (!is_in_scope(*item.pod, scope)) return false;
+    if (!is_in_scope(item, scope)) return false;
   }
   return std::ranges::all_of(quota.scopeSelector.matchExpressions,
-                             [&](const ScopeRequirement& scope) { return is_in_scope(*item.pod, scope); });
+                             [&](const ScopeRequirement& scope) { return is_in_scope(item, scope); });
 }
 
 Amounts charge_of(const QuotaItem& item, const ResourceQuotaSpec& quota, const StringMap& hard) {

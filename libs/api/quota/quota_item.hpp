@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "libs/api/quota/amounts.hpp"
 #include "libs/api/views/pod.hpp"
@@ -19,6 +20,8 @@ struct QuotaItem {
   std::string resource;            // "pods", "deployments.apps"
   std::shared_ptr<const Pod> pod;  // only for pods: scopes depend on it
   Amounts usage;                   // by the resource names of quotas
+  // Only for claims: the VolumeAttributesClasses that it has, wants or is changing to. Scopes depend on them.
+  std::vector<std::string> attributes_classes;
 };
 
 // A pod that has ended, or whose deletion is overdue at `now`, only counts towards count/pods.
@@ -31,7 +34,7 @@ QuotaItem quota_item_of_object(std::string resource);
 
 // Whether `name`, a resource name in a quota, can apply to the item.
 bool concerns(const QuotaItem& item, std::string_view name);
-// Whether the quota's scopes include the item. A quota with scopes only applies to pods.
+// Whether the quota's scopes include the item. A quota with scopes only applies to pods and claims.
 bool is_covered(const QuotaItem& item, const ResourceQuotaSpec& quota);
 // What the item uses of the limits in `hard`; empty when the quota does not apply to it.
 Amounts charge_of(const QuotaItem& item, const ResourceQuotaSpec& quota, const StringMap& hard);

@@ -15,8 +15,15 @@ using nlohmann::ordered_json;
 
 // "hostPath" is HostPath and "nfs" is NFS: Go writes abbreviations in capitals.
 std::string go_name(const std::string& name) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kOwnNames{
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 11> kOwnNames{
       {{"cephfs", "CephFS"},
+       {"cel", "CEL"},
+       {"iqn", "IQN"},
+       {"wwids", "WWIDs"},
+       {"pdName", "PDName"},
+       {"diskURI", "DataDiskURI"},
+       {"gmsaCredentialSpec", "GMSACredentialSpec"},
+       {"gmsaCredentialSpecName", "GMSACredentialSpecName"},
        {"storageos", "StorageOS"},
        {"seLinuxOptions", "SELinuxOptions"},
        {"seLinuxChangePolicy", "SELinuxChangePolicy"}}};

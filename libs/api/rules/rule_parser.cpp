@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "libs/api/ip_address.hpp"
+#include "libs/api/rules/ip_forms.hpp"
 #include "libs/api/rules/rule.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
@@ -24,24 +25,36 @@ Messages check_driver_name(std::string_view name) {
   return check_dns1123_subdomain(lower);
 }
 
-constexpr std::array<std::pair<std::string_view, Messages (*)(std::string_view)>, 24> kFormats{{
+// The older fields of the API accept numbers with leading zeros in addresses.
+template <Messages (*check)(std::string_view)>
+Messages allowing_zeros(std::string_view text) {
+  return check(without_leading_zeros(text));
+}
+
+// A subdomain that may end with a dash, as the beginning of a generated name may. An empty one passes.
+Messages check_name_prefix(std::string_view name) {
+  return name.empty() ? Messages() : check_dns1123_subdomain(mask_trailing_dash(name));
+}
+
+constexpr std::array<std::pair<std::string_view, Messages (*)(std::string_view)>, 25> kFormats{{
+    {"name-prefix", check_name_prefix},
     {"dns-label", check_dns1123_label},
     {"dns-subdomain", check_dns1123_subdomain},
+    {"any-case-qualified-name", check_annotation_key},
     {"driver-name", check_driver_name},
     {"dns-1035-label", check_dns1035_label},
     {"qualified-name", check_qualified_name},
     {"label-value", check_label_value},
     {"port-name", check_port_name},
     {"config-key", check_config_key},
-    {"ip", check_ip},
-    {"endpoint-ip", check_endpoint_ip},
-    {"reachable-ip", check_reachable_ip},
+    {"ip", allowing_zeros<check_ip>},
+    {"endpoint-ip", allowing_zeros<check_endpoint_ip>},
+    {"reachable-ip", allowing_zeros<check_reachable_ip>},
     {"sysctl-name", check_sysctl_name},
-    {"cidr", check_cidr},
+    {"cidr", allowing_zeros<check_cidr>},
     {"env-name", check_env_name},
     {"host-pattern", check_host_pattern},
     {"http-header", check_http_header},
-    {"iscsi-name", check_iscsi_name},
     {"absolute-path", check_absolute_path},
     {"descending-path", check_descending_path},
     {"no-backsteps", check_no_backsteps},
@@ -57,9 +70,10 @@ struct RuleWord {
   Rule::Kind kind;
   int arguments;
 };
-constexpr std::array<RuleWord, 26> kRuleWords{{
+constexpr std::array<RuleWord, 27> kRuleWords{{
     {"required", Rule::Kind::kRequired, 0},
     {"required-among-several", Rule::Kind::kRequiredAmongSeveral, 0},
+    {"unchecked", Rule::Kind::kGuard, 0},
     {"exactly-one", Rule::Kind::kExactlyOne, 0},
     {"any-of", Rule::Kind::kAnyOf, -1},
     {"single", Rule::Kind::kSingle, 0},
@@ -163,6 +177,10 @@ Result<void> read_arguments(Rule& rule, std::string_view name, const std::vector
       return {};
     case Rule::Kind::kCall:
     case Rule::Kind::kGuard: {
+      if (arguments.empty()) {  // `unchecked`
+        rule.function = std::numeric_limits<std::size_t>::max();
+        return {};
+      }
       auto known = std::ranges::find(functions, arguments[0]);
       rule.function = static_cast<std::size_t>(known - functions.begin());
       if (known == functions.end()) functions.push_back(arguments[0]);

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <set>
 
@@ -169,6 +170,8 @@ class Validator {
     switch (rule.kind) {
       case Rule::Kind::kCall:
       case Rule::Kind::kGuard: {
+        // `unchecked` is a guard without a function, which lets nothing pass.
+        if (rule.function == std::numeric_limits<std::size_t>::max()) return false;
         const auto before = findings_.errors.size();
         if (rule.function < functions_.size()) functions_[rule.function](at, findings_);
         return rule.kind == Rule::Kind::kCall || findings_.errors.size() == before;
@@ -223,9 +226,13 @@ class Validator {
     error(field::forbidden(at.path(), rule.text));
   }
 
-  // Checks an absent value like an empty string.
+  // Checks an absent value like an empty string, or like 0.
   bool check_always(const Rule& rule, const FieldValue& at) {
     if (rule.kind == Rule::Kind::kOneOf) error(field::not_supported(at.path(), "", rule.values));
+    if (rule.kind == Rule::Kind::kRange) {
+      if (rule.low > 0) error(field::invalid(at.path(), 0, rule.text));
+      return true;
+    }
     if (rule.format == nullptr) return true;
     for (const auto& message : rule.format("")) error(field::invalid(at.path(), "", message));
     return true;
@@ -253,7 +260,7 @@ class Validator {
         if (value.size() <= static_cast<std::size_t>(rule.high)) return true;
         error(rule.text.empty() ? field::too_many(at.path(), static_cast<std::int64_t>(value.size()), rule.high)
                                 : field::invalid(at.path(), value, rule.text));
-        return false;
+        return !rule.text.empty();
       case Rule::Kind::kMaxBytes:
         if (bytes_of(value) > rule.high) error(field::too_long(at.path(), rule.high));
         return true;
