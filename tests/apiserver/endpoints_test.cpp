@@ -84,7 +84,7 @@ TEST_CASE_FIXTURE(HubFixture, "endpoint slices: what is invalid") {
   CHECK(refusal(R"({"endpoints":[{"addresses":[]}]})") ==
         invalid + "endpoints[0].addresses: Required value: must contain at least 1 address");
   CHECK(refusal(R"({"endpoints":[{"addresses":["fd00::1"]}]})") ==
-        invalid + R"(endpoints[0].addresses[0]: Invalid value: "fd00::1": must be a valid IPv4 address)");
+        invalid + R"(endpoints[0].addresses: Invalid value: "fd00::1": must be an IPv4 address)");
   CHECK(refusal(R"({"ports":[{"name":"a","port":80},{"name":"a","port":81}]})") ==
         invalid + R"(ports[1].name: Duplicate value: "a")");
   auto many = Json::parse(R"({"endpoints":[]})");

@@ -210,11 +210,16 @@ const StatusCase kStatusCases[] = {
      "status.completionTime: Invalid value: \"2026-01-01T00:00:20Z\": cannot set completionTime when there is no "
      "Complete=True condition"},
     {R"({"conditions":[{"type":"Complete","status":"True"}],"active":0})",
-     "status.completionTime: Required value: completionTime is required for Complete jobs"},
+     "status.completionTime: Required value: completionTime is required for Complete jobs\n"
+     "status.conditions: Invalid value: cannot set Complete=True condition without the SuccessCriteriaMet=true "
+     "condition"},
     {R"({"conditions":[{"type":"Failed","status":"True"}]})",
+     "status.conditions: Invalid value: cannot set Failed=True condition without the FailureTarget=true condition\n"
      "status.active: Invalid value: 1: active>0 is invalid for finished job"},
     {R"({"conditions":[{"type":"Complete","status":"True"}],"active":0,"completionTime":"2026-01-01T00:00:05Z"})",
-     "status.completionTime: Invalid value: \"2026-01-01T00:00:05Z\": completionTime cannot be set before startTime"},
+     "status.completionTime: Invalid value: \"2026-01-01T00:00:05Z\": must be equal to or after `startTime`\n"
+     "status.conditions: Invalid value: cannot set Complete=True condition without the SuccessCriteriaMet=true "
+     "condition"},
     {R"({"conditions":[{"type":"SuccessCriteriaMet","status":"True"},{"type":"FailureTarget","status":"True"}]})",
      "status.conditions: Invalid value: cannot set SuccessCriteriaMet=True and FailureTarget=true conditions"},
     {R"({"completedIndexes":"0"})",
@@ -241,7 +246,7 @@ TEST_CASE("in the status of a job, counters never decrease and final conditions 
   CHECK(done.code == 200);
   CHECK(done.json()["metadata"]["generation"] == 1);
   CHECK(causes_of(set(R"({"completionTime":"2026-01-01T00:00:40Z"})")) ==
-        "status.completionTime: Invalid value: \"2026-01-01T00:00:40Z\": completionTime cannot be mutated");
+        "status.completionTime: Invalid value: \"2026-01-01T00:00:40Z\": field is immutable");
   CHECK(causes_of(set(R"({"conditions":[{"type":"SuccessCriteriaMet","status":"True"}],"completionTime":null})")) ==
         "status.conditions: Invalid value: cannot disable the terminal Complete=True condition");
 }

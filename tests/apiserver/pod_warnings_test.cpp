@@ -95,8 +95,8 @@ TEST_CASE("warnings: amounts, grace periods, pull secrets, names") {
         Warnings{"spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated "
                  "as 1"});
   CHECK(warnings_of(R"({"imagePullSecrets":[{"name":"a"},{},{"name":"a"}]})") ==
-        Warnings{R"(spec.imagePullSecrets[1].name: invalid empty name "")",
-                 R"(spec.imagePullSecrets[2].name: duplicate name "a")"});
+        Warnings{R"(spec.imagePullSecrets[2].name: duplicate name "a")",
+                 R"(spec.imagePullSecrets[1].name: invalid empty name "")"});
   auto pod = Json::parse(R"({"metadata":{"name":"web.shop"}})");
   CHECK(warn_of_pod(pod) ==
         Warnings{"metadata.name: this is used in the Pod's hostname, which can result in surprising behavior; a DNS "

@@ -314,7 +314,7 @@ TEST_CASE_FIXTURE(Services, "services: what a load balancer may write into the s
     return message.starts_with(prefix) ? message.substr(prefix.size()) : message;
   };
   CHECK(status_error("x", R"([{"ip":"1.2.3.4"}])") ==
-        path + R"(: Forbidden: may only be used when `spec.type` is "LoadBalancer")");
+        path + R"(: Forbidden: may only be used when `spec.type` is 'LoadBalancer')");
   CHECK(status_error("lb", R"([{"hostname":"a.example.com"},{"ip":"fd00::1","ipMode":"Proxy"}])").empty());
   CHECK(status_error("lb", R"([{"ip":"web"}])") ==
         path + R"([0].ip: Invalid value: "web": must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff))");
