@@ -75,6 +75,7 @@ void check_secret_parts(const FieldValue& secret, Findings& findings) {
 }
 
 void check_volume_secret(const FieldValue& secret, Findings& findings) {
+  if (secret.value->is_null()) return;
   const auto &name = text_at(*secret.value, "name"), &home = text_at(*secret.value, "namespace");
   auto& errors = findings.errors;
   if (name.empty()) errors.push_back(field::required(secret.path("name")));

@@ -114,5 +114,15 @@ TEST_CASE("device claims: one device is requested unless the claim says otherwis
   CHECK(changed.code == 422);
 }
 
+TEST_CASE("a volume of a CSI driver needs no secrets, but those that it names must be complete") {
+  HubFixture hub;
+  auto volume = Json::parse(R"({"metadata":{"name":"a"},"spec":{"accessModes":["ReadWriteOnce"],
+    "capacity":{"storage":"1Gi"},"csi":{"driver":"disk.example.com","volumeHandle":"a"}}})");
+  CHECK(hub.post("/api/v1/persistentvolumes", volume).code == 201);
+  volume["metadata"]["name"] = "b";
+  volume["spec"]["csi"]["nodePublishSecretRef"]["name"] = "key";
+  CHECK(hub.post("/api/v1/persistentvolumes", volume).code == 422);
+}
+
 }  // namespace
 }  // namespace kubeloop::apiserver
