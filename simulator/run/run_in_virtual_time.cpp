@@ -7,6 +7,7 @@
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/observe/observer.hpp"
+#include "simulator/run/size_guard.hpp"
 #include "simulator/run/virtual_run.hpp"
 #include "simulator/scenario/run_size.hpp"
 #include "simulator/sim_loop.hpp"
@@ -21,27 +22,6 @@ constexpr Duration kStopTime = std::chrono::minutes(10);
 struct Recording final : Observer {
   void committed(const apiserver::Change& change, Instant) override { objects.take_change(change); }
   ObjectRecord objects;
-};
-
-// Ends a run that outgrows its limits in a way that its file did not show, such as by an autoscaler.
-class SizeGuard final : public Observer {
- public:
-  void committed(const apiserver::Change& change, Instant) override {
-    const bool is_put = change.kind == apiserver::Change::Kind::kPut;
-    if (is_put && change.create_revision != change.revision) return;
-    const int growth = is_put ? 1 : -1;
-    objects_ += growth;
-    if (change.key.starts_with("/registry/pods/")) pods_ += growth;
-  }
-
-  bool is_exceeded() const { return pods_ > kMaxRunPods || objects_ > kMaxRunObjects; }
-  static std::string message() {
-    return fmt::format("the cluster has grown too large: a run can have at most {} pods and {} objects", kMaxRunPods,
-                       kMaxRunObjects);
-  }
-
- private:
-  std::int64_t pods_ = 0, objects_ = 0;
 };
 
 VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRunOptions& options) {
@@ -112,7 +92,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   report.began = loop.wall();
   Checkers checkers(loop.wall());
   Recording recording;
-  SizeGuard size;
+  SizeGuard size(kMaxRunPods, kMaxRunObjects);
   Observers observers;
   observers.add(size);
   // The checkers judge a history from its beginning, and a real cluster may well break their rules.
@@ -143,7 +123,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
       report.verdict = is_done ? Verdict::kError : Verdict::kTimeout;
       report.message = is_done ? "the scenario's driver failed" : "the virtual clock reached its horizon";
       if (!cluster.defect().empty()) report.message = cluster.defect();
-      if (size.is_exceeded()) report.message = SizeGuard::message();
+      if (size.is_exceeded()) report.message = size.message();
       if (options.spectator.has_quit && options.spectator.has_quit()) report.message = kInterruptedMessage;
       loop.on_jump(nullptr);
       driver.stop();

@@ -5,6 +5,8 @@
 
 #include <filesystem>
 
+#include "simulator/run/run_scenario.hpp"
+#include "simulator/run/size_guard.hpp"
 #include "simulator/scenario/manifest_file.hpp"
 #include "simulator/scenario/scenario.hpp"
 #include "tests/support/command.hpp"
@@ -93,6 +95,22 @@ TEST_CASE("a scenario that asks for too many pods is refused at its step") {
                      apply_workload("Deployment", "b", "replicas: 150000")) == "");
   CHECK(size_problem(million, "{components: {controller-manager: off}}") == "");
   CHECK(size_problem(apply_workload("ResourceQuota", "q", "hard: {pods: 3}") + million) == "");
+}
+
+TEST_CASE("during a run, the pods that exist at one time are counted") {
+  const std::string create =
+      "  - create: {count: 3, name: 'p-{i}', object: {apiVersion: v1, kind: Pod, spec: {containers: "
+      "[{name: a, image: nginx}]}}}\n";
+  const std::string remove = "  - sleep: 10s\n  - delete: {objects: pods, selector: '!a'}\n  - sleep: 1m\n";
+  const auto scenario = parse_scenario("s.yaml", scenario_of_steps(create + remove + create, "{nodes: 1}"));
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  SizeGuard enough(3, 10'000), few_pods(2, 10'000), few_objects(3, 10);
+  Observers guards;
+  for (SizeGuard* guard : {&enough, &few_pods, &few_objects}) guards.add(*guard);
+  CHECK(run_in_virtual_time(*scenario, {.has_checkers = false, .observer = &guards}).verdict == Verdict::kPassed);
+  CHECK_FALSE(enough.is_exceeded());
+  CHECK(few_pods.is_exceeded());
+  CHECK(few_objects.is_exceeded());
 }
 
 }  // namespace
