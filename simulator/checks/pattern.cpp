@@ -102,7 +102,7 @@ struct BudgetIterator {
     return at == other.at;
   }
 
-  const char* at = nullptr;
+  std::string_view::const_iterator at{};
   SearchBudget* budget = nullptr;
 };
 
@@ -147,8 +147,8 @@ Result<Pattern> Pattern::parse(const std::string& expression) {
 bool Pattern::is_found_in(std::string_view text) const {
   if (compiled_->linear) return RE2::PartialMatch({text.data(), text.size()}, *compiled_->linear);
   SearchBudget budget(compiled_->expression);
-  const BudgetIterator begin{text.data(), &budget};
-  const BudgetIterator end{text.data() + text.size(), &budget};
+  const BudgetIterator begin{text.begin(), &budget};
+  const BudgetIterator end{text.end(), &budget};
   return std::regex_search(begin, end, compiled_->backtracking);
 }
 
