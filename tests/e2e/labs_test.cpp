@@ -104,11 +104,11 @@ TEST_CASE("a new lab works, and lint says in which line a solution fails") {
   if (!learner.has_kubectl()) return;
   learner.expect("kubeloop lab new mine/first && kubeloop lab lint mine", "mine/first: ok");
   learner.expect("printf '# Wrong.\\nkubectl get pod nobody\\n' > mine/first/solution.sh; kubeloop lab lint mine/first",
-                 "^mine/first/solution.sh:2: the command ends with 1: .*\"nobody\" not found\n$");
+                 "^note: .*\nmine/first/solution.sh:2: the command ends with 1: .*\"nobody\" not found\n$");
   learner.expect(
       "cp -r $MORE/handover mine; echo kubectl delete cm done >> mine/handover/solution.sh; kubeloop lab lint "
       "mine/handover",
-      "^mine/handover/solution.sh:2: this command loses points: There is no ConfigMap done");
+      "^note: .*\nmine/handover/solution.sh:2: this command loses points: There is no ConfigMap done");
 }
 
 }  // namespace

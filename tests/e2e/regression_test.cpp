@@ -126,7 +126,7 @@ TEST_CASE_FIXTURE(RegressionHome, "a broken dump gives one line and no files") {
   const std::pair<std::string, std::string> cases[] = {
       {"", "has no nodes"},
       {"NAME STATUS\nweb Running\n", "dump:1: expected an object with a kind"},
-      {"\x1f\x8b\x08", "dump:1: invalid YAML"},
+      {"\x1f\x8b\x08", "dump:1: this is compressed with gzip"},
       {read_text(kRegressionExample + "dump.yaml").substr(0, 700), "cut off"},
       {R"({"items": [{"kind": "No)", "cut off"},
       {R"({"items":)" + std::string(100'000, '['), "nested too deeply"},
