@@ -42,8 +42,8 @@ VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRun
   return out;
 }
 
-// The run of an imported cluster is mostly the scheduling of its Pending pods, so these are its progress. Only for a run
-// that hears the decisions anyway: doing so takes them out of the flow log.
+// The run of an imported cluster is mostly the scheduling of its Pending pods, so these are its progress. Only for a
+// run that hears the decisions anyway: doing so takes them out of the flow log.
 void count_decisions(VirtualClusterOptions& cluster, const StepProgress& progress) {
   const std::int64_t pending = std::ranges::count_if(cluster.objects, [](const apiserver::Change& change) {
     return change.key.starts_with("/registry/pods/") && !change.object->text().contains(R"("nodeName":)");
