@@ -1,6 +1,8 @@
 // Converts finished JSON responses and streams of events into the format that the client asked for.
 #include "apiserver/answer_format.hpp"
 
+#include "apiserver/authentication/authentication.hpp"
+#include "apiserver/log_socket.hpp"
 #include "apiserver/negotiation.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/protobuf.hpp"
@@ -65,6 +67,13 @@ class FormattedEvents final : public http::BodyReader {
   bool is_protobuf_, is_websocket_;
 };
 
+// A browser's token is one of the protocols that it offers. It is no choice, and must not be repeated in the answer.
+http::Headers handshake_headers(const HubState& hub, const RequestContext& ctx) {
+  auto headers = ctx.request.headers;
+  remove_credentials(headers, hub.serving.authentication->options().front_proxy);
+  return headers;
+}
+
 }  // namespace
 
 bool wants_other_format(const RequestContext& ctx) {
@@ -93,12 +102,15 @@ http::Response in_wanted_format_now(const RequestContext& ctx, http::Response re
 }
 
 awaitable<http::Response> in_wanted_format(HubPtr hub, RequestPtr ctx, http::Response response) {
+  if (ctx->info.subresource == "log" && response.code == 200 && http::wants_websocket(ctx->request.headers)) {
+    co_return log_over_websocket(handshake_headers(*hub, *ctx), std::move(response));
+  }
   if (auto* stream = std::get_if<std::unique_ptr<http::BodyReader>>(&response.body)) {
     const bool is_protobuf = format_of(*ctx, response.code) == Format::kProtobuf;
     const bool is_websocket = http::wants_websocket(ctx->request.headers);
     if (ctx->info.verb != "watch" || (!is_protobuf && !is_websocket)) co_return response;
     auto events = std::make_unique<FormattedEvents>(hub, ctx->schema, std::move(*stream), is_protobuf, is_websocket);
-    if (is_websocket) co_return http::websocket_response(ctx->request.headers, std::move(events));
+    if (is_websocket) co_return http::websocket_response(handshake_headers(*hub, *ctx), std::move(events));
     response.headers.set("Content-Type", std::string(api::kProtobufMediaType) + ";stream=watch");
     response.body = std::move(events);
     co_return response;

@@ -13,6 +13,7 @@ bool wants_other_format(const RequestContext& ctx);
 //   GET with Accept: application/vnd.kubernetes.protobuf     the envelope `Unknown` (libs/api/codec/protobuf.hpp)
 //   WATCH with that                                          a length of 4 bytes and a WatchEvent for each event
 //   WATCH with Upgrade: websocket                            a message for each event, without the length
+//   GET of a pod's log with Upgrade: websocket               its bytes as messages (log_socket.hpp)
 // What has no protobuf message, such as the documents of discovery, stays JSON; the content type says so.
 awaitable<http::Response> in_wanted_format(HubPtr hub, RequestPtr ctx, http::Response response);
 

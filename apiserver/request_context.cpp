@@ -7,6 +7,7 @@
 #include <span>
 
 #include "libs/base/text.hpp"
+#include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -18,12 +19,6 @@ std::string verb_of(std::string_view method) {
   if (method == "PATCH") return "patch";
   if (method == "DELETE") return "delete";
   return "";
-}
-
-bool wants_watch(const http::Url& url) {
-  if (!url.has("watch")) return false;
-  auto value = to_lower(std::string(url.get("watch")));
-  return value != "false" && value != "0";
 }
 
 // `parts` follow /api/v1 or /apis/GROUP/VERSION.
@@ -70,7 +65,7 @@ RequestInfo read_request_info(const http::Request& request, const http::Url& url
   info.verb = verb_of(request.method);
   read_resource_parts(parts.subspan(is_core ? 2 : 3), info);
   if (info.name.empty()) {
-    if (info.verb == "get") info.verb = wants_watch(url) ? "watch" : "list";
+    if (info.verb == "get") info.verb = http::is_switched_on(url, "watch") ? "watch" : "list";
     if (info.verb == "delete") info.verb = "deletecollection";
   }
   return info;

@@ -7,6 +7,7 @@
 
 #include "apiserver/responses.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -68,11 +69,6 @@ class FlowStream final : public http::BodyReader {
   bool is_over_ = false;
 };
 
-bool is_set(const http::Url& url, std::string_view name) {
-  auto value = url.get(name);
-  return url.has(name) && value != "false" && value != "0";
-}
-
 http::Response read_flow(HubPtr hub, const RequestContext& ctx) {
   FlowQuery query;
   auto text = ctx.url.get("from");
@@ -90,7 +86,7 @@ http::Response read_flow(HubPtr hub, const RequestContext& ctx) {
     }
     query.kinds = *kinds;
   }
-  query.is_following = is_set(ctx.url, "follow");
+  query.is_following = http::is_switched_on(ctx.url, "follow");
   http::Response response(200, "application/x-ndjson", "");
   response.body = std::make_unique<FlowStream>(std::move(hub), query);
   return response;

@@ -14,6 +14,7 @@
 #include "libs/api/apply/typed_fields.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/worker_thread.hpp"
+#include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -69,7 +70,7 @@ Result<Json> make_applied(RequestContext& ctx, const Endpoint& endpoint, const J
   Json live = stored ? *stored : Json::object();
   if (stored) endpoint.from_stored(live);
   const auto& kind = *endpoint.kind;
-  auto applied = api::apply_configuration(kind, live, configuration, manager, ctx.url.get("force") == "true");
+  auto applied = api::apply_configuration(kind, live, configuration, manager, http::is_switched_on(ctx.url, "force"));
   if (!applied) return applied;
   auto decoded = api::decode_document(*ctx.schema, kind, std::move(*applied), api::Wording::kPatchedDocument);
   if (!decoded) return failure(not_applicable(configuration, decoded.error().message));

@@ -13,6 +13,7 @@
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
+#include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
 Status invalid_options(std::string_view kind, StatusCause cause) {
@@ -76,7 +77,11 @@ Result<void> check_dry_run(const Json& values, std::string_view kind) {
 }
 
 Json dry_run_of_query(const RequestContext& ctx) {
-  return ctx.url.has("dryRun") ? Json::array({ctx.url.get("dryRun")}) : Json::array();
+  Json values = Json::array();
+  for (const auto& [name, value] : ctx.url.query) {
+    if (name == "dryRun") values.push_back(value);
+  }
+  return values;
 }
 
 Result<std::optional<std::int64_t>> read_optional_integer(const RequestContext& ctx, std::string_view name) {
@@ -96,7 +101,7 @@ Result<DeleteOptions> delete_options_of_query(const RequestContext& ctx) {
   if (!grace) return std::unexpected(grace.error());
   out.grace_seconds = *grace;
   out.propagation_policy = ctx.url.get("propagationPolicy");
-  if (ctx.url.has("orphanDependents")) out.orphan_dependents = ctx.url.get("orphanDependents") != "false";
+  if (ctx.url.has("orphanDependents")) out.orphan_dependents = http::is_switched_on(ctx.url, "orphanDependents");
   auto dry_run = dry_run_of_query(ctx);
   if (auto ok = check_dry_run(dry_run, "DeleteOptions"); !ok) return std::unexpected(ok.error());
   out.is_dry_run = !dry_run.empty();

@@ -11,14 +11,13 @@
 
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/registry/kubelet_query.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
-
-namespace field = api::field;
 
 // Where a request goes.
 struct Location {
@@ -171,52 +170,11 @@ Result<std::string> choose_container(const Json& pod, std::string_view wanted) {
   return failure(api::bad_request(fmt::format("container {} is not valid for pod {}", wanted, name)));
 }
 
-// 400 for a text that is no number.
-Result<void> check_log_options(const RequestContext& ctx) {
-  std::vector<StatusCause> causes;
-  auto check = [&](const char* name, std::int64_t least, const char* why) -> Result<void> {
-    const auto text = ctx.url.get(name);
-    if (text.empty()) return {};
-    std::int64_t number = 0;
-    const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (parsed.ec != std::errc() || parsed.ptr != text.data() + text.size()) {
-      return failure(api::bad_request("strconv.ParseInt: parsing " + api::go_quoted(text) + ": invalid syntax"));
-    }
-    if (number < least) causes.push_back(field::invalid(name, number, why));
-    return {};
-  };
-  if (auto ok = check("tailLines", 0, "must be greater than or equal to 0"); !ok) return ok;
-  if (auto ok = check("limitBytes", 1, "must be greater than 0"); !ok) return ok;
-  if (!ctx.url.get("sinceSeconds").empty() && !ctx.url.get("sinceTime").empty()) {
-    causes.push_back(field::forbidden("[]", "at most one of `sinceTime` or `sinceSeconds` may be specified"));
-  } else if (auto ok = check("sinceSeconds", 1, "must be greater than 0"); !ok) {
-    return ok;
-  }
-  if (causes.empty()) return {};
-  return failure(api::invalid("PodLogOptions", ctx.info.name, std::move(causes)));
-}
-
-// The options of the request that the kubelet understands.
-std::string kubelet_query(const RequestContext& ctx) {
-  std::string query;
-  for (const auto& [name, value] : ctx.url.query) {
-    const bool is_stream = name == "stdin" || name == "stdout" || name == "stderr" || name == "tty";
-    if (name == "container" || (is_stream && value != "true" && value != "1")) continue;
-    const auto sent = is_stream && name != "tty" ? (name == "stdin"    ? "input"
-                                                    : name == "stdout" ? "output"
-                                                                       : "error")
-                                                 : name;
-    query += (query.empty() ? "?" : "&") + http::url_encode(sent) + "=" + http::url_encode(is_stream ? "1" : value);
-  }
-  return query;
-}
-
 // Nothing for the log of a pod without a node: it is empty.
 Result<std::optional<Location>> locate_on_kubelet(const HubState& hub, const RequestContext& ctx) {
   const auto& kind = ctx.info.subresource;
-  if (kind == "log") {
-    if (auto ok = check_log_options(ctx); !ok) return std::unexpected(ok.error());
-  }
+  const auto query = kubelet_query(ctx.info, ctx.url);
+  if (!query) return std::unexpected(query.error());
   Locator locator(hub, ctx);
   auto object = locator.find("pods", ctx.info.name);
   if (!object) return std::unexpected(object.error());
@@ -235,7 +193,7 @@ Result<std::optional<Location>> locate_on_kubelet(const HubState& hub, const Req
   auto location = locator.kubelet(node);
   if (!location) return std::unexpected(location.error());
   const std::string root = kind == "log" ? "containerLogs" : kind == "portforward" ? "portForward" : kind;
-  location->target = "/" + root + path + kubelet_query(ctx);
+  location->target = "/" + root + path + *query;
   return std::optional<Location>(std::move(*location));
 }
 
@@ -295,6 +253,7 @@ awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint) {
     http::Request forwarded(ctx->request.method, location.real_url());
     forwarded.headers = ctx->request.headers;
     forwarded.headers.erase("Host");
+    if (is_log) forwarded.headers.erase("Upgrade");  // that WebSocket ends here, see answer_format.hpp
     remove_credentials(forwarded.headers, hub->serving.authentication->options().front_proxy);
     forwarded.body = ctx->request.body;
     auto answer = co_await hub->options.nodes->send(std::move(forwarded));

@@ -11,6 +11,7 @@
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -76,10 +77,6 @@ Result<std::int64_t> read_integer(const RequestContext& ctx, std::string_view na
   auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error == std::errc() && end == text.data() + text.size()) return value;
   return failure(api::bad_request("strconv.ParseInt: parsing " + api::go_quoted(text) + ": invalid syntax"));
-}
-
-bool read_bool(std::string_view text) {
-  return text != "false" && text != "0" && text != "False" && text != "FALSE";
 }
 
 void check_list(const ListOptions& options, FieldErrors& errors) {
@@ -178,8 +175,8 @@ Result<ListOptions> read_list_options(const RequestContext& ctx, const Endpoint&
   out.continue_token = ctx.url.get("continue");
   out.resource_version = ctx.url.get("resourceVersion");
   out.revision_match = ctx.url.get("resourceVersionMatch");
-  out.allow_bookmarks = ctx.url.has("allowWatchBookmarks") && read_bool(ctx.url.get("allowWatchBookmarks"));
-  if (ctx.url.has("sendInitialEvents")) out.send_initial_events = read_bool(ctx.url.get("sendInitialEvents"));
+  out.allow_bookmarks = http::is_switched_on(ctx.url, "allowWatchBookmarks");
+  if (ctx.url.has("sendInitialEvents")) out.send_initial_events = http::is_switched_on(ctx.url, "sendInitialEvents");
   bool is_watch = ctx.info.verb == "watch";
   FieldErrors errors;
   if (is_watch) {

@@ -12,6 +12,7 @@
 #include "apiserver/registry/update.hpp"
 #include "apiserver/responses.hpp"
 #include "apiserver/strategies/pods.hpp"
+#include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -120,7 +121,7 @@ Result<Json> applied_parent(const RequestContext& ctx, const UpdateCall& call, c
   // 0 replicas are absent in a Scale, so that to apply them is always a change.
   Json live = parent;
   if (number_at(live["spec"], "replicas") == 0) live["spec"].erase("replicas");
-  auto applied = api::apply_configuration(kind, live, configuration, manager, ctx.url.get("force") == "true");
+  auto applied = api::apply_configuration(kind, live, configuration, manager, http::is_switched_on(ctx.url, "force"));
   if (applied && !(*applied)["spec"].contains("replicas")) (*applied)["spec"]["replicas"] = 0;
   return applied;
 }

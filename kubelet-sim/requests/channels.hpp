@@ -29,6 +29,8 @@ class Channels {
   virtual bool is_open() const = 0;
   // The client has closed the connection, or broken the protocol.
   virtual bool is_closed() const = 0;
+  // Writes what the protocol sends before any output.
+  virtual void begin(std::string& out) = 0;
   virtual void write(Channel channel, std::string_view bytes, std::string& out) = 0;
   virtual void ping(std::string& out) = 0;
   // Writes the final status, a Status as JSON, and ends all streams.

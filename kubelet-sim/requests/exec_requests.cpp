@@ -6,6 +6,7 @@
 #include "kubelet-sim/console/machine.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/requests/session.hpp"
+#include "libs/http/query_switch.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -17,10 +18,10 @@ http::Response refusal(int code, std::string text) {
 
 ChannelRequest channels_in(const http::Url& url) {
   ChannelRequest wanted;
-  wanted.has_input = url.get("input") == "1";
-  wanted.has_output = url.get("output") == "1";
-  wanted.has_errors = url.get("error") == "1";
-  wanted.has_terminal = url.get("tty") == "1" || url.get("tty") == "true";
+  wanted.has_input = http::is_switched_on(url, "input");
+  wanted.has_output = http::is_switched_on(url, "output");
+  wanted.has_errors = http::is_switched_on(url, "error");
+  wanted.has_terminal = http::is_switched_on(url, "tty");
   return wanted;
 }
 
@@ -51,6 +52,9 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
   const bool is_attach = url.segments[0] == "attach";
   const auto wanted = channels_in(url);
   const Words command = command_in(url);
+  if (!wanted.has_input && !wanted.has_output && (!wanted.has_errors || wanted.has_terminal)) {
+    return refusal(400, "you must specify at least 1 of stdin, stdout, stderr");
+  }
   if (!is_attach && command.empty()) return refusal(400, "you must specify at least 1 command");
   http::Response response;
   auto channels = open_channels(request.headers, wanted, response);

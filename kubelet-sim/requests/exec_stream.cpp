@@ -54,6 +54,7 @@ class ExecStream final : public http::Duplex {
  private:
   void collect() {
     if (!channels_->is_open()) return;
+    if (!std::exchange(has_begun_, true)) channels_->begin(out_);
     const auto output = session_->take_output();
     if (!output.printed.empty()) channels_->write(Channel::kOutput, output.printed, out_);
     if (!output.errors.empty()) channels_->write(Channel::kErrors, output.errors, out_);
@@ -68,6 +69,7 @@ class ExecStream final : public http::Duplex {
   std::unique_ptr<Channels> channels_;
   std::unique_ptr<UserSession> session_;  // null: all is over
   std::string out_;
+  bool has_begun_ = false;
   std::shared_ptr<SignalWaiter> reader_ = std::make_shared<SignalWaiter>(), writer_ = std::make_shared<SignalWaiter>();
 };
 

@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <charconv>
 
-#include "libs/http/websocket.hpp"
-
 namespace kubeloop::kubelet_sim {
 namespace {
 
@@ -16,21 +14,18 @@ constexpr std::size_t kMostTalks = 1000;
 
 }  // namespace
 
+std::string port_refusal(int port) {
+  return fmt::format(
+      "failed to execute portforward in network namespace: failed to connect to localhost:{0} inside namespace: dial "
+      "tcp4 127.0.0.1:{0}: connect: connection refused",
+      port);
+}
+
 std::string ForwardStream::unwrapped(std::string bytes) {
   if (!is_websocket_) return bytes;
-  frames_ += bytes;
   std::string inner;
-  std::size_t at = 0;
-  while (auto frame = http::read_client_frame(std::string_view(frames_).substr(at))) {
-    at += frame->size;
-    if (frame->kind == http::FrameKind::kClose) {
-      is_closed_ = true;
-      break;
-    }
-    if (frame->kind == http::FrameKind::kPing) append_frame(out_, http::FrameKind::kPong, frame->payload);
-    if (frame->kind <= http::FrameKind::kBinary) inner += frame->payload;
-  }
-  frames_.erase(0, at);
+  for (const auto& message : messages_.read(bytes, out_)) inner += message;
+  if (messages_.is_closed()) is_closed_ = true;
   return inner;
 }
 
@@ -66,11 +61,7 @@ void ForwardStream::take(http::SpdyFrame frame) {
   auto& connection = talk->second.connection;
   if (!connection) connection = open_(talk->second.port);
   if (!connection) {
-    const auto error = fmt::format(
-        "failed to execute portforward in network namespace: failed to connect to localhost:{0} inside namespace: dial "
-        "tcp4 127.0.0.1:{0}: connect: connection refused",
-        talk->second.port);
-    http::append_spdy_data(spdy_, talk->second.errors, error, false);
+    http::append_spdy_data(spdy_, talk->second.errors, port_refusal(talk->second.port), false);
     return finish(talk);
   }
   if (frame.stream != talk->second.data || !connection->out) return;
@@ -94,7 +85,7 @@ void ForwardStream::collect() {
   }
   if (!is_websocket_) {
     out_ += spdy_;
-  } else if (!spdy_.empty()) {
+  } else if (!spdy_.empty() && !messages_.is_closed()) {
     append_frame(out_, http::FrameKind::kBinary, spdy_);
   }
   spdy_.clear();

@@ -9,11 +9,14 @@
 #include "kubelet-sim/kernel/sockets.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/spdy.hpp"
+#include "libs/http/websocket.hpp"
 
 namespace kubeloop::kubelet_sim {
 
 // Connects to a port. Nothing: nobody listens there.
 using PortOpener = std::function<std::optional<Connection>(int port)>;
+// What the container runtime says then.
+std::string port_refusal(int port);
 
 class ForwardStream final : public http::Duplex {
  public:
@@ -41,7 +44,7 @@ class ForwardStream final : public http::Duplex {
   Env env_;
   PortOpener open_;
   bool is_websocket_;
-  std::string frames_;  // of the WebSocket, not complete yet
+  http::ClientMessages messages_;
   http::SpdyReader reader_;
   http::SpdyReplies replies_;
   std::map<std::string, Talk> talks_;  // by the client's request id

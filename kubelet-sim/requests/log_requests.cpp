@@ -8,6 +8,7 @@
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/lifecycle/container_status.hpp"
 #include "libs/api/time.hpp"
+#include "libs/http/query_switch.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -54,7 +55,7 @@ class LogReader final : public http::BodyReader {
       : container_(std::move(container)),
         position_(first_position(container_->log, url, now)),
         left_(number_at(url, "limitBytes").value_or(SIZE_MAX)),
-        has_timestamps_(url.get("timestamps") == "true") {}
+        has_timestamps_(http::is_switched_on(url, "timestamps")) {}
 
   // What is there now; it stops after about `enough` bytes.
   std::string take(std::size_t enough) {
@@ -104,7 +105,7 @@ http::Response serve_log(const KubeletSim& sim, const http::Request& request, bo
   auto pod = sim.find_pod(key);
   if (!pod) return plain(404, fmt::format("pod \"{}\" not found", url.segments[2]));
   if (!sim.is_node_running(pod->spec.nodeName)) return plain(503, "the kubelet is silent");
-  bool is_previous = url.get("previous") == "true";
+  bool is_previous = http::is_switched_on(url, "previous");
   // While a container waits for its restart, the previous instance is also the latest one.
   const auto* status = status_of(*pod, name);
   std::string previous = status && status->lastState.terminated ? status->lastState.terminated->containerID : "";
@@ -119,7 +120,7 @@ http::Response serve_log(const KubeletSim& sim, const http::Request& request, bo
   }
   if (!record) return plain(400, waiting_text(*pod, name));
   auto reader = std::make_unique<LogReader>(record->inside, url, sim.env().clock.wall());
-  if (!may_follow || url.get("follow") != "true") return plain(200, reader->take(4 * kMaxLogBytes));
+  if (!may_follow || !http::is_switched_on(url, "follow")) return plain(200, reader->take(4 * kMaxLogBytes));
   http::Response response = plain(200, "");
   response.body = std::move(reader);
   return response;

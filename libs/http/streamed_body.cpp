@@ -103,8 +103,7 @@ awaitable<bool> StreamedBody::write_all(std::string head) {
     std::swap(writing, pending_);
     room_.notify();
     if (is_last && framing_ == Framing::kChunked && !is_broken_) writing += "0\r\n\r\n";
-    constexpr std::string_view kNormal = "\x03\xe8";  // the status 1000
-    if (is_last && framing_ == Framing::kWebSocket && !is_closed) append_frame(writing, FrameKind::kClose, kNormal);
+    if (is_last && framing_ == Framing::kWebSocket && !is_closed) append_close(writing);
     if (!writing.empty()) {
       is_written = co_await write(writing);
     } else if (!is_last) {

@@ -1,12 +1,19 @@
 // Implements the handshake and the frames of a WebSocket.
 #include "libs/http/websocket.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/message_encoding.hpp"
 
 namespace kubeloop::http {
 namespace {
+
+constexpr std::size_t kMaxMessageBytes = 32 << 20;
 
 // The payload of a client's frame, which is always masked.
 std::string unmasked(std::string_view mask, std::string_view payload) {
@@ -22,7 +29,6 @@ std::uint64_t big_endian(std::string_view bytes) {
 }
 
 std::optional<Frame> read_websocket_frame(std::string_view bytes, bool is_masked) {
-  constexpr std::uint64_t kLargest = 32 << 20;
   if (bytes.size() < 2) return std::nullopt;
   Frame frame;
   frame.size = bytes.size();
@@ -32,7 +38,7 @@ std::optional<Frame> read_websocket_frame(std::string_view bytes, bool is_masked
   const std::size_t head = 2 + length_bytes + (is_masked ? 4 : 0);
   if (bytes.size() < head) return std::nullopt;
   const std::uint64_t length = length_bytes == 0 ? code & 0x7fu : big_endian(bytes.substr(2, length_bytes));
-  if (length > kLargest) return frame;
+  if (length > kMaxMessageBytes) return frame;
   if (length > bytes.size() - head) return std::nullopt;
   frame.kind = static_cast<FrameKind>(bytes[0] & 15);
   frame.is_last = (bytes[0] & 0x80) != 0;
@@ -42,23 +48,56 @@ std::optional<Frame> read_websocket_frame(std::string_view bytes, bool is_masked
   return frame;
 }
 
+// A ping gets a pong, and a close a close.
+void answer_control_frame(const Frame& frame, std::string& replies) {
+  constexpr std::size_t kMaxControlBytes = 125;
+  const auto payload = std::string_view(frame.payload).substr(0, kMaxControlBytes);
+  if (frame.kind == FrameKind::kPing) append_frame(replies, FrameKind::kPong, payload);
+  if (frame.kind == FrameKind::kClose) append_frame(replies, FrameKind::kClose, payload);
+}
+
 }  // namespace
 
 bool wants_websocket(const Headers& headers) {
-  return to_lower(headers.get("Upgrade")) == "websocket" && has_token(headers.get("Connection"), "upgrade");
+  if (to_lower(headers.get("Upgrade")) != "websocket") return false;
+  return std::ranges::any_of(headers.all("Connection"), [](auto list) { return has_token(list, "upgrade"); });
+}
+
+std::vector<std::string_view> offered_protocols(const Headers& headers, std::string_view field) {
+  std::vector<std::string_view> offered;
+  for (const auto list : headers.all(field)) {
+    for (auto name : split(list, ',')) {
+      while (!name.empty() && is_space(name.front())) name.remove_prefix(1);
+      while (!name.empty() && is_space(name.back())) name.remove_suffix(1);
+      if (!name.empty()) offered.push_back(name);
+    }
+  }
+  return offered;
+}
+
+Result<std::string> choose_protocol(std::vector<std::string_view> offered, std::span<const std::string_view> known) {
+  if (offered.empty()) offered.emplace_back();
+  const auto chosen = std::ranges::find_first_of(offered, known);
+  if (chosen != offered.end()) return std::string(*chosen);
+  std::vector<std::string_view> named(known.begin(), known.end());
+  std::erase(named, "");
+  return failure(
+      403, "Forbidden",
+      fmt::format("unable to upgrade: unable to negotiate protocol: client supports [{}], server accepts [{}]",
+                  fmt::join(offered, " "), fmt::join(named, " ")));
 }
 
 Response websocket_response(const Headers& headers, std::unique_ptr<BodyReader> frames) {
   const std::string key(headers.get("Sec-WebSocket-Key"));
-  const std::string protocol(headers.get("Sec-WebSocket-Protocol"));
+  const auto offered = offered_protocols(headers);
   const bool is_known_version = headers.get("Sec-WebSocket-Version") == "13";
-  if (key.empty() || !is_known_version || protocol.contains(',')) {
+  if (key.empty() || !is_known_version || offered.size() > 1) {
     Response refusal(400, "text/plain; charset=utf-8", "the WebSocket handshake is not valid\n");
     if (!is_known_version) refusal.headers.add("Sec-WebSocket-Version", "13");
     return refusal;
   }
   if (headers.get("Origin").empty()) return Response(403, "text/plain; charset=utf-8", "");
-  Response response = accepted_websocket(headers, protocol);
+  Response response = accepted_websocket(headers, offered.empty() ? "" : offered.front());
   response.body = std::move(frames);
   return response;
 }
@@ -83,6 +122,11 @@ void append_frame(std::string& out, FrameKind kind, std::string_view payload) {
   out += payload;
 }
 
+void append_close(std::string& out) {
+  constexpr std::string_view kNormal = "\x03\xe8";  // the status 1000
+  append_frame(out, FrameKind::kClose, kNormal);
+}
+
 void append_client_frame(std::string& out, FrameKind kind, std::string_view payload) {
   const std::size_t length_at = out.size() + 1;
   append_frame(out, kind, payload);
@@ -105,10 +149,34 @@ ClientFrames take_client_frames(std::string_view bytes, std::string& replies) {
     if (!frame) break;
     taken.size += frame->size;
     taken.is_closed = frame->kind == FrameKind::kClose;
-    if (frame->kind == FrameKind::kPing) append_frame(replies, FrameKind::kPong, frame->payload);
-    if (frame->kind == FrameKind::kClose) append_frame(replies, FrameKind::kClose, frame->payload);
+    answer_control_frame(*frame, replies);
   }
   return taken;
+}
+
+std::vector<std::string> ClientMessages::read(std::string_view bytes, std::string& replies) {
+  constexpr std::string_view kTooLarge = "\x03\xf1";  // the status 1009
+  std::vector<std::string> messages;
+  if (is_closed_) return messages;
+  unread_ += bytes;
+  std::size_t taken = 0;
+  while (!is_closed_) {
+    const auto frame = read_client_frame(std::string_view(unread_).substr(taken));
+    if (!frame) break;
+    taken += frame->size;
+    if (frame->kind > FrameKind::kBinary) {
+      answer_control_frame(*frame, replies);
+      is_closed_ = frame->kind == FrameKind::kClose;
+    } else if (message_.size() + frame->payload.size() > kMaxMessageBytes) {
+      append_frame(replies, FrameKind::kClose, kTooLarge);
+      is_closed_ = true;
+    } else {
+      message_ += frame->payload;
+      if (frame->is_last) messages.push_back(std::exchange(message_, {}));
+    }
+  }
+  unread_.erase(0, taken);
+  return messages;
 }
 
 }  // namespace kubeloop::http

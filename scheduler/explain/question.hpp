@@ -7,6 +7,7 @@
 #include <charconv>
 #include <string>
 
+#include "libs/http/query_switch.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::scheduler {
@@ -37,8 +38,8 @@ struct Question {
     question.pod = url.get("pod");
     question.selector = url.get("selector");
     question.node = url.get("node");
-    question.wants_all_filters = url.get("allFilters") == "true";
-    question.wants_changes = url.get("wouldFit") == "true";
+    question.wants_all_filters = http::is_switched_on(url, "allFilters");
+    question.wants_changes = http::is_switched_on(url, "wouldFit");
     const auto max = url.get("max");
     std::from_chars(max.data(), max.data() + max.size(), question.max_pods);
     question.max_pods = std::clamp(question.max_pods, 1, kMaxCapacity);

@@ -1,6 +1,8 @@
 // The subresources that connect to a kubelet, pod or service: where the request goes, and the errors.
 #include <doctest/doctest.h>
 
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/http/websocket.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 using namespace kubeloop;
@@ -65,4 +67,49 @@ TEST_CASE("where no kubelet answers, the client reads what the API server could 
         "error trying to reach service: dial tcp 10.1.2.3:8080: connect: connection refused");
   CHECK(hub.message(kPods + "/p/exec?command=ls") == "Upgrade request required");
   CHECK(hub.get(kPods + "/p/log?container=x").code == 400);
+}
+
+TEST_CASE("the kubelet gets the options of the subresource, with switches as it wants them") {
+  Echo echo;
+  Connected hub(&echo);
+  const auto query_for = [&](const std::string& target) {
+    const auto answer = hub.get(kPods + "/p/" + target, {{"Upgrade", "SPDY/3.1"}});
+    return answer.code == 200 ? answer.body.substr(answer.body.find('?')) : answer.json().value("message", "");
+  };
+  CHECK(query_for("exec?tty=False&stdout=True&command=b&stderr=&stdin=0&command=a&input=1") ==
+        "?command=b&command=a&error=1&output=1");
+  CHECK(query_for("attach?stdin=yes&tty=TRUE&command=a") == "?input=1&tty=1");
+  CHECK(query_for("log?timestamps=True&previous=False&follow=1&pretty=true") == "?follow=true&timestamps=true");
+  CHECK(query_for("log?sinceTime=yesterday").starts_with("parsing time \"yesterday\""));
+  CHECK(query_for("portforward?ports=80,81&ports=82") == "?port=80%2C81%2C82");
+  CHECK(query_for("portforward?ports=http") ==
+        "cannot convert to []int32: strconv.ParseUint: parsing \"http\": invalid syntax");
+}
+
+TEST_CASE("a log over a WebSocket is an empty message, then its bytes or their base64") {
+  Echo echo;
+  Connected hub(&echo);
+  const auto offering = [](const char* protocols) {
+    return HeaderList{{"Connection", "Upgrade"}, {"Upgrade", "websocket"}, {"Sec-WebSocket-Protocol", protocols}};
+  };
+  const auto frames = [&](const char* protocols) {
+    auto stream = hub.watch(kPods + "/p/log", offering(protocols));
+    CHECK(stream.code == 101);
+    while (hub.read_chunk(stream, std::chrono::seconds(1))) {
+    }
+    CHECK(stream.is_over);
+    return stream.buffer;
+  };
+  const std::string log = hub.get(kPods + "/p/log").body;
+  std::string binary;
+  std::string text;
+  for (const auto& message : {std::string(), log}) {
+    http::append_frame(binary, http::FrameKind::kBinary, message);
+    http::append_frame(text, http::FrameKind::kText, crypto::base64_encode(message));
+  }
+  CHECK(frames("") == binary);
+  CHECK(frames("chat, binary.k8s.io") == binary);
+  CHECK(frames("base64.binary.k8s.io") == text);
+  CHECK(hub.get(kPods + "/p/log", offering("chat")).code == 403);
+  CHECK(hub.get(kPods + "/nobody/log", offering("")).code == 404);
 }

@@ -100,6 +100,33 @@ TEST_CASE("a watch over a WebSocket sends a message for each event") {
   CHECK(stream.buffer.substr(4 + size).starts_with("\x81\x7e"));
 }
 
+TEST_CASE("a browser's watch offers its token beside a protocol, and only the protocol is repeated") {
+  HubFixture hub;
+  const auto answer = hub.get(kMaps + "?watch=True",
+                              {{"Connection", "Upgrade"},
+                               {"Upgrade", "websocket"},
+                               {"Sec-WebSocket-Key", "eA=="},
+                               {"Sec-WebSocket-Version", "13"},
+                               {"Sec-WebSocket-Protocol", "base64url.bearer.authorization.k8s.io.dA, binary.k8s.io"},
+                               {"Origin", "http://h"}});
+  CHECK(answer.code == 101);
+  CHECK(answer.header("Sec-WebSocket-Protocol") == "binary.k8s.io");
+}
+
+TEST_CASE("force and orphanDependents are read as all switches in a query are") {
+  HubFixture hub;
+  const auto apply = [&](const std::string& value, const std::string& query) {
+    const auto body = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {k: " + value + "}}";
+    return hub.request("PATCH", kMaps + "/a?" + query, body, {{"Content-Type", "application/apply-patch+yaml"}}).code;
+  };
+  CHECK(apply("one", "fieldManager=first") == 201);
+  CHECK(apply("two", "fieldManager=second&force=False") == 409);
+  CHECK(apply("two", "fieldManager=second&force=True") == 200);
+  CHECK(hub.remove(kMaps + "/a?dryRun=All&dryRun=Some").code == 422);
+  hub.remove(kMaps + "/a?orphanDependents=False");
+  CHECK(hub.get(kMaps + "/a").code == 404);
+}
+
 TEST_CASE("YAML for errors too; long lines are folded") {
   HubFixture hub;
   const auto missing = hub.get(kMaps + "/nope", accepting("application/yaml"));

@@ -159,7 +159,7 @@ TEST_CASE("exec over a WebSocket: output, errors and status have channels of the
   tasks.spawn("client", read_all(*std::get<std::unique_ptr<http::Duplex>>(response.body), received));
   inside.world.run_for(1s);
   CHECK(
-      received.starts_with("\x82\x03\x01"
+      received.starts_with("\x82\x01\x01\x82\x03\x01"
                            "a\n\x82\x03\x02"
                            "b\n\x82"));
   CHECK(received.contains("\x03{\"metadata\":{},\"status\":\"Success\"}"));
