@@ -146,6 +146,7 @@ awaitable<http::Response> route(const HubPtr& hub, const RequestPtr& ctx) {
   bool is_read = ctx->request.method == "GET" || ctx->request.method == "HEAD";
   if (!is_read) return answer_with(page_not_found());
   if (path == "/metrics") return answer_with(serve_metrics(*hub));
+  if (is_openapi_path(path)) return serve_openapi(hub, ctx);
   if (auto response = serve_discovery(*hub, *ctx)) return answer_with(std::move(*response));
   return answer_with(page_not_found());
 }

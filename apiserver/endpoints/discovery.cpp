@@ -1,5 +1,5 @@
-// Serves discovery (/, /api, /apis), OpenAPI (/openapi) and the issuer of tokens (/openid): chooses the document by
-// path and Accept header, and adds the headers with which clients cache it.
+// Serves discovery (/, /api, /apis) and the issuer of tokens (/openid): chooses the document by path and Accept header,
+// and adds the headers with which clients cache it.
 #include "apiserver/endpoints/endpoints.hpp"
 
 #include <set>
@@ -18,16 +18,6 @@ namespace {
 
 std::string etag_of(std::string_view text) {
   return "\"" + crypto::sha256_hex(text) + "\"";
-}
-
-// Turns the response into a 304 when the client already has this document.
-http::Response with_etag(const RequestContext& ctx, http::Response response, const std::string& etag) {
-  response.headers.set("ETag", etag);
-  if (ctx.request.headers.get("If-None-Match") == etag) {
-    response.code = 304;
-    response.body = std::string();
-  }
-  return response;
 }
 
 enum class DiscoveryForm { kPlain, kAggregated, kNone };
@@ -65,30 +55,6 @@ http::Response serve_roots(SchemaDocuments& documents, const RequestContext& ctx
   }
   response.headers.set("Vary", "Accept");
   return response;
-}
-
-// /openapi/v2, /openapi/v3 and the documents below it.
-std::optional<http::Response> serve_openapi(SchemaDocuments& all, const RequestContext& ctx) {
-  const auto& documents = all.openapi(*ctx.schema);
-  const auto& path = ctx.info.path;
-  constexpr std::string_view kRoot = "/openapi/v3";
-  if (path == "/openapi/v2") return http::Response(200, std::string(api::kOpenApiV2MediaType), "");
-  if (path == kRoot) {
-    auto text = api::openapi_index(documents);
-    auto etag = etag_of(text);
-    return with_etag(ctx, json_response(ctx, 200, std::move(text)), etag);
-  }
-  if (!path.starts_with(std::string(kRoot) + "/")) return std::nullopt;
-  for (const auto& document : documents) {
-    if (path.substr(kRoot.size() + 1) != document.path) continue;
-    auto response = with_etag(ctx, http::Response(200, "application/json", document.text), "\"" + document.hash + "\"");
-    if (ctx.url.get("hash") == document.hash) {
-      response.headers.set("Cache-Control", "public, immutable");
-      response.headers.set("Expires", "Fri, 01 Jan 2100 00:00:00 GMT");
-    }
-    return response;
-  }
-  return http::Response(404, "text/plain; charset=utf-8", "");
 }
 
 // All paths that are no resources, in order.
@@ -132,6 +98,15 @@ std::optional<http::Response> serve_issuer(const HubState& hub, const RequestCon
 
 }  // namespace
 
+http::Response with_etag(const RequestContext& ctx, http::Response response, const std::string& etag) {
+  response.headers.set("ETag", etag);
+  if (ctx.request.headers.get("If-None-Match") == etag) {
+    response.code = 304;
+    response.body = std::string();
+  }
+  return response;
+}
+
 const SchemaDocuments::Discovery& SchemaDocuments::discovery(const api::Schema& schema, bool is_core) {
   follow(schema);
   auto& known = discovery_[is_core ? 0 : 1];
@@ -145,7 +120,6 @@ const SchemaDocuments::Discovery& SchemaDocuments::discovery(const api::Schema& 
 std::optional<http::Response> serve_discovery(HubState& hub, const RequestContext& ctx) {
   const auto& segments = ctx.url.segments;
   if (segments.empty()) return serve_paths(hub, ctx);
-  if (segments[0] == "openapi") return serve_openapi(hub.documents, ctx);
   if (segments[0] == ".well-known" || segments[0] == "openid") return serve_issuer(hub, ctx);
   bool is_core = segments[0] == "api";
   if (!is_core && segments[0] != "apis") return std::nullopt;

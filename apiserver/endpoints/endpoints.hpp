@@ -21,10 +21,17 @@ std::optional<http::Response> serve_health(HubState& hub, const RequestContext& 
 // /metrics in the Prometheus text format.
 http::Response serve_metrics(HubState& hub);
 
-// /, /api, /apis with their groups and versions, /openapi, and the documents with which others can check the hub's
-// tokens. Nothing for any other path. The documents are generated from the schema. The path and the Accept header
-// choose one, and ETags let clients cache it.
+// /, /api, /apis with their groups and versions, and the documents with which others can check the hub's tokens.
+// Nothing for any other path. The documents are generated from the schema. The path and the Accept header choose one,
+// and ETags let clients cache it.
 std::optional<http::Response> serve_discovery(HubState& hub, const RequestContext& ctx);
+
+// /openapi/v2 as JSON or protobuf (406 for any other type), and /openapi/v3 with the documents below it.
+bool is_openapi_path(std::string_view path);
+awaitable<http::Response> serve_openapi(HubPtr hub, RequestPtr ctx);
+
+// Sets the ETag, and turns the response into a 304 when the client already has this document.
+http::Response with_etag(const RequestContext& ctx, http::Response response, const std::string& etag);
 
 // /kubeloop/v1/flow, the flow log as NDJSON.
 //   GET ?from=SEQ&follow=true reads it; the first line is {"format":1,"next":N}.

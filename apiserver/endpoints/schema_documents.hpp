@@ -3,13 +3,14 @@
 #pragma once
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <string>
-#include <vector>
 
-#include "libs/api/schema/discovery.hpp"
 #include "libs/api/schema/schema.hpp"
 
 namespace kubeloop::apiserver {
+
+struct OpenApiDocuments;  // openapi.cpp
 
 class SchemaDocuments {
  public:
@@ -17,11 +18,8 @@ class SchemaDocuments {
     std::string text, etag;
   };
 
-  const std::vector<api::OpenApiDocument>& openapi(const api::Schema& schema) {
-    follow(schema);
-    if (openapi_.empty()) openapi_ = api::openapi_documents(schema);
-    return openapi_;
-  }
+  // A request keeps them while it waits, even if the schema changes meanwhile.
+  std::shared_ptr<OpenApiDocuments> openapi(const api::Schema& schema);
   // The aggregated discovery of the core group, or of all others.
   const Discovery& discovery(const api::Schema& schema, bool is_core);
 
@@ -32,7 +30,7 @@ class SchemaDocuments {
   }
 
   std::uint64_t version_ = 0;
-  std::vector<api::OpenApiDocument> openapi_;
+  std::shared_ptr<OpenApiDocuments> openapi_;
   std::array<Discovery, 2> discovery_;
 };
 

@@ -45,7 +45,10 @@ TEST_CASE("the index names every group-version with its hash") {
     CHECK(found.hash.size() == 64);
     CHECK(index["paths"][found.path]["serverRelativeURL"] == "/openapi/v3/" + found.path + "?hash=" + found.hash);
   }
-  CHECK(index["paths"].contains("apis/coordination.k8s.io/v1"));
+  for (const std::string path : {"api", "api/v1", "apis", "apis/apps", "apis/coordination.k8s.io/v1", "version"}) {
+    CHECK(index["paths"].contains(path));
+    CHECK(document(path)["paths"].contains("/" + path + "/"));
+  }
   // The same tables give the same bytes.
   CHECK(openapi_documents(Schema::builtin())[0].hash == documents()[0].hash);
 }
@@ -55,7 +58,7 @@ TEST_CASE("every reference leads to a schema with a description") {
     const json doc = json::parse(found.text);
     std::set<std::string> references;
     collect_references(doc, references);
-    CHECK(references.size() > 5);
+    if (doc["paths"].size() > 1) CHECK(references.size() > 5);
     for (const std::string& reference : references) {
       const std::string prefix = "#/components/schemas/";
       REQUIRE(reference.starts_with(prefix));
@@ -109,7 +112,7 @@ TEST_CASE("operations contain what kubectl looks up before it writes") {
   CHECK(names.contains("fieldValidation"));
   CHECK(names.contains("force"));
   for (const char* method : {"get", "put", "delete"}) CHECK(item.contains(method));
-  CHECK(item["parameters"].size() == 2);
+  CHECK(item["parameters"].size() == 3);
   const json& paths = doc["paths"];
   CHECK(paths["/api/v1/namespaces/{namespace}/pods"]["post"]["x-kubernetes-action"] == "post");
   CHECK(paths["/api/v1/namespaces/{namespace}/pods"].contains("delete"));

@@ -95,12 +95,30 @@ TEST_CASE("discovery: the Accept header chooses the plain or the aggregated form
   CHECK(unchanged.body.empty());
 }
 
-TEST_CASE("OpenAPI: the index, immutable documents, and an empty v2") {
+TEST_CASE("OpenAPI v2 is JSON, or protobuf for those who ask") {
   HubFixture hub;
-  auto v2 = hub.get("/openapi/v2", one_header("Accept", "application/com.github.proto-openapi.spec.v2@v1.0+protobuf"));
-  CHECK(v2.code == 200);
-  CHECK(v2.body.empty());
-  CHECK(v2.header("Content-Type") == "application/com.github.proto-openapi.spec.v2.v1.0+protobuf");
+  const auto text = hub.get("/openapi/v2");
+  CHECK(text.header("Content-Type") == "application/json");
+  CHECK(text.body.contains(R"("io.k8s.api.core.v1.ConfigMap":)"));
+  CHECK(hub.get("/openapi/v2", one_header("If-None-Match", text.header("ETag"))).code == 304);
+  const std::string type = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
+  for (const auto& asked : {type, std::string("application/com.github.proto-openapi.spec.v2@v1.0+protobuf, */*")}) {
+    const auto message = hub.get("/openapi/v2", one_header("Accept", asked));
+    CHECK(message.header("Content-Type") == type);
+    CHECK(message.body.starts_with("\n\0032.0"));
+  }
+  CHECK(hub.get("/openapi/v2", one_header("Accept", "text/html")).code == 406);
+}
+
+TEST_CASE("CustomResourceDefinitions can be listed, as Terraform needs, but not created") {
+  HubFixture hub;
+  const std::string definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+  CHECK(hub.get(definitions).json()["items"] == Json::array());
+  CHECK(hub.request("POST", definitions, R"({"metadata":{"name":"widgets.example.com"}})").code == 405);
+}
+
+TEST_CASE("OpenAPI v3: the index, and immutable documents") {
+  HubFixture hub;
   auto index = hub.get("/openapi/v3").json();
   auto url = index["paths"]["api/v1"]["serverRelativeURL"].get<std::string>();
   auto document = hub.get(url + "&timeout=32s");

@@ -56,6 +56,7 @@ TEST_CASE("there is an APIService for each group and version that discovery show
     }
   }
   served.erase("v1.apiregistration.k8s.io");
+  served.erase("v1.apiextensions.k8s.io");  // it has only an empty list
   const Json services = hub.get(kApiServices).json()["items"];
   for (const auto& one : services) registered.insert(one["metadata"]["name"]);
   CHECK(registered == served);

@@ -33,14 +33,11 @@ struct OpenApiDocument {
   std::string hash;  // of the text; used as ETag and as the `hash` parameter of the URL in the index
 };
 
-// One document for each group-version that serves a kind, in the order of discovery. Slow: keep the result.
+// One document for each group-version that serves a kind, and one for each path of discovery above them ("apis",
+// "apis/apps", "version"). Slow: keep the result.
 std::vector<OpenApiDocument> openapi_documents(const Schema& schema);
 
 // GET /openapi/v3: the URLs of the documents.
 std::string openapi_index(const std::vector<OpenApiDocument>& documents);
-
-// The Content-Type of GET /openapi/v2. Its body is empty, which is a valid message without definitions; clients that
-// use v3 need no more. (Clients ask for this type with an "@" but cannot parse an answer that has one.)
-inline constexpr std::string_view kOpenApiV2MediaType = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 
 }  // namespace kubeloop::api

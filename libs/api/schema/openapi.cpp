@@ -1,4 +1,4 @@
-// Builds the OpenAPI v3 documents, one for each API version that is served, and the index that lists them.
+// Builds the OpenAPI v3 documents, one for each part of the API, and the index that lists them.
 // openapi_components.cpp makes the schemas in a document, openapi_paths.cpp the paths.
 #include "libs/api/schema/discovery.hpp"
 
@@ -12,16 +12,13 @@ namespace {
 
 using nlohmann::json;
 
-json document_of(const Schema& schema, const std::vector<const KindInfo*>& kinds) {
+json document_of(const Schema& schema, const OpenApiPart& part) {
   json paths = json::object();
   OpenApiComponents components(schema);
-  for (const KindInfo* kind : kinds) {
-    add_openapi_paths(*kind, components, paths);
-  }
+  add_openapi_part(part, components, paths);
   json document;
   document["openapi"] = "3.0.0";
-  document["info"]["title"] = "Kubernetes";
-  document["info"]["version"] = "v1.35.0";
+  document["info"] = openapi_info();
   document["paths"] = std::move(paths);
   document["components"]["schemas"] = components.take();
   return document;
@@ -29,19 +26,16 @@ json document_of(const Schema& schema, const std::vector<const KindInfo*>& kinds
 
 }  // namespace
 
+json openapi_info() {
+  return {{"title", "Kubernetes"}, {"version", "v1.35.0"}};
+}
+
 std::vector<OpenApiDocument> openapi_documents(const Schema& schema) {
-  std::vector<std::pair<std::string, std::vector<const KindInfo*>>> by_path;
-  for (const auto& kind : schema.kinds()) {
-    if (!kind->is_served) continue;
-    const std::string path = (kind->group.empty() ? "api/" : "apis/") + kind->api_version();
-    if (by_path.empty() || by_path.back().first != path) by_path.emplace_back(path, std::vector<const KindInfo*>());
-    by_path.back().second.push_back(kind.get());
-  }
   std::vector<OpenApiDocument> documents;
-  for (const auto& [path, kinds] : by_path) {
+  for (const auto& part : openapi_parts(schema)) {
     OpenApiDocument document;
-    document.path = path;
-    document.text = document_of(schema, kinds).dump();
+    document.path = part.path;
+    document.text = document_of(schema, part).dump();
     document.hash = crypto::sha256_hex(document.text);
     documents.push_back(std::move(document));
   }

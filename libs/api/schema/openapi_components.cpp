@@ -10,7 +10,11 @@ using nlohmann::json;
 
 // "core/v1.PodSpec" -> "io.k8s.api.core.v1.PodSpec"
 std::string component_name(std::string_view type_name) {
-  std::string name = type_name.starts_with("meta/") ? "io.k8s.apimachinery.pkg.apis." : "io.k8s.api.";
+  std::string name = "io.k8s.api.";
+  if (type_name.starts_with("meta/")) name = "io.k8s.apimachinery.pkg.apis.";
+  if (type_name.starts_with("apiextensions/")) name = "io.k8s.apiextensions-apiserver.pkg.apis.";
+  if (type_name.starts_with("apiregistration/")) name = "io.k8s.kube-aggregator.pkg.apis.";
+  if (type_name.starts_with("metrics/")) name = "io.k8s.metrics.pkg.apis.";
   name += type_name;
   std::ranges::replace(name, '/', '.');
   return name;
@@ -36,10 +40,13 @@ constexpr ScalarComponent kScalarComponents[] = {
      R"({"type":"string","format":"date-time","description":"A time to the microsecond, as in RFC 3339."})"},
     {Scalar::kDuration, "io.k8s.apimachinery.pkg.apis.meta.v1.Duration",
      R"({"type":"string","description":"A span of time such as 1h30m or 10s."})"},
-    {Scalar::kRaw, "io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1",
-     R"({"type":"object","description":"A set of field names, nested as the object's fields are; keys begin with f: )"
-     R"(for a field, k: for a list element by its keys, v: for a list element by its value."})"},
+    {Scalar::kRaw, "io.k8s.apimachinery.pkg.runtime.RawExtension",
+     R"({"type":"object","description":"An object of any shape, which the API server stores as it is."})"},
 };
+
+constexpr const char* kFieldsSchema =
+    R"({"type":"object","description":"A set of field names, nested as the object's fields are; keys begin with f: )"
+    R"(for a field, k: for a list element by its keys, v: for a list element by its value."})";
 
 json plain_scalar(Scalar scalar, bool with_default) {
   json schema;
@@ -180,6 +187,11 @@ json OpenApiComponents::refer_patch() {
   return reference(name);
 }
 
+json OpenApiComponents::add(const std::string& name, json schema) {
+  schemas_[name] = std::move(schema);
+  return reference(name);
+}
+
 json OpenApiComponents::refer_scalar(Scalar scalar) {
   for (const ScalarComponent& component : kScalarComponents) {
     if (component.scalar != scalar) continue;
@@ -208,6 +220,10 @@ json OpenApiComponents::element(const Field& field, bool is_pointer) {
     schema["allOf"].push_back(refer(*field.type));
     schema["default"] = json::object();
     return schema;
+  }
+  if (field.name == "fieldsV1") return add(component_name("meta/v1.FieldsV1"), json::parse(kFieldsSchema));
+  if (field.alias.ends_with(".ExtraValue")) {
+    return {{"type", "array"}, {"items", plain_scalar(Scalar::kString, /*with_default=*/true)}};
   }
   if (json reference = refer_scalar(field.scalar); !reference.is_null()) return reference;
   return plain_scalar(field.scalar, !is_pointer);

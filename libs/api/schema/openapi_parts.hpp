@@ -1,6 +1,6 @@
 // Builds the two parts of an OpenAPI v3 document: the component schemas of all types that it refers to, and the paths
 // of each kind. Plain JSON with the structure of Kubernetes' own documents, because clients depend on it. Used by
-// openapi.cpp.
+// openapi.cpp and openapi_v2.cpp.
 #pragma once
 #include <map>
 #include <string>
@@ -26,6 +26,7 @@ class OpenApiComponents {
   // A plain object schema when the tables do not have this kind.
   nlohmann::json refer_kind(std::string_view group, std::string_view version, std::string_view kind);
   nlohmann::json refer_patch();
+  nlohmann::json add(const std::string& name, nlohmann::json schema);  // of a type that the tables do not have
 
   nlohmann::json take() { return std::move(schemas_); }
 
@@ -43,6 +44,25 @@ class OpenApiComponents {
 // Adds the paths of one served kind: collection, item, and its subresources, with their operations.
 void add_openapi_paths(const KindInfo& kind, OpenApiComponents& components, nlohmann::json& paths);
 
+// What one document of OpenAPI v3 describes: a path of discovery, and the kinds directly below it.
+struct OpenApiPart {
+  std::string path;       // "apis", "apis/apps", "apis/apps/v1"
+  std::string operation;  // the id of the GET for that path
+  std::string tag;
+  std::string answer;  // its type: "APIGroup"
+  std::vector<const KindInfo*> kinds;
+};
+std::vector<OpenApiPart> openapi_parts(const Schema& schema);
+void add_openapi_part(const OpenApiPart& part, OpenApiComponents& components, nlohmann::json& paths);
+
+// Generators of clients name their classes after tags, and their methods after the ids of operations.
+std::string openapi_group_name(std::string_view group);  // "rbacAuthorization", "core"
+std::string openapi_tag(const KindInfo& kind);           // "rbacAuthorization_v1"
+std::string capitalized(std::string_view word);
+// An operation without parameters; `answer` is the schema of its 200.
+nlohmann::json openapi_operation(const std::string& id, const std::string& tag, nlohmann::json answer);
+
+nlohmann::json openapi_info();
 // {"group": ..., "version": ..., "kind": ...}
 nlohmann::json openapi_kind(std::string_view group, std::string_view version, std::string_view kind);
 

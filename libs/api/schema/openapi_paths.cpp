@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "libs/api/schema/openapi_parts.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -40,7 +41,38 @@ constexpr Parameter kForce[] = {
 constexpr Parameter kDeleteParameters[] = {
     {"dryRun", "string", "All: process the request completely, but do not store the result."},
     {"gracePeriodSeconds", "integer", "How long the object may take to shut down; 0 removes it immediately."},
+    {"orphanDependents", "boolean", "Deprecated: true means the same as the propagationPolicy Orphan."},
     {"propagationPolicy", "string", "What happens to dependents: Orphan, Background or Foreground."},
+};
+
+constexpr Parameter kPretty[] = {
+    {"pretty", "string", "true: the JSON of the response is indented."},
+};
+
+constexpr Parameter kLogParameters[] = {
+    {"container", "string", "Whose log it is; needed if the pod has several."},
+    {"follow", "boolean", "Whether the response goes on until the container ends."},
+    {"limitBytes", "integer", "After how many bytes the response ends."},
+    {"previous", "boolean", "Whether to read the log from before the container's last restart."},
+    {"sinceSeconds", "integer", "Only lines that are at most this old."},
+    {"tailLines", "integer", "Only this many lines from the end."},
+    {"timestamps", "boolean", "Whether each line begins with its time."},
+};
+
+constexpr Parameter kStreamParameters[] = {
+    {"container", "string", "In which container; needed if the pod has several."},
+    {"stderr", "boolean", "Whether the client gets the standard error."},
+    {"stdin", "boolean", "Whether the client sends the standard input."},
+    {"stdout", "boolean", "Whether the client gets the standard output."},
+    {"tty", "boolean", "Whether the process has a terminal."},
+};
+
+constexpr Parameter kCommand[] = {
+    {"command", "string", "The program; given again, each of its arguments. No shell is involved."},
+};
+
+constexpr Parameter kPorts[] = {
+    {"ports", "integer", "The ports to forward; needed for a WebSocket with channels."},
 };
 
 template <std::size_t N>
@@ -88,8 +120,10 @@ class PathWriter {
 
   void write() {
     // The list across all namespaces.
-    if (kind_.is_namespaced && has_verb(kind_.verbs, "list"))
+    if (kind_.is_namespaced && has_verb(kind_.verbs, "list")) {
       add_list(paths_[root_ + kind_.plural], "ForAllNamespaces");
+      add_parameters(paths_[root_ + kind_.plural], kPretty);
+    }
     write_collection(paths_[collection_]);
     write_item(collection_ + "/{name}", "", kind_.verbs, components_.refer(*kind_.type), own_kind());
     for (const SubresourceInfo& subresource : kind_.subresources) write_subresource(subresource);
@@ -98,24 +132,25 @@ class PathWriter {
  private:
   json own_kind() const { return openapi_kind(kind_.group, kind_.version, kind_.kind); }
 
-  // readCoreV1NamespacedPodStatus: verb, group-version, scope and kind, part.
-  std::string operation_id(std::string_view verb, std::string_view part) const {
-    std::string group = kind_.group.empty() ? "core" : kind_.group.substr(0, kind_.group.find('.'));
-    std::string version = kind_.version;
-    group[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(group[0])));
-    version[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(version[0])));
+  // readCoreV1NamespacedPodStatus: verb, group-version, scope and kind, part. The ids deleteCoreV1CollectionNode and
+  // connectCoreV1GetNodeProxy have a further word, the `manner`.
+  std::string operation_id(std::string_view verb, std::string_view manner, std::string_view part) const {
     const bool is_scoped = kind_.is_namespaced && part != "ForAllNamespaces";
-    return std::string(verb) + group + version + (is_scoped ? "Namespaced" : "") + kind_.kind + std::string(part);
+    return concatenated({verb, capitalized(openapi_group_name(kind_.group)), capitalized(kind_.version), manner,
+                         is_scoped ? "Namespaced" : "", kind_.kind, part});
   }
 
   json operation(std::string_view verb, std::string_view action, std::string_view part, json answer, const json& kind) {
-    json entry;
-    entry["operationId"] = operation_id(verb, part);
+    const char* manner = action == "deletecollection" ? "Collection" : "";
+    json entry = openapi_operation(operation_id(verb, manner, part), openapi_tag(kind_), std::move(answer));
     entry["x-kubernetes-action"] = action;
     entry["x-kubernetes-group-version-kind"] = kind;
-    json& response = entry["responses"]["200"];
-    response["description"] = "OK";
-    response["content"] = content("application/json", std::move(answer));
+    const auto add_response = [&entry](const char* code, const char* description) {
+      entry["responses"][code] = entry["responses"]["200"];
+      entry["responses"][code]["description"] = description;
+    };
+    if (action == "post" || action == "put" || action == "patch") add_response("201", "Created");
+    if (action == "post" || action == "delete") add_response("202", "Accepted");
     return entry;
   }
 
@@ -123,14 +158,13 @@ class PathWriter {
     json list = operation("list", "list", part, components_.refer_list(kind_), own_kind());
     add_parameters(list, kListParameters);
     path["get"] = std::move(list);
-    if (part.empty()) add_path_parameters(path, /*with_name=*/false);
   }
 
   void add_path_parameters(json& path, bool with_name) {
     json parameters = json::array();
     if (with_name) parameters.push_back(path_parameter("name", "The object's name."));
     if (kind_.is_namespaced) parameters.push_back(path_parameter("namespace", "The object's namespace."));
-    if (!parameters.empty()) path["parameters"] = std::move(parameters);
+    path["parameters"] = std::move(parameters);
   }
 
   void write_collection(json& path) {
@@ -143,12 +177,14 @@ class PathWriter {
       path["post"] = std::move(create);
     }
     if (has_verb(kind_.verbs, "deletecollection")) {
-      json remove =
-          operation("deleteCollection", "deletecollection", "", components_.refer_named("meta/v1.Status"), own_kind());
+      json remove = operation("delete", "deletecollection", "", components_.refer_named("meta/v1.Status"), own_kind());
+      remove["requestBody"]["content"] = content("*/*", components_.refer_named("meta/v1.DeleteOptions"));
       add_parameters(remove, kListParameters);
+      add_parameters(remove, kDeleteParameters);
       path["delete"] = std::move(remove);
     }
     add_path_parameters(path, /*with_name=*/false);
+    add_parameters(path, kPretty);
   }
 
   void write_item(const std::string& url, std::string_view part, const std::vector<std::string>& verbs, json reference,
@@ -176,7 +212,9 @@ class PathWriter {
       add_parameters(remove, kDeleteParameters);
       path["delete"] = std::move(remove);
     }
+    if (path.empty()) return;
     add_path_parameters(path, /*with_name=*/true);
+    add_parameters(path, kPretty);
     paths_[url] = std::move(path);
   }
 
@@ -193,12 +231,31 @@ class PathWriter {
     return patch;
   }
 
+  // exec, attach, portforward and proxy: their options are in the query, and their answer is no object.
+  void write_connection(json& path, const SubresourceInfo& subresource, const json& kind) {
+    constexpr std::pair<const char*, const char*> kMethods[] = {
+        {"get", "get"}, {"create", "post"}, {"update", "put"}, {"patch", "patch"}, {"delete", "delete"}};
+    const auto& name = subresource.name;
+    for (const auto& [verb, method] : kMethods) {
+      if (!has_verb(subresource.verbs, verb)) continue;
+      path[method] = operation("connect", "connect", "", {{"type", "string"}}, kind);
+      path[method]["operationId"] = operation_id("connect", capitalized(method), capitalized(name));
+    }
+    add_path_parameters(path, /*with_name=*/true);
+    if (name == "exec") add_parameters(path, kCommand);
+    if (name == "exec" || name == "attach") add_parameters(path, kStreamParameters);
+    if (name == "portforward") add_parameters(path, kPorts);
+  }
+
   void write_subresource(const SubresourceInfo& subresource) {
-    json reference = components_.refer_kind(subresource.group, subresource.version, subresource.kind);
-    std::string part = subresource.name;
-    part[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(part[0])));
-    write_item(collection_ + "/{name}/" + subresource.name, part, subresource.verbs, std::move(reference),
-               openapi_kind(subresource.group, subresource.version, subresource.kind));
+    const std::string url = collection_ + "/{name}/" + subresource.name;
+    const json kind = openapi_kind(subresource.group, subresource.version, subresource.kind);
+    if (subresource.kind.ends_with("Options")) return write_connection(paths_[url], subresource, kind);
+    const bool is_log = subresource.name == "log";
+    json answer = components_.refer_kind(subresource.group, subresource.version, subresource.kind);
+    if (is_log) answer = {{"type", "string"}};
+    write_item(url, capitalized(subresource.name), subresource.verbs, std::move(answer), kind);
+    if (is_log) add_parameters(paths_[url], kLogParameters);
   }
 
   const KindInfo& kind_;
@@ -209,6 +266,35 @@ class PathWriter {
 };
 
 }  // namespace
+
+std::string capitalized(std::string_view word) {
+  std::string out(word);
+  if (!out.empty()) out[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(out[0])));
+  return out;
+}
+
+std::string openapi_group_name(std::string_view group) {
+  constexpr std::string_view kOwnDomain = ".k8s.io";
+  if (group.empty()) return "core";
+  if (group.ends_with(kOwnDomain)) group.remove_suffix(kOwnDomain.size());
+  std::string name;
+  for (const auto word : split(group, '.')) name += name.empty() ? std::string(word) : capitalized(word);
+  return name;
+}
+
+std::string openapi_tag(const KindInfo& kind) {
+  return openapi_group_name(kind.group) + "_" + kind.version;
+}
+
+json openapi_operation(const std::string& id, const std::string& tag, json answer) {
+  json entry;
+  entry["operationId"] = id;
+  entry["tags"].push_back(tag);
+  entry["responses"]["200"]["description"] = "OK";
+  entry["responses"]["200"]["content"] = content("application/json", std::move(answer));
+  entry["responses"]["401"]["description"] = "Unauthorized";
+  return entry;
+}
 
 void add_openapi_paths(const KindInfo& kind, OpenApiComponents& components, json& paths) {
   PathWriter writer(kind, components, paths);
