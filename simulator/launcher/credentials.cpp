@@ -62,6 +62,10 @@ Result<api::KubeConfig> config_for(const ClusterDirectory& directory, const std:
   config.ca_pem = std::move(*ca);
   config.client_certificate_pem = std::move(credential->certificate_pem);
   config.client_key_pem = std::move(credential->key_pem);
+  // A stored key may be PKCS #8. The files of components keep their bytes, from which their access keys are derived.
+  if (identity == "admin") {
+    config.client_key_pem = crypto::in_traditional_format(config.client_key_pem).value_or(config.client_key_pem);
+  }
   return config;
 }
 

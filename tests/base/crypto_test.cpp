@@ -60,7 +60,7 @@ TEST_CASE("certificates: they are returned as PEM, and invalid input gives an er
   auto ca = make_ca("kubeloop-ca", validity);
   REQUIRE(ca.has_value());
   CHECK(ca->certificate_pem.starts_with("-----BEGIN CERTIFICATE-----\n"));
-  CHECK(ca->key_pem.starts_with("-----BEGIN PRIVATE KEY-----\n"));
+  CHECK(ca->key_pem.starts_with("-----BEGIN EC PRIVATE KEY-----\n"));
   auto client = make_client_certificate(*ca, "system:kube-scheduler", {"system:masters"}, validity);
   REQUIRE(client.has_value());
   CHECK(client->certificate_pem != ca->certificate_pem);

@@ -47,6 +47,13 @@ std::string drain(BIO* bio) {
   return std::string(data, static_cast<std::size_t>(size));
 }
 
+// PKCS #8 only for keys that have no format of their own, such as Ed25519.
+bool write_private_key(BIO* out, const EVP_PKEY* key) {
+  const bool has_own_format = EVP_PKEY_is_a(key, "EC") || EVP_PKEY_is_a(key, "RSA");
+  const auto write = has_own_format ? PEM_write_bio_PrivateKey_traditional : PEM_write_bio_PrivateKey;
+  return write(out, key, nullptr, nullptr, 0, nullptr, nullptr) == 1;
+}
+
 struct Authority {
   Certificate certificate;
   Key key;
@@ -123,8 +130,7 @@ Result<Credential> sign_draft(Draft draft, X509* issuer, EVP_PKEY* issuer_key) {
   Bio certificate_out(BIO_new(BIO_s_mem()));
   Bio key_out(BIO_new(BIO_s_mem()));
   is_ok = is_ok && certificate_out && key_out && PEM_write_bio_X509(certificate_out.get(), certificate) == 1 &&
-          (!draft.key ||
-           PEM_write_bio_PKCS8PrivateKey(key_out.get(), draft.key.get(), nullptr, nullptr, 0, nullptr, nullptr) == 1);
+          (!draft.key || write_private_key(key_out.get(), draft.key.get()));
   if (!is_ok) return openssl_failure("sign a certificate");
   Credential credential;
   credential.certificate_pem = drain(certificate_out.get());
@@ -323,6 +329,15 @@ Result<Credential> make_client_certificate(const Credential& ca, const std::stri
                draft->add_extension(NID_ext_key_usage, "clientAuth", issuer);
   if (!is_ok) return openssl_failure("make a client certificate");
   return sign_draft(std::move(*draft), issuer, authority->key.get());
+}
+
+Result<std::string> in_traditional_format(const std::string& key_pem) {
+  const Bio text(BIO_new_mem_buf(key_pem.data(), static_cast<int>(key_pem.size())));
+  char no_password[] = "";  // or OpenSSL would ask at the terminal
+  const Key key(PEM_read_bio_PrivateKey(text.get(), nullptr, nullptr, no_password));
+  const Bio out(BIO_new(BIO_s_mem()));
+  if (!key || !out || !write_private_key(out.get(), key.get())) return openssl_failure("rewrite a private key");
+  return drain(out.get());
 }
 
 Result<Authorities> Authorities::read(const std::string& pem) {

@@ -12,7 +12,7 @@
 
 namespace kubeloop::crypto {
 
-// A certificate and its private key (PKCS#8), both as PEM.
+// A certificate and its private key (see in_traditional_format), both as PEM.
 struct Credential {
   std::string certificate_pem;
   std::string key_pem;
@@ -38,6 +38,10 @@ Result<Credential> make_server_certificate(const Credential& ca, const std::stri
 // Creates a client certificate. Kubernetes reads the user from the common name and the groups from the organizations.
 Result<Credential> make_client_certificate(const Credential& ca, const std::string& common_name,
                                            const std::vector<std::string>& organizations, Validity validity);
+
+// Rewrites a private key so that its first line names its kind: "BEGIN EC PRIVATE KEY" or "BEGIN RSA PRIVATE KEY". Some
+// clients, such as fabric8, take any other for RSA. Fails if the text is no private key.
+Result<std::string> in_traditional_format(const std::string& key_pem);
 
 // Whom a certificate request (PKCS #10) names.
 struct RequestedSubject {
