@@ -1,9 +1,11 @@
-"""Uses a running cluster (KUBECONFIG) through the official Python client: typed and dynamic calls, patches, watches."""
+"""Uses a running cluster (KUBECONFIG) through the official Python client: typed and dynamic calls, patches, watches,
+logs, exec and port-forward. Up to version 35 it writes booleans in a query as True and False."""
 
+import re
 import threading
 import time
 
-from kubernetes import client, config, dynamic, utils, watch
+from kubernetes import client, config, dynamic, stream, utils, watch
 from kubernetes.client.exceptions import ApiException
 
 POD = {"containers": [{"name": "main", "image": "nginx:1.27"}]}
@@ -86,6 +88,42 @@ def check_dynamic(api, namespace):
     utils.create_from_dict(api, pod, namespace=namespace)
 
 
+def check_container(core, namespace):
+    """Reads the log of a pod, runs commands in it, and fetches a page from its port."""
+    probed = {**POD["containers"][0], "readinessProbe": {"tcpSocket": {"port": 80}, "periodSeconds": 1}}
+    core.create_namespaced_pod(namespace, {"metadata": {"name": "box"}, "spec": {"containers": [probed]}})
+    statuses = lambda: core.read_namespaced_pod("box", namespace).status.container_statuses
+    until("the pod is ready", lambda: any(status.ready for status in statuses() or []))
+
+    def log(**options):
+        return core.read_namespaced_pod_log("box", namespace, _preload_content=False, **options).read().decode()
+
+    assert re.fullmatch(r"\d{4}-\d\d-\d\dT.*\n", log(tail_lines=1, timestamps=True))
+    assert log(timestamps=False, follow=False, previous=False) == log()
+    try:
+        log(previous=True)
+        raise AssertionError("a container that has never restarted has a previous log")
+    except ApiException as error:
+        assert error.status == 400, error
+
+    def run(*command, **options):
+        streams = {"stdout": True, "stderr": True, "stdin": False, "tty": False, **options}
+        return stream.stream(core.connect_get_namespaced_pod_exec, "box", namespace, command=list(command), **streams)
+
+    assert run("echo", "hi") == "hi\n"
+    shell = run("sh", "-c", "read line; echo got $line; echo err >&2; exit 3", stdin=True, _preload_content=False)
+    shell.write_stdin("hi\n")
+    shell.run_forever(timeout=30)
+    assert (shell.read_stdout(), shell.read_stderr(), shell.returncode) == ("got hi\n", "err\n", 3)
+
+    forward = stream.portforward(core.connect_get_namespaced_pod_portforward, "box", namespace, ports="80,81")
+    web = forward.socket(80)
+    web.settimeout(30)
+    web.sendall(b"GET / HTTP/1.0\r\n\r\n")
+    assert b"Welcome to nginx" in b"".join(iter(lambda: web.recv(65536), b""))
+    assert forward.error(80) is None and "connection refused" in forward.error(81)
+
+
 def main():
     api = config.new_client_from_config()
     core, apps = client.CoreV1Api(api), client.AppsV1Api(api)
@@ -97,6 +135,7 @@ def main():
     check_deployment(apps, core, namespace)
     check_watch(core, namespace)
     check_dynamic(api, namespace)
+    check_container(core, namespace)
     core.delete_namespace(namespace)
     gone = lambda: namespace not in [one.metadata.name for one in core.list_namespace().items]
     until("the namespace is gone", gone)
