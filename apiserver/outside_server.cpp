@@ -3,88 +3,81 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apiserver/webhook_kubeconfig.hpp"
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/base/cancellable.hpp"
-#include "libs/http/name_lookup.hpp"
+#include "libs/http/http_transport.hpp"
+#include "libs/http/web_client.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
-// Looks up the server's name with the first call, on a thread of Asio's. HttpTransport::make() would hold the event
-// loop for as long as the name server takes.
-class LateTransport final : public http::Transport {
+// Adds what the kubeconfig's user sends with each call.
+class IdentifiedTransport final : public http::Transport {
  public:
-  LateTransport(asio::io_context& context, Env env, http::HttpTransportOptions options)
-      : context_(context), env_(std::move(env)), options_(std::move(options)) {
-    if (options_.tls && options_.tls->server_name.empty()) options_.tls->server_name = options_.host;
-  }
+  IdentifiedTransport(const Clock& clock, std::unique_ptr<http::Transport> inner, WebhookKubeconfig file)
+      : clock_(clock), inner_(std::move(inner)), file_(std::move(file)) {}
 
   awaitable<Result<http::Response>> send(http::Request request) override {
-    if (!transport_) {
-      const auto made = co_await make_transport();
-      if (!made) co_return failure(made.error());
+    constexpr Duration kTokenLifetime = 1min;  // as in client-go
+    auto& token = file_.config.token;
+    if (!file_.token_file.empty() && clock_.now() >= token_read_at_ + kTokenLifetime) {
+      token_read_at_ = clock_.now();
+      token = read_bearer_token(file_.token_file).value_or(token);
     }
-    request.headers.set("Host", fmt::format("{}:{}", options_.host, options_.port));
-    co_return co_await transport_->send(std::move(request));
+    for (const auto& [name, value] : file_.headers.fields()) request.headers.add(name, value);
+    if (!token.empty()) request.headers.set("Authorization", "Bearer " + token);
+    return inner_->send(std::move(request));
   }
 
  private:
-  awaitable<Result<void>> make_transport() {
-    const auto address = co_await http::look_up_host(context_, options_.host);
-    if (!address) co_return failure(address.error());
-    auto options = options_;
-    options.host = *address;
-    auto made = http::HttpTransport::make(context_, env_.child("http"), std::move(options));
-    if (!made) co_return failure(made.error());
-    if (!transport_) transport_ = std::move(*made);  // another call may have been faster
-    co_return Result<void>();
-  }
-
-  asio::io_context& context_;
-  Env env_;
-  http::HttpTransportOptions options_;
-  std::unique_ptr<http::Transport> transport_;
+  const Clock& clock_;
+  std::unique_ptr<http::Transport> inner_;
+  WebhookKubeconfig file_;
+  Instant token_read_at_ = clock_.now();
 };
 
-Result<std::shared_ptr<OutsideServer>> open_outside_server(asio::io_context& context, Env env,
-                                                           const api::KubeConfig& config, bool may_block) {
+Result<std::shared_ptr<OutsideServer>> open_outside_server(Env env, WebhookKubeconfig file) {
   constexpr std::size_t kMaxAnswerBytes = 1024 * 1024, kMaxWaitingCalls = 1000;
-  auto options = api::transport_options(config);
-  if (!options) return failure(options.error());
-  options->client.body_bytes = kMaxAnswerBytes;
-  options->client.max_waiting = kMaxWaitingCalls;
-  std::unique_ptr<http::Transport> transport;
-  if (!may_block) {
-    transport = std::make_unique<LateTransport>(context, env.child("late"), std::move(*options));
-  } else {
-    auto made = http::HttpTransport::make(context, env.child("http"), std::move(*options));
-    if (!made) return failure(made.error());
-    transport = std::move(*made);
-  }
-  const auto path = config.server.find('/', config.server.find("//") + 2);
-  return std::make_shared<OutsideServer>(std::move(env), std::move(transport),
-                                         path == std::string::npos ? "/" : config.server.substr(path), config.token);
+  const auto url = http::parse_absolute_url(file.config.server);
+  if (!url) return failure(url.error());
+  http::WebClientOptions options;
+  options.server = *url;
+  options.tls = api::transport_options(file.config).value().tls.value_or(http::ClientTls());
+  options.proxies = http::ProxySettings::of_environment();
+  options.proxies.for_all = file.proxy_url;
+  options.client.body_bytes = kMaxAnswerBytes;
+  options.client.max_waiting = kMaxWaitingCalls;
+  auto client = http::make_web_client(env.child("http"), std::move(options));
+  if (!client) return failure(client.error());
+  auto transport = std::make_unique<IdentifiedTransport>(env.clock, std::move(*client), std::move(file));
+  return std::make_shared<OutsideServer>(std::move(env), std::move(transport), url->target);
 }
 
 }  // namespace
 
-// Files are opened at the start of the program, which shall fail for a wrong name or certificate.
-Result<std::shared_ptr<OutsideServer>> OutsideServer::open(asio::io_context& context, Env env,
+Result<std::shared_ptr<OutsideServer>> OutsideServer::open(asio::io_context& /*context*/, Env env,
                                                            const std::string& kubeconfig_path) {
-  auto config = api::load_kubeconfig(kubeconfig_path);
-  if (!config) return failure(config.error());
-  auto server = open_outside_server(context, std::move(env), *config, /*may_block=*/true);
+  auto file = load_webhook_kubeconfig(kubeconfig_path);
+  if (!file) return failure(file.error());
+  if (!file->ignored_key.empty()) {
+    env.log.warning("{}: {} is ignored, so the webhook gets no credentials from it", kubeconfig_path,
+                    file->ignored_key);
+  }
+  auto server = open_outside_server(std::move(env), std::move(*file));
   if (!server) return failure(400, "BadRequest", kubeconfig_path + ": " + server.error().message);
   return server;
 }
 
-Result<std::shared_ptr<OutsideServer>> OutsideServer::open(asio::io_context& context, Env env,
+Result<std::shared_ptr<OutsideServer>> OutsideServer::open(asio::io_context& /*context*/, Env env,
                                                            const api::KubeConfig& config) {
-  return open_outside_server(context, std::move(env), config, /*may_block=*/false);
+  WebhookKubeconfig file;
+  file.config = config;
+  return open_outside_server(std::move(env), std::move(file));
 }
 
-OutsideServer::OutsideServer(Env env, std::unique_ptr<http::Transport> transport, std::string target, std::string token)
-    : env_(std::move(env)), transport_(std::move(transport)), target_(std::move(target)), token_(std::move(token)) {}
+OutsideServer::OutsideServer(Env env, std::unique_ptr<http::Transport> transport, std::string target)
+    : env_(std::move(env)), transport_(std::move(transport)), target_(std::move(target)) {}
 
 OutsideServer::OutsideServer(Env env, http::Handler handler) : env_(std::move(env)), target_("/") {
   transport_ = std::make_unique<http::DirectTransport>(env_.child("http"), std::move(handler), http::Peer(), 0s);
@@ -93,7 +86,6 @@ OutsideServer::OutsideServer(Env env, http::Handler handler) : env_(std::move(en
 awaitable<Result<std::string>> OutsideServer::send(http::Request request) {
   constexpr Duration kCallLimit = 30s;
   request.headers.add("Accept", "application/json, */*");
-  if (!token_.empty()) request.headers.add("Authorization", "Bearer " + token_);
   auto sending = transport_->send(std::move(request));
   auto answer = co_await with_deadline(env_, kCallLimit, std::move(sending));
   if (!answer) co_return failure(504, "Timeout", "the server did not answer in time");

@@ -19,7 +19,7 @@ class OutsideServer {
                                                      const std::string& kubeconfig_path);
   static Result<std::shared_ptr<OutsideServer>> open(asio::io_context& context, Env env, const api::KubeConfig& config);
 
-  OutsideServer(Env env, std::unique_ptr<http::Transport> transport, std::string target, std::string token);
+  OutsideServer(Env env, std::unique_ptr<http::Transport> transport, std::string target);
   // A server within the process, for virtual time.
   OutsideServer(Env env, http::Handler handler);
 
@@ -37,7 +37,6 @@ class OutsideServer {
   Env env_;
   std::unique_ptr<http::Transport> transport_;
   std::string target_;
-  std::string token_;  // may be empty
 };
 
 }  // namespace kubeloop::apiserver

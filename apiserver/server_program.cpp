@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "apiserver/authentication/client_authorities.hpp"
 #include "apiserver/feature_gates.hpp"
 #include "apiserver/node_connections.hpp"
 #include "apiserver/storage/memory_store.hpp"
@@ -265,6 +266,7 @@ Result<void> listen(asio::io_context& context, Program& program, const ServerPro
   server.address = options.bind_address;
   server.port = static_cast<std::uint16_t>(options.secure_port);
   server.tls = std::move(*tls);
+  if (server.tls) server.tls->client_authorities = ClientAuthorities(program.env.clock, options.authentication.options);
   fit_connections(server.limits);
   if (!options.hub.is_insecure) {
     server.check_head = [hub = &program.hub](const http::Request& head) { return hub->refuse(head); };

@@ -4,7 +4,7 @@
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/certificates.hpp"
-#include "libs/http/http_transport.hpp"
+#include "libs/http/absolute_url.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -132,9 +132,9 @@ class AuthenticationReader {
 }  // namespace
 
 std::string check_provider_url(const std::string& url) {
-  const auto server = http::server_of(url);
-  if (!server || !server->tls || server->host.empty()) return "must be an https URL";
-  const bool is_plain = url.find_first_of("?# \r\n") == std::string::npos && !server->host.contains('@');
+  const auto server = http::parse_absolute_url(url);
+  if (!server || !server->is_tls || server->host.empty()) return "must be an https URL";
+  const bool is_plain = url.find_first_of("?# \r\n") == std::string::npos && !server->user_and_password;
   return is_plain ? "" : "must not contain a user, a query, a fragment or spaces";
 }
 

@@ -7,6 +7,22 @@
 #include <algorithm>
 
 namespace kubeloop::http {
+namespace {
+
+// Servers written as shell scripts end lines with LF alone, or leave out the reason after the status code. Go's client
+// takes both, and Beast neither. `input` begins with a line of the head.
+void complete_head_lines(std::string& input) {
+  constexpr std::size_t kBareStatusLine = std::string_view("HTTP/1.1 200\r").size();
+  std::size_t begin = 0;
+  for (auto end = input.find('\n'); end != std::string::npos; end = input.find('\n', begin)) {
+    if (end == begin || input[end - 1] != '\r') input.insert(end++, 1, '\r');
+    if (end == begin + 1) return;  // the body follows
+    if (end == kBareStatusLine && begin == 0 && input.starts_with("HTTP/")) input.insert(end++ - 1, 1, ' ');
+    begin = end + 1;
+  }
+}
+
+}  // namespace
 
 ClientConnection::ClientConnection(Clock& clock, std::unique_ptr<ByteStream> stream)
     : stream_(std::move(stream)), deadline_(clock, *stream_) {}
@@ -38,6 +54,7 @@ awaitable<std::optional<std::string>> ClientConnection::exchange(std::string_vie
     if (has_interim) decoder_.emplace(is_head, body_limit);
     bool has_more = has_interim && !input_.empty();
     if (!has_more) has_more = co_await read_more();
+    complete_head_lines(input_);
     input_.erase(0, decoder_->feed(input_));
     if (decoder_->is_failed()) co_return "malformed response: " + std::string(decoder_->failure());
     if (!has_more) co_return write_failure ? *write_failure : describe_failure();

@@ -206,7 +206,7 @@ HttpClient::~HttpClient() {
 awaitable<Result<Response>> HttpClient::send(Request request) {
   auto state = state_;
   if (!is_sendable(request)) co_return failure(400, "BadRequest", "the request's method or target is malformed");
-  bool is_stream = is_stream_target(request.target) || request.headers.has("Upgrade");
+  bool is_stream = (state->options.has_streams && is_stream_target(request.target)) || request.headers.has("Upgrade");
   Slot<State> slot(state);
   bool has_place = is_stream;
   if (!is_stream) has_place = co_await slot.take();

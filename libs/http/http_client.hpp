@@ -21,6 +21,7 @@ struct ClientOptions {
   Duration response_timeout = std::chrono::seconds(60);
   Duration idle = std::chrono::seconds(90);    // shorter than a server's, so that the server seldom closes first
   std::size_t body_bytes = 512 * 1024 * 1024;  // of a response that is not streamed
+  bool has_streams = true;                     // false: `watch=` and `follow=` in a target mean nothing
 };
 
 // Creates a stream that is not open yet, or null when the server is unreachable.

@@ -1,13 +1,8 @@
 // Sends requests to one server through an HttpClient; resolves its address once, when the transport is created. Also
-// parses a server's URL into options, and looks up hosts without holding the event loop.
+// parses a server's URL into options.
 #include "libs/http/http_transport.hpp"
 
-#include <fmt/core.h>
-
-#include <charconv>
-
-#include "libs/base/signal.hpp"
-#include "libs/http/name_lookup.hpp"
+#include "libs/http/absolute_url.hpp"
 #include "libs/http/socket_stream.hpp"
 
 namespace kubeloop::http {
@@ -29,49 +24,13 @@ Result<tcp::endpoint> find_address(asio::io_context& context, const std::string&
 
 }  // namespace
 
-awaitable<Result<std::string>> look_up_host(asio::io_context& context, std::string host) {
-  error_code is_name;
-  asio::ip::make_address(host, is_name);
-  if (!is_name) co_return host;
-  struct Lookup {
-    Signal ended;
-    std::string address, error;
-  };
-  const auto lookup = std::make_shared<Lookup>();  // it cannot be interrupted, so it may outlive a cancelled caller
-  tcp::resolver resolver(context);
-  resolver.async_resolve(tcp::v4(), host, "", [lookup](error_code error, tcp::resolver::results_type found) {
-    if (!found.empty()) lookup->address = found.begin()->endpoint().address().to_string();
-    lookup->error = error.message();
-    lookup->ended.notify();
-  });
-  co_await lookup->ended.wait();
-  if (lookup->address.empty()) co_return failure(503, "ServiceUnavailable", "look up " + host + ": " + lookup->error);
-  co_return lookup->address;
-}
-
-Result<HttpTransportOptions> server_of(std::string_view url) {
-  std::string_view rest = url;
-  bool is_tls = rest.starts_with("https://");
-  if (!is_tls && !rest.starts_with("http://")) {
-    return failure(400, "BadRequest", fmt::format("server {} is not an http or https address", url));
-  }
-  rest.remove_prefix(rest.find("//") + 2);
-  rest = rest.substr(0, rest.find('/'));
-  int port = is_tls ? 443 : 80;
-  auto colon = rest.rfind(':');
-  if (colon != std::string_view::npos && rest.back() != ']') {
-    auto text = rest.substr(colon + 1);
-    auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-    if (error != std::errc() || end != text.data() + text.size() || port <= 0 || port > 65535) {
-      return failure(400, "BadRequest", fmt::format("server {} has a bad port", url));
-    }
-    rest = rest.substr(0, colon);
-  }
-  if (rest.starts_with('[') && rest.ends_with(']')) rest = rest.substr(1, rest.size() - 2);
+Result<HttpTransportOptions> server_of(std::string_view text) {
+  const auto url = parse_absolute_url(text);
+  if (!url) return failure(url.error());
   HttpTransportOptions options;
-  options.host = rest;
-  options.port = static_cast<std::uint16_t>(port);
-  if (is_tls) options.tls.emplace();
+  options.host = url->host;
+  options.port = url->port;
+  if (url->is_tls) options.tls.emplace();
   return options;
 }
 
@@ -89,8 +48,11 @@ Result<std::unique_ptr<HttpTransport>> HttpTransport::make(asio::io_context& con
   }
   options.client.host = options.host + ":" + std::to_string(options.port);
   auto executor = env.executor;
-  StreamSource source = [executor, endpoint = *endpoint, tls, server_name] {
-    return make_client_stream(executor, endpoint, tls, server_name);
+  Route route;
+  route.host = endpoint->address().to_string();
+  route.port = options.port;
+  StreamSource source = [executor, route, tls, server_name] {
+    return make_client_stream(executor, route, tls, server_name);
   };
   return std::unique_ptr<HttpTransport>(
       new HttpTransport(std::move(env), std::move(source), std::move(options.client)));

@@ -21,7 +21,7 @@ namespace {
 using asio::ip::tcp;
 using boost::system::error_code;
 
-// What streams with and without TLS have in common. A client's stream has an endpoint, to which open() connects; a
+// What streams with and without TLS have in common. A client's stream has a route, by which open() connects; a
 // server's stream has a socket that is already connected.
 class SocketStream : public ByteStream {
  public:
@@ -30,15 +30,11 @@ class SocketStream : public ByteStream {
     auto endpoint = socket_.remote_endpoint(error);
     if (!error) peer_.address = endpoint.address().to_string() + ":" + std::to_string(endpoint.port());
   }
-  SocketStream(asio::any_io_executor executor, tcp::endpoint endpoint)
-      : socket_(std::move(executor)), endpoint_(std::move(endpoint)) {}
+  SocketStream(asio::any_io_executor executor, Route route) : socket_(std::move(executor)), route_(std::move(route)) {}
 
   awaitable<error_code> open() override {
     error_code error;
-    if (endpoint_) {
-      auto token = asio::redirect_error(asio::use_awaitable, error);
-      co_await socket_.async_connect(*endpoint_, token);
-    }
+    if (route_) error = co_await dial(socket_, *route_, is_closed_);
     error_code ignored;
     socket_.set_option(tcp::no_delay(true), ignored);
     co_return error;
@@ -50,6 +46,7 @@ class SocketStream : public ByteStream {
   }
 
   void close() override {
+    is_closed_ = true;
     error_code ignored;
     socket_.close(ignored);
   }
@@ -64,13 +61,14 @@ class SocketStream : public ByteStream {
   const Peer& peer() const override { return peer_; }
 
  protected:
-  bool is_client() const { return endpoint_.has_value(); }
+  bool is_client() const { return route_.has_value(); }
 
   tcp::socket socket_;
   Peer peer_;
 
  private:
-  std::optional<tcp::endpoint> endpoint_;
+  std::optional<Route> route_;
+  bool is_closed_ = false;
 };
 
 class PlainStream final : public SocketStream {
@@ -104,8 +102,8 @@ class TlsStream final : public SocketStream {
     make_session();
     SSL_set_accept_state(ssl_.get());
   }
-  TlsStream(asio::any_io_executor executor, tcp::endpoint endpoint, TlsContext context, const std::string& server_name)
-      : SocketStream(std::move(executor), std::move(endpoint)), context_(std::move(context)) {
+  TlsStream(asio::any_io_executor executor, Route route, TlsContext context, const std::string& server_name)
+      : SocketStream(std::move(executor), std::move(route)), context_(std::move(context)) {
     make_session();
     SSL_set_connect_state(ssl_.get());
     expect_server_name(ssl_.get(), server_name);
@@ -261,10 +259,10 @@ std::unique_ptr<ByteStream> make_server_stream(tcp::socket socket, TlsContext co
   return std::make_unique<TlsStream>(std::move(socket), std::move(context));
 }
 
-std::unique_ptr<ByteStream> make_client_stream(asio::any_io_executor executor, tcp::endpoint endpoint,
-                                               TlsContext context, std::string server_name) {
-  if (!context) return std::make_unique<PlainStream>(std::move(executor), std::move(endpoint));
-  return std::make_unique<TlsStream>(std::move(executor), std::move(endpoint), std::move(context), server_name);
+std::unique_ptr<ByteStream> make_client_stream(asio::any_io_executor executor, Route route, TlsContext context,
+                                               std::string server_name) {
+  if (!context) return std::make_unique<PlainStream>(std::move(executor), std::move(route));
+  return std::make_unique<TlsStream>(std::move(executor), std::move(route), std::move(context), server_name);
 }
 
 }  // namespace kubeloop::http

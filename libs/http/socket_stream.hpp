@@ -10,6 +10,7 @@
 
 #include "libs/base/result.hpp"
 #include "libs/http/byte_stream.hpp"
+#include "libs/http/dialing.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/tls.hpp"
 
@@ -31,9 +32,9 @@ void read_peer(SSL* ssl, Peer& peer);
 // Wraps an accepted socket. With a `context`, open() does the TLS handshake and then knows the peer.
 std::unique_ptr<ByteStream> make_server_stream(asio::ip::tcp::socket socket, TlsContext context);
 
-// open() connects to `endpoint`. With a `context` it also does the TLS handshake and requires a certificate that is
-// valid for `server_name`.
-std::unique_ptr<ByteStream> make_client_stream(asio::any_io_executor executor, asio::ip::tcp::endpoint endpoint,
-                                               TlsContext context, std::string server_name);
+// open() connects by `route`. With a `context` it also does the TLS handshake and requires a certificate that is valid
+// for `server_name`.
+std::unique_ptr<ByteStream> make_client_stream(asio::any_io_executor executor, Route route, TlsContext context,
+                                               std::string server_name);
 
 }  // namespace kubeloop::http

@@ -1,5 +1,6 @@
 // TLS settings for servers and clients, as PEM text: certificates created by libs/base/crypto or read from files.
 #pragma once
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,8 @@ struct ServerTls {
   std::string key_pem;
   // Clients may present any certificate, or none. The handler finds it in Peer::certificate, and must verify it.
   bool asks_for_certificate = false;
+  // Returns the authorities, as PEM, that are named to a client who is asked. Called for each handshake; may be null.
+  std::function<const std::string&()> client_authorities;
   bool requires_tls_1_3 = false;
   std::string cipher_suites;  // for TLS 1.2: IANA's names, separated by commas; "": OpenSSL's choice
 };

@@ -15,6 +15,9 @@ namespace {
 namespace ssl = boost::asio::ssl;
 using boost::system::error_code;
 
+// Those of Go. In TLS 1.2, the list also says which curves the peer's certificate may have.
+constexpr const char* kAllCurves = "X25519:P-256:P-384:P-521";
+
 std::unexpected<Status> unreadable(const char* what, const error_code& error) {
   return failure(400, "BadRequest", std::string("TLS: ") + what + " is not usable: " + error.message());
 }
@@ -27,9 +30,6 @@ Result<TlsContext> make_context() {
   auto context = std::make_shared<ssl::context>(ssl::context::tls);
   auto* native = context->native_handle();
   SSL_CTX_set_min_proto_version(native, TLS1_2_VERSION);
-  // With any other curve, a handshake takes several milliseconds of CPU: a stranger could choose one, and keep the
-  // server busy with a few hundred connections each second.
-  SSL_CTX_set1_groups_list(native, "X25519:P-256");
   // With records of exactly 16 KB, OpenSSL copies each between nearly the same offsets of two pages, which is
   // slow on AMD's processors (glibc bug 30995).
   SSL_CTX_set_max_send_fragment(native, 16000);
@@ -53,6 +53,9 @@ Result<void> use_credential(ssl::context& context, const std::string& certificat
 // waste the server's time; Go has the same limits.
 int check_client_key(X509_STORE_CTX* check, void*) {
   constexpr int kMaxBits = 8192;
+  // The curve of the key exchange has been chosen by now, so this concerns only the client's signature.
+  auto* connection = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(check, SSL_get_ex_data_X509_STORE_CTX_idx()));
+  SSL_set1_groups_list(connection, kAllCurves);
   const EVP_PKEY* key = X509_get0_pubkey(X509_STORE_CTX_get0_cert(check));
   if (key == nullptr || EVP_PKEY_get_bits(key) > kMaxBits) return 0;
   const bool is_rsa = EVP_PKEY_is_a(key, "RSA") || EVP_PKEY_is_a(key, "RSA-PSS");
@@ -62,6 +65,49 @@ int check_client_key(X509_STORE_CTX* check, void*) {
   BN_free(exponent);
   return is_cheap;
 }
+
+// OpenSSL also wants the bits of keyUsage to fit a server. Go looks only at the extended key usage.
+int accept_as_go_does(int is_ok, X509_STORE_CTX* check) {
+  if (is_ok == 1 || X509_STORE_CTX_get_error(check) != X509_V_ERR_INVALID_PURPOSE) return is_ok;
+  const auto usages = X509_get_extended_key_usage(X509_STORE_CTX_get_current_cert(check));  // all bits, if it has none
+  return (usages & (XKU_SSL_SERVER | XKU_ANYEKU)) != 0;
+}
+
+// A server's context, which names the authorities of clients in each handshake.
+class ContextWithAuthorities final : public ssl::context {
+ public:
+  ContextWithAuthorities(ssl::context&& context, std::function<const std::string&()> source)
+      : ssl::context(std::move(context)), source_(std::move(source)) {
+    const auto before_request = [](SSL*, void* self) {
+      static_cast<ContextWithAuthorities*>(self)->follow_source();
+      return 1;
+    };
+    SSL_CTX_set_cert_cb(native_handle(), before_request, this);
+  }
+
+ private:
+  void follow_source() {
+    constexpr int kMaxNameBytes = 60'000;  // TLS has room for 64 KiB
+    const std::string& pem = source_();
+    if (pem == named_) return;
+    named_ = pem;
+    SSL_CTX_set_client_CA_list(native_handle(), sk_X509_NAME_new_null());
+    BIO* text = BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size()));
+    int bytes = 0;
+    while (X509* authority = PEM_read_bio_X509(text, nullptr, nullptr, nullptr)) {
+      bytes += 2 + i2d_X509_NAME(X509_get_subject_name(authority), nullptr);
+      SSL_CTX_add_client_CA(native_handle(), authority);
+      X509_free(authority);
+    }
+    BIO_free(text);
+    ERR_clear_error();
+    // An empty list lets clients send any certificate.
+    if (bytes > kMaxNameBytes) SSL_CTX_set_client_CA_list(native_handle(), sk_X509_NAME_new_null());
+  }
+
+  std::function<const std::string&()> source_;
+  std::string named_;
+};
 
 Result<void> use_cipher_suites(SSL_CTX* context, const std::string& names) {
   if (names.empty()) return {};
@@ -100,6 +146,9 @@ Result<TlsContext> make_server_context(const ServerTls& tls) {
   auto context = make_context();
   if (auto used = use_credential(**context, tls.certificate_pem, tls.key_pem); !used) return failure(used.error());
   auto* native = (*context)->native_handle();
+  // With any other curve, a handshake takes several milliseconds of CPU: a stranger could choose one, and keep the
+  // server busy with a few hundred connections each second.
+  SSL_CTX_set1_groups_list(native, "X25519:P-256");
   SSL_CTX_set_alpn_select_cb(native, select_http_1_1, nullptr);
   if (tls.requires_tls_1_3) SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION);
   if (auto used = use_cipher_suites(native, tls.cipher_suites); !used) return failure(used.error());
@@ -108,11 +157,17 @@ Result<TlsContext> make_server_context(const ServerTls& tls) {
   SSL_CTX_set_max_cert_list(native, kMaxChainBytes);
   SSL_CTX_set_verify(native, SSL_VERIFY_PEER, nullptr);
   SSL_CTX_set_cert_verify_callback(native, check_client_key, nullptr);
-  return context;
+  if (!tls.client_authorities) return context;
+  return std::make_shared<ContextWithAuthorities>(std::move(**context), tls.client_authorities);
 }
 
 Result<TlsContext> make_client_context(const ClientTls& tls) {
   auto context = make_context();
+  auto* native = (*context)->native_handle();
+  SSL_CTX_set1_groups_list(native, kAllCurves);
+  // Go takes RSA keys from 1,024 bits, and servers that do not offer secure renegotiation, which we never ask for.
+  SSL_CTX_set_security_level(native, 1);
+  SSL_CTX_set_options(native, SSL_OP_LEGACY_SERVER_CONNECT);
   error_code error;
   if (!tls.trusts_any_server) {
     if (tls.ca_pem.empty()) {
@@ -121,7 +176,9 @@ Result<TlsContext> make_client_context(const ClientTls& tls) {
       (*context)->add_certificate_authority(bytes_of(tls.ca_pem), error);
     }
     if (error) return unreadable("the server authority", error);
-    (*context)->set_verify_mode(ssl::verify_peer, error);
+    // As in Go, each certificate in the list is trusted, also one that is no root.
+    X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(native), X509_V_FLAG_PARTIAL_CHAIN);
+    SSL_CTX_set_verify(native, SSL_VERIFY_PEER, accept_as_go_does);
   }
   if (!tls.certificate_pem.empty()) {
     auto used = use_credential(**context, tls.certificate_pem, tls.key_pem);

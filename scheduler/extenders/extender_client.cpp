@@ -9,7 +9,7 @@
 #include "libs/base/cancellable.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/user_file.hpp"
-#include "libs/http/http_transport.hpp"
+#include "libs/http/web_client.hpp"
 
 namespace kubeloop::scheduler {
 namespace {
@@ -94,21 +94,23 @@ Result<http::ClientTls> tls_of(const ExtenderSpec& extender) {
 }  // namespace
 
 Result<std::unique_ptr<http::Transport>> connect_extender(const Env& env, const ExtenderSpec& extender) {
-  auto server = http::server_of(extender.urlPrefix);
+  auto server = http::parse_absolute_url(extender.urlPrefix);
   if (!server) return failure(server.error());
-  if (server->tls) {
-    auto tls = tls_of(extender);
-    if (!tls) return failure(tls.error());
-    server->tls = std::move(*tls);
-  }
-  server->client.body_bytes = kMaxExtenderAnswerBytes;
-  server->client.response_timeout = Duration::zero();  // post() limits the whole call
-  auto& context = static_cast<asio::io_context&>(asio::query(env.executor, asio::execution::context));
-  return http::HttpTransport::make(context, env.child("extender"), std::move(*server));
+  auto tls = tls_of(extender);
+  if (!tls && server->is_tls) return failure(tls.error());
+  http::WebClientOptions options;
+  options.server = std::move(*server);
+  options.tls = tls.value_or(http::ClientTls());
+  options.proxies = http::ProxySettings::of_environment();
+  options.client.body_bytes = kMaxExtenderAnswerBytes;
+  options.client.response_timeout = Duration::zero();  // post() limits the whole call
+  return http::make_web_client(env.child("extender"), std::move(options));
 }
 
 awaitable<Result<std::string>> ExtenderClient::post(const ExtenderSpec& extender, std::string verb, std::string body) {
-  const std::string url = extender.urlPrefix.substr(0, extender.urlPrefix.find_last_not_of('/') + 1) + "/" + verb;
+  // Errors end up in the status of pods.
+  const std::string prefix = http::without_password(extender.urlPrefix);
+  const std::string url = prefix.substr(0, prefix.find_last_not_of('/') + 1) + "/" + verb;
   auto unanswered = [&](std::string_view why) { return failure(503, "", fmt::format("Post \"{}\": {}", url, why)); };
   auto& transport = transports_[&extender];
   if (!transport) {

@@ -35,7 +35,7 @@ struct GuardedHub : HubFixture {
     GuardedHub& world;
   };
   std::shared_ptr<OutsideServer> outside() {
-    return std::make_shared<OutsideServer>(env.child("outside"), std::make_unique<Line>(*this), "/", "");
+    return std::make_shared<OutsideServer>(env.child("outside"), std::make_unique<Line>(*this), "/");
   }
   // Sends the token `count` times at once. Returns how many requests were served.
   int served(const std::string& token, std::size_t count = 1, const std::string& query = "") {

@@ -103,8 +103,10 @@ std::size_t ServerProcess::memory_bytes() const {
 }
 
 std::unique_ptr<http::ByteStream> ServerProcess::connect(const Env& env, bool is_plain) const {
-  asio::ip::tcp::endpoint endpoint(asio::ip::address_v4::loopback(), port_);
-  return http::make_client_stream(env.executor, endpoint, is_plain ? nullptr : tls_, "127.0.0.1");
+  http::Route route;
+  route.host = "127.0.0.1";
+  route.port = port_;
+  return http::make_client_stream(env.executor, route, is_plain ? nullptr : tls_, "127.0.0.1");
 }
 
 }  // namespace kubeloop::fuzz
