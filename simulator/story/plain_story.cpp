@@ -24,11 +24,6 @@ using nlohmann::json;
 constexpr std::size_t kStoryWidth = 100;
 constexpr const char* kHubInWords = "the API server";
 
-std::string string_in(const json& object, std::string_view name) {
-  const json& value = member_of(object, name);
-  return value.is_string() ? value.get<std::string>() : "";
-}
-
 bool is_being_deleted(const json& object) {
   return member_of(member_of(object, "metadata"), "deletionTimestamp").is_string();
 }
@@ -151,7 +146,7 @@ class Narrator {
         continue;
       }
       path.code = event.code;
-      path.user = string_in(data_of(event), "user");
+      path.user = word_at(data_of(event), "user");
       break;
     }
     return path;
@@ -235,7 +230,7 @@ class Narrator {
     has_had_lead_ = true;
     lead_.key = object_key(event.object_name());
     lead_.name = short_name(object);
-    lead_.node = string_in(member_of(created, "spec"), "nodeName");
+    lead_.node = word_at(member_of(created, "spec"), "nodeName");
     tell_gates(event, object);
   }
 
@@ -255,8 +250,8 @@ class Narrator {
   void tell_warning(const FlowEvent& event, const json& warning) {
     if (member_of(warning, "type") != "Warning" || event.actor().starts_with("scheduler")) return;
     const json& about = member_of(warning, "involvedObject");
-    if (!warned_.emplace(string_in(about, "uid"), string_in(warning, "reason")).second) return;
-    say(event, fmt::format("warns about {}: {}", string_in(about, "name"), string_in(warning, "message")));
+    if (!warned_.emplace(word_at(about, "uid"), word_at(warning, "reason")).second) return;
+    say(event, fmt::format("warns about {}: {}", word_at(about, "name"), word_at(warning, "message")));
   }
 
   // --- The scheduler.
@@ -283,7 +278,7 @@ class Narrator {
   }
 
   void tell_binding(const FlowEvent& event, const ObjectParts& object, const json& pod) {
-    const std::string node = string_in(member_of(pod, "spec"), "nodeName");
+    const std::string node = word_at(member_of(pod, "spec"), "nodeName");
     if (!is_lead(object_key(event.object_name()))) {
       say(event, fmt::format("binds {} to {}", short_name(object), node));
       return;
@@ -297,16 +292,16 @@ class Narrator {
 
   void take_note(const FlowEvent& event) {
     const json note = data_of(event);
-    const std::string key = "pods/" + string_in(note, "pod");
+    const std::string key = "pods/" + word_at(note, "pod");
     const std::string pod = short_name(object_parts(key));
-    if (const auto verdict = string_in(note, "verdict"); !verdict.empty()) {
+    if (const auto verdict = word_at(note, "verdict"); !verdict.empty()) {
       say_if_new(event, "verdict " + key, fmt::format("finds no node for {}: {}", pod, verdict));
     }
     for (const auto& step : member_of(note, "steps")) {
-      auto deed = kubelet_step_in_words(string_in(step, "step"), pod);
+      auto deed = kubelet_step_in_words(word_at(step, "step"), pod);
       if (deed.is_routine && !is_lead(key)) continue;
       // The note follows the steps, and the kubelet's clock may be wrong.
-      WallTime time = std::min(api::parse_time(string_in(step, "at")).value_or(event.time), event.time);
+      WallTime time = std::min(api::parse_time(word_at(step, "at")).value_or(event.time), event.time);
       if (is_lead(key)) {
         tell_that_kubelet_sees(event);
         time = std::max(time, lead_.delivered_to_kubelet.value_or(time));

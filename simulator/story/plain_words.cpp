@@ -21,11 +21,6 @@ using nlohmann::json;
 constexpr std::size_t kToldChanges = 2;  // of one write
 constexpr std::size_t kToldNodes = 3;    // of those that are refused for one reason
 
-std::string word_at(const json& object, std::string_view name) {
-  const json& value = member_of(object, name);
-  return value.is_string() ? value.get<std::string>() : "";
-}
-
 std::int64_t integer_at(const json& object, std::string_view name) {
   const json& value = member_of(object, name);
   return value.is_number() ? value.get<std::int64_t>() : 0;
@@ -209,6 +204,11 @@ constexpr StepWording kStepWordings[] = {
 };
 
 }  // namespace
+
+std::string word_at(const json& object, std::string_view name) {
+  const json& value = member_of(object, name);
+  return value.is_string() ? value.get<std::string>() : "";
+}
 
 std::string actor_in_words(std::string_view actor) {
   const auto slash = actor.find('/');
