@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "apiserver/admission/admin_access.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
@@ -102,6 +103,7 @@ Result<void> run_validating_plugins(const HubPtr& hub, const AdmissionAttributes
                                     std::vector<NeededRight>& needed) {
   AdmissionContext context(hub->objects, hub->names, hub->options);
   context.needed_rights = &needed;
+  if (auto ok = check_admin_access(attributes, hub->objects); !ok) return ok;
   check_escalation(attributes, hub->serving.authorizer->policy(), needed);
   for (const auto& plugin : admission_plugins()) {
     if (is_plugin_disabled(hub, *plugin)) continue;

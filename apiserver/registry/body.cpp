@@ -44,6 +44,24 @@ std::string yaml_error(std::string_view message, std::string_view body) {
   return number > 1 ? fmt::format("yaml: line {}: {}", number, why) : fmt::format("yaml: {}", why);
 }
 
+// The schema has no type for a map of lists, so it accepts any value in the `extra` of a user.
+Result<void> check_user_extra(const api::KindInfo& kind, const Json& object) {
+  if (kind.group != "authorization.k8s.io" && kind.group != "certificates.k8s.io") return {};
+  auto refuse = [&](const Json& value, const char* wanted) {
+    const char* owner = kind.kind == "CertificateSigningRequest" ? "CertificateSigningRequest" : "SubjectAccessReview";
+    const auto why = fmt::format("json: cannot unmarshal {} into Go struct field {}Spec.spec.extra of type {}",
+                                 value.is_boolean() ? "bool" : value.type_name(), owner, wanted);
+    return failure(api::cannot_be_handled(kind.kind, kind.version, kind, why));
+  };
+  for (const Json& values : member(member(object, "spec"), "extra")) {
+    if (!values.is_array() && !values.is_null()) return refuse(values, "v1.ExtraValue");
+    for (const Json& value : values) {
+      if (!value.is_string() && !value.is_null()) return refuse(value, "string");
+    }
+  }
+  return {};
+}
+
 Result<api::Decoded> decode(const RequestContext& ctx, BodyType type, const api::Schema& schema,
                             const api::KindInfo& kind) {
   const auto& body = ctx.request.body;
@@ -176,6 +194,7 @@ Result<Json> decode_body(RequestContext& ctx, const api::Schema& schema, const a
   if (!type) return std::unexpected(type.error());
   auto decoded = decode(ctx, *type, schema, kind);
   if (!decoded) return std::unexpected(decoded.error());
+  if (auto ok = check_user_extra(kind, decoded->object); !ok) return std::unexpected(ok.error());
   if (auto ok = apply_field_validation(ctx, kind, decoded->warnings); !ok) return std::unexpected(ok.error());
   api::apply_defaults(*kind.type, decoded->object);
   if (ctx.audited) ctx.audited->note_object(decoded->object);

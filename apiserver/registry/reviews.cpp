@@ -50,11 +50,11 @@ void answer_self_review(const User& sender, WallTime now, Json& review) {
   review["status"]["userInfo"] = user_info(sender);
 }
 
-// The metadata must be empty, apart from the namespace of a LocalSubjectAccessReview.
+// The metadata must be empty, apart from the managers and the namespace of a LocalSubjectAccessReview.
 void check_no_metadata(const api::KindInfo& kind, const api::FieldManager& manager, Json& review, FieldErrors& errors) {
   const Json& metadata = review["metadata"];
   const bool is_empty = std::ranges::all_of(metadata.items(), [&](const auto& one) {
-    return (kind.is_namespaced && one.key() == "namespace") || one.value().is_null();
+    return (kind.is_namespaced && one.key() == "namespace") || one.key() == "managedFields" || one.value().is_null();
   });
   if (is_empty) return;
   api::record_creation(kind, manager, review);  // Kubernetes shows the managers too
@@ -66,6 +66,9 @@ void check_no_metadata(const api::KindInfo& kind, const api::FieldManager& manag
 Result<void> check_access_review(const api::KindInfo& kind, const api::FieldManager& manager, Json& review) {
   api::Findings findings;
   api::validate_object(*kind.type, review, nullptr, api::ObjectPart::kAllButStatus, rule_functions(), findings);
+  // A review may come from a newer server, which knows more operators.
+  std::erase_if(findings.errors,
+                [](const StatusCause& error) { return error.message.ends_with("not a valid selector operator"); });
   check_no_metadata(kind, manager, review, findings.errors);
   // Kubernetes leaves out the kind here.
   if (!findings.errors.empty()) return failure(api::invalid("." + kind.group, "", std::move(findings.errors)));

@@ -129,6 +129,8 @@ void check_signer_name(const api::FieldValue& signer, api::Findings& findings) {
   check_parts(path, domain, api::check_dns1123_label, findings.errors);
   if (!domain.contains('.')) refuse(domain, "should be a domain with at least two segments separated by dots");
   check_parts(path, std::string_view(name).substr(domain.size() + 1), api::check_dns1123_subdomain, findings.errors);
+  constexpr std::size_t kMaxName = 571;
+  if (name.size() > kMaxName) findings.errors.push_back(field::too_long(path, kMaxName));
 }
 
 // A request cannot be both approved and denied.
@@ -139,7 +141,7 @@ void check_one_decision(const api::FieldValue& type, api::Findings& findings) {
   for (std::int64_t i = 0; *other != '\0' && i < condition->index; ++i) {
     if (text_at(all[static_cast<std::size_t>(i)], "type") != other) continue;
     findings.errors.push_back(
-        field::invalid(type.path(), *type.value, "Approved and Denied conditions are mutually exclusive"));
+        field::invalid(condition->up->path(), *type.value, "Approved and Denied conditions are mutually exclusive"));
     return;
   }
 }

@@ -159,9 +159,17 @@ void check_one_node_term(const FieldValue& selector, Findings& findings) {
 }
 
 void check_reservations(const FieldValue& status, Findings& findings) {
-  if (member(*status.value, "reservedFor").empty() || status.value->contains("allocation")) return;
-  findings.errors.push_back(
-      field::forbidden(status.path("reservedFor"), "may not be specified when `allocated` is not set"));
+  const FieldValue users(status, "reservedFor");
+  if (users.value->empty()) return;
+  auto refuse = [&](const char* why) { findings.errors.push_back(field::forbidden(users.path(), why)); };
+  if (!status.value->contains("allocation")) return refuse("may not be specified when `allocated` is not set");
+  if (users.old == nullptr || text_at(member(status.object(), "metadata"), "deletionTimestamp").empty()) return;
+  auto is_new = [&](const Json& user) {
+    return std::find(users.old->begin(), users.old->end(), user) == users.old->end();
+  };
+  if (std::any_of(users.value->begin(), users.value->end(), is_new)) {
+    refuse("new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set");
+  }
 }
 
 // An allocation can be removed, but not changed.

@@ -5,6 +5,7 @@
 
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
+#include "apiserver/strategies/validation.hpp"
 #include "libs/api/rules/internal_form.hpp"
 
 namespace kubeloop::apiserver {
@@ -61,6 +62,8 @@ void validate_newer_event(const Json& event, FieldErrors& errors) {
 }
 
 void validate_newer_event_update(const Json& event, const Json& old, FieldErrors& errors) {
+  check_metadata_change(event, old, errors);
+  check_plain_finalizers(member(event, "metadata"), errors);
   if (member(event, "series") != member(old, "series")) validate_series(member(event, "series"), errors);
   // In Kubernetes' order, which has the reason twice.
   for (const char* name : {"involvedObject", "reason", "message", "source", "firstTimestamp", "lastTimestamp", "count",
@@ -92,6 +95,7 @@ const Strategy& event_strategy() {
   static const Strategy kStrategy{
       .resource = "events",
       .check_name = nullptr,
+      .rechecks_metadata_change = false,
       .validate_version = validate_event,
       .creates_on_update = true,
       .expires = true,

@@ -9,6 +9,7 @@
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
+#include "apiserver/strategies/system_flow_control.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -50,6 +51,33 @@ std::string_view path_error(std::string_view path) {
   const auto stars = std::ranges::count(path, '*');
   if (stars > 1 || (stars == 1 && !path.ends_with("/*"))) return "wildcard can only do suffix matching";
   return "";
+}
+
+// Every cluster needs `exempt` and `catch-all` as they are. Only the shares of the level `exempt` can be changed.
+void check_mandatory_spec(const Json& object, const std::vector<NamedSpec>& defaults, std::string_view type,
+                          FieldErrors& errors) {
+  const auto& name = text_at(member(object, "metadata"), "name");
+  if (name != kExempt && name != "catch-all") return;
+  const Json& spec = member(object, "spec");
+  const Json& fixed = std::ranges::find_if(defaults, [&](const NamedSpec& one) { return name == one.name; })->spec;
+  const bool has_free_part = fixed.contains("exempt");
+  if (has_free_part ? is_same_but(spec, fixed, "exempt") : spec == fixed) return;
+  const char* except = has_free_part ? " except the 'spec.exempt' field" : "";
+  errors.push_back(
+      invalid_struct("spec", type, spec, fmt::format("spec of '{}'{} must equal the fixed value", name, except)));
+}
+
+void validate_flow_schema(const Json& schema, FieldErrors& errors) {
+  check_mandatory_spec(schema, system_flow_schemas(), "flowcontrol/v1.FlowSchemaSpec", errors);
+}
+
+void validate_priority_level(const Json& level, FieldErrors& errors) {
+  constexpr const char* kOfOlderVersion = "flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares";
+  if (annotations_of(level).contains(kOfOlderVersion)) {
+    errors.push_back(
+        field::forbidden("metadata.annotations", fmt::format("annotation '{}' is forbidden", kOfOlderVersion)));
+  }
+  check_mandatory_spec(level, system_priority_levels(), "flowcontrol/v1.PriorityLevelConfigurationSpec", errors);
 }
 
 }  // namespace
@@ -101,7 +129,7 @@ void check_request_paths(const api::FieldValue& paths, api::Findings& findings) 
 void check_exempt_level(const api::FieldValue& type, api::Findings& findings) {
   if ((*type.value == "Exempt") == (object_name(type) == kExempt)) return;
   findings.errors.push_back(
-      field::invalid(type.path(), *type.value, "type must be 'Exempt' if and only if `name` is 'exempt'"));
+      field::invalid(type.path(), *type.value, "must be 'Exempt' if and only if `name` is 'exempt'"));
 }
 
 // Each flow uses a hand of queues, chosen by a hash of 60 bits.
@@ -122,8 +150,11 @@ void check_hand_size(const api::FieldValue& hand_size, api::Findings& findings) 
 const Strategy& flow_schema_strategy() {
   static const Strategy kStrategy{
       .resource = "flowschemas.flowcontrol.apiserver.k8s.io",
+      .rechecks_metadata = true,
+      .rechecks_metadata_change = false,
       .set_defaults = set_flow_schema_defaults,
       .prepare_for_status_update = keep_metadata,
+      .validate = validate_flow_schema,
       .has_generation = true,
   };
   return kStrategy;
@@ -132,8 +163,11 @@ const Strategy& flow_schema_strategy() {
 const Strategy& priority_level_strategy() {
   static const Strategy kStrategy{
       .resource = "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io",
+      .rechecks_metadata = true,
+      .rechecks_metadata_change = false,
       .set_defaults = set_priority_level_defaults,
       .prepare_for_status_update = keep_metadata,
+      .validate = validate_priority_level,
       .has_generation = true,
   };
   return kStrategy;

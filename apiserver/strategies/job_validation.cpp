@@ -49,6 +49,11 @@ void check_generated_selector(const api::FieldValue& at, api::Findings& findings
   const auto& spec = member(job, "spec");
   const auto& selector = member(spec, "selector");
   if (member(spec, "manualSelector") == true || selector.is_null()) return;
+  // An update is checked twice, but these errors are listed once.
+  auto is_from_here = [](const StatusCause& error) {
+    return error.field.starts_with("spec.template.metadata.labels[") || error.message.ends_with("not auto-generated");
+  };
+  if (std::ranges::any_of(errors, is_from_here)) return;
   auto uid = text_at(member(job, "metadata"), "uid");
   auto name = text_at(member(job, "metadata"), "name");
   const auto& labels = member(member(member(spec, "template"), "metadata"), "labels");

@@ -9,6 +9,16 @@
 namespace kubeloop::apiserver {
 namespace {
 
+// An empty status of a pod's condition means True, like an absent one.
+void set_pattern_defaults(Json& rules) {
+  for (Json& rule : rules) {
+    if (member(rule, "onPodConditions").empty()) continue;
+    for (Json& pattern : rule["onPodConditions"]) {
+      if (text_at(pattern, "status").empty()) pattern["status"] = "True";
+    }
+  }
+}
+
 void set_job_defaults(Json& object) {
   set_template_defaults(object);
   auto it = object.find("spec");
@@ -25,6 +35,8 @@ void set_job_defaults(Json& object) {
     constexpr std::int64_t kUsual = 6;
     spec["backoffLimit"] = spec.contains("backoffLimitPerIndex") ? kUnlimited : kUsual;
   }
+  if (!member(member(spec, "podFailurePolicy"), "rules").empty())
+    set_pattern_defaults(spec["podFailurePolicy"]["rules"]);
   if (!spec.contains("podReplacementPolicy")) {
     spec["podReplacementPolicy"] = spec.contains("podFailurePolicy") ? "Failed" : "TerminatingOrFailed";
   }

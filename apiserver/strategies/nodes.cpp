@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "apiserver/strategies/annotation_lists.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/resource_list_validation.hpp"
@@ -36,10 +37,12 @@ void set_node_defaults(Json& object) {
   object["status"]["allocatable"] = std::move(capacity);
 }
 
-void validate_taints(const Json& taints, FieldErrors& errors) {
+constexpr const char* kTaintsPath = "metadata.taints";  // the path that Kubernetes reports for spec.taints
+
+void validate_taints(const Json& taints, const std::string& list_path, FieldErrors& errors) {
   std::set<std::pair<std::string, std::string>> seen;
-  for (std::size_t i = 0; i < taints.size(); ++i) {
-    auto path = "metadata.taints[" + std::to_string(i) + "]";  // the path that Kubernetes reports
+  for (std::size_t i = 0; i < taints.size() && errors.size() < api::field::kEnoughErrors; ++i) {
+    auto path = indexed(list_path, i);
     auto key = text_at(taints[i], "key"), value = text_at(taints[i], "value"), effect = text_at(taints[i], "effect");
     add_errors(errors, path + ".key", key, api::check_qualified_name(key));
     const auto why = joined_messages(api::check_label_value(value), ";");
@@ -77,7 +80,10 @@ void validate_pod_cidrs(const Json& cidrs, FieldErrors& errors) {
 }
 
 void validate_node(const Json& node, FieldErrors& errors) {
-  validate_taints(member(member(node, "spec"), "taints"), errors);
+  const std::string key = "scheduler.alpha.kubernetes.io/taints";
+  const Json annotated = list_in_annotation(annotations_of(node), key, "Taint", "metadata.annotations", errors);
+  validate_taints(annotated, "metadata.annotations." + key, errors);
+  validate_taints(member(member(node, "spec"), "taints"), kTaintsPath, errors);
   validate_node_amounts(node, errors);
   const Json& swap = member(member(member(node, "status"), "nodeInfo"), "swap");
   if (swap.contains("capacity") && number_at(swap, "capacity") <= 0) {
@@ -107,7 +113,7 @@ void validate_node_update(const Json& node, const Json& old, FieldErrors& errors
   };
   check_set_once("podCIDRs", "podCIDR");
   check_set_once("providerID", "providerID");
-  validate_taints(member(spec, "taints"), errors);  // Kubernetes reports these errors twice
+  validate_taints(member(spec, "taints"), kTaintsPath, errors);  // Kubernetes reports these errors twice
   if (text_at(spec, "externalID") != text_at(before, "externalID")) {
     errors.push_back(api::field::forbidden("spec.externalID", "may not be updated"));
   }

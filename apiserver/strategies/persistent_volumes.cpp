@@ -10,6 +10,13 @@ namespace {
 
 constexpr const char* kTransition = "lastPhaseTransitionTime";
 
+// Not in the schema, because the same spec in a VolumeAttachment does not get them.
+void set_persistent_volume_defaults(Json& volume) {
+  Json& spec = volume["spec"];
+  if (text_at(spec, "persistentVolumeReclaimPolicy").empty()) spec["persistentVolumeReclaimPolicy"] = "Retain";
+  if (!spec.contains("volumeMode")) spec["volumeMode"] = "Filesystem";
+}
+
 void prepare_volume(Json& volume) {
   volume["status"][kTransition] = member(volume["metadata"], "creationTimestamp");
 }
@@ -88,6 +95,7 @@ const Strategy& persistent_volume_strategy() {
       .resource = "persistentvolumes",
       .rechecks_metadata = true,
       .rechecks_fields = true,
+      .set_defaults = set_persistent_volume_defaults,
       .prepare_for_create = prepare_volume,
       .note_time = note_transition,
       .validate_update = validate_volume_update,

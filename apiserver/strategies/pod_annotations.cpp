@@ -1,9 +1,10 @@
-// Validates the annotations that have a meaning for a pod: that of a mirror pod, the cost of deletion, and the profiles
-// of seccomp and AppArmor. Source: ValidatePodSpecificAnnotations of Kubernetes.
+// Validates the annotations that have a meaning for a pod: that of a mirror pod, tolerations, the cost of deletion,
+// and the profiles of seccomp and AppArmor. Source: ValidatePodSpecificAnnotations of Kubernetes.
 #include <fmt/format.h>
 
 #include <charconv>
 
+#include "apiserver/strategies/annotation_lists.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/pods.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
@@ -71,6 +72,19 @@ void compare_profiles(const Json& of_field, const Json& of_annotation, const cha
   }
 }
 
+void check_annotated_tolerations(const Json& annotations, const std::string& path, FieldErrors& errors) {
+  const std::string key = "scheduler.alpha.kubernetes.io/tolerations";
+  const Json tolerations = list_in_annotation(annotations, key, "Toleration", path, errors);
+  const auto list_path = concatenated({path, ".", key});
+  FieldValue list(tolerations);
+  list.name = list_path;
+  Findings findings;
+  for (std::size_t i = 0; i < tolerations.size() && findings.errors.size() < field::kEnoughErrors; ++i) {
+    check_toleration(FieldValue(list, i), findings);
+  }
+  errors.insert(errors.end(), findings.errors.begin(), findings.errors.end());
+}
+
 void refuse_change(std::string_view key, const char* change, FieldErrors& errors) {
   const bool is_profile = key.starts_with(kAppArmorPrefix);
   if (!is_profile && key != kMirror) return;
@@ -94,6 +108,7 @@ void validate_pod_annotations(const Json& pod, const std::string& path, FieldErr
     errors.push_back(
         field::invalid(keyed(path, kMirror), mirror, "must set spec.nodeName if mirror pod annotation is set"));
   }
+  check_annotated_tolerations(annotations, path, errors);
   if (const Json& cost = member(annotations, kDeletionCost); cost.is_string() && !is_deletion_cost(cost)) {
     errors.push_back(field::invalid(keyed(path, kDeletionCost), cost, "must be a 32bit integer"));
   }

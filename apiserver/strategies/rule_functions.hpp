@@ -18,19 +18,20 @@ std::span<const api::RuleFunction> rule_functions();
   X(attributes_need_csi) X(audit_key) X(azure_disk_uri) X(backend_port) X(budget_bounds) X(certificate_request)        \
   X(chap_secret) X(cidr_form) X(claim_source) X(claim_sources) X(claim_template_metadata) X(class_parameters)          \
   X(cluster_ips) X(container_name) X(container_resources) X(daemon_set_pace) X(daemon_set_update)                      \
-  X(deployment_deadline) X(device_request) X(distinguisher_method) X(domain_path) X(end_port) X(env_from_source)       \
-  X(env_source) X(ephemeral_container) X(excepted_networks) X(exempt_level) X(exit_codes) X(external_traffic)          \
-  X(failure_action) X(failure_rule) X(field_path) X(file_source) X(file_volumes) X(first_flow_schema) X(flex_options)  \
-  X(flocker_dataset) X(generated_selector) X(hand_size) X(header_names) X(host_name_override) X(host_network_ports)    \
-  X(host_processes) X(host_sysctl) X(http_path) X(image_reference) X(ingress_backend) X(ingress_rules)                 \
-  X(inline_volume) X(ip_form) X(iscsi_portal) X(iscsi_target) X(issued_certificate) X(job_host_names) X(job_indexes)   \
-  X(job_labels) X(job_manager) X(job_pod) X(kept_allocation) X(key_usages) X(known_container) X(label_keys)            \
-  X(load_balancer) X(load_balancer_class) X(local_certificates) X(match_fields) X(matched_attribute) X(min_domains)    \
-  X(mountable_secrets) X(no_ephemeral_containers) X(no_escalation) X(no_ip) X(node_drivers) X(node_id)                 \
-  X(not_negative_amount) X(not_padded) X(one_decision) X(one_node_term) X(opaque_parameters) X(os_name) X(overhead)    \
-  X(own_users) X(param_kind) X(param_version) X(path_segment) X(pod_annotations) X(pod_resources) X(policy_message)    \
-  X(policy_peer) X(pool_name) X(projected_paths) X(publish_secret) X(quobyte_registry) X(readable_selector)            \
-  X(repeated_constraint) X(repeated_tolerations) X(replica_limits) X(request_namespaces) X(request_paths)              \
+  X(deployment_deadline) X(device_data) X(device_request) X(distinguisher_method) X(domain_path) X(end_port)           \
+  X(env_from_source) X(env_source) X(ephemeral_container) X(excepted_networks) X(exempt_level) X(exit_codes)           \
+  X(external_traffic) X(failure_action) X(failure_rule) X(field_path) X(file_source) X(file_volumes)                   \
+  X(first_flow_schema) X(flex_options) X(flocker_dataset) X(generated_selector) X(hand_size) X(header_names)           \
+  X(host_name_override) X(host_network_ports) X(host_processes) X(host_sysctl) X(http_path) X(image_reference)         \
+  X(ingress_backend) X(ingress_rules) X(inline_volume) X(interface_addresses) X(ip_form) X(iscsi_portal)               \
+  X(iscsi_target) X(issued_certificate) X(job_host_names) X(job_indexes) X(job_labels) X(job_manager) X(job_pod)       \
+  X(kept_allocation) X(key_usages) X(known_container) X(label_keys) X(load_balancer) X(load_balancer_class)            \
+  X(local_certificates) X(match_fields) X(matched_attribute) X(min_domains) X(mountable_secrets)                       \
+  X(no_ephemeral_containers) X(no_escalation) X(no_ip) X(node_drivers) X(node_id) X(not_negative_amount) X(not_padded) \
+  X(one_decision) X(one_node_term) X(opaque_parameters) X(os_name) X(overhead) X(own_users) X(param_kind)              \
+  X(param_version) X(path_segment) X(pod_annotations) X(pod_resources) X(policy_message) X(policy_peer) X(pool_name)   \
+  X(projected_paths) X(publish_secret) X(quobyte_registry) X(readable_selector) X(repeated_constraint)                 \
+  X(repeated_tolerations) X(replica_limits) X(reported_devices) X(request_namespaces) X(request_paths)                 \
   X(request_reference) X(request_references) X(request_verbs) X(requirement_values) X(reservations) X(resize_policy)   \
   X(resource_amounts) X(resource_claim) X(resource_field) X(restarts_always) X(review_versions) X(reviewed_access)     \
   X(revision_data) X(role_selectors) X(rolling_update) X(rollout_strategy) X(rule_paths) X(rule_resources)             \

@@ -84,16 +84,20 @@ void check_added_finalizers(const Json& metadata, const Json& before, FieldError
       "no new finalizers can be added if the object is being deleted, found new finalizers " + go_list(added)));
 }
 
-void check_metadata_change(const ObjectWrite& write, FieldErrors& errors) {
-  const auto& metadata = member(write.object, "metadata");
-  const auto& before = member(*write.old, "metadata");
-  check_added_finalizers(metadata, before, errors);
-  for (const char* name :
-       {"name", "namespace", "uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"}) {
-    check_immutable(metadata, before, name, "metadata", errors);
-  }
-  check_labels_and_annotations(metadata, "metadata", errors);
-  check_owners(member(metadata, "ownerReferences"), errors);
+bool has_new_metadata(const ObjectWrite& write) {
+  // The hub sets the revision itself.
+  return !is_same_but(member(write.object, "metadata"), member(*write.old, "metadata"), "resourceVersion");
+}
+
+// Kinds that check their fields twice repeat the checks of changed metadata between the two.
+bool rechecks_between_fields(const ObjectWrite& write) {
+  return write.old != nullptr && write.strategy.rechecks_fields && !is_status_write(write.subresource);
+}
+
+void check_metadata_change_again(const ObjectWrite& write, FieldErrors& errors) {
+  if (!write.strategy.rechecks_metadata_change) return;
+  if (!errors.empty()) check_metadata_change(write.object, *write.old, errors);
+  if (write.strategy.has_core_finalizers) check_plain_finalizers(member(write.object, "metadata"), errors);
 }
 
 // Repeats the checks of metadata that Kubernetes repeats for this kind. If the first checks found no errors, only those
@@ -105,10 +109,7 @@ void check_metadata_again(const ObjectWrite& write, FieldErrors& errors) {
     if (!is_fine) check_metadata(write, strategy.check_name, errors);
     if (strategy.has_core_finalizers) check_plain_finalizers(member(write.object, "metadata"), errors);
   }
-  if (strategy.rechecks_metadata_change) {
-    if (!is_fine) check_metadata_change(write, errors);
-    if (strategy.has_core_finalizers) check_plain_finalizers(member(write.object, "metadata"), errors);
-  }
+  if (!rechecks_between_fields(write)) check_metadata_change_again(write, errors);
 }
 
 void validate_fields(const ObjectWrite& write, api::Findings& findings) {
@@ -128,7 +129,10 @@ void validate_fields(const ObjectWrite& write, api::Findings& findings) {
     if (strategy.validate_status_update) strategy.validate_status_update(write.object, *write.old, findings.errors);
     return;
   }
-  if (is_change && strategy.rechecks_fields && !findings.errors.empty()) check_rules();
+  if (rechecks_between_fields(write)) {
+    if (has_new_metadata(write)) check_metadata_change_again(write, findings.errors);
+    if (!findings.errors.empty()) check_rules();
+  }
   if (is_change && strategy.validate_update) {
     strategy.validate_update(write.object, *write.old, findings.errors);
   } else if (strategy.validate) {
@@ -150,15 +154,27 @@ void add_strategy_warnings(const ObjectWrite& write, std::vector<std::string>& w
 
 }  // namespace
 
+void check_metadata_change(const Json& object, const Json& old, FieldErrors& errors) {
+  const auto& metadata = member(object, "metadata");
+  const auto& before = member(old, "metadata");
+  check_added_finalizers(metadata, before, errors);
+  for (const char* name :
+       {"name", "namespace", "uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"}) {
+    check_immutable(metadata, before, name, "metadata", errors);
+  }
+  check_labels_and_annotations(metadata, "metadata", errors);
+  check_owners(member(metadata, "ownerReferences"), errors);
+}
+
 api::Findings validate_write(const ObjectWrite& write) {
   api::Findings findings;
   auto& errors = findings.errors;
   const auto& strategy = write.strategy;
   if (write.old != nullptr) {
-    // Unchanged metadata has passed these checks before. The hub sets the revision itself.
-    if (!is_same_but(member(write.object, "metadata"), member(*write.old, "metadata"), "resourceVersion")) {
+    // Unchanged metadata has passed these checks before.
+    if (has_new_metadata(write)) {
       check_metadata(write, nullptr, errors);
-      check_metadata_change(write, errors);
+      check_metadata_change(write.object, *write.old, errors);
       check_metadata_again(write, errors);
     }
     validate_fields(write, findings);

@@ -21,4 +21,7 @@ struct ObjectWrite {
 
 api::Findings validate_write(const ObjectWrite& write);
 
+// The checks of how an update changes the metadata, for a strategy that repeats them at a place of its own.
+void check_metadata_change(const Json& object, const Json& old, FieldErrors& errors);
+
 }  // namespace kubeloop::apiserver
