@@ -45,7 +45,7 @@ def use_page(browser, page, check):
     browser.click(f"#{bind} svg.lanes")
     browser.wait("document.querySelector('.inspector.is-open .diff')")
     shown = browser.run("document.querySelector('.inspector').textContent")
-    check.that("spec.nodeName" in shown and "node-" in shown, f"the binding's diff is not shown: {shown[:300]}")
+    check.that("spec.nodeName = big-1" in shown, f"the binding's diff is not shown: {shown[:300]}")
     check.that("decides" in shown, "the binding does not name its cause")
     check.that(browser.run("document.querySelectorAll('.row.is-before').length") >= 2, "no causes are marked")
     check.that(browser.run("document.querySelectorAll('.row.is-after').length") >= 2, "no effects are marked")
