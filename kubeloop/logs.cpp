@@ -68,10 +68,8 @@ awaitable<int> follow(const Env& env, std::string path, std::streamoff at) {
 
 int run_logs(const LogsCommand& command) {
   Terminal terminal;
-  auto directory = ClusterDirectory::of(command.name);
-  auto record = directory ? directory->read() : Result<simulator::ClusterRecord>(std::unexpected(directory.error()));
-  if (!record) return terminal.fail(record.error());
-  std::string path = directory->file("logs/" + command.component + ".log");
+  if (auto known = simulator::read_cluster(command.name); !known) return terminal.fail(known.error());
+  std::string path = ClusterDirectory::of(command.name)->file("logs/" + command.component + ".log");
   std::ifstream file(path, std::ios::binary);
   if (!file) {
     terminal.error(path + " cannot be read: " + command.component + " has never been started");

@@ -92,7 +92,7 @@ awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int si
 }  // namespace
 
 std::string state_folder() {
-  return fs::path(ClusterDirectory::of("any")->path()).parent_path();
+  return simulator::clusters_root();
 }
 
 bool Attempt::has_begun() const {
