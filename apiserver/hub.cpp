@@ -46,12 +46,7 @@ awaitable<Result<void>> Hub::start() {
 }
 
 void Hub::set_schema(api::SchemaPtr schema) {
-  auto& hub = *state_->hub;
-  auto before = std::exchange(hub.serving.schema, std::move(schema));
-  for (const auto& kind : before->kinds()) {
-    if (!kind->is_served || hub.serving.schema->find_resource(kind->group, kind->version, kind->plural)) continue;
-    hub.watches.end("/registry/" + kind->storage_prefix + "/");
-  }
+  state_->hub->serving.schema = std::move(schema);
 }
 
 void Hub::set_secure_port(int port) {

@@ -19,11 +19,13 @@ class WorkerThread;
 
 namespace kubeloop::apiserver {
 
+struct AdmissionOptions;       // admission/options.hpp
 struct AuthorizationOptions;   // authorization/authorizer.hpp
 struct AuthenticationOptions;  // authentication/authentication.hpp
 class Auditor;                 // audit/auditor.hpp
 class FlowLog;
 class WaitingAdmission;  // admission/plugins.hpp
+class WebhookDialer;     // admission/webhooks/dialer.hpp
 
 struct HubOptions {
   Duration event_ttl = std::chrono::hours(1);
@@ -33,6 +35,10 @@ struct HubOptions {
   int not_ready_toleration_seconds = 300;
   int unreachable_toleration_seconds = 300;
   std::vector<std::string> disabled_admission_plugins;
+  // The plugins that are off by default but enabled, and the configuration of plugins. Null: the defaults.
+  std::shared_ptr<const AdmissionOptions> admission;
+  // Carries requests to webhooks. Null: none can be reached.
+  std::shared_ptr<WebhookDialer> webhook_dialer;
   std::string store_name;  // "SQLite" or "memory", for reports
   // Allows everything to requests without a client certificate (tests, `up --insecure`).
   bool is_insecure = false;
@@ -77,8 +83,7 @@ class Hub {
   // Loads the objects from the store, creates the system objects (namespaces, priority classes, the service
   // `kubernetes`), and starts the background tasks. Until it returns, requests are answered with 503.
   awaitable<Result<void>> start();
-  // Replaces the kinds that are served. Running requests keep the schema with which they began. Watches of kinds that
-  // the new schema does not have are ended. `schema` must contain the built-in kinds.
+  // Replaces the built-in kinds, to set feature gates. Call it before start().
   void set_schema(api::SchemaPtr schema);
   // Sets the port on which the server listens, if it was not known when HubOptions was made. Call it before start().
   void set_secure_port(int port);

@@ -20,6 +20,10 @@
 
 namespace kubeloop::apiserver {
 
+class AdmissionPolicies;  // admission/policies/
+class Definitions;        // custom/definitions.hpp
+class Webhooks;           // admission/webhooks/
+
 // One lock for each namespace: only one creation at a time charges its quotas (registry/charge_quota.hpp).
 struct QuotaLocks {
   std::set<std::string> locked;  // namespaces
@@ -44,6 +48,9 @@ struct HubState {
   ObjectMap objects;
   DecodedObjects decoded;
   ServiceAddresses addresses;
+  std::shared_ptr<Definitions> definitions;
+  std::shared_ptr<AdmissionPolicies> policies;
+  std::shared_ptr<Webhooks> webhooks;
   WatchHub watches;
   Signal applied;         // after every batch of changes
   Signal conditions_due;  // an object has changed on which the conditions depend that the hub maintains

@@ -71,6 +71,7 @@ struct Strategy {
   bool deletes_gracefully = false;      // pods
   bool returns_deleted_object = false;  // DELETE returns the object, not a Status
   bool orphans_by_default = false;      // a DELETE without propagationPolicy keeps the dependents
+  bool is_slow_to_validate = false;     // whatever its size: it compiles or runs expressions, so it is validated aside
   bool expires = false;                 // events: removed after the hub's event_ttl
   // Heartbeats and events are too many to record who has set their fields.
   bool has_managers = true;

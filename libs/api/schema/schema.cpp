@@ -1,13 +1,25 @@
 // Builds the schema from the parsed tables and looks up types and kinds in it.
 #include "libs/api/schema/schema.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <tuple>
 #include <unordered_map>
 
 #include "libs/api/schema/table_parser.hpp"
 
 namespace kubeloop::api {
+
+namespace {
+
+using KindPlace = std::tuple<std::string_view, std::string_view, std::string_view>;
+
+KindPlace place_of(const KindPtr& kind) {
+  return {kind->group, kind->plural, kind->version};
+}
+
+}  // namespace
 
 struct Schema::Tables : ParsedTables {
   std::unordered_multimap<std::string_view, const KindInfo*> by_plural;  // only served kinds
@@ -31,7 +43,7 @@ const Field* Type::find(std::string_view json_name) const {
   return nullptr;
 }
 
-Schema::Schema() : tables_(std::make_unique<Tables>()) {}
+Schema::Schema() : tables_(std::make_shared<Tables>()) {}
 Schema::~Schema() = default;
 
 const SchemaPtr& Schema::builtin_snapshot() {
@@ -46,17 +58,13 @@ const SchemaPtr& Schema::builtin_snapshot() {
   return schema;
 }
 
-Result<SchemaPtr> Schema::extended(const std::vector<std::pair<std::string, std::string>>& named_texts,
-                                   std::uint64_t version) {
-  auto all = embedded_tables();
-  all.insert(all.end(), named_texts.begin(), named_texts.end());
-  auto parsed = parse(all);
-  if (!parsed) return std::unexpected(std::move(parsed.error()));
-  if ((*parsed)->rule_functions().size() != builtin().rule_functions().size()) {
-    return failure(400, "BadRequest", "a rule calls an unknown function: " + (*parsed)->rule_functions().back());
-  }
-  (*parsed)->version_ = version;
-  return SchemaPtr(std::move(*parsed));
+SchemaPtr Schema::with_custom_kinds(std::string_view group_resource, const std::vector<KindPtr>& kinds) const {
+  std::shared_ptr<Schema> next(new Schema(*this));
+  auto& all = next->custom_kinds_;
+  std::erase_if(all, [&](const KindPtr& kind) { return kind->full_name == group_resource; });
+  for (const KindPtr& kind : kinds) all.insert(std::ranges::lower_bound(all, place_of(kind), {}, place_of), kind);
+  ++next->version_;
+  return next;
 }
 
 Result<std::unique_ptr<Schema>> Schema::parse(const std::vector<std::pair<std::string, std::string>>& named_texts) {
@@ -85,12 +93,18 @@ const KindInfo* Schema::find_resource(std::string_view group, std::string_view v
   for (; kind != end; ++kind) {
     if (kind->second->group == group && kind->second->version == version) return kind->second;
   }
-  return nullptr;
+  const KindPlace wanted(group, plural, version);
+  const auto custom = std::ranges::lower_bound(custom_kinds_, wanted, {}, place_of);
+  return custom != custom_kinds_.end() && place_of(*custom) == wanted ? custom->get() : nullptr;
 }
 
 const KindInfo* Schema::find_kind(std::string_view group, std::string_view version, std::string_view kind) const {
   for (const auto& info : tables_->kinds) {
     if (info->group == group && info->version == version && info->kind == kind) return info.get();
+  }
+  auto custom = std::ranges::lower_bound(custom_kinds_, KindPlace(group, "", ""), {}, place_of);
+  for (; custom != custom_kinds_.end() && (*custom)->group == group; ++custom) {
+    if ((*custom)->version == version && (*custom)->kind == kind) return custom->get();
   }
   return nullptr;
 }

@@ -1,7 +1,7 @@
 // All kinds and types that the API server knows. Decoding, defaults, strategic merge, protobuf, discovery, OpenAPI and
 // field selectors are driven by this data. Parsed once at start from libs/api/schema/tables/*.schema (tables/README.md
-// explains the notation), which are embedded in the binary. A Schema is an immutable snapshot: to add or remove kinds,
-// the hub replaces its Schema with another one, and each request keeps the one with which it began.
+// explains the notation), which are embedded in the binary. A Schema is an immutable snapshot: to add or remove custom
+// kinds, the hub replaces its Schema with one that shares the tables, and each request keeps the one it began with.
 #pragma once
 #include <cstdint>
 #include <map>
@@ -68,6 +68,8 @@ struct Field {
   std::string path_name;          // its name in the paths of error messages, if it differs; "-": left out of paths
   std::string shown_name;         // its name in the error of a union
   bool is_beside_others = false;  // may be set although another field of its union is set
+  // Custom kinds only: describes the items of a list or the values of a map, which may be lists or maps themselves.
+  const Field* inner = nullptr;
 };
 
 // A field on the protobuf wire. Kubernetes' encoder also writes the fields without a value that are not pointers.
@@ -84,7 +86,11 @@ struct Type {
   std::string default_member;
   // If not empty, exactly one field must be set, and error messages call the fields by this name: "volume type".
   std::string union_of;
+  // In JSON it is no object, but the value of one of its fields: the one that takes this type of JSON value.
+  bool is_either = false;
   std::vector<Field> fields;
+  // Custom kinds only: describes all members that are not among `fields`; null if there are none.
+  const Field* other_fields = nullptr;
   std::vector<Rule> rules;  // of the struct as a whole
   bool has_checks = false;
   // The fields that validation visits, in Kubernetes' order of checks.
@@ -110,6 +116,14 @@ struct SubresourceInfo {
   std::vector<std::string> verbs;
 };
 
+// What the hub knows about a kind that a CustomResourceDefinition has added.
+class CustomKindBase {
+ public:
+  virtual ~CustomKindBase() = default;
+  // The version in which objects are stored.
+  virtual const std::string& storage_version() const = 0;
+};
+
 struct KindInfo {
   std::string group;  // "" = core
   std::string version;
@@ -127,7 +141,9 @@ struct KindInfo {
   // Paths of the fields that `kubectl get` shows between name and age, if the kind has no printer (apiserver/printers).
   std::vector<std::string> columns;
   std::vector<SubresourceInfo> subresources;
+  // Of a custom kind, it says only how fields are merged and owned, and is empty until the kind is first written.
   const Type* type = nullptr;
+  const CustomKindBase* custom = nullptr;  // null: built in
   // The group's position in discovery, lowest first; 0 is core.
   int rank = 0;
 
@@ -146,6 +162,7 @@ void order_message_fields(std::map<std::string, std::unique_ptr<Type>, std::less
 
 class Schema;
 using SchemaPtr = std::shared_ptr<const Schema>;
+using KindPtr = std::shared_ptr<const KindInfo>;
 
 class Schema {
  public:
@@ -153,13 +170,12 @@ class Schema {
   // tables.
   static const Schema& builtin() { return *builtin_snapshot(); }
   static const SchemaPtr& builtin_snapshot();
-  // A new snapshot with the built-in tables and the given ones. `version` becomes its version(). The error names file
-  // and line. Rules of the new types can call only functions that built-in rules call.
-  static Result<SchemaPtr> extended(const std::vector<std::pair<std::string, std::string>>& named_texts,
-                                    std::uint64_t version);
   // Parses one or more tables; the error names file and line.
   static Result<std::unique_ptr<Schema>> parse(const std::vector<std::pair<std::string, std::string>>& named_texts);
   ~Schema();
+
+  // The next snapshot, in which `kinds` replace the custom kinds of `group_resource`. It shares all else with this one.
+  SchemaPtr with_custom_kinds(std::string_view group_resource, const std::vector<KindPtr>& kinds) const;
 
   // 1 for the built-in tables; higher for each later snapshot that a hub uses.
   std::uint64_t version() const { return version_; }
@@ -168,8 +184,10 @@ class Schema {
   // By plural name, as in a URL path. These functions return null for what does not exist.
   const KindInfo* find_resource(std::string_view group, std::string_view version, std::string_view plural) const;
   const KindInfo* find_kind(std::string_view group, std::string_view version, std::string_view kind) const;
-  // In the order of discovery: core first.
+  // The built-in kinds, in the order of discovery: core first.
   const std::vector<std::unique_ptr<KindInfo>>& kinds() const;
+  // The custom kinds that are served, one for each version, sorted by group, plural and version.
+  const std::vector<KindPtr>& custom_kinds() const { return custom_kinds_; }
   const std::map<std::string, std::unique_ptr<Type>, std::less<>>& types() const;
   // The functions that rules call, by name, in the order of their first use.
   const std::vector<std::string>& rule_functions() const;
@@ -177,7 +195,8 @@ class Schema {
  private:
   Schema();
   struct Tables;
-  std::unique_ptr<Tables> tables_;
+  std::shared_ptr<Tables> tables_;
+  std::vector<KindPtr> custom_kinds_;
   std::uint64_t version_ = 1;
 };
 
