@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/metrics.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/strategies/system_priority_classes.hpp"
@@ -147,7 +148,7 @@ awaitable<void> measure_loop_lag(HubPtr hub) {
   for (;;) {
     Instant due = hub->env.clock.now() + kLagInterval;
     co_await sleep_until(hub->env, due);
-    hub->metrics.loop_lag_seconds = std::chrono::duration<double>(hub->env.clock.now() - due).count();
+    hub->metrics->loop_lag_seconds = std::chrono::duration<double>(hub->env.clock.now() - due).count();
   }
 }
 

@@ -13,6 +13,7 @@ namespace kubeloop::apiserver {
 
 class Authentication;  // authentication/authentication.hpp
 class Authorizer;      // authorization/authorizer.hpp
+class FlowControl;     // fairness/flow_control.hpp
 
 // The state of request handling: the kinds that are served, and how many requests are running. `clock` and `options`
 // must outlive it.
@@ -25,6 +26,7 @@ struct ServingState {
   api::SchemaPtr schema = api::Schema::builtin_snapshot();  // for new requests
   Rng audit_ids;
   std::shared_ptr<Authorizer> authorizer;
+  std::shared_ptr<FlowControl> flow_control;
   std::uint64_t last_request = 0;
   int reads_in_flight = 0, writes_in_flight = 0;
   bool is_started = false;
@@ -65,7 +67,7 @@ Verdict authenticate(ServingState& serving, RequestContext& ctx);
 Verdict audit(ServingState& serving, RequestContext& ctx);
 // Applies Impersonate-User and Impersonate-Group. 403 for callers who may not impersonate.
 Verdict impersonate(ServingState& serving, RequestContext& ctx);
-// 429 beyond 400 reads or 200 writes at a time.
+// Lets the request wait until it may run, or answers 429.
 Verdict limit_concurrency(ServingState& serving, RequestContext& ctx);
 // 403 unless an authorizer allows the request.
 Verdict authorize(ServingState& serving, RequestContext& ctx);

@@ -6,6 +6,7 @@
 
 #include "apiserver/answer_format.hpp"
 #include "apiserver/audit/auditor.hpp"
+#include "apiserver/metrics.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/base/cancellable.hpp"
 
@@ -68,7 +69,7 @@ http::Response panic_response(HubState& hub, const RequestContext& ctx, std::exc
   } catch (const std::exception& e) {
     hub.env.log.error("{} {}: {}", ctx.request.method, ctx.request.target, e.what());
   }
-  ++hub.metrics.panics;
+  ++hub.metrics->panics;
   audit_panic(ctx);
   return text_response(500, "This request caused apiserver to panic. Look in the logs for details.\n");
 }
@@ -111,7 +112,7 @@ struct InFlight {
 
 void finish(HubState& hub, const RequestContext& ctx, http::Response& response) {
   add_headers(ctx, response);
-  hub.metrics.count_request(ctx.info, ctx.is_dry_run(), response.code);
+  hub.metrics->count_request(ctx.info, ctx.is_dry_run(), response.code);
   hub.flow.record_response(ctx, response.code);
 }
 

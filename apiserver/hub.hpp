@@ -23,6 +23,7 @@ struct AdmissionOptions;       // admission/options.hpp
 struct AuthorizationOptions;   // authorization/authorizer.hpp
 struct AuthenticationOptions;  // authentication/authentication.hpp
 class Auditor;                 // audit/auditor.hpp
+struct FairnessOptions;        // fairness/options.hpp
 class FlowLog;
 class WaitingAdmission;  // admission/plugins.hpp
 class WebhookDialer;     // admission/webhooks/dialer.hpp
@@ -44,6 +45,10 @@ struct HubOptions {
   bool is_insecure = false;
   // Who decides what users may do. Null: the Node authorizer, then RBAC.
   std::shared_ptr<const AuthorizationOptions> authorization;
+  // How many requests may run at once. Null: the defaults.
+  std::shared_ptr<const FairnessOptions> fairness;
+  // Whether /metrics has process_* too: the hub has its process to itself.
+  bool reports_process = false;
   // Keeps the audit log. Null: there is none.
   std::shared_ptr<Auditor> auditor;
   // Whether every new object records who has set its fields (metadata.managedFields), as in Kubernetes. False saves an

@@ -4,6 +4,7 @@
 
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/metrics.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -12,6 +13,7 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       options(std::move(o)),
       serving(env.clock, options, env.rng.fork("audit-id")),
       flow(env.clock, options.stage_costs),
+      metrics(std::make_shared<Metrics>()),
       store(s),
       decoded(options.decoded_objects),
       addresses(options.service_ranges, env.rng.fork("service-ip"), env.rng.fork("node-port")),

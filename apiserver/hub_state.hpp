@@ -10,7 +10,6 @@
 #include "apiserver/filters.hpp"
 #include "apiserver/flow_recorder.hpp"
 #include "apiserver/hub.hpp"
-#include "apiserver/metrics.hpp"
 #include "apiserver/registry/service_addresses.hpp"
 #include "apiserver/request_context.hpp"
 #include "apiserver/storage/decoded_objects.hpp"
@@ -22,6 +21,7 @@ namespace kubeloop::apiserver {
 
 class AdmissionPolicies;  // admission/policies/
 class Definitions;        // custom/definitions.hpp
+class Metrics;            // metrics.hpp
 class Webhooks;           // admission/webhooks/
 
 // One lock for each namespace: only one creation at a time charges its quotas (registry/charge_quota.hpp).
@@ -40,7 +40,7 @@ struct HubState {
   HubOptions options;
   ServingState serving;
   FlowRecorder flow;
-  Metrics metrics;
+  std::shared_ptr<Metrics> metrics;  // never null
   SchemaDocuments documents;
 
   // The store, and what is built from its changes.

@@ -102,7 +102,7 @@ std::string Metrics::text(const Gauges& gauges) const {
   fmt::format_to(sink, "kubeloop_hub_loop_lag_seconds {}\n", loop_lag_seconds);
   head(out, "kubeloop_hub_panics_total", "counter", "Exceptions that escaped a handler.");
   fmt::format_to(sink, "kubeloop_hub_panics_total {}\n", panics);
-  return out;
+  return out + registry.text();
 }
 
 }  // namespace kubeloop::apiserver

@@ -8,6 +8,8 @@
 #include <tuple>
 #include <unordered_map>
 
+#include "libs/base/metrics.hpp"
+
 namespace kubeloop::apiserver {
 
 struct RequestInfo;
@@ -32,6 +34,7 @@ class Metrics {
   };
   std::string text(const Gauges& gauges) const;
 
+  metrics::Registry registry;  // for what other parts of the hub count, such as admission/metrics.hpp
   double loop_lag_seconds = 0;
   std::uint64_t panics = 0;  // exceptions that escaped a handler
 

@@ -34,6 +34,7 @@ RequestInfo read_request_info(const http::Request& request, const http::Url& url
 
 class AuditedRequest;  // audit/auditor.hpp
 struct Decision;       // authorization/decision.hpp
+class Ticket;          // fairness/flow_control.hpp
 
 struct User {
   std::string name;
@@ -65,6 +66,7 @@ struct RequestContext {
   api::SchemaPtr schema;        // as it was when the request began; the built-in kinds for the hub's own writes
   std::vector<std::string> warnings;
   int* in_flight = nullptr;  // the counter of concurrent requests that includes this one
+  Ticket* ticket = nullptr;  // its place in priority and fairness, until it is answered; null for the hub's own
 
   explicit RequestContext(http::Request r);
   // The requested object as the flow log names it: "pods/default/web", followed by "/status" for a subresource.

@@ -9,6 +9,7 @@
 
 #include "apiserver/audit/auditor.hpp"
 #include "apiserver/background.hpp"
+#include "apiserver/metrics.hpp"
 #include "apiserver/responses.hpp"
 
 namespace kubeloop::apiserver {
@@ -116,7 +117,7 @@ http::Response serve_metrics(HubState& hub) {
   gauges.reads_in_flight = hub.serving.reads_in_flight;
   gauges.writes_in_flight = hub.serving.writes_in_flight;
   const std::string audit = hub.options.auditor ? hub.options.auditor->metrics() : "";
-  return http::Response(200, "text/plain; version=0.0.4; charset=utf-8", hub.metrics.text(gauges) + audit);
+  return http::Response(200, "text/plain; version=0.0.4; charset=utf-8", hub.metrics->text(gauges) + audit);
 }
 
 }  // namespace kubeloop::apiserver

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "apiserver/metrics.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/verbs.hpp"
@@ -178,7 +179,7 @@ class WatchStream final : public http::BodyReader {
       events.push_back(maker_.initial_event(*plan_.initial[sent_], now));
       ++sent_;
     }
-    hub_->metrics.count_deliveries(resource_, events.size());
+    hub_->metrics->count_deliveries(resource_, events.size());
     if (sent_ < plan_.initial.size()) return;
     plan_.initial.clear();
     sent_ = 0;
@@ -202,7 +203,7 @@ class WatchStream final : public http::BodyReader {
       events.push_back(std::move(*event));
       record_delivery(*change);
     }
-    if (!events.empty()) hub_->metrics.count_deliveries(resource_, events.size());
+    if (!events.empty()) hub_->metrics->count_deliveries(resource_, events.size());
     auto now = hub_->env.clock.now();
     if (!changes->empty()) return;
     if (now >= plan_.end) {
