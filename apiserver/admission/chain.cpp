@@ -4,33 +4,15 @@
 #include <algorithm>
 
 #include "apiserver/admission/admin_access.hpp"
+#include "apiserver/admission/flow_notes.hpp"
 #include "apiserver/authorization/authorizer.hpp"
-#include "libs/api/status.hpp"
+#include "apiserver/registry/verbs.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
-
-std::string AdmissionAttributes::shown_name() const {
-  if (!name.empty()) return name;
-  if (object) {
-    const auto& metadata = object->find("metadata");
-    if (metadata != object->end()) {
-      for (const char* field : {"name", "generateName"}) {
-        auto it = metadata->find(field);
-        if (it != metadata->end() && it->is_string() && *it != "") return it->get<std::string>();
-      }
-    }
-  }
-  return "Unknown";
-}
-
-Status AdmissionAttributes::forbidden(std::string_view message) const {
-  return api::forbidden(kind->group_resource(), shown_name(), message);
-}
-
 namespace {
 
-// In running order. Made once, because the plugins have no state.
+// In Kubernetes' order (AllOrderedPlugins). Made once, because the plugins have no state.
 const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
   static const auto kPlugins = [] {
     std::vector<std::unique_ptr<AdmissionPlugin>> out;
@@ -40,6 +22,7 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_service_account());
     out.push_back(make_node_restriction());
     out.push_back(make_taint_nodes_by_condition());
+    out.push_back(make_pod_security());
     out.push_back(make_priority());
     out.push_back(make_default_toleration_seconds());
     out.push_back(make_default_storage_class());
@@ -50,7 +33,6 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_certificate_signing());
     out.push_back(make_certificate_subject_restriction());
     out.push_back(make_pod_topology_labels());
-    out.push_back(make_pod_security());
     out.push_back(make_resource_quota());
     return out;
   }();
@@ -75,15 +57,25 @@ const std::vector<Mutation>& mutations() {
 }
 
 bool is_plugin_disabled(const HubPtr& hub, const AdmissionPlugin& plugin) {
-  return std::ranges::count(hub->options.disabled_admission_plugins, plugin.name()) > 0;
+  const auto& disabled = hub->options.disabled_admission_plugins;
+  return !plugin.is_enabled(hub->options) || (!disabled.empty() && std::ranges::count(disabled, plugin.name()) > 0);
+}
+
+// Whether the request stores nothing. Only webhooks and policies see it then.
+bool is_transient_request(const AdmissionAttributes& attributes) {
+  return attributes.operation == Operation::kConnect || is_review(*attributes.kind);
 }
 
 Result<void> run_mutating_plugins(const HubPtr& hub, const RequestPtr& ctx, AdmissionAttributes& attributes) {
-  AdmissionContext context(hub->objects, hub->names, hub->options);
+  if (!attributes.object || is_transient_request(attributes)) return {};
+  AdmissionContext context(*hub);
   for (const auto& [plugin, stage] : mutations()) {
     if (is_plugin_disabled(hub, *plugin)) continue;
     StageTimer timer(hub->flow, *ctx, stage.c_str());
-    if (auto ok = plugin->mutate(attributes, context); !ok) return ok;
+    auto outcome = plugin->mutate(attributes, context);
+    if (outcome) continue;
+    note_refusal(*hub, attributes, plugin->name(), outcome.error());
+    return outcome;
   }
   return {};
 }
@@ -97,19 +89,6 @@ awaitable<void> wait_for_default_account(HubPtr hub, const AdmissionAttributes* 
   for (int pauses = 0; pauses < kMostPauses && lacks_default_account(*attributes, hub->objects); ++pauses) {
     co_await sleep_for(hub->env, kPause);
   }
-}
-
-Result<void> run_validating_plugins(const HubPtr& hub, const AdmissionAttributes& attributes,
-                                    std::vector<NeededRight>& needed) {
-  AdmissionContext context(hub->objects, hub->names, hub->options);
-  context.needed_rights = &needed;
-  if (auto ok = check_admin_access(attributes, hub->objects); !ok) return ok;
-  check_escalation(attributes, hub->serving.authorizer->policy(), needed);
-  for (const auto& plugin : admission_plugins()) {
-    if (is_plugin_disabled(hub, *plugin)) continue;
-    if (auto ok = plugin->validate(attributes, context); !ok) return ok;
-  }
-  return {};
 }
 
 }  // namespace
@@ -127,6 +106,7 @@ std::string disable_admission_plugins(HubOptions& options, const std::string& na
 awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, AdmissionAttributes* attributes) {
   if (lacks_default_account(*attributes, hub->objects)) co_await wait_for_default_account(hub, attributes);
   auto outcome = run_mutating_plugins(hub, ctx, *attributes);
+  if (!attributes->object) co_return outcome;
   for (std::size_t i = 0; outcome && i < hub->options.waiting_admission.size(); ++i) {
     StageTimer timer(hub->flow, *ctx, "mutating-admission/waiting");
     outcome = co_await hub->options.waiting_admission[i]->mutate(attributes);
@@ -137,26 +117,31 @@ awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, Admis
 awaitable<Result<void>> run_validating_admission(HubPtr hub, RequestPtr ctx, const AdmissionAttributes* attributes) {
   StageTimer timer(hub->flow, *ctx, "validating-admission");
   std::vector<NeededRight> needed;
-  auto outcome = run_validating_plugins(hub, *attributes, needed);
-  if (outcome && !needed.empty()) outcome = co_await hub->serving.authorizer->require(std::move(needed));
+  AdmissionContext context(*hub);
+  context.needed_rights = &needed;
+  const bool is_transient = is_transient_request(*attributes);
+  auto outcome = check_admin_access(*attributes, hub->objects);
+  if (!outcome) co_return outcome;
+  check_escalation(*attributes, hub->serving.authorizer->policy(), needed);
+  for (const auto& plugin : admission_plugins()) {
+    if (is_plugin_disabled(hub, *plugin)) continue;
+    if (!is_transient) outcome = plugin->validate(*attributes, context);
+    if (outcome && plugin->needs_to_wait(*attributes, context)) {
+      // Nobody else hears of a write for which the user lacks a right.
+      if (!needed.empty()) outcome = co_await hub->serving.authorizer->require(std::move(needed));
+      if (!outcome) co_return outcome;
+      needed.clear();
+      outcome = co_await plugin->validate_waiting(hub, attributes);
+    }
+    if (outcome) continue;
+    note_refusal(*hub, *attributes, plugin->name(), outcome.error());
+    co_return outcome;
+  }
+  if (!needed.empty()) outcome = co_await hub->serving.authorizer->require(std::move(needed));
   for (std::size_t i = 0; outcome && i < hub->options.waiting_admission.size(); ++i) {
     outcome = co_await hub->options.waiting_admission[i]->validate(attributes);
   }
   co_return outcome;
-}
-
-AdmissionAttributes attributes_of_action(const RequestContext& ctx, const Endpoint& endpoint, const char* subresource,
-                                         const std::string& name, nlohmann::json& body) {
-  AdmissionAttributes attributes;
-  attributes.operation = Operation::kCreate;
-  attributes.kind = endpoint.stored;
-  attributes.subresource = subresource;
-  attributes.namespace_ = ctx.info.namespace_;
-  attributes.name = name;
-  attributes.object = &body;
-  attributes.user = &ctx.user;
-  attributes.is_dry_run = ctx.is_dry_run();
-  return attributes;
 }
 
 }  // namespace kubeloop::apiserver

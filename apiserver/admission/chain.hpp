@@ -13,8 +13,13 @@ awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, Admis
 // Changes nothing. Call it with the object in its final form.
 awaitable<Result<void>> run_validating_admission(HubPtr hub, RequestPtr ctx, const AdmissionAttributes* attributes);
 
-// The attributes of a POST to the subresource pods/binding or pods/eviction with this `body`.
-AdmissionAttributes attributes_of_action(const RequestContext& ctx, const Endpoint& endpoint, const char* subresource,
+// Both for exec, attach, portforward and proxy (connect_options.cpp). May change the options in the request's query.
+awaitable<Result<void>> admit_connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint);
+
+// The attributes that follow from the request alone. The caller adds the subresource, the names and the objects.
+AdmissionAttributes attributes_of(RequestContext& ctx, const Endpoint& endpoint, Operation operation);
+// The attributes of a POST to the subresource binding, eviction or token. Gives `body` a namespace if it has none.
+AdmissionAttributes attributes_of_action(RequestContext& ctx, const Endpoint& endpoint, const char* subresource,
                                          const std::string& name, nlohmann::json& body);
 
 }  // namespace kubeloop::apiserver

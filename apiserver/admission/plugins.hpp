@@ -1,7 +1,7 @@
 // The interface of the admission plugins, which every write passes. A plugin may change the object (mutate) and later,
-// after validation, refuse it (validate). It is synchronous, has no side effects, and reads other objects from the
-// hub's map. To add one: its own file in this folder, its make_ function at the end of this header, and a line in
-// chain.cpp. WaitingAdmission is for admission that has to wait, such as a webhook.
+// after validation, refuse it (validate). Both are synchronous, and read other objects from the hub's map; a plugin
+// that has to ask somebody else does so in validate_waiting(). To add one: its own file in this folder, its make_
+// function at the end of this header, and a line in chain.cpp.
 #pragma once
 #include <memory>
 #include <string>
@@ -18,20 +18,35 @@
 
 namespace kubeloop::apiserver {
 
-class Policy;        // authorization/policy.hpp
-struct NeededRight;  // authorization/authorizer.hpp
+class Policy;          // authorization/policy.hpp
+struct DeleteOptions;  // registry/body.hpp
+struct HubState;       // hub_state.hpp
+struct NeededRight;    // authorization/authorizer.hpp
+struct ScaleView;      // registry/update.hpp
 
-enum class Operation { kCreate, kUpdate, kDelete };
+enum class Operation { kCreate, kUpdate, kDelete, kConnect };
+// "CREATE", as rules and reviews have it.
+std::string_view operation_name(Operation operation);
 
 struct AdmissionAttributes {
   Operation operation = Operation::kCreate;
-  const api::KindInfo* kind = nullptr;  // the stored kind
+  const api::KindInfo* kind = nullptr;       // the stored kind
+  const api::KindInfo* requested = nullptr;  // the resource in the path, which may be another version of it
   std::string subresource;
   std::string namespace_, name;      // name: "" for a create with generateName
-  nlohmann::json* object = nullptr;  // null for a delete
+  // An object of `kind`, or the Binding, Eviction, TokenRequest or options of such a subresource; null for a delete.
+  // review.hpp gives it as webhooks and policies see it.
+  nlohmann::json* object = nullptr;
   const nlohmann::json* old_object = nullptr;
   const User* user = nullptr;
   bool is_dry_run = false;
+  // A write of the hub itself, such as the deletion that follows an eviction. Webhooks and policies do not see it.
+  bool is_internal = false;
+  RequestContext* request = nullptr;
+  const DeleteOptions* delete_options = nullptr;  // of a delete
+  const ScaleView* scale = nullptr;               // of the subresource `scale`
+  // A plugin that refuses may say here by which rule, for the flow log: `policy "a", binding "b"`.
+  mutable std::string refusing_rule;
 
   bool is_for(std::string_view resource, std::string_view wanted_subresource = "") const {
     return kind->group_resource() == resource && subresource == wanted_subresource;
@@ -40,30 +55,46 @@ struct AdmissionAttributes {
   std::string shown_name() const;
   // 403: `pods "web" is forbidden: MESSAGE`.
   Status forbidden(std::string_view message) const;
+  // Adds a warning to the response, unless it is empty or there already.
+  void warn(std::string text) const;
+  // Whether the audit log records the request. If not, annotate() does nothing, and its arguments need not be made.
+  bool is_audited() const { return request->audited != nullptr; }
+  // Adds an annotation to the audit event. The key is like "example.com/name"; others are dropped. The first value of a
+  // key stays.
+  void annotate(std::string key, std::string value) const;
 };
 
 struct AdmissionContext {
+  HubState& hub;
   const ObjectMap& objects;
   Rng& rng;
   const HubOptions& options;
   // validate() adds the rights that the user needs for this write. The chain asks the authorizers, which may wait.
   std::vector<NeededRight>* needed_rights = nullptr;
 
-  AdmissionContext(const ObjectMap& o, Rng& r, const HubOptions& h) : objects(o), rng(r), options(h) {}
+  explicit AdmissionContext(HubState& state);
 };
 
 class AdmissionPlugin {
  public:
   virtual ~AdmissionPlugin() = default;
   virtual std::string_view name() const = 0;
+  // For a plugin that is off by default: whether it has been enabled. The chain itself skips the disabled ones.
+  virtual bool is_enabled(const HubOptions&) const { return true; }
   // False for a plugin that only validates: mutate() is then not called, nor recorded in the flow log.
   virtual bool may_mutate() const { return true; }
   virtual Result<void> mutate(AdmissionAttributes&, AdmissionContext&) const { return {}; }
   virtual Result<void> validate(const AdmissionAttributes&, const AdmissionContext&) const { return {}; }
+  // Whether validate_waiting() is to follow validate(). Every write asks this, so it must be cheap. Only these two see
+  // a CONNECT, and reviews such as a TokenReview.
+  virtual bool needs_to_wait(const AdmissionAttributes&, const AdmissionContext&) const { return false; }
+  // `attributes` outlives the call. It is cancelled at the deadline of the request.
+  virtual awaitable<Result<void>> validate_waiting(std::shared_ptr<HubState> hub,
+                                                   const AdmissionAttributes* attributes) const;
 };
 
-// Admission that has to wait for somebody else, such as a webhook. It runs after the plugins above. If it has not
-// finished by the deadline of the request, the response is 504. `attributes` outlives the call.
+// Admission that a program adds to its hub (HubOptions::waiting_admission). It runs after the plugins above. If it has
+// not finished by the deadline of the request, the response is 504. `attributes` outlives the call.
 class WaitingAdmission {
  public:
   virtual ~WaitingAdmission() = default;

@@ -12,6 +12,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/ip_address.hpp"
+#include "libs/api/names.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 
@@ -202,9 +203,25 @@ void AuditedRequest::put_object_reference(const RequestInfo& info) {
   close_with(event_, '}');
 }
 
+void AuditedRequest::annotate(std::string key, std::string value, AuditLevel least) {
+  constexpr std::size_t kMaxAnnotationBytes = 1u << 20;
+  if (rule_.level < least || !key.contains('/') || !api::check_qualified_name(key).empty()) return;
+  if (key.starts_with("audit.k8s.io/") || key.starts_with("authorization.k8s.io/")) return;  // the hub's own
+  const std::size_t bytes = key.size() + value.size();
+  if (annotation_bytes_ + bytes > kMaxAnnotationBytes) {
+    is_truncated_ = true;
+    return;
+  }
+  if (annotations_.emplace(std::move(key), std::move(value)).second) annotation_bytes_ += bytes;
+}
+
 void AuditedRequest::put_annotations(const Decision* decision) {
-  if (!decision && !is_truncated_) return;
+  if (!decision && !is_truncated_ && annotations_.empty()) return;
   event_ += R"("annotations":{)";
+  for (const auto& [key, value] : annotations_) {
+    api::append_name(event_, key);
+    put_text(event_, value);
+  }
   if (is_truncated_) event_ += R"("audit.k8s.io/truncated":"true",)";
   if (decision) {
     put_field(event_, R"("authorization.k8s.io/decision":)", decision->is_allowed ? "allow" : "forbid");

@@ -30,6 +30,9 @@ class AuditedRequest {
   // Both take the decoded body of the request, and may run on the worker thread.
   void note_object(const nlohmann::json& object);
   void note_patch(const nlohmann::json& patch);
+  // For admission. Dropped if the request is recorded below the level `least`, if the key is not like
+  // "example.com/name" or has a value already, and beyond 1 MiB in all.
+  void annotate(std::string key, std::string value, AuditLevel least);
   // Call it while the response is still JSON.
   void note_response(const RequestContext& ctx, const http::Response& response);
   // Replaces the status of the response.
@@ -53,6 +56,8 @@ class AuditedRequest {
   std::string received_;                                // as a timestamp
   std::string name_, uid_, revision_;                   // from the body
   std::string failure_, request_body_, response_body_;  // JSON, or ""
+  std::map<std::string, std::string> annotations_;
+  std::size_t annotation_bytes_ = 0;
   int code_ = 0;
   bool is_truncated_ = false, has_ended_ = false;
 };

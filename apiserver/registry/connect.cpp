@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "apiserver/admission/chain.hpp"
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/registry/kubelet_query.hpp"
@@ -235,11 +236,15 @@ Result<std::string> kubelet_url(const Json& node) {
   return location->real_url();
 }
 
-awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint) {
+awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
   const bool is_proxy = ctx->info.subresource == "proxy", is_log = ctx->info.subresource == "log";
   if (!is_proxy && !is_log && ctx->info.verb != "create") {  // a WebSocket begins with GET
     auto allowed = co_await require_create(*hub->serving.authorizer, *ctx);
     if (!allowed) co_return status_response(*ctx, allowed.error());
+  }
+  if (!is_log) {
+    auto admitted = co_await admit_connect(hub, ctx, endpoint);
+    if (!admitted) co_return status_response(*ctx, admitted.error());
   }
   auto found = is_proxy ? locate_proxied(*hub, *ctx) : locate_on_kubelet(*hub, *ctx);
   if (!found) co_return status_response(*ctx, found.error());

@@ -36,15 +36,11 @@ Result<Json> decode_new_object(const RequestPtr& ctx, const Endpoint& endpoint) 
   return object;
 }
 
-AdmissionAttributes attributes_of_create(const RequestContext& ctx, const Endpoint& endpoint, Json& object) {
-  AdmissionAttributes attributes;
-  attributes.operation = Operation::kCreate;
-  attributes.kind = endpoint.stored;
+AdmissionAttributes attributes_of_create(RequestContext& ctx, const Endpoint& endpoint, Json& object) {
+  auto attributes = attributes_of(ctx, endpoint, Operation::kCreate);
   attributes.namespace_ = ctx.info.namespace_;
   attributes.name = text_at(member(object, "metadata"), "name");
   attributes.object = &object;
-  attributes.user = &ctx.user;
-  attributes.is_dry_run = ctx.is_dry_run();
   return attributes;
 }
 

@@ -29,12 +29,12 @@ awaitable<Result<DeleteOptions>> read_eviction(HubPtr hub, RequestPtr ctx, Endpo
   if (text_at(metadata, "name") != ctx->info.name) {
     co_return failure(api::bad_request("name in URL does not match name in Eviction object"));
   }
-  auto options = delete_options_of(member(*eviction, "deleteOptions"));
-  if (!options) co_return options;
-  options->is_dry_run |= ctx->is_dry_run();
   auto attributes = attributes_of_action(*ctx, pods, "eviction", ctx->info.name, *eviction);
   auto admitted = co_await run_mutating_admission(hub, ctx, &attributes);
   if (!admitted) co_return std::unexpected(admitted.error());
+  auto options = delete_options_of(member(*eviction, "deleteOptions"));
+  if (!options) co_return options;
+  options->is_dry_run |= ctx->is_dry_run();
   admitted = co_await run_validating_admission(hub, ctx, &attributes);
   if (!admitted) co_return std::unexpected(admitted.error());
   co_return options;

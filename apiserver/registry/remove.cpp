@@ -14,15 +14,15 @@
 namespace kubeloop::apiserver {
 namespace {
 
-AdmissionAttributes attributes_of_delete(const RequestContext& ctx, const Endpoint& endpoint, const Header& header,
-                                         const Json& old) {
-  AdmissionAttributes attributes;
-  attributes.operation = Operation::kDelete;
-  attributes.kind = endpoint.stored;
+AdmissionAttributes attributes_of_delete(RequestContext& ctx, const Endpoint& endpoint, const Header& header,
+                                         const Json& old, const DeleteOptions& options) {
+  auto attributes = attributes_of(ctx, endpoint, Operation::kDelete);
   attributes.namespace_ = header.namespace_;
   attributes.name = header.name;
   attributes.old_object = &old;
-  attributes.user = &ctx.user;
+  attributes.is_dry_run = options.is_dry_run;
+  attributes.is_internal = ctx.request.method != "DELETE";  // also the last step of an eviction
+  attributes.delete_options = &options;
   return attributes;
 }
 
@@ -122,8 +122,9 @@ awaitable<Result<Removed>> remove_one(HubPtr hub, RequestPtr ctx, Endpoint endpo
     if (auto ok = check_delete_preconditions(endpoint, member(old, "metadata"), options); !ok) {
       co_return std::unexpected(ok.error());
     }
-    auto attributes = attributes_of_delete(*ctx, endpoint, *current->header, old);
-    auto admitted = co_await run_validating_admission(hub, ctx, &attributes);
+    auto attributes = attributes_of_delete(*ctx, endpoint, *current->header, old, options);
+    auto admitted = co_await run_mutating_admission(hub, ctx, &attributes);
+    if (admitted) admitted = co_await run_validating_admission(hub, ctx, &attributes);
     if (!admitted) co_return std::unexpected(admitted.error());
     const WallTime now = hub->env.clock.wall();
     auto make_plan = [&] {

@@ -18,7 +18,7 @@ struct Removed {
 
   Removed() = default;
 };
-// Deletes one object: preconditions -> validating admission -> plan -> commit. 404 when it does not exist.
+// Deletes one object: preconditions -> admission -> plan -> commit. 404 when it does not exist.
 awaitable<Result<Removed>> remove_one(HubPtr hub, RequestPtr ctx, Endpoint endpoint, std::string namespace_,
                                       std::string name, DeleteOptions options);
 // 409 when the preconditions in the options have another uid or resourceVersion than `metadata`. The message names the

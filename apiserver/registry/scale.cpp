@@ -65,6 +65,10 @@ Result<void> check_uid(const UpdateCall& call, const Json& scale, const Json& pa
   return failure(api::conflict(resource, call.name, detail));
 }
 
+void set_replicas(const Json& scale, Json& parent) {
+  parent["spec"]["replicas"] = number_at(member(scale, "spec"), "replicas");
+}
+
 // The parent with the replicas and the resourceVersion of the wanted Scale. The update checks that resourceVersion.
 Result<Json> scaled_parent(const UpdateCall& call, const MakeScale& make_scale, const Json& parent) {
   auto scale = make_scale(scale_of(parent));
@@ -73,8 +77,7 @@ Result<Json> scaled_parent(const UpdateCall& call, const MakeScale& make_scale, 
   if (auto ok = validate_scale(call, *scale); !ok) return std::unexpected(ok.error());
   if (auto ok = check_uid(call, *scale, parent); !ok) return std::unexpected(ok.error());
   Json out = parent;
-  const auto& replicas = member(member(*scale, "spec"), "replicas");
-  out["spec"]["replicas"] = replicas.is_number_integer() ? replicas.get<std::int64_t>() : 0;
+  set_replicas(*scale, out);
   out["metadata"]["resourceVersion"] = text_at(member(*scale, "metadata"), "resourceVersion");
   return out;
 }
@@ -86,6 +89,7 @@ std::shared_ptr<UpdateCall> call_for(const RequestContext& ctx, const Endpoint& 
   call->name = ctx.info.name;
   call->subresource = ctx.info.subresource;
   call->stage = "decoding";
+  call->scale = ScaleView{scale_of, set_replicas};
   return call;
 }
 

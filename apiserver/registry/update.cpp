@@ -33,16 +33,19 @@ Status other_uid(const UpdateCall& call, const std::string& wanted, const std::s
   return api::conflict(call.endpoint.kind->group_resource(), call.name, detail);
 }
 
-// Checks the uid and resourceVersion in the wanted object, which are preconditions on the current one. The uid in a
-// patch is a change instead, which validation refuses.
+// The uid in the wanted object is a precondition on the current one. The uid in a patch is a change instead, which
+// validation refuses.
+Result<void> check_uid_precondition(const UpdateCall& call, const StoredObject& current, const Json& wanted) {
+  const auto& uid = text_at(member(wanted, "metadata"), "uid");
+  if (call.is_patch || call.is_apply || uid.empty() || uid == current.header->uid) return {};
+  return failure(other_uid(call, uid, current.header->uid));
+}
+
+// So is its resourceVersion.
 Result<void> check_update_preconditions(const UpdateCall& call, const StoredObject& current, const Json& wanted) {
   const auto& endpoint = call.endpoint;
   const auto& metadata = member(wanted, "metadata");
   const auto& resource = endpoint.kind->group_resource();
-  const auto& uid = text_at(metadata, "uid");
-  if (!call.is_patch && !call.is_apply && !uid.empty() && uid != current.header->uid) {
-    return failure(other_uid(call, uid, current.header->uid));
-  }
   const auto& revision = text_at(metadata, "resourceVersion");
   if (revision.empty() || revision == "0") {
     if (!endpoint.strategy->needs_revision) return {};
@@ -85,18 +88,15 @@ Result<void> check_matches_url(const UpdateCall& call, Json& wanted) {
 
 namespace {
 
-AdmissionAttributes attributes_of_update(const RequestContext& ctx, const UpdateCall& call, Json& object,
-                                         const Json& old) {
-  AdmissionAttributes attributes;
-  attributes.operation = Operation::kUpdate;
-  attributes.kind = call.endpoint.stored;
+AdmissionAttributes attributes_of_update(RequestContext& ctx, const UpdateCall& call, Json& object, const Json& old) {
+  auto attributes = attributes_of(ctx, call.endpoint, Operation::kUpdate);
   attributes.subresource = call.subresource;
   attributes.namespace_ = call.endpoint.kind->is_namespaced ? call.namespace_ : "";
   attributes.name = call.name;
   attributes.object = &object;
   attributes.old_object = &old;
-  attributes.user = &ctx.user;
-  attributes.is_dry_run = ctx.is_dry_run();
+  attributes.is_internal |= call.is_part;
+  if (call.scale) attributes.scale = &*call.scale;
   return attributes;
 }
 
@@ -129,7 +129,8 @@ Result<void> prepare_and_validate_update(const RequestPtr& ctx, const UpdateCall
   const auto& endpoint = call.endpoint;
   auto findings = validate_write({*endpoint.kind, *endpoint.stored, strategy, object, &old, call.subresource});
   if (!findings.errors.empty()) {
-    return failure(api::invalid(endpoint.stored->group_kind(), call.name, std::move(findings.errors)));
+    const auto& name = text_at(member(object, "metadata"), "name");  // a webhook may have changed it
+    return failure(api::invalid(endpoint.stored->group_kind(), name, std::move(findings.errors)));
   }
   add_update_warnings(*ctx, std::move(findings.warnings));
   return {};
@@ -165,6 +166,7 @@ awaitable<Result<Json>> prepare_attempt(HubPtr hub, RequestPtr ctx, std::shared_
   auto& wanted = holder.value;
   if (!wanted) co_return std::move(wanted);
   if (auto ok = check_matches_url(*call, *wanted); !ok) co_return std::unexpected(ok.error());
+  if (auto ok = check_uid_precondition(*call, *current, *wanted); !ok) co_return std::unexpected(ok.error());
   auto attributes = attributes_of_update(*ctx, *call, *wanted, old);
   auto admitted = co_await run_mutating_admission(hub, ctx, &attributes);
   if (!admitted) co_return std::unexpected(admitted.error());
@@ -185,6 +187,7 @@ awaitable<Result<Json>> prepare_attempt(HubPtr hub, RequestPtr ctx, std::shared_
   if (!valid) co_return std::unexpected(valid.error());
   const auto note_time = call->endpoint.strategy->note_time;
   if (note_time) note_time(*wanted, old, hub->env.clock.wall());
+  (*wanted)["metadata"]["resourceVersion"] = old["metadata"]["resourceVersion"];
   admitted = co_await run_validating_admission(hub, ctx, &attributes);
   if (!admitted) co_return std::unexpected(admitted.error());
   if (auto charge = find_quota_charge(hub->objects, attributes, hub->env.clock.wall())) {
@@ -201,7 +204,6 @@ awaitable<std::optional<Result<StoredObjectPtr>>> commit_attempt(HubPtr hub, Req
                                                                  std::shared_ptr<const Json> current_document,
                                                                  Json object) {
   const Json& old = *current_document;
-  object["metadata"]["resourceVersion"] = old["metadata"]["resourceVersion"];
   bool is_removal = completes_deletion(object);
   const std::size_t size = update_size(*ctx, *current);
   const bool is_stale = hub->store.is_stale(current->revision);
@@ -324,6 +326,7 @@ void RequestPart::finish() {
 
 awaitable<Result<Updated>> update_status_as_part(HubPtr hub, RequestPtr whole, std::shared_ptr<UpdateCall> call) {
   call->subresource = "status";
+  call->is_part = true;
   RequestPart part(whole, "update", call->endpoint, call->name, "status");
   auto updated = co_await run_update(hub, part.request(), call);
   part.finish();

@@ -12,6 +12,12 @@
 
 namespace kubeloop::apiserver {
 
+// How admission sees a write to the subresource `scale`, which the update knows only as one of the parent.
+struct ScaleView {
+  std::function<nlohmann::json(const nlohmann::json& parent)> scale_of;
+  std::function<void(const nlohmann::json& scale, nlohmann::json& parent)> set_replicas;
+};
+
 struct UpdateCall {
   Endpoint endpoint;
   std::string namespace_, name, subresource;
@@ -19,6 +25,8 @@ struct UpdateCall {
   // Server-side apply: make_wanted() sets managedFields, and any object may be created.
   bool is_apply = false;
   bool is_patch = false;
+  bool is_part = false;  // of another request, see RequestPart
+  std::optional<ScaleView> scale;
   // Returns the wanted object in the stored version, with defaults. `current` is in the stored version, with its
   // resourceVersion; null when the object does not exist. Called again for every attempt; for large objects aside, so
   // it must use nothing that other requests change.
