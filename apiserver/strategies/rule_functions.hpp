@@ -42,7 +42,7 @@ std::span<const api::RuleFunction> rule_functions();
   X(template_metadata) X(template_profiles) X(time_zone) X(token_path) X(token_secrets) X(toleration) X(unmasked_proc) \
   X(validation_actions) X(variable_name) X(volume_capacity) X(volume_devices) X(volume_mounts) X(volume_name)          \
   X(volume_place) X(volume_secret) X(webhook_address) X(webhook_name) X(webhook_path) X(webhook_url) X(windows_user)   \
-  X(workload_selector)
+  X(workload_selector) X(definition_formats)
 // clang-format on
 
 #define KUBELOOP_DECLARE(name) void check_##name(const api::FieldValue& at, api::Findings& findings);

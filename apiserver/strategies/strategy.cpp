@@ -6,6 +6,7 @@
 #include <array>
 #include <ranges>
 
+#include "apiserver/custom/definition/strategy.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -94,6 +95,7 @@ const Strategy& find_strategy(const api::KindInfo& kind) {
       &stateful_set_strategy(),
       &admission_policy_strategy(),
       &api_service_strategy(),
+      &definition_strategy(),
       &flow_schema_strategy(),
       &mutating_webhook_strategy(),
       &policy_binding_strategy(),

@@ -110,11 +110,11 @@ TEST_CASE("OpenAPI v2 is JSON, or protobuf for those who ask") {
   CHECK(hub.get("/openapi/v2", one_header("Accept", "text/html")).code == 406);
 }
 
-TEST_CASE("CustomResourceDefinitions can be listed, as Terraform needs, but not created") {
+TEST_CASE("CustomResourceDefinitions can be listed, as Terraform needs, and a new one is validated") {
   HubFixture hub;
   const std::string definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
   CHECK(hub.get(definitions).json()["items"] == Json::array());
-  CHECK(hub.request("POST", definitions, R"({"metadata":{"name":"widgets.example.com"}})").code == 405);
+  CHECK(hub.request("POST", definitions, R"({"metadata":{"name":"widgets.example.com"}})").code == 422);
 }
 
 TEST_CASE("OpenAPI v3: the index, and immutable documents") {

@@ -279,7 +279,7 @@ const char* go_type_of(const json& value) {
 }
 
 void find_value_errors(const Field& field, const json& value, const std::string& path, Errors& errors) {
-  if (value.is_null()) return;
+  if (value.is_null() || (field.type && field.type->is_either)) return;
   if (field.type) return find_struct_errors(*field.type, value, path, errors);
   const Scalar scalar = field.scalar;
   const bool is_number = scalar == Scalar::kInt32 || scalar == Scalar::kInt64 || scalar == Scalar::kDouble;

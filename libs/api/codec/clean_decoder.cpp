@@ -5,6 +5,7 @@
 
 #include "libs/api/codec/json.hpp"
 #include "libs/api/quantity.hpp"
+#include "libs/api/schema/either.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
@@ -34,11 +35,18 @@ bool decode_clean_quantity(const Field& field, json& value) {
   return true;
 }
 
+// Lists, which no valid object has there, are left to StructDecoder.
+bool decode_clean_either(const Type& type, json& value) {
+  const Field* field = alternative_for(type, value.type());
+  if (field == nullptr || value.is_array()) return false;
+  return value.is_boolean() || decode_clean(*field->type, value);
+}
+
 bool decode_clean_value(const Field& field, json& value) {
   const bool is_text = value.is_string();
   switch (field.scalar) {
     case Scalar::kNone:
-      return decode_clean(*field.type, value);
+      return field.type->is_either ? decode_clean_either(*field.type, value) : decode_clean(*field.type, value);
     case Scalar::kString:
     case Scalar::kDuration:
       return is_text;
@@ -49,7 +57,7 @@ bool decode_clean_value(const Field& field, json& value) {
     case Scalar::kInt64:
       return value.is_number_integer();
     case Scalar::kDouble:
-      return value.is_number();
+      return value.is_number_integer();
     case Scalar::kBytes:
       return is_text && value.get_ref<const std::string&>().find_first_of("\r\n") == std::string::npos &&
              crypto::base64_decode(value.get_ref<const std::string&>());

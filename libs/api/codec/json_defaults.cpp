@@ -1,6 +1,7 @@
 // Implements apply_defaults() (json.hpp): fills in the fields that an object lacks with the defaults from the schema.
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/schema/either.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -91,6 +92,13 @@ bool has_any_member(const Type& type, const json& object) {
   return false;
 }
 
+void complete_either(const Type& type, json& value) {
+  const Field* field = alternative_for(type, value.type());
+  if (field == nullptr || field->type == nullptr) return;
+  if (value.is_object()) return apply_defaults(*field->type, value);
+  for (json& element : value) apply_defaults(*field->type, element);
+}
+
 }  // namespace
 
 void mark_completed_types(std::map<std::string, std::unique_ptr<Type>, std::less<>>& types) {
@@ -115,6 +123,7 @@ void mark_completed_types(std::map<std::string, std::unique_ptr<Type>, std::less
 }
 
 void apply_defaults(const Type& type, json& value) {
+  if (type.is_either) return complete_either(type, value);
   if (!value.is_object()) return;
   if (!type.default_member.empty() && !has_any_member(type, value)) value[type.default_member] = json::object();
   // Members and fields are sorted by name, so one pass finds them all; inline fields come last.

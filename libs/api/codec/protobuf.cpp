@@ -1,6 +1,7 @@
 // Converts a protobuf message into the same tree as JSON text, so that one decoder checks both formats.
 #include "libs/api/codec/protobuf.hpp"
 
+#include <algorithm>
 #include <bit>
 #include <chrono>
 
@@ -62,6 +63,14 @@ const Field* find_number(const Type& type, int number) {
   return nullptr;
 }
 
+// How deep lists and objects are nested in a parsed tree, whose parser has limited that.
+int levels_of(const JsonNode& node) {
+  if (node.kind != JsonNode::Kind::kList && node.kind != JsonNode::Kind::kObject) return 0;
+  int deepest = 0;
+  for (const JsonNode& child : node.children) deepest = std::max(deepest, levels_of(child));
+  return deepest + 1;
+}
+
 // Turns messages into document trees, whose values decode_tree() then checks. Stops at the first error.
 class Transcoder {
  public:
@@ -80,6 +89,9 @@ class Transcoder {
 
   bool malformed(const Type& type) { return fail(fmt::format("protobuf: malformed message {}", type.name)); }
 
+  // Levels are counted as in JSON, so that the stored object can be read again.
+  bool too_deep() { return fail(fmt::format("protobuf: nested deeper than {} levels", kMaxJsonDepth)); }
+
   bool count() {
     if (++values_ > kMaxJsonValues) return fail(fmt::format("protobuf: more than {} values", kMaxJsonValues));
     return true;
@@ -87,7 +99,7 @@ class Transcoder {
 
   // Adds the fields of the message, also those of embedded structs, to `object`.
   bool read_struct(const Type& type, std::string_view message, JsonNode& object, int depth) {
-    if (depth > kMaxJsonDepth) return fail(fmt::format("protobuf: nested deeper than {} levels", kMaxJsonDepth));
+    if (depth > kMaxJsonDepth) return too_deep();
     WireReader reader(message);
     while (auto wire = reader.next()) {
       const Field* field = find_number(type, wire->number);
@@ -117,8 +129,8 @@ class Transcoder {
     if (slot == nullptr) {
       slot = &object.add(field.name, field.shape == Shape::kList ? JsonNode::make_list() : JsonNode::make_object());
     }
-    if (field.shape == Shape::kList) return read_element(field, wire, *slot, depth);
-    return read_entry(field, wire, *slot, depth);
+    if (field.shape == Shape::kList) return read_element(field, wire, *slot, depth + 1);
+    return read_entry(field, wire, *slot, depth + 1);
   }
 
   bool read_element(const Field& field, const WireField& wire, JsonNode& list, int depth) {
@@ -181,6 +193,7 @@ class Transcoder {
     if (wire.wire_type != 2) return false;
     switch (field.scalar) {
       case Scalar::kNone:
+        if (field.type->is_either) return read_either(*field.type, wire.bytes, out, depth);
         out = JsonNode::make_object();
         return read_struct(*field.type, wire.bytes, out, depth + 1);
       case Scalar::kString:
@@ -200,10 +213,25 @@ class Transcoder {
       case Scalar::kDuration:
         return read_duration(wire.bytes, out);
       case Scalar::kRaw:
-        return field.alias.ends_with(".ExtraValue") ? read_strings(wire.bytes, out) : read_raw(wire.bytes, out);
+        return field.alias.ends_with(".ExtraValue") ? read_strings(wire.bytes, out) : read_raw(wire.bytes, out, depth);
       default:
         return false;
     }
+  }
+
+  // The value is that of the last field that is set; a boolean that is not set is false.
+  bool read_either(const Type& type, std::string_view message, JsonNode& out, int depth) {
+    JsonNode fields = JsonNode::make_object();
+    if (!read_struct(type, message, fields, depth)) return false;
+    out = JsonNode();
+    for (const Field& field : type.fields) {
+      if (JsonNode* value = fields.member(field.name)) {
+        out = std::move(*value);
+      } else if (field.scalar == Scalar::kBool) {
+        out = JsonNode::make_bool(false);
+      }
+    }
+    return true;
   }
 
   bool read_quantity(std::string_view message, JsonNode& out) {
@@ -284,7 +312,7 @@ class Transcoder {
   }
 
   // {1: JSON text}
-  bool read_raw(std::string_view message, JsonNode& out) {
+  bool read_raw(std::string_view message, JsonNode& out, int depth) {
     out = JsonNode();
     WireReader reader(message);
     while (auto part = reader.next()) {
@@ -294,6 +322,7 @@ class Transcoder {
       if (!count()) return false;
       auto tree = parse_json_tree(part->bytes);
       if (!tree) return fail(tree.error().message);
+      if (depth + levels_of(*tree) > kMaxJsonDepth) return too_deep();
       out = std::move(*tree);
     }
     return !reader.failed();

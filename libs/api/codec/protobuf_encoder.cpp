@@ -6,6 +6,7 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/api/codec/protobuf_wire.hpp"
+#include "libs/api/schema/either.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
@@ -184,7 +185,7 @@ class Encoder {
   void add_value(const Field& field, int number) {
     switch (field.scalar) {
       case Scalar::kNone:
-        return add_struct(*field.type, number);
+        return field.type->is_either ? add_either(*field.type, number) : add_struct(*field.type, number);
       case Scalar::kString:
         return append_bytes(out_, number, in_.string());
       case Scalar::kInt32:
@@ -212,6 +213,25 @@ class Encoder {
       case Scalar::kRaw:
         return is_list_of_strings(field) ? add_strings(number) : append_wrapped(out_, number, in_.value());
     }
+  }
+
+  // A message with the field that takes the next value. Its boolean, if it has one, is true beside an object.
+  void add_either(const Type& type, int number) {
+    using Given = nlohmann::json::value_t;
+    const std::size_t start = out_.size();
+    const char first = in_.peek();
+    if (const Field* flag = alternative_for(type, Given::boolean)) {
+      append_number(out_, flag->number, first == 't' || first == '{' ? 1 : 0);
+    }
+    const Field* field = nullptr;
+    if (first == '{') field = alternative_for(type, Given::object);
+    if (first == '[') field = alternative_for(type, Given::array);
+    if (field != nullptr) {
+      add_field(*field);
+    } else {
+      in_.value();
+    }
+    wrap(out_, number, start);
   }
 
   // {1: type (0 number, 1 string), 2: the number, 3: the string}

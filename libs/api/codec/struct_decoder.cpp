@@ -3,13 +3,17 @@
 #include "libs/api/codec/json.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "libs/api/codec/go_texts.hpp"
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/api/quantity.hpp"
+#include "libs/api/schema/either.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
@@ -60,6 +64,7 @@ std::string element_name(const Field& field) {
 
 // The field's Go type as messages show it: []v1.Container, map[string]string, v1.PullPolicy.
 std::string type_name(const Field& field) {
+  if (field.type != nullptr && !field.alias.empty()) return field.alias;
   if (field.shape == Shape::kList) return "[]" + (field.alias.empty() ? element_name(field) : field.alias);
   if (!field.alias.empty()) return field.alias;
   return field.shape == Shape::kMap ? "map[string]" + element_name(field) : element_name(field);
@@ -112,38 +117,6 @@ bool is_empty(const Field& field, const json& value) {
   }
 }
 
-// As Go's package time quotes: every byte beyond ASCII as \xNN.
-std::string ascii_quoted(std::string_view text) {
-  std::string out = "\"";
-  for (unsigned char c : text) {
-    if (c == '"' || c == '\\') out += '\\';
-    if (c < ' ' || c >= 0x80) {
-      out += fmt::format("\\x{:02x}", c);
-    } else {
-      out += static_cast<char>(c);
-    }
-  }
-  return out + '"';
-}
-
-// The position that Go's decoder reports for a text that is not base64: that of the first invalid character, or the
-// beginning of an incomplete group of four.
-std::size_t first_bad_base64(std::string_view text) {
-  std::size_t group = 0;
-  int in_group = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto c = static_cast<unsigned char>(text[i]);
-    if (c == '\n' || c == '\r') continue;
-    const bool is_padding = c == '=' && in_group >= 2;
-    if (c >= 0x80 || (!std::isalnum(c) && c != '+' && c != '/' && !is_padding)) return i;
-    if (is_padding && in_group == 2) return i + 1 == text.size() ? text.size() : text[i + 1] == '=' ? i + 2 : i;
-    if (is_padding) return i + 1;
-    if (in_group == 0) group = i;
-    in_group = (in_group + 1) % 4;
-  }
-  return group;
-}
-
 class StructDecoder {
  public:
   explicit StructDecoder(Wording wording) : is_converter_(wording == Wording::kStrategicMerge) {}
@@ -191,6 +164,7 @@ class StructDecoder {
   }
 
   void warn(std::string_view what, const std::string& key) {
+    if (is_lenient_) return;
     std::string text = fmt::format("{} field \"{}{}{}\"", what, path_, path_.empty() ? "" : ".", key);
     if (warnings_.size() >= kMaxWarnings || std::ranges::find(warnings_, text) != warnings_.end()) return;
     warnings_.push_back(std::move(text));
@@ -243,9 +217,9 @@ class StructDecoder {
       value = decode_value(field, node);
     }
     if (error_) return;
-    const bool is_no_time = value.is_null() && field.scalar == Scalar::kTime;
+    const bool is_nothing = value.is_null() && (field.scalar == Scalar::kTime || field.type != nullptr);
     const bool is_omitted = field.is_omitted_when_empty && !field.is_pointer && is_empty(field, value);
-    if (is_no_time || field.is_disabled || is_omitted) {
+    if (is_nothing || field.is_disabled || is_omitted) {
       out.erase(field.name);
     } else {
       // Kubernetes' storage format does not distinguish an empty list or map from an absent one.
@@ -292,7 +266,7 @@ class StructDecoder {
     if (node.kind != Kind::kNull) return decode_value(field, node);
     switch (field.scalar) {
       case Scalar::kNone:
-        return json::object();
+        return field.type->is_either ? json() : json::object();
       case Scalar::kInt32:
       case Scalar::kInt64:
       case Scalar::kDouble:
@@ -313,6 +287,7 @@ class StructDecoder {
   json decode_value(const Field& field, JsonNode& node) {
     switch (field.scalar) {
       case Scalar::kNone: {
+        if (field.type->is_either) return decode_either(*field.type, node);
         json object = json::object();
         if (node.kind == Kind::kObject) {
           decode_members(*field.type, node, object);
@@ -332,7 +307,7 @@ class StructDecoder {
       case Scalar::kInt64:
         return decode_integer(field, node);
       case Scalar::kDouble:
-        if (node.kind == Kind::kInteger || node.kind == Kind::kNumber) return from_tree(std::move(node));
+        if (node.kind == Kind::kInteger || node.kind == Kind::kNumber) return decode_double(node);
         break;
       case Scalar::kBytes:
         return decode_bytes(field, node);
@@ -355,6 +330,33 @@ class StructDecoder {
     if (is_converter_) fail(unconvertible(node, field.scalar, wanted));
     mismatch(json_kind_name(node), wanted);
     return json();
+  }
+
+  // Kubernetes decodes these types with a decoder of their own, which warns of nothing. One without a boolean takes any
+  // other value, and an empty list, as null.
+  json decode_either(const Type& type, JsonNode& node) {
+    const Field* field = nullptr;
+    if (node.kind == Kind::kObject) field = alternative_for(type, json::value_t::object);
+    if (node.kind == Kind::kList && !node.children.empty()) field = alternative_for(type, json::value_t::array);
+    if (node.kind == Kind::kBool) field = alternative_for(type, json::value_t::boolean);
+    if (field == nullptr) {
+      if (alternative_for(type, json::value_t::boolean) != nullptr) fail("boolean or JSON schema expected");
+      return json();
+    }
+    const bool was_lenient = std::exchange(is_lenient_, true);
+    json value = field->shape == Shape::kList ? decode_list(*field, node) : decode_value(*field, node);
+    is_lenient_ = was_lenient;
+    return value;
+  }
+
+  // Go writes a whole number without a fraction, also if it was given as 1.0 or in protobuf.
+  static json decode_double(JsonNode& node) {
+    constexpr double kLargestExact = 9007199254740992.0;  // 2^53
+    json value = from_tree(std::move(node));
+    if (!value.is_number_float()) return value;
+    const auto number = value.get<double>();
+    const bool is_whole = std::abs(number) <= kLargestExact && std::trunc(number) == number;
+    return is_whole ? json(static_cast<std::int64_t>(number)) : value;
   }
 
   json decode_integer(const Field& field, JsonNode& node) {
@@ -462,6 +464,7 @@ class StructDecoder {
   std::string fields_;       // spec.containers.image, for errors
   std::string_view struct_;  // Container: the struct whose field is being decoded, for errors
   bool is_converter_;        // use the converter's messages instead of the JSON decoder's
+  bool is_lenient_ = false;  // unknown and duplicate fields get no warning
 };
 
 }  // namespace

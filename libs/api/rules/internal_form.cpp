@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <array>
 
+#include "libs/api/codec/go_texts.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/field_error.hpp"
+#include "libs/api/schema/either.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -15,9 +17,20 @@ using nlohmann::ordered_json;
 
 // "hostPath" is HostPath and "nfs" is NFS: Go writes abbreviations in capitals.
 std::string go_name(const std::string& name) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 11> kOwnNames{
+  static constexpr std::array<std::pair<std::string_view, std::string_view>, 22> kOwnNames{
       {{"cephfs", "CephFS"},
        {"cel", "CEL"},
+       {"id", "ID"},
+       {"url", "URL"},
+       {"$schema", "Schema"},
+       {"$ref", "Ref"},
+       {"x-kubernetes-preserve-unknown-fields", "XPreserveUnknownFields"},
+       {"x-kubernetes-embedded-resource", "XEmbeddedResource"},
+       {"x-kubernetes-int-or-string", "XIntOrString"},
+       {"x-kubernetes-list-map-keys", "XListMapKeys"},
+       {"x-kubernetes-list-type", "XListType"},
+       {"x-kubernetes-map-type", "XMapType"},
+       {"x-kubernetes-validations", "XValidations"},
        {"iqn", "IQN"},
        {"wwids", "WWIDs"},
        {"pdName", "PDName"},
@@ -27,9 +40,9 @@ std::string go_name(const std::string& name) {
        {"storageos", "StorageOS"},
        {"seLinuxOptions", "SELinuxOptions"},
        {"seLinuxChangePolicy", "SELinuxChangePolicy"}}};
-  static constexpr std::array<std::string_view, 18> kAbbreviations{"api", "aws",  "csi",  "dns", "fc",    "fs",
-                                                                   "gce", "grpc", "http", "ip",  "iscsi", "nfs",
-                                                                   "os",  "rbd",  "ssl",  "tcp", "tty",   "uid"};
+  static constexpr std::array<std::string_view, 19> kAbbreviations{"json", "api",  "aws",  "csi", "dns",   "fc",  "fs",
+                                                                   "gce",  "grpc", "http", "ip",  "iscsi", "nfs", "os",
+                                                                   "rbd",  "ssl",  "tcp",  "tty", "uid"};
   for (const auto& [json_name, own] : kOwnNames) {
     if (name == json_name) return std::string(own);
   }
@@ -75,7 +88,8 @@ ordered_json internal_value(const Field& field, const json& value) {
     if (field.shape == Shape::kList) {
       out.push_back(internal_form(*field.type, item));
     } else {
-      out[key] = internal_form(*field.type, item);
+      // The keys differ, and operator[] would search all of them.
+      out.get_ref<ordered_json::object_t&>().emplace_back(key, internal_form(*field.type, item));
     }
   }
   return out;
@@ -115,10 +129,22 @@ void move_members(const Type& type, const json& value, ordered_json& out) {
   }
 }
 
+// The struct that the value of an either type stands for.
+json either_as_struct(const Type& type, const json& value) {
+  json fields = json::object();
+  if (const Field* flag = alternative_for(type, json::value_t::boolean)) fields[flag->name] = true;
+  if (const Field* field = alternative_for(type, value.type())) fields[field->name] = value;
+  return fields;
+}
+
 }  // namespace
 
 ordered_json internal_form(const Type& type, const json& value) {
   ordered_json out = ordered_json::object();
+  if (type.is_either) {
+    add_members(type, either_as_struct(type, value), out);
+    return out;
+  }
   add_members(type, value, out);
   move_members(type, value, out);
   return out;
@@ -127,7 +153,7 @@ ordered_json internal_form(const Type& type, const json& value) {
 std::string shown_value(const Field* field, const json& value) {
   const bool has_structs = field != nullptr && field->type != nullptr && value.is_structured();
   if (field != nullptr && value.is_null()) return json_text(empty_value(*field));
-  return has_structs ? json_text(internal_value(*field, value)) : printed_value(value);
+  return has_structs ? html_escaped_json(json_text(internal_value(*field, value))) : printed_value(value);
 }
 
 }  // namespace kubeloop::api

@@ -121,6 +121,7 @@ json OpenApiComponents::reference(const std::string& component) const {
 json OpenApiComponents::refer(const Type& type) {
   const std::string name = component_name(type.name);
   if (schemas_.contains(name)) return reference(name);
+  if (type.is_either) return add(name, {{"description", type.description}});
   schemas_[name] = json::object();  // registered before its fields are read, because types can refer to themselves
   json schema;
   schema["type"] = "object";
@@ -216,12 +217,14 @@ void OpenApiComponents::add_properties(const Type& type, json& properties, json&
 json OpenApiComponents::element(const Field& field, bool is_pointer) {
   if (field.type != nullptr) {
     json schema;
-    if (is_pointer) return refer(*field.type);
+    if (is_pointer || field.type->is_either) return refer(*field.type);
     schema["allOf"].push_back(refer(*field.type));
     schema["default"] = json::object();
     return schema;
   }
   if (field.name == "fieldsV1") return add(component_name("meta/v1.FieldsV1"), json::parse(kFieldsSchema));
+  if (field.alias == "v1.JSON")
+    return add(component_name("apiextensions/v1.JSON"), {{"description", "Any JSON value."}});
   if (field.alias.ends_with(".ExtraValue")) {
     return {{"type", "array"}, {"items", plain_scalar(Scalar::kString, /*with_default=*/true)}};
   }

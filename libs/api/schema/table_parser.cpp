@@ -250,6 +250,8 @@ class TableParser {
     for (std::size_t i = 2; i < words.size(); ++i) {
       if (words[i] == "atomic") {
         type->is_atomic = true;
+      } else if (words[i] == "either") {
+        type->is_either = true;
       } else if (words[i].starts_with("default-member=")) {
         type->default_member = words[i].substr(words[i].find('=') + 1);
       } else if (words[i].starts_with("union=")) {
@@ -326,9 +328,8 @@ class TableParser {
     if (!call) return error(fmt::format("unclosed bracket in \"{}\"", word));
     if (word.starts_with("order=")) {
       static constexpr std::array kOrders{"atomic", "set", "map", "granular"};
-      if (std::ranges::find(kOrders, call->first) == kOrders.end()) {
-        return error(fmt::format("unknown order \"{}\"", word));
-      }
+      const bool is_known = std::ranges::find(kOrders, call->first) != kOrders.end();
+      if (!is_known) return error(fmt::format("unknown order \"{}\"", word));
       if ((call->first == "map") == call->second.empty()) return error("order=map needs keys, and only it");
       field.list_type = call->first;
       field.list_map_keys = call->second;
@@ -363,9 +364,8 @@ class TableParser {
     kind->is_served = !(words.size() == 3 && words[2] == "body");
     if (words.size() > 2 && kind->is_served) return error(fmt::format("unknown word \"{}\" after a kind", words[2]));
     for (const auto& other : tables_.kinds) {
-      if (other->group == kind->group && other->version == kind->version && other->kind == kind->kind) {
-        return error("declared twice: " + words[1]);
-      }
+      const bool is_same = other->group == kind->group && other->version == kind->version && other->kind == kind->kind;
+      if (is_same) return error("declared twice: " + words[1]);
     }
     kind_ = kind.get();
     pending_kinds_.push_back(PendingKind{kind_, package_ + "." + words[1], location_});
