@@ -27,7 +27,7 @@ json document(std::string_view path) {
 
 void collect_references(const json& value, std::set<std::string>& out) {
   for (const auto& [key, child] : value.items()) {
-    if (key == "$ref") out.insert(child.get<std::string>());
+    if (key == "$ref" && child.is_string()) out.insert(child.get<std::string>());
     if (child.is_structured()) collect_references(child, out);
   }
 }

@@ -28,7 +28,7 @@ json swagger_property(const std::string& type, const std::string& name) {
 
 void check_swagger_references(const json& value) {
   constexpr std::string_view kPrefix = "#/definitions/";
-  if (value.contains("$ref")) {
+  if (value.contains("$ref") && value["$ref"].is_string()) {  // JSONSchemaProps has a field of this name
     const auto reference = value["$ref"].get<std::string>();
     REQUIRE(reference.starts_with(kPrefix));
     REQUIRE_MESSAGE(swagger()["definitions"].contains(reference.substr(kPrefix.size())), reference);

@@ -129,19 +129,25 @@ Json events_of(const std::string& text, bool keeps_first_bookmark) {
   return events;
 }
 
+// A member, an item by its number, or the first item that has this KEY=VALUE.
+const Json* find_part(const Json& value, const std::string& name) {
+  if (!value.is_array()) return value.contains(name) ? &value[name] : nullptr;
+  const auto equals = name.find('=');
+  if (equals == std::string::npos) return std::stoul(name) < value.size() ? &value[std::stoul(name)] : nullptr;
+  for (const Json& item : value) {
+    if (item.value(name.substr(0, equals), Json()) == name.substr(equals + 1)) return &item;
+  }
+  return nullptr;
+}
+
+// "spec.ports.0.name"; a name with dots, and a search, stand in brackets.
 const Json* find_path(const Json& value, const std::string& path) {
   const Json* at = &value;
-  for (std::size_t from = 0; from <= path.size();) {
-    const auto end = std::min(path.find('.', from), path.size());
-    const auto name = path.substr(from, end - from);
-    from = end + 1;
-    if (at->is_array() && std::stoul(name) < at->size()) {
-      at = &(*at)[std::stoul(name)];
-    } else if (at->is_object() && at->contains(name)) {
-      at = &(*at)[name];
-    } else {
-      return nullptr;
-    }
+  for (std::size_t from = 0; at != nullptr && from < path.size();) {
+    const std::size_t bracket = path[from] == '[' ? 1 : 0;
+    const auto end = std::min(path.find(bracket ? ']' : '.', from), path.size());
+    at = find_part(*at, path.substr(from + bracket, end - from - bracket));
+    from = end + bracket + 1;
   }
   return at;
 }
@@ -315,7 +321,15 @@ Json Conversation::answer_to(const Json& step, std::string body) {
     const Json* kept = find_path(document, path);
     if (kept) names_[name] = kept->is_string() ? kept->get<std::string>() : kept->dump();
   }
-  out["json"] = normal(document, "", has_managers);
+  Json shown = document;
+  if (step.contains("only") && response.code < 300) {
+    shown = Json::object();
+    for (const auto& path : step["only"]) {
+      const Json* found = find_path(document, fill_text(path));
+      shown[path.get<std::string>()] = found ? *found : Json();
+    }
+  }
+  out["json"] = normal(shown, "", has_managers);
   sort_managers(out["json"]);
   return out;
 }

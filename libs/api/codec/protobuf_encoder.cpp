@@ -1,6 +1,5 @@
 // Encodes JSON text as protobuf messages, in one pass over the text and without a document in between.
 #include <algorithm>
-#include <bit>
 #include <charconv>
 
 #include "libs/api/codec/json_text.hpp"
@@ -110,12 +109,6 @@ bool is_list_of_strings(const Field& field) {
   return field.scalar == Scalar::kRaw && field.alias.ends_with(".ExtraValue");
 }
 
-void append_double(std::string& out, int number, double value) {
-  append_varint(out, static_cast<std::uint64_t>(number) << 3 | 1);
-  const auto bits = std::bit_cast<std::uint64_t>(value);
-  for (int shift = 0; shift < 64; shift += 8) out += static_cast<char>(bits >> shift);
-}
-
 // Appends a field with a message that has a single field, number 1.
 void append_wrapped(std::string& out, int number, std::string_view bytes) {
   std::string head;
@@ -211,8 +204,15 @@ class Encoder {
         return wrap(out_, number, start);
       }
       case Scalar::kRaw:
-        return is_list_of_strings(field) ? add_strings(number) : append_wrapped(out_, number, in_.value());
+        return is_list_of_strings(field) ? add_strings(number) : add_raw(number);
     }
+  }
+
+  // {1: JSON text}; null is an empty message.
+  void add_raw(int number) {
+    const auto text = in_.value();
+    if (text == "null") return append_bytes(out_, number, "");
+    append_wrapped(out_, number, text);
   }
 
   // A message with the field that takes the next value. Its boolean, if it has one, is true beside an object.

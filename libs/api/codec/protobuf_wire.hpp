@@ -1,6 +1,7 @@
 // Protobuf's wire format, for protobuf.cpp and protobuf_encoder.cpp: WireReader reads the fields of one message from
 // bytes that the caller owns, the functions append fields to one.
 #pragma once
+#include <bit>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -98,6 +99,11 @@ inline void append_varint(std::string& out, std::uint64_t value) {
 inline void append_number(std::string& out, int field, std::uint64_t value) {
   append_varint(out, static_cast<std::uint64_t>(field) << 3);
   append_varint(out, value);
+}
+inline void append_double(std::string& out, int number, double value) {
+  append_varint(out, static_cast<std::uint64_t>(number) << 3 | 1);
+  const auto bits = std::bit_cast<std::uint64_t>(value);
+  for (int shift = 0; shift < 64; shift += 8) out += static_cast<char>(bits >> shift);
 }
 // The beginning of a field with `size` bytes, which the caller appends.
 inline void append_length(std::string& out, int field, std::size_t size) {

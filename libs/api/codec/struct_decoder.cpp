@@ -159,8 +159,8 @@ class StructDecoder {
   }
 
   void mismatch(std::string_view found, std::string_view wanted) {
-    fail(fmt::format("json: cannot unmarshal {} into Go struct field {}.{} of type {}", found, struct_, fields_,
-                     wanted));
+    fail(fmt::format("json: cannot unmarshal {} into Go struct field {}.{} of type {}", found,
+                     is_lenient_ ? either_owner_ : struct_, fields_, wanted));
   }
 
   void warn(std::string_view what, const std::string& key) {
@@ -344,6 +344,7 @@ class StructDecoder {
       return json();
     }
     const bool was_lenient = std::exchange(is_lenient_, true);
+    if (!was_lenient) either_owner_ = struct_;
     json value = field->shape == Shape::kList ? decode_list(*field, node) : decode_value(*field, node);
     is_lenient_ = was_lenient;
     return value;
@@ -464,7 +465,8 @@ class StructDecoder {
   std::string fields_;       // spec.containers.image, for errors
   std::string_view struct_;  // Container: the struct whose field is being decoded, for errors
   bool is_converter_;        // use the converter's messages instead of the JSON decoder's
-  bool is_lenient_ = false;  // unknown and duplicate fields get no warning
+  bool is_lenient_ = false;  // inside of an either type, where unknown and duplicate fields get no warning
+  std::string_view either_owner_;  // the struct around the outermost one, which errors name instead of `struct_`
 };
 
 }  // namespace

@@ -140,7 +140,12 @@ json OpenApiComponents::refer(const Type& type) {
   return reference(name);
 }
 
+json OpenApiComponents::refer(const KindInfo& kind) {
+  return kind.custom != nullptr ? reference(custom_component_name(kind, kind.kind)) : refer(*kind.type);
+}
+
 json OpenApiComponents::refer_list(const KindInfo& kind) {
+  if (kind.custom != nullptr) return reference(custom_component_name(kind, kind.list_kind));
   const std::string name = component_name(kind.type->name) + "List";
   if (schemas_.contains(name)) return reference(name);
   json schema;
@@ -174,7 +179,7 @@ json OpenApiComponents::refer_named(std::string_view table_name) {
 
 json OpenApiComponents::refer_kind(std::string_view group, std::string_view version, std::string_view kind) {
   const KindInfo* info = schema_.find_kind(group, version, kind);
-  if (info != nullptr) return refer(*info->type);
+  if (info != nullptr) return refer(*info);
   json schema;
   schema["type"] = "object";
   return schema;

@@ -21,6 +21,8 @@ class OpenApiComponents {
 
   // Each of these adds a schema if it is new and returns a {"$ref": ...} to it.
   nlohmann::json refer(const Type& type);
+  // The schemas of a custom kind are only referred to: custom_openapi_schemas() makes them.
+  nlohmann::json refer(const KindInfo& kind);
   nlohmann::json refer_list(const KindInfo& kind);
   nlohmann::json refer_named(std::string_view table_name);  // "meta/v1.DeleteOptions"
   // A plain object schema when the tables do not have this kind.
@@ -43,6 +45,18 @@ class OpenApiComponents {
 
 // Adds the paths of one served kind: collection, item, and its subresources, with their operations.
 void add_openapi_paths(const KindInfo& kind, OpenApiComponents& components, nlohmann::json& paths);
+
+enum class OpenApiVersion { kV2, kV3 };
+// "com.example.shop.v1.Widget"; `name` is that of the kind or of its list.
+std::string custom_component_name(const KindInfo& kind, std::string_view name);
+// The schemas of a custom kind and of its list, by these names. `root` is the openAPIV3Schema of its version.
+nlohmann::json custom_openapi_schemas(const Schema& schema, const KindInfo& kind, nlohmann::json root,
+                                      OpenApiVersion version);
+
+void rewrite_paths_as_v2(nlohmann::json& paths);
+// The protobuf messages Paths, and Definitions or Properties, of version 2.
+std::string swagger_paths(const nlohmann::json& paths);
+std::string swagger_schemas(const nlohmann::json& schemas);
 
 // What one document of OpenAPI v3 describes: a path of discovery, and the kinds directly below it.
 struct OpenApiPart {

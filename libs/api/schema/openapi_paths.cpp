@@ -34,6 +34,10 @@ constexpr Parameter kWriteParameters[] = {
     {"fieldValidation", "string", "What happens with unknown or duplicate fields: Ignore, Warn (default) or Strict."},
 };
 
+constexpr Parameter kGetParameters[] = {
+    {"resourceVersion", "string", "The object must be at least as new as this revision."},
+};
+
 constexpr Parameter kForce[] = {
     {"force", "boolean", "Whether an apply takes over fields that other managers have set. Only for apply patches."},
 };
@@ -125,12 +129,19 @@ class PathWriter {
       add_parameters(paths_[root_ + kind_.plural], kPretty);
     }
     write_collection(paths_[collection_]);
-    write_item(collection_ + "/{name}", "", kind_.verbs, components_.refer(*kind_.type), own_kind());
+    write_item(collection_ + "/{name}", "", kind_.verbs, components_.refer(kind_), own_kind());
     for (const SubresourceInfo& subresource : kind_.subresources) write_subresource(subresource);
   }
 
  private:
   json own_kind() const { return openapi_kind(kind_.group, kind_.version, kind_.kind); }
+
+  json body_content(const json& reference) const {
+    if (kind_.custom == nullptr) return content("*/*", reference);
+    json both = content("application/json", reference);
+    both.update(content("application/yaml", reference));
+    return both;
+  }
 
   // readCoreV1NamespacedPodStatus: verb, group-version, scope and kind, part. The ids deleteCoreV1CollectionNode and
   // connectCoreV1GetNodeProxy have a further word, the `manner`.
@@ -145,13 +156,28 @@ class PathWriter {
     json entry = openapi_operation(operation_id(verb, manner, part), openapi_tag(kind_), std::move(answer));
     entry["x-kubernetes-action"] = action;
     entry["x-kubernetes-group-version-kind"] = kind;
+    if (kind_.custom != nullptr) describe_custom(entry, verb, action, part);
     const auto add_response = [&entry](const char* code, const char* description) {
       entry["responses"][code] = entry["responses"]["200"];
       entry["responses"][code]["description"] = description;
     };
-    if (action == "post" || action == "put" || action == "patch") add_response("201", "Created");
+    if (action == "post" || action == "put" || (action == "patch" && kind_.custom == nullptr))
+      add_response("201", "Created");
     if (action == "post" || action == "delete") add_response("202", "Accepted");
     return entry;
+  }
+
+  // The operations of a custom kind name that kind, also those of `scale`.
+  void describe_custom(json& entry, std::string_view verb, std::string_view action, std::string_view part) const {
+    json& answer = entry["responses"]["200"]["content"];
+    answer["application/yaml"] = answer["application/json"];
+    entry["x-kubernetes-group-version-kind"] = own_kind();
+    if (action == "get") add_parameters(entry, kGetParameters);
+    std::string object = part.empty() ? "the specified" : to_lower(part) + " of the specified";
+    if (action == "list") object = "objects of kind";
+    if (action == "deletecollection") object = "collection of";
+    if (action == "post" || action == "delete") object = kind_.kind.find_first_of("AEIOUaeiou") == 0 ? "an" : "a";
+    entry["description"] = concatenated({verb == "patch" ? "partially update" : verb, " ", object, " ", kind_.kind});
   }
 
   void add_list(json& path, std::string_view part) {
@@ -170,15 +196,15 @@ class PathWriter {
   void write_collection(json& path) {
     if (has_verb(kind_.verbs, "list")) add_list(path, "");
     if (has_verb(kind_.verbs, "create")) {
-      json create = operation("create", "post", "", components_.refer(*kind_.type), own_kind());
-      create["requestBody"]["content"] = content("*/*", components_.refer(*kind_.type));
+      json create = operation("create", "post", "", components_.refer(kind_), own_kind());
+      create["requestBody"]["content"] = body_content(components_.refer(kind_));
       create["requestBody"]["required"] = true;
       add_parameters(create, kWriteParameters);
       path["post"] = std::move(create);
     }
     if (has_verb(kind_.verbs, "deletecollection")) {
       json remove = operation("delete", "deletecollection", "", components_.refer_named("meta/v1.Status"), own_kind());
-      remove["requestBody"]["content"] = content("*/*", components_.refer_named("meta/v1.DeleteOptions"));
+      remove["requestBody"]["content"] = body_content(components_.refer_named("meta/v1.DeleteOptions"));
       add_parameters(remove, kListParameters);
       add_parameters(remove, kDeleteParameters);
       path["delete"] = std::move(remove);
@@ -193,14 +219,14 @@ class PathWriter {
     if (has_verb(verbs, "get")) path["get"] = operation("read", "get", part, reference, kind);
     if (has_verb(verbs, "update")) {
       json update = operation("replace", "put", part, reference, kind);
-      update["requestBody"]["content"] = content("*/*", reference);
+      update["requestBody"]["content"] = body_content(reference);
       update["requestBody"]["required"] = true;
       add_parameters(update, kWriteParameters);
       path["put"] = std::move(update);
     }
     if (has_verb(verbs, "create") && !part.empty()) {
       json create = operation("create", "post", part, reference, kind);
-      create["requestBody"]["content"] = content("*/*", reference);
+      create["requestBody"]["content"] = body_content(reference);
       create["requestBody"]["required"] = true;
       add_parameters(create, kWriteParameters);
       path["post"] = std::move(create);
@@ -208,7 +234,7 @@ class PathWriter {
     if (has_verb(verbs, "patch")) path["patch"] = patch_operation(part, reference, kind);
     if (has_verb(verbs, "delete")) {
       json remove = operation("delete", "delete", part, components_.refer_named("meta/v1.Status"), kind);
-      remove["requestBody"]["content"] = content("*/*", components_.refer_named("meta/v1.DeleteOptions"));
+      remove["requestBody"]["content"] = body_content(components_.refer_named("meta/v1.DeleteOptions"));
       add_parameters(remove, kDeleteParameters);
       path["delete"] = std::move(remove);
     }
@@ -226,6 +252,8 @@ class PathWriter {
                                "application/merge-patch+json", "application/strategic-merge-patch+json"}) {
       body["content"].update(content(format, components_.refer_patch()));
     }
+    // From this, kubectl learns that it must send a merge patch.
+    if (kind_.custom != nullptr) body["content"].erase("application/strategic-merge-patch+json");
     add_parameters(patch, kWriteParameters);
     add_parameters(patch, kForce);
     return patch;
@@ -278,7 +306,9 @@ std::string openapi_group_name(std::string_view group) {
   if (group.empty()) return "core";
   if (group.ends_with(kOwnDomain)) group.remove_suffix(kOwnDomain.size());
   std::string name;
-  for (const auto word : split(group, '.')) name += name.empty() ? std::string(word) : capitalized(word);
+  for (const auto label : split(group, '.')) {
+    for (const auto word : split(label, '-')) name += name.empty() ? std::string(word) : capitalized(word);
+  }
   return name;
 }
 

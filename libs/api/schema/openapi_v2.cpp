@@ -66,16 +66,20 @@ void rewrite_operation_as_v2(json& operation) {
 
 }  // namespace
 
-json openapi_v2(const Schema& schema) {
-  json paths = json::object();
-  OpenApiComponents components(schema);
-  for (const auto& part : openapi_parts(schema)) add_openapi_part(part, components, paths);
+void rewrite_paths_as_v2(json& paths) {
   for (json& path : paths) {
     rewrite_parameters_as_v2(path);
     for (auto entry = path.begin(); entry != path.end(); ++entry) {
       if (entry.key() != "parameters") rewrite_operation_as_v2(*entry);
     }
   }
+}
+
+json openapi_v2(const Schema& schema) {
+  json paths = json::object();
+  OpenApiComponents components(schema);
+  for (const auto& part : openapi_parts(schema)) add_openapi_part(part, components, paths);
+  rewrite_paths_as_v2(paths);
   json document;
   document["swagger"] = "2.0";
   document["info"] = openapi_info();

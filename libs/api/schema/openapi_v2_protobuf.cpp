@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/protobuf_wire.hpp"
+#include "libs/api/schema/openapi_parts.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -28,13 +29,18 @@ class SwaggerMessage {
  public:
   explicit SwaggerMessage(const json& object) : object_(object) {}
 
-  // A string, a boolean, or a list of strings.
+  // A string, a boolean, an integer, or a list of strings.
   SwaggerMessage& plain(int number, const char* key) {
     if (!object_.contains(key)) return *this;
     for (const json& value : object_[key]) {  // a single value is its own only element
       if (value.is_boolean()) append_number(out_, number, value.get<bool>() ? 1 : 0);
+      if (value.is_number_integer()) append_number(out_, number, static_cast<std::uint64_t>(value.get<std::int64_t>()));
       if (value.is_string()) append_bytes(out_, number, value.get_ref<const std::string&>());
     }
+    return *this;
+  }
+  SwaggerMessage& fraction(int number, const char* key) {
+    if (object_.contains(key)) append_double(out_, number, object_[key].get<double>());
     return *this;
   }
   SwaggerMessage& one(int number, const char* key, SwaggerEncoder encode) {
@@ -64,14 +70,16 @@ class SwaggerMessage {
 
 std::string swagger_schema(const json& schema);
 
-// ItemsItem, AdditionalPropertiesItem and SchemaItem.
+// ItemsItem and SchemaItem.
 std::string swagger_schema_item(const json& schema) {
   return swagger_field(1, swagger_schema(schema));
 }
 
-// Properties and Definitions.
-std::string swagger_schemas(const json& schemas) {
-  return SwaggerMessage(schemas).named(1, swagger_schema).take();
+std::string swagger_additional_properties(const json& value) {
+  if (!value.is_boolean()) return swagger_schema_item(value);
+  std::string out;
+  append_number(out, 2, value.get<bool>() ? 1 : 0);
+  return out;
 }
 
 std::string swagger_type_item(const json& type) {
@@ -82,10 +90,23 @@ std::string swagger_schema(const json& schema) {
   return SwaggerMessage(schema)
       .plain(1, "$ref")
       .plain(2, "format")
+      .plain(3, "title")
       .plain(4, "description")
+      .fraction(6, "multipleOf")
+      .fraction(7, "maximum")
+      .plain(8, "exclusiveMaximum")
+      .fraction(9, "minimum")
+      .plain(10, "exclusiveMinimum")
+      .plain(11, "maxLength")
+      .plain(12, "minLength")
+      .plain(13, "pattern")
+      .plain(14, "maxItems")
+      .plain(15, "minItems")
+      .plain(17, "maxProperties")
+      .plain(18, "minProperties")
       .plain(19, "required")
       .each(20, "enum", swagger_any)
-      .one(21, "additionalProperties", swagger_schema_item)
+      .one(21, "additionalProperties", swagger_additional_properties)
       .one(22, "type", swagger_type_item)
       .one(23, "items", swagger_schema_item)
       .one(25, "properties", swagger_schemas)
@@ -143,15 +164,19 @@ std::string swagger_path_item(const json& path) {
       .take();
 }
 
-std::string swagger_paths(const json& paths) {
-  return SwaggerMessage(paths).named(2, swagger_path_item).take();
-}
-
 std::string swagger_info(const json& info) {
   return SwaggerMessage(info).plain(1, "title").plain(2, "version").take();
 }
 
 }  // namespace
+
+std::string swagger_paths(const json& paths) {
+  return SwaggerMessage(paths).named(2, swagger_path_item).take();
+}
+
+std::string swagger_schemas(const json& schemas) {
+  return SwaggerMessage(schemas).named(1, swagger_schema).take();
+}
 
 std::string openapi_v2_protobuf(const json& document) {
   return SwaggerMessage(document)
