@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/registry/commit.hpp"
@@ -28,6 +29,7 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   const Change& change = entry->change = std::move(committed);
   entry->before = hub.objects.apply(change);
   hub.serving.authorizer->apply(change);
+  note_webhook_change(hub, change);
   if (is_live || !is_planted("hub-forgets-addresses")) hub.addresses.apply(change);
   if (is_live) hub.flow.record_commit(change);
   if (is_live) hub.decoded.keep(change.object);
@@ -60,6 +62,7 @@ awaitable<Result<void>> load(HubPtr hub) {
     hub->objects.apply(change);
     hub->addresses.apply(change);
     hub->serving.authorizer->apply(change);
+    note_webhook_change(*hub, change);
   }
   hub->objects.compact(base->revision);
   hub->watches.set_oldest(base->revision);

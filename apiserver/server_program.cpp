@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "apiserver/admission/webhooks/dialer.hpp"
 #include "apiserver/authentication/client_authorities.hpp"
 #include "apiserver/feature_gates.hpp"
 #include "apiserver/node_connections.hpp"
@@ -45,6 +46,11 @@ std::string check_plugins(const std::string& names) {
   return disable_admission_plugins(tried, names);
 }
 
+std::string check_pod_ports(const std::string& text) {
+  const auto ports = parse_handed_ports(text);
+  return ports ? "" : ports.error().message;
+}
+
 // Adds a flag that `parse` reads into `ranges`. `parse` returns an error message, or "".
 void add_range(CommandLine& line, const std::string& name, std::string (*parse)(std::string_view, ServiceRanges&),
                ServiceRanges& ranges, const std::string& help) {
@@ -70,6 +76,9 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--insecure", options.hub.is_insecure, "no authentication; plain HTTP without --tls-cert-file");
   options.authorization.add_to(line);
   line.add("--kubelet-key-file", options.kubelet_key_file, "the kubeconfig of a kubelet-sim that runs with --hide-key");
+  line.add("--call-webhook-urls", options.calls_webhook_urls, "false: webhooks are reached only by a service (true)");
+  line.add("--pod-ports", options.pod_ports, "send the hub's calls to these ports of pods to 127.0.0.1 instead")
+      .checked(check_pod_ports, "NAMESPACE:SELECTOR:PORT:LOCALPORT[:http];...");
   line.add("--event-ttl", options.hub.event_ttl, "how long events are kept (1h0m0s)");
   line.add("--request-timeout", options.hub.request_timeout, "the time limit for requests other than watches (1m0s)");
   line.add("--etcd-compaction-interval", options.hub.compaction_interval, "how often old revisions are dropped (5m0s)");
@@ -323,6 +332,8 @@ int run_server(const ServerProgramOptions& options) {
     hub_options.authorization = std::move(*authorization);
     NodeConnections nodes(context, env.child("nodes"), options.kubelet_key_file);
     hub_options.nodes = &nodes;
+    DialerOptions dialing{options.calls_webhook_urls, parse_handed_ports(options.pod_ports).value()};
+    hub_options.webhook_dialer = make_socket_dialer(context, env.child("webhooks"), std::move(dialing));
     auto auditor = options.audit.open(context, env.child("audit"));
     if (!auditor) return fail(options, log, auditor.error());
     hub_options.auditor = std::move(*auditor);

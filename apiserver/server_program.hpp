@@ -21,6 +21,8 @@ struct ServerProgramOptions {
   std::string data_dir;
   AuthorizationFlags authorization;
   std::string kubelet_key_file;  // see NodeConnections
+  bool calls_webhook_urls = true;
+  std::string pod_ports;  // see parse_handed_ports()
   std::string encryption_file;
   AuditFlags audit;
   std::string feature_gates;

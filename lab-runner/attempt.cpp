@@ -186,6 +186,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   options.dies_with_parent = attempt.is_trial();
   options.components["kubelet-sim"].flags.push_back({"resume", directory.file("data/containers")});
   options.components["apiserver"].flags.push_back({"etcd-compaction-interval", "24h"});  // the checks read the history
+  options.components["apiserver"].flags.push_back({"call-webhook-urls", "false"});       // a lab calls no server
   auto record = co_await simulator::start_cluster(host.env, host.context, directory, options, kQuiet);
   if (!record) co_return failure(record.error());
   record->off.clear();  // to the learner they are dead, and `kubeloop up` starts them

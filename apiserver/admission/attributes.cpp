@@ -34,6 +34,7 @@ void AdmissionAttributes::warn(std::string text) const {
   constexpr std::size_t kMaxWarnings = 1000;  // more than fit into a response
   auto& warnings = request->warnings;
   if (text.empty() || warnings.size() >= kMaxWarnings || std::ranges::count(warnings, text) > 0) return;
+  if (std::ranges::any_of(text, [](unsigned char c) { return c < 0x20 || c == 0x7f; })) return;
   warnings.push_back(std::move(text));
 }
 

@@ -5,6 +5,7 @@
 
 #include "apiserver/admission/admin_access.hpp"
 #include "apiserver/admission/flow_notes.hpp"
+#include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "libs/base/text.hpp"
@@ -33,6 +34,8 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_certificate_signing());
     out.push_back(make_certificate_subject_restriction());
     out.push_back(make_pod_topology_labels());
+    out.push_back(make_mutating_webhooks());
+    out.push_back(make_validating_webhooks());
     out.push_back(make_resource_quota());
     return out;
   }();
@@ -106,6 +109,11 @@ std::string disable_admission_plugins(HubOptions& options, const std::string& na
 awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, AdmissionAttributes* attributes) {
   if (lacks_default_account(*attributes, hub->objects)) co_await wait_for_default_account(hub, attributes);
   auto outcome = run_mutating_plugins(hub, ctx, *attributes);
+  if (outcome && has_mutating_webhook(*hub, *attributes)) {
+    StageTimer timer(hub->flow, *ctx, "mutating-admission/MutatingAdmissionWebhook");
+    std::function<Result<void>()> run_plugins = [&] { return run_mutating_plugins(hub, ctx, *attributes); };
+    outcome = co_await run_mutating_webhooks(hub, attributes, run_plugins);
+  }
   if (!attributes->object) co_return outcome;
   for (std::size_t i = 0; outcome && i < hub->options.waiting_admission.size(); ++i) {
     StageTimer timer(hub->flow, *ctx, "mutating-admission/waiting");

@@ -55,7 +55,7 @@ struct AdmissionAttributes {
   std::string shown_name() const;
   // 403: `pods "web" is forbidden: MESSAGE`.
   Status forbidden(std::string_view message) const;
-  // Adds a warning to the response, unless it is empty or there already.
+  // Adds a warning to the response, unless it is empty, has a control character, or is there already.
   void warn(std::string text) const;
   // Whether the audit log records the request. If not, annotate() does nothing, and its arguments need not be made.
   bool is_audited() const { return request->audited != nullptr; }
@@ -127,6 +127,8 @@ std::unique_ptr<AdmissionPlugin> make_certificate_signing();
 std::unique_ptr<AdmissionPlugin> make_certificate_subject_restriction();
 std::unique_ptr<AdmissionPlugin> make_pod_topology_labels();
 std::unique_ptr<AdmissionPlugin> make_pod_security();
+std::unique_ptr<AdmissionPlugin> make_mutating_webhooks();
+std::unique_ptr<AdmissionPlugin> make_validating_webhooks();
 std::unique_ptr<AdmissionPlugin> make_resource_quota();
 
 }  // namespace kubeloop::apiserver

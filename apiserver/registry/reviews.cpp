@@ -5,16 +5,17 @@
 #include <algorithm>
 #include <array>
 
+#include "apiserver/admission/chain.hpp"
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/responses.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
+#include "libs/api/codec/json_text.hpp"
 #include "libs/api/rules/internal_form.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/worker_thread.hpp"
-#include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -135,6 +136,14 @@ awaitable<http::Response> review(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
   auto answer = [&] { return answer_review(hub, ctx, *endpoint.kind); };
   auto answered = co_await run_aside(hub->options.worker, ctx->request.body.size(), answer);
   if (!answered) co_return status_response(*ctx, answered.error());
+  if (hub->webhooks) {
+    auto attributes = attributes_of(*ctx, endpoint, Operation::kCreate);
+    attributes.namespace_ = ctx->info.namespace_;
+    attributes.object = &*answered;
+    auto admitted = co_await run_mutating_admission(hub, ctx, &attributes);
+    if (admitted) admitted = co_await run_validating_admission(hub, ctx, &attributes);
+    if (!admitted) co_return status_response(*ctx, admitted.error());
+  }
   if (endpoint.kind->kind == "TokenReview") {
     auto ok = co_await answer_token_review(hub, &*answered);
     if (!ok) co_return status_response(*ctx, ok.error());

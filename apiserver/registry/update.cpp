@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "apiserver/admission/chain.hpp"
+#include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
@@ -121,11 +122,21 @@ void add_update_warnings(RequestContext& ctx, std::vector<std::string> warnings)
   }
 }
 
+// The manager owns what it has sent, but not what a webhook makes of that.
+void record_managers_as_sent(const RequestContext& ctx, const UpdateCall& call, WallTime now, Json& object,
+                             const Json& old) {
+  Json prepared = object;
+  keep_system_fields(prepared, old);
+  prepare_change(*call.endpoint.stored, *call.endpoint.strategy, call.subresource, prepared, old);
+  record_managers(ctx, call.endpoint, now, true, prepared, &old);
+  take_member(object["metadata"], prepared["metadata"], "managedFields");
+}
+
 Result<void> prepare_and_validate_update(const RequestPtr& ctx, const UpdateCall& call, WallTime now, Json& object,
-                                         const Json& old, AddressReservation& addresses) {
+                                         const Json& old, AddressReservation& addresses, bool has_managers) {
   const auto& strategy = *call.endpoint.strategy;
   if (auto ok = prepare_update(call, object, old, addresses); !ok) return ok;
-  if (!call.is_apply) record_managers(*ctx, call.endpoint, now, true, object, &old);
+  if (!has_managers) record_managers(*ctx, call.endpoint, now, true, object, &old);
   const auto& endpoint = call.endpoint;
   auto findings = validate_write({*endpoint.kind, *endpoint.stored, strategy, object, &old, call.subresource});
   if (!findings.errors.empty()) {
@@ -168,6 +179,14 @@ awaitable<Result<Json>> prepare_attempt(HubPtr hub, RequestPtr ctx, std::shared_
   if (auto ok = check_matches_url(*call, *wanted); !ok) co_return std::unexpected(ok.error());
   if (auto ok = check_uid_precondition(*call, *current, *wanted); !ok) co_return std::unexpected(ok.error());
   auto attributes = attributes_of_update(*ctx, *call, *wanted, old);
+  bool has_managers = call->is_apply;
+  if (!has_managers && has_mutating_webhook(*hub, attributes)) {
+    auto record = [&, now = hub->env.clock.wall()] {
+      record_managers_as_sent(*ctx, *call, now, *wanted, old);
+      return true;
+    };
+    has_managers = co_await run_aside(hub->options.worker, size, record);
+  }
   auto admitted = co_await run_mutating_admission(hub, ctx, &attributes);
   if (!admitted) co_return std::unexpected(admitted.error());
   drop_repeated_owners(*wanted, OwnersFrom::kAdmission, ctx->warnings);
@@ -177,7 +196,7 @@ awaitable<Result<Json>> prepare_attempt(HubPtr hub, RequestPtr ctx, std::shared_
   const WallTime now = hub->env.clock.wall();
   auto validate = [&] {
     if (strategy.note_writer) strategy.note_writer(*wanted, &old, ctx->user, now);
-    return prepare_and_validate_update(ctx, *call, now, *wanted, old, *addresses);
+    return prepare_and_validate_update(ctx, *call, now, *wanted, old, *addresses, has_managers);
   };
   // Addresses are shared by all requests. Only services have them, and these are small.
   const bool has_addresses = static_cast<bool>(strategy.allocate);

@@ -38,6 +38,7 @@ ordered_json envelope(std::string_view outcome) {
 // Whether a Status has details even when there is nothing to say in them. Those of routing, "406: Not Acceptable", do.
 bool has_details(const Status& status) {
   const int code = status.code;
+  if (status.message.starts_with("admission webhook \"")) return false;  // it has only what the webhook has sent
   return code == 403 || code == 404 || code == 405 || code == 422 ||
          status.message.starts_with(std::to_string(code) + ": ");
 }

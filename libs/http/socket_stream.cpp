@@ -21,6 +21,15 @@ namespace {
 using asio::ip::tcp;
 using boost::system::error_code;
 
+// Its values are OpenSSL's X509_V_ERR_ numbers.
+class CertificateErrors final : public boost::system::error_category {
+ public:
+  const char* name() const noexcept override { return "certificate"; }
+  std::string message(int code) const override {
+    return std::string("certificate verify failed: ") + X509_verify_cert_error_string(code);
+  }
+};
+
 // What streams with and without TLS have in common. A client's stream has a route, by which open() connects; a
 // server's stream has a socket that is already connected.
 class SocketStream : public ByteStream {
@@ -114,6 +123,11 @@ class TlsStream final : public SocketStream {
     if (error) co_return error;
     auto handshake = [](SSL* ssl) { return SSL_do_handshake(ssl); };
     error = co_await complete(handshake);
+    if (error && is_client() && ERR_GET_REASON(error.value()) == SSL_R_CERTIFICATE_VERIFY_FAILED &&
+        error.category() == asio::error::get_ssl_category()) {
+      static const CertificateErrors kErrors;
+      error.assign(static_cast<int>(SSL_get_verify_result(ssl_.get())), kErrors);
+    }
     if (!error && !is_client()) read_peer(ssl_.get(), peer_);
     co_return error;
   }

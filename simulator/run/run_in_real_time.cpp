@@ -48,6 +48,7 @@ awaitable<Result<Started>> find_or_start_cluster(const Env& env, boost::asio::io
     co_return started;
   }
   UpOptions up = up_options_of(scenario);
+  up.components["apiserver"].flags.push_back({"call-webhook-urls", "false"});  // as in virtual time
   up.dies_with_parent = !options.keeps_cluster;
   up.rejoins_elections = false;
   up.seed = options.seed;

@@ -129,43 +129,26 @@ Json events_of(const std::string& text, bool keeps_first_bookmark) {
   return events;
 }
 
-// A member, an item by its number, or the first item that has this KEY=VALUE.
-const Json* find_part(const Json& value, const std::string& name) {
-  if (!value.is_array()) return value.contains(name) ? &value[name] : nullptr;
-  const auto equals = name.find('=');
-  if (equals == std::string::npos) return std::stoul(name) < value.size() ? &value[std::stoul(name)] : nullptr;
-  for (const Json& item : value) {
-    if (item.value(name.substr(0, equals), Json()) == name.substr(equals + 1)) return &item;
-  }
-  return nullptr;
-}
-
-// "spec.ports.0.name"; a name with dots, and a search, stand in brackets.
-const Json* find_path(const Json& value, const std::string& path) {
-  const Json* at = &value;
-  for (std::size_t from = 0; at != nullptr && from < path.size();) {
-    const std::size_t bracket = path[from] == '[' ? 1 : 0;
-    const auto end = std::min(path.find(bracket ? ']' : '.', from), path.size());
-    at = find_part(*at, path.substr(from + bracket, end - from - bracket));
-    from = end + bracket + 1;
-  }
-  return at;
-}
-
-HubOptions options_with_key() {
+HubOptions options_with_key(std::shared_ptr<WebhookDialer> dialer) {
   static const crypto::SigningKey kKey = crypto::SigningKey::make().value();
   HubOptions options = HubFixture::default_options();
   auto authentication = std::make_shared<AuthenticationOptions>();
   authentication->service_accounts.keys = {kKey};
   options.authentication = authentication;
+  options.webhook_dialer = std::move(dialer);
   return options;
 }
 
 }  // namespace
 
 Conversation::Conversation(std::string user)
-    : hub_(1, options_with_key()), admin_(HubFixture::make_peer(std::move(user), {"system:masters"})) {
+    : hub_(1, options_with_key(hook_)), admin_(HubFixture::make_peer(std::move(user), {"system:masters"})) {
   names_["ns"] = "talk-00000-0001";
+  hook_->env = &hub_.env;
+  names_["hook"] = ScriptedHook::url();
+  names_["hookhost"] = ScriptedHook::kHost;
+  names_["hookca"] = ScriptedHook::trusting_bundle();
+  names_["otherca"] = ScriptedHook::other_bundle();
   hub_.post("/api/v1/namespaces", Json{{"metadata", {{"name", names_["ns"]}}}});
   hub_.make_default_account(names_["ns"]);
 }
@@ -269,6 +252,16 @@ Json Conversation::normal(const Json& value, const std::string& parent, bool has
   return out;
 }
 
+Json Conversation::calls_heard(const Json& step) const {
+  Json calls = normal(hook_->heard(step["hear"]), "", step.value("managed", false));
+  if (step.contains("/headers/Impersonate-User"_json_pointer)) return calls;
+  const auto user = "/review/request/userInfo"_json_pointer;
+  for (Json& call : calls) {
+    if (call.contains(user)) call[user] = "<user>";
+  }
+  return calls;
+}
+
 Json Conversation::answer_to(const Json& step, std::string body) {
   const auto request = fill_text(step["do"]);
   const auto method = request.substr(0, request.find(' '));
@@ -282,8 +275,11 @@ Json Conversation::answer_to(const Json& step, std::string body) {
     if (value.is_string()) sent.emplace_back(name, value);
   }
   hub_.peer = headers.contains("Authorization") ? http::Peer() : admin_;
+  hook_->script.update(fill(step.value("hooks", Json::object())));
+  hook_->calls.clear();
   auto response = hub_.send(method, target, body, sent);
   Json out = {{"code", response.code}};
+  if (step.contains("hear")) out["heard"] = calls_heard(step);
   for (const auto& warning : response.headers.all("Warning")) {
     auto text = std::string(warning).substr(std::string_view("299 - \"").size());
     text.pop_back();
@@ -318,19 +314,15 @@ Json Conversation::answer_to(const Json& step, std::string body) {
     return out;
   }
   for (const auto& [name, path] : step.value("keep", Json::object()).items()) {
-    const Json* kept = find_path(document, path);
-    if (kept) names_[name] = kept->is_string() ? kept->get<std::string>() : kept->dump();
+    const Json kept = pick_field(document, path.get<std::string>());
+    if (!kept.is_null()) names_[name] = kept.is_string() ? kept.get<std::string>() : kept.dump();
   }
   Json shown = document;
   if (step.contains("only") && response.code < 300) {
     shown = Json::object();
-    for (const auto& path : step["only"]) {
-      const Json* found = find_path(document, fill_text(path));
-      shown[path.get<std::string>()] = found ? *found : Json();
-    }
+    for (const std::string field : step["only"]) shown[field] = pick_field(document, fill_text(field));
   }
   out["json"] = normal(shown, "", has_managers);
-  sort_managers(out["json"]);
   return out;
 }
 
@@ -340,7 +332,7 @@ Conversation::Outcome Conversation::play(const std::string& line) {
   const Json step = Json::parse(line);
   const auto body = ordered.value("body", nlohmann::ordered_json());
   Outcome out;
-  for (const char* name : {"code", "warnings", "seen", "events", "text"}) {
+  for (const char* name : {"code", "warnings", "seen", "heard", "events", "text"}) {
     if (step.contains(name)) out.recorded[name] = step[name];
   }
   if (step.contains("answer")) out.recorded["json"] = step["answer"];
@@ -352,6 +344,7 @@ Conversation::Outcome Conversation::play(const std::string& line) {
     hub_.run_for(std::chrono::milliseconds(static_cast<int>(step["wait"].get<double>() * 1000)));
   out.got = answer_to(step, body.is_null() ? "" : fill_text(body.is_string() ? body.get<std::string>() : body.dump()));
   sort_managers(out.recorded);
+  sort_managers(out.got);
   hub_.run_for(std::chrono::milliseconds(10));  // what the hub does by itself, such as conditions
   if (step.value("unordered", false)) {
     out.recorded = sorted(out.recorded);

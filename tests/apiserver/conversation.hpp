@@ -6,6 +6,7 @@
 #include <string>
 
 #include "tests/apiserver/hub_fixture.hpp"
+#include "tests/apiserver/scripted_hook.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -25,11 +26,13 @@ class Conversation {
 
  private:
   Json answer_to(const Json& step, std::string body);
+  Json calls_heard(const Json& step) const;
   Json fill(const Json& value) const;
   std::string fill_text(const std::string& text) const;
   std::string normal_text(std::string text) const;
   Json normal(const Json& value, const std::string& parent, bool has_managers, bool is_in_spec = false) const;
 
+  std::shared_ptr<ScriptedHook> hook_ = std::make_shared<ScriptedHook>();
   HubFixture hub_;
   http::Peer admin_;
   std::map<std::string, std::string> names_;  // what {ns} and other names of the file stand for

@@ -1,0 +1,169 @@
+// Applies a webhook's patch, and words its errors as the library json-patch and Kubernetes' decoder do.
+#include "apiserver/admission/webhooks/patching.hpp"
+
+#include <fmt/format.h>
+
+#include "apiserver/registry/body.hpp"
+#include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/api/patch/apply_patch.hpp"
+#include "libs/api/status.hpp"
+
+namespace kubeloop::apiserver {
+namespace {
+
+// The object or list in which the path ends; null if there is none.
+const Json* container_of_path(const Json& document, const std::string& path) {
+  try {
+    if (!path.starts_with('/')) return nullptr;
+    const Json& parent = document.at(Json::json_pointer(path).parent_pointer());
+    return parent.is_structured() ? &parent : nullptr;
+  } catch (const Json::exception&) {
+    return nullptr;
+  }
+}
+
+std::string why_path_is_absent(const Json& container, const std::string& path, const char* verb) {
+  const auto key = Json::json_pointer(path).back();
+  if (container.is_object()) return fmt::format("Unable to {} nonexistent key: {}: missing value", verb, key);
+  return fmt::format("Unable to access invalid index: {}: invalid index referenced", key);
+}
+
+std::string why_operation_fails(const Json& document, const Json& operation) {
+  const auto& op = text_at(operation, "op");
+  const auto& path = text_at(operation, "path");
+  const auto& from = text_at(operation, "from");
+  const Json* container = container_of_path(document, path);
+  auto lacks = [&](const std::string& what) {
+    return fmt::format("{} operation does not apply: {}: missing value", op, what);
+  };
+  if (op == "add" || op == "remove") {
+    if (!container) return lacks("doc is missing path: \"" + path + "\"");
+    if (op == "add" && container->is_object()) return "add operation does not apply: the value is missing or too deep";
+    return fmt::format("error in {} for path: '{}': {}", op, path, why_path_is_absent(*container, path, "remove"));
+  }
+  if (op == "replace") return lacks((container ? "doc is missing key: " : "doc is missing path: ") + path);
+  if (op == "test") {
+    return container ? fmt::format("testing value {} failed: test failed", path) : lacks("is missing path: " + path);
+  }
+  if (op != "move" && op != "copy") return "Unexpected kind: " + (op.empty() ? "unknown" : op);
+  const Json* source = container_of_path(document, from);
+  if (!source) return lacks("doc is missing from path: " + from);
+  if (!container) return lacks("doc is missing destination path: " + path);
+  return fmt::format("error in {} for path: '{}': {}", op, from, why_path_is_absent(*source, from, "remove"));
+}
+
+// Finds the first operation that fails, by halving.
+std::string why_patch_fails(const Json& document, const Json& operations) {
+  Json before_failure = document;
+  std::size_t good = 0;
+  std::size_t bad = operations.size();
+  while (bad - good > 1) {
+    const std::size_t middle = (good + bad) / 2;
+    const Json first(operations.begin(), operations.begin() + static_cast<std::ptrdiff_t>(middle));
+    auto patched = api::apply_json_patch(document, first);
+    if (patched) {
+      before_failure = std::move(*patched);
+      good = middle;
+    } else {
+      bad = middle;
+    }
+  }
+  return why_operation_fails(before_failure, operations[good]);
+}
+
+Result<Json> decode_patched(const api::Schema& schema, const api::KindInfo& kind, Json patched) {
+  if (text_at(patched, "apiVersion").empty()) patched["apiVersion"] = kind.api_version();
+  if (text_at(patched, "kind").empty()) patched["kind"] = kind.kind;
+  const auto& api_version = text_at(patched, "apiVersion");
+  const auto& name = text_at(patched, "kind");
+  if (api_version == kind.api_version() && name != kind.kind && schema.find_kind(kind.group, kind.version, name)) {
+    const auto package = kind.group.empty() ? "core" : kind.group.substr(0, kind.group.find('.'));
+    return failure(api::plain_error(
+        fmt::format("converting ({}.{}) to ({}.{}): unknown conversion", kind.version, name, package, kind.kind)));
+  }
+  if (api_version != kind.api_version() || name != kind.kind) {
+    return failure(api::internal_error(
+        fmt::format("no kind {} is registered for version {} in scheme \"pkg/api/legacyscheme/scheme.go:30\"",
+                    api::go_quoted(name), api::go_quoted(api_version))));
+  }
+  auto decoded = api::decode_document(schema, kind, std::move(patched), api::Wording::kPatchedDocument);
+  if (!decoded) return failure(api::internal_error(decoded.error().message));
+  return std::move(decoded->object);
+}
+
+// "" if they are valid.
+std::string managers_problem(const Json& managers) {
+  if (!managers.is_null() && !managers.is_array()) return "it is no list";
+  for (std::size_t i = 0; i < managers.size(); ++i) {
+    const auto& operation = text_at(managers[i], "operation");
+    const auto& type = text_at(managers[i], "fieldsType");
+    if (operation != "Apply" && operation != "Update") return "operation must be `Apply` or `Update`";
+    if (text_at(managers[i], "apiVersion").empty()) return "apiVersion must not be empty";
+    if (type.empty()) return fmt::format("missing fieldsType in managed fields entry {}", i);
+    if (type != "FieldsV1")
+      return fmt::format("invalid FieldsType {} in managed fields entry {}", api::go_quoted(type), i);
+  }
+  return "";
+}
+
+// Puts the managers back, in the form in which they were, unless the webhook has made valid new ones.
+void settle_managers(const Json& original, const Json& sent, PatchedObject& patched) {
+  const Json& managers = member(member(patched.object, "metadata"), "managedFields");
+  if (managers != member(member(sent, "metadata"), "managedFields")) {
+    const auto problem = managers_problem(managers);
+    if (problem.empty()) return;
+    patched.warning =
+        ".metadata.managedFields was in an invalid state after admission; this could be caused by an outdated "
+        "mutating admission controller; please fix your requests: " +
+        problem;
+  }
+  take_member(patched.object["metadata"], member(original, "metadata"), "managedFields");
+}
+
+// The annotation says where the hub connects to, and a webhook may be a lab's.
+void keep_kubelet_address(const Json& before, Json& node) {
+  constexpr const char* kServedAt = "kubeloop.dev/served-at";
+  const Json& annotations = member(member(before, "metadata"), "annotations");
+  if (member(member(node["metadata"], "annotations"), kServedAt) == member(annotations, kServedAt)) return;
+  Json& patched = node["metadata"]["annotations"];
+  if (!patched.is_object()) patched = Json::object();
+  take_member(patched, annotations, kServedAt);
+}
+
+}  // namespace
+
+Result<PatchedObject> apply_webhook_patch(const api::Schema& schema, const ObjectKind& kind, const Json& object,
+                                          const Json& operations) {
+  const Json sent = Json::parse(api::json_text(object), nullptr, false);  // with its managers as JSON, not as text
+  auto applied = api::apply_json_patch(sent, operations);
+  if (!applied && applied.error().code != 422) return failure(api::internal_error(applied.error().message));
+  if (!applied) return failure(api::internal_error(why_patch_fails(sent, operations)));
+  if (!applied->is_object()) return failure(api::internal_error("the patched object is no JSON object"));
+  const api::KindInfo* known = schema.find_kind(kind.group, kind.version, kind.kind);  // null: options of a CONNECT
+  if (known) applied = decode_patched(schema, *known, std::move(*applied));
+  if (!applied) return std::unexpected(applied.error());
+  PatchedObject patched;
+  patched.object = std::move(*applied);
+  if (known) api::apply_defaults(*known->type, patched.object);
+  patched.is_changed = patched.object != sent;
+  if (!known) return patched;
+  if (!patched.object["metadata"].is_object()) patched.object["metadata"] = Json::object();
+  settle_managers(object, sent, patched);
+  if (known->group_resource() == "nodes") keep_kubelet_address(sent, patched.object);
+  return patched;
+}
+
+Result<void> check_patched_metadata(const AdmissionAttributes& attributes) {
+  if (attributes.operation == Operation::kConnect) return {};
+  if (auto ok = take_namespace(*attributes.request, *attributes.kind, *attributes.object); !ok) return ok;
+  if (attributes.operation != Operation::kCreate || !attributes.subresource.empty()) return {};
+  Json& metadata = (*attributes.object)["metadata"];
+  if (!text_at(metadata, "resourceVersion").empty() && !attributes.is_dry_run) {
+    return failure(api::plain_error("resourceVersion should not be set on objects to be created"));
+  }
+  for (const char* name : {"resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds"}) metadata.erase(name);
+  return {};
+}
+
+}  // namespace kubeloop::apiserver

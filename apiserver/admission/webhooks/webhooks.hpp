@@ -1,0 +1,24 @@
+// Admission webhooks, as the rest of the hub uses them (docs/webhooks.md). HubState::webhooks is null until the first
+// configuration is stored, so that a cluster without webhooks pays for one comparison.
+#pragma once
+#include <functional>
+
+#include "apiserver/admission/plugins.hpp"
+#include "apiserver/hub_state.hpp"
+
+namespace kubeloop::apiserver {
+
+inline constexpr std::string_view kMutatingWebhooks = "MutatingAdmissionWebhook";
+inline constexpr std::string_view kValidatingWebhooks = "ValidatingAdmissionWebhook";
+
+// Call it for every change of the object map. A configuration is in force for the next request.
+void note_webhook_change(HubState& hub, const Change& change);
+
+// Whether the rules and selectors of a mutating webhook match the request.
+bool has_mutating_webhook(HubState& hub, const AdmissionAttributes& attributes);
+// Calls them one after the other. If one changes the object, runs `run_plugins` and then calls those again that ask for
+// it. A refusal is noted in the flow log.
+awaitable<Result<void>> run_mutating_webhooks(HubPtr hub, AdmissionAttributes* attributes,
+                                              std::function<Result<void>()> run_plugins);
+
+}  // namespace kubeloop::apiserver
