@@ -7,6 +7,7 @@
 
 #include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/verbs.hpp"
@@ -30,6 +31,7 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   entry->before = hub.objects.apply(change);
   hub.serving.authorizer->apply(change);
   note_webhook_change(hub, change);
+  hub.serving.flow_control->note_change(change.key);
   if (is_live || !is_planted("hub-forgets-addresses")) hub.addresses.apply(change);
   if (is_live) hub.flow.record_commit(change);
   if (is_live) hub.decoded.keep(change.object);
@@ -63,6 +65,7 @@ awaitable<Result<void>> load(HubPtr hub) {
     hub->addresses.apply(change);
     hub->serving.authorizer->apply(change);
     note_webhook_change(*hub, change);
+    hub->serving.flow_control->note_change(change.key);
   }
   hub->objects.compact(base->revision);
   hub->watches.set_oldest(base->revision);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/api/time.hpp"
 
@@ -72,27 +73,23 @@ Verdict set_deadline(ServingState& serving, RequestContext& ctx) {
   return std::nullopt;
 }
 
-namespace {
-
-// kube-apiserver's --max-requests-inflight and --max-mutating-requests-inflight.
-constexpr int kMaxReads = 400;
-constexpr int kMaxWrites = 200;
-
-}  // namespace
-
 Verdict limit_concurrency(ServingState& serving, RequestContext& ctx) {
-  if (!ctx.info.is_resource || ctx.info.is_long_running()) return std::nullopt;
-  bool is_write = ctx.info.is_write();
-  int& in_flight = is_write ? serving.writes_in_flight : serving.reads_in_flight;
-  const bool is_limited = !serving.options.is_insecure && !ctx.user.is_in("system:masters");
-  if (in_flight >= (is_write ? kMaxWrites : kMaxReads) && is_limited) {
-    auto response = text_response(429, "Too many requests, please try again later.\n");
-    response.headers.set("Retry-After", "1");
-    return response;
+  const bool is_long_running = ctx.info.is_long_running();
+  const FairnessOptions& options = serving.flow_control->options();
+  if (ctx.info.is_resource && !is_long_running) {
+    const bool is_write = ctx.info.is_write();
+    int& in_flight = is_write ? serving.writes_in_flight : serving.reads_in_flight;
+    const int limit = is_write ? options.max_mutating_requests_inflight : options.max_requests_inflight;
+    const bool is_full = !options.is_enabled && limit > 0 && in_flight >= limit;
+    if (is_full && !serving.options.is_insecure && !ctx.user.is_in("system:masters")) {
+      return too_many_requests_response(1);
+    }
+    ++in_flight;
+    ctx.in_flight = &in_flight;
   }
-  ++in_flight;
-  ctx.in_flight = &in_flight;
-  return std::nullopt;
+  // A watch has seats until its stream begins. Other streams have none.
+  if (!options.is_enabled || (is_long_running && ctx.info.verb != "watch")) return std::nullopt;
+  return serving.flow_control->admit(ctx, *ctx.ticket);
 }
 
 }  // namespace kubeloop::apiserver::filters

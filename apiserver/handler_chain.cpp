@@ -6,6 +6,7 @@
 
 #include "apiserver/answer_format.hpp"
 #include "apiserver/audit/auditor.hpp"
+#include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/base/cancellable.hpp"
@@ -100,19 +101,34 @@ void add_headers(const RequestContext& ctx, http::Response& response) {
   add_warnings(ctx, response);
 }
 
-// Decrements the counter of concurrent requests and completes the audit log, however the request ends.
+// One allocation for both.
+struct TicketedRequest {
+  explicit TicketedRequest(http::Request request) : ctx(std::move(request)) { ctx.ticket = &ticket; }
+  RequestContext ctx;
+  Ticket ticket{ctx};
+};
+
+RequestPtr make_context(http::Request request) {
+  auto both = std::make_shared<TicketedRequest>(std::move(request));
+  RequestContext* ctx = &both->ctx;
+  return {std::move(both), ctx};
+}
+
+// Gives back the request's seats and completes the audit log, however the request ends.
 struct InFlight {
   RequestPtr ctx;
   explicit InFlight(RequestPtr c) : ctx(std::move(c)) {}
   ~InFlight() {
     if (ctx->in_flight) --*ctx->in_flight;
+    if (ctx->ticket) std::exchange(ctx->ticket, nullptr)->release();
     audit_if_cancelled(*ctx);
   }
 };
 
 void finish(HubState& hub, const RequestContext& ctx, http::Response& response) {
   add_headers(ctx, response);
-  hub.metrics->count_request(ctx.info, ctx.is_dry_run(), response.code);
+  ctx.ticket->add_headers(response);
+  hub.metrics->count_request(ctx, response.code, hub.env.clock.now() - ctx.started);
   hub.flow.record_response(ctx, response.code);
 }
 
@@ -131,7 +147,7 @@ bool is_sender_refused(ServingState& serving, const http::Request& head) {
 
 std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Request& head) {
   if (!is_sender_refused(hub->serving, head)) return std::nullopt;
-  auto ctx = std::make_shared<RequestContext>(head);
+  auto ctx = make_context(head);
   InFlight in_flight(ctx);
   std::size_t next = 0;
   auto refusal = run_filters(hub, ctx, next).refusal;
@@ -151,7 +167,7 @@ awaitable<std::string> identify_sender(HubPtr hub, http::Request head) {
 }
 
 awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
-  auto ctx = std::make_shared<RequestContext>(std::move(request));
+  auto ctx = make_context(std::move(request));
   InFlight in_flight(ctx);
   http::Response response;
   std::size_t next = 0;
@@ -178,6 +194,10 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
   if (wants_other_format(*ctx)) response = co_await in_wanted_format(hub, ctx, std::move(response));
   audit_delivery(ctx, response);
   finish(*hub, *ctx, response);
+  if (ctx->ticket->takes_turns() && response.code == 200) {
+    auto owner = std::make_shared<std::pair<HubPtr, RequestPtr>>(hub, ctx);
+    keep_until_written(*std::exchange(ctx->ticket, nullptr), std::move(owner), response);
+  }
   co_return response;
 }
 

@@ -4,6 +4,7 @@
 
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
 
 namespace kubeloop::apiserver {
@@ -22,6 +23,7 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       names(env.rng.fork("name")),
       timeouts(env.rng.fork("watch-timeout")),
       tasks(env, TaskGroup::OnException::kEnd) {
+  serving.flow_control = std::make_shared<FlowControl>(env, options, objects, metrics->registry);
   serving.authorizer = std::make_shared<Authorizer>(options, objects, env.clock);
   serving.authentication =
       std::make_shared<Authentication>(env.child("authentication"), options.authentication.get(), objects);

@@ -1,15 +1,37 @@
-// Counts the requests and writes all metrics in the Prometheus text format.
+// The definitions of the metrics of requests, watches and the store, and how a request becomes their labels.
 #include "apiserver/metrics.hpp"
 
-#include <fmt/core.h>
-
+#include <algorithm>
 #include <cctype>
-#include <iterator>
 
 #include "apiserver/request_context.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
+
+// Kubernetes' buckets, which the recording rules of its dashboards name.
+constexpr double kRequestBounds[] = {0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1,  1.25, 1.5, 2,
+                                     3,     4,     5,    6,   8,   10,  15,  20,  30, 45,   60};
+constexpr auto kSliBounds = std::span<const double>(kRequestBounds).subspan(2);
+
+constexpr metrics::Definition kRequestTotal{metrics::Type::kCounter, "apiserver_request_total",
+                                            "code,component,dry_run,group,resource,scope,subresource,verb,version",
+                                            "Requests answered."};
+constexpr metrics::Definition kRequestDuration{metrics::Type::kHistogram, "apiserver_request_duration_seconds",
+                                               "component,dry_run,group,resource,scope,subresource,verb,version",
+                                               "Time until the response is ready.", kRequestBounds};
+constexpr metrics::Definition kSliDuration{metrics::Type::kHistogram, "apiserver_request_sli_duration_seconds",
+                                           "component,group,resource,scope,subresource,verb,version",
+                                           "The same for resources, without dry runs and streams.", kSliBounds};
+constexpr metrics::Definition kWatchEvents{metrics::Type::kCounter, "apiserver_watch_events_total", "resource",
+                                           "Watch events sent."};
+constexpr metrics::Definition kStoreDuration{metrics::Type::kHistogram, "etcd_request_duration_seconds",
+                                             "group,operation,resource", "Time for a write to the store.",
+                                             kRequestBounds};
+constexpr metrics::Definition kStoreWrites{metrics::Type::kCounter, "etcd_requests_total", "group,operation,resource",
+                                           "Writes to the store."};
+constexpr metrics::Definition kStoreErrors{metrics::Type::kCounter, "etcd_request_errors_total",
+                                           "group,operation,resource", "Writes that the store has failed to make."};
 
 std::string verb_label(const std::string& verb) {
   if (verb == "create") return "POST";
@@ -33,76 +55,55 @@ std::string_view scope_label(const RequestInfo& info) {
   return info.namespace_.empty() ? "cluster" : "namespace";
 }
 
-void head(std::string& out, std::string_view name, std::string_view type, std::string_view help) {
-  fmt::format_to(std::back_inserter(out), "# HELP {0} {1}\n# TYPE {0} {2}\n", name, help, type);
-}
-
 }  // namespace
 
-std::string Metrics::labels(const Series<std::string>& series) {
-  return fmt::format(R"(code="{}",component="apiserver",dry_run="{}",group="{}",resource="{}",)"
-                     R"(scope="{}",subresource="{}",verb="{}",version="{}")",
-                     series.code, series.is_dry_run ? "All" : "", clean(series.group), clean(series.resource),
-                     series.scope, clean(series.subresource), clean(verb_label(series.verb)), clean(series.version));
+Metrics::RequestSeries Metrics::find_series(const RequestContext& ctx, int code) {
+  const RequestInfo& info = ctx.info;
+  const std::string group = clean(info.group);
+  const std::string resource = clean(info.resource);
+  const std::string subresource = clean(info.subresource);
+  const std::string verb = clean(verb_label(info.verb));
+  const std::string version = clean(info.version);
+  const std::string_view scope = scope_label(info);
+  const std::string_view dry_run = ctx.is_dry_run() ? "All" : "";
+  RequestSeries series;
+  series.total = &registry.series(
+      kRequestTotal, {std::to_string(code), "apiserver", dry_run, group, resource, scope, subresource, verb, version});
+  // Made-up paths must not use up the few series that a histogram may have.
+  const bool is_served = !info.is_resource || ctx.schema->find_resource(info.group, info.version, info.resource);
+  if (!is_served || code == 401 || code == 403 || code == 405 || info.is_long_running()) return series;
+  series.duration =
+      &registry.series(kRequestDuration, {"apiserver", dry_run, group, resource, scope, subresource, verb, version});
+  if (!info.is_resource || !dry_run.empty()) return series;
+  series.sli_duration =
+      &registry.series(kSliDuration, {"apiserver", group, resource, scope, subresource, verb, version});
+  return series;
 }
 
-void Metrics::count_request(const RequestInfo& info, bool is_dry_run, int code) {
-  Series<std::string_view> seen{code,       is_dry_run,   info.verb,        info.resource, info.subresource,
-                                info.group, info.version, scope_label(info)};
-  auto it = requests_.find(seen);
-  if (it == requests_.end()) {
-    // Unknown resources make series too, so clients could fill the memory without this limit.
-    constexpr std::size_t kMaxSeries = 4000;
-    if (requests_.size() >= kMaxSeries) {
-      ++other_requests_;
-      return;
-    }
-    Series<std::string> kept{code,
-                             is_dry_run,
-                             info.verb,
-                             info.resource,
-                             info.subresource,
-                             info.group,
-                             info.version,
-                             std::string(scope_label(info))};
-    it = requests_.emplace(std::move(kept), 0).first;
+void Metrics::count_request(const RequestContext& ctx, int code, Duration took) {
+  const RequestInfo& info = ctx.info;
+  key_.assign(std::to_string(code)).append(scope_label(info)).push_back(ctx.is_dry_run() ? '1' : '0');
+  for (const std::string* label : {&info.verb, &info.group, &info.version, &info.resource, &info.subresource}) {
+    key_.append(*label, 0, metrics::kMaxLabelBytes).push_back('\0');
   }
-  ++it->second;
+  const auto known = requests_.find(key_);
+  const RequestSeries series = known == requests_.end() ? find_series(ctx, code) : known->second;
+  if (known == requests_.end() && requests_.size() < metrics::kMaxSeries) requests_.emplace(key_, series);
+  series.total->add();
+  if (series.duration) series.duration->observe(took);
+  if (series.sli_duration) series.sli_duration->observe(took);
 }
 
-std::string Metrics::text(const Gauges& gauges) const {
-  std::string out;
-  auto sink = std::back_inserter(out);
-  head(out, "apiserver_request_total", "counter", "Requests answered.");
-  std::map<std::string, std::uint64_t> rendered;
-  for (const auto& [series, n] : requests_) rendered[labels(series)] += n;
-  if (other_requests_ != 0) rendered[R"(code="other")"] = other_requests_;
-  for (const auto& [labels, n] : rendered) fmt::format_to(sink, "apiserver_request_total{{{}}} {}\n", labels, n);
-  head(out, "apiserver_storage_objects", "gauge", "Objects stored now.");
-  for (const auto& [resource, n] : gauges.objects) {
-    fmt::format_to(sink, "apiserver_storage_objects{{resource=\"{}\"}} {}\n", resource, n);
-  }
-  head(out, "apiserver_watch_events_total", "counter", "Watch events sent.");
-  for (const auto& [resource, n] : deliveries_) {
-    fmt::format_to(sink, "apiserver_watch_events_total{{resource=\"{}\"}} {}\n", resource, n);
-  }
-  head(out, "apiserver_current_inflight_requests", "gauge", "Requests being worked on.");
-  fmt::format_to(sink, "apiserver_current_inflight_requests{{request_kind=\"readOnly\"}} {}\n", gauges.reads_in_flight);
-  fmt::format_to(sink, "apiserver_current_inflight_requests{{request_kind=\"mutating\"}} {}\n",
-                 gauges.writes_in_flight);
-  head(out, "kubeloop_hub_revision", "gauge", "The last revision applied.");
-  fmt::format_to(sink, "kubeloop_hub_revision {}\n", gauges.revision);
-  head(out, "kubeloop_hub_compacted_revision", "gauge", "Reads before this revision are answered 410.");
-  fmt::format_to(sink, "kubeloop_hub_compacted_revision {}\n", gauges.compacted);
-  head(out, "kubeloop_hub_watchers", "gauge", "Open watches.");
-  fmt::format_to(sink, "kubeloop_hub_watchers {}\n", gauges.watchers);
-  head(out, "kubeloop_task_failures_total", "counter", "Tasks of this process that ended with an exception.");
-  fmt::format_to(sink, "kubeloop_task_failures_total {}\n", gauges.task_failures);
-  head(out, "kubeloop_hub_loop_lag_seconds", "gauge", "How late the hub's thread ran its last timer.");
-  fmt::format_to(sink, "kubeloop_hub_loop_lag_seconds {}\n", loop_lag_seconds);
-  head(out, "kubeloop_hub_panics_total", "counter", "Exceptions that escaped a handler.");
-  fmt::format_to(sink, "kubeloop_hub_panics_total {}\n", panics);
-  return out + registry.text();
+void Metrics::count_deliveries(std::string_view resource, std::uint64_t n) {
+  registry.series(kWatchEvents, {resource}).add(static_cast<double>(n));
+}
+
+void Metrics::count_write(std::string_view resource, std::string_view operation, Duration took, bool has_failed) {
+  const auto plural = resource.substr(0, resource.find('.'));
+  const auto group = resource.substr(std::min(plural.size() + 1, resource.size()));
+  registry.series(kStoreDuration, {group, operation, plural}).observe(took);
+  registry.series(kStoreWrites, {group, operation, plural}).add();
+  if (has_failed) registry.series(kStoreErrors, {group, operation, plural}).add();
 }
 
 }  // namespace kubeloop::apiserver

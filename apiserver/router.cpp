@@ -6,6 +6,7 @@
 
 #include "apiserver/background.hpp"
 #include "apiserver/endpoints/endpoints.hpp"
+#include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/responses.hpp"
@@ -146,6 +147,9 @@ awaitable<http::Response> route(const HubPtr& hub, const RequestPtr& ctx) {
   bool is_read = ctx->request.method == "GET" || ctx->request.method == "HEAD";
   if (!is_read) return answer_with(page_not_found());
   if (path == "/metrics") return answer_with(serve_metrics(*hub));
+  if (auto page = serve_fairness_page(*hub->serving.flow_control, hub->env.clock, *ctx)) {
+    return answer_with(std::move(*page));
+  }
   if (is_openapi_path(path)) return serve_openapi(hub, ctx);
   if (auto response = serve_discovery(*hub, *ctx)) return answer_with(std::move(*response));
   return answer_with(page_not_found());

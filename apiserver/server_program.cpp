@@ -61,6 +61,17 @@ void add_range(CommandLine& line, const std::string& name, std::string (*parse)(
   });
 }
 
+void add_fairness_flags(CommandLine& line, FairnessOptions& fairness) {
+  constexpr int kMostInFlight = 1'000'000;
+  line.add("--enable-priority-and-fairness", fairness.is_enabled, "=false: only the next two limits hold (true)");
+  line.add("--max-requests-inflight", fairness.max_requests_inflight, "with the next, the seats of all priority levels")
+      .in_range(0, kMostInFlight)
+      .shows_default();
+  line.add("--max-mutating-requests-inflight", fairness.max_mutating_requests_inflight, "the same for writes")
+      .in_range(0, kMostInFlight)
+      .shows_default();
+}
+
 void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--bind-address", options.bind_address, "the address to listen on").shows_default();
   line.add("--secure-port", options.secure_port, "the port; 0 = any free one").in_range(0, 65535).shows_default();
@@ -108,6 +119,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--without-metrics-api", options.is_without_metrics_api, "behave like a cluster without metrics-server");
   line.add("--encryption-provider-config", options.encryption_file, "an EncryptionConfiguration for the sqlite store");
   options.audit.add_to(line);
+  add_fairness_flags(line, options.fairness);
   line.add("--log-file", options.log_file, "instead of stderr");
   line.add("--longest-turn", options.longest_turn,
            "for tests: log a warning when a request holds the event loop for more CPU time than this");
@@ -123,6 +135,10 @@ std::string check_combinations(const ServerProgramOptions& options) {
   }
   if (options.tls_cert_file.empty() && !options.hub.is_insecure)
     return "--tls-cert-file is required without --insecure";
+  const auto& fairness = options.fairness;
+  if (fairness.is_enabled && fairness.max_requests_inflight + fairness.max_mutating_requests_inflight == 0) {
+    return "--max-requests-inflight and --max-mutating-requests-inflight must add up to something positive";
+  }
   return options.authorization.check();
 }
 
@@ -137,6 +153,9 @@ ParsedOptions parse_server_options(int argc, char** argv) {
   out.exit_code = line.parse(argc, argv);
   auto problem = out.exit_code ? "" : check_combinations(out.options);
   if (!problem.empty()) out.exit_code = line.refuse(problem);
+  out.options.fairness.takes_turns = true;
+  out.options.hub.fairness = std::make_shared<FairnessOptions>(out.options.fairness);
+  out.options.hub.reports_process = true;
   out.options.hub.store_name = out.options.store == "sqlite" ? "SQLite" : "memory";
   return out;
 }

@@ -10,6 +10,7 @@
 #include "apiserver/audit/flags.hpp"
 #include "apiserver/authentication/flags.hpp"
 #include "apiserver/authorization/flags.hpp"
+#include "apiserver/fairness/options.hpp"
 #include "apiserver/hub.hpp"
 
 namespace kubeloop::apiserver {
@@ -25,6 +26,7 @@ struct ServerProgramOptions {
   std::string pod_ports;  // see parse_handed_ports()
   std::string encryption_file;
   AuditFlags audit;
+  FairnessOptions fairness;
   std::string feature_gates;
   bool is_without_metrics_api = false;
   std::string tls_cert_file, tls_private_key_file;  // PEM

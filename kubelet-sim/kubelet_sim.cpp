@@ -14,6 +14,7 @@
 #include "kubelet-sim/object_watch.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/cluster_watch.hpp"
+#include "libs/base/metrics.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/informer.hpp"
@@ -412,18 +413,17 @@ std::string KubeletSim::metrics() const {
     ++nodes;
     pods += node->agent->pods().size();
   }
-  return fmt::format(
-             "# HELP kubeloop_kubelet_running_nodes Simulated nodes whose kubelet runs.\n"
-             "# TYPE kubeloop_kubelet_running_nodes gauge\n"
-             "kubeloop_kubelet_running_nodes {}\n"
-             "# HELP kubeloop_kubelet_pods Pods that have a worker.\n"
-             "# TYPE kubeloop_kubelet_pods gauge\n"
-             "kubeloop_kubelet_pods {}\n"
-             "# HELP kubeloop_kubelet_containers_started_total Containers started since the process began.\n"
-             "# TYPE kubeloop_kubelet_containers_started_total counter\n"
-             "kubeloop_kubelet_containers_started_total {}\n",
-             nodes, pods, state_->runtime.started_total()) +
-         client::task_failures_text(state_->tasks);
+  static constexpr metrics::Definition kNodes{metrics::Type::kGauge, "kubeloop_kubelet_running_nodes", "",
+                                              "Simulated nodes whose kubelet runs."};
+  static constexpr metrics::Definition kWorkers{metrics::Type::kGauge, "kubeloop_kubelet_pods", "",
+                                                "Pods that have a worker."};
+  static constexpr metrics::Definition kStarted{metrics::Type::kCounter, "kubeloop_kubelet_containers_started_total",
+                                                "", "Containers started since the process began."};
+  metrics::Registry out;
+  out.series(kNodes).set(nodes);
+  out.series(kWorkers).set(pods);
+  out.series(kStarted).set(state_->runtime.started_total());
+  return out.text() + client::task_failures_text(state_->tasks);
 }
 
 }  // namespace kubeloop::kubelet_sim

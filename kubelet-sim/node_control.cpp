@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/metrics/node_pages.hpp"
 #include "kubelet-sim/metrics/usage.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/base/crypto/encoding.hpp"
@@ -61,13 +62,15 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
   return answer(is_known ? sim.start_node(name) : sim.add_node(name), "node " + name + " started");
 }
 
-awaitable<http::Response> serve(KubeletSim* sim, std::string key, http::Request request) {
+awaitable<http::Response> serve(KubeletSim* sim, std::shared_ptr<NodePages> pages, std::string key,
+                                http::Request request) {
   const std::string prefix = key.empty() ? "" : "/" + key;
   // The time that comparing hashes takes says nothing about the key.
   if (!key.empty() && crypto::sha256(request.target.substr(0, prefix.size())) != crypto::sha256(prefix)) {
     co_return answer(401, "Unauthorized");
   }
   request.target.erase(0, prefix.size());
+  if (auto page = pages->serve(request)) co_return std::move(*page);
   co_return route(*sim, request);
 }
 
@@ -75,7 +78,8 @@ awaitable<http::Response> serve(KubeletSim* sim, std::string key, http::Request 
 
 http::Handler node_control_handler(KubeletSim& sim, std::string key) {
   KubeletSim* target = &sim;
-  return [target, key](http::Request request) { return serve(target, key, std::move(request)); };
+  auto pages = std::make_shared<NodePages>(sim);
+  return [target, pages, key](http::Request request) { return serve(target, pages, key, std::move(request)); };
 }
 
 }  // namespace kubeloop::kubelet_sim

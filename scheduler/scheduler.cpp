@@ -185,6 +185,8 @@ bool Scheduler::should_skip(const QueuedPod& queued) {
 awaitable<void> Scheduler::attempt(QueuedPtr queued) {
   const PodInfoPtr pod = queued->pod;
   ExtenderRound round(options_.extenders, *pod);
+  queued->attempt_began = env_.clock.now();
+  if (!queued->first_attempt_began) queued->first_attempt_began = queued->attempt_began;
   while (!should_skip(*queued)) {
     // A separate random stream for each attempt, so that one pod's draws do not influence another pod's.
     Rng rng = env_.rng.fork(fmt::format("{}#{}", pod->key, queued->attempts));
@@ -203,6 +205,7 @@ void Scheduler::carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound
   client::Cause cause;
   cause.revision = std::max(pod.pod->metadata.revision(), queued->cause_revision);
   next_start_ = verdict.next_start;
+  metrics_.count_algorithm(env_.clock.now() - queued->attempt_began);
   if (options_.on_decision) {
     options_.on_decision(pod, verdict);
   } else {
@@ -221,6 +224,7 @@ void Scheduler::carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound
   queued->unschedulable_plugins = std::move(verdict.diagnosis.unschedulable_plugins);
   queued->pending_plugins = std::move(verdict.diagnosis.pending_plugins);
   if (verdict.preemption.chosen() != nullptr) {
+    metrics_.count_preemption(verdict.preemption.chosen()->victims.size());
     begin_preemption(std::move(queued), verdict, cause);
     return;
   }
@@ -312,7 +316,9 @@ awaitable<void> Scheduler::bind(std::shared_ptr<Binding> binding) {
   if (!is_bound && bound.error().code >= 500) is_bound = co_await is_bound_after_all(binding);
   if (!is_bound) co_return fail_binding(*binding, bound.error());
   binding->reservation.commit();
-  ++attempts_[{profile.scheduler_name, "scheduled"}];
+  const Instant now = env_.clock.now();
+  metrics_.count_attempt(profile.scheduler_name, "scheduled", now - binding->queued->attempt_began);
+  metrics_.count_scheduled_pod(binding->queued->attempts, now - *binding->queued->first_attempt_began);
   PodEvent event(*pod.pod, "Normal", "Scheduled", "Binding",
                  fmt::format("Successfully assigned {} to {}", pod.key, binding->node));
   events_.write(event, binding->cause);
@@ -390,7 +396,8 @@ Scheduler::PodPtr Scheduler::put_back(const QueuedPtr& queued) {
 }
 
 void Scheduler::fail_attempt(const QueuedPtr& queued, FailureStatus failure, client::Cause cause) {
-  ++attempts_[{queued->profile->scheduler_name, failure.reason == kReasonUnschedulable ? "unschedulable" : "error"}];
+  const char* result = failure.reason == kReasonUnschedulable ? "unschedulable" : "error";
+  metrics_.count_attempt(queued->profile->scheduler_name, result, env_.clock.now() - queued->attempt_began);
   const PodPtr tried = queued->pod->pod;
   decisions_.note_failure(tried->metadata.uid, failure.message);
   if (failure.is_nomination_cleared) queue_.nominate(queued->pod, "", env_.clock.now());
@@ -430,40 +437,6 @@ awaitable<void> Scheduler::write_status(PodPtr pod, std::string patch, client::C
 awaitable<void> Scheduler::post_note(std::string note, client::Cause cause) {
   auto answer = co_await client_.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), cause);
   if (!answer) env_.log.debug("the hub did not accept a flow log entry: {}", answer.error().message);
-}
-
-std::string Scheduler::metrics() const {
-  std::string text =
-      "# HELP scheduler_schedule_attempts_total Attempts to schedule pods, by result.\n"
-      "# TYPE scheduler_schedule_attempts_total counter\n";
-  for (const auto& [labels, count] : attempts_) {
-    text += fmt::format("scheduler_schedule_attempts_total{{profile=\"{}\",result=\"{}\"}} {}\n", labels.first,
-                        labels.second, count);
-  }
-  text += "# HELP scheduler_pending_pods Pods that wait for a node, by queue.\n# TYPE scheduler_pending_pods gauge\n";
-  auto pending = [&](std::string_view queue, std::size_t count) {
-    text += fmt::format("scheduler_pending_pods{{queue=\"{}\"}} {}\n", queue, count);
-  };
-  pending("active", queue_.active_count());
-  pending("backoff", queue_.backoff_count());
-  pending("gated", queue_.gated_count());
-  pending("unschedulable", queue_.unschedulable_count());
-  text += "# HELP scheduler_cache_size Objects in the scheduler's cache.\n# TYPE scheduler_cache_size gauge\n";
-  auto cached = [&](std::string_view type, std::size_t count) {
-    text += fmt::format("scheduler_cache_size{{type=\"{}\"}} {}\n", type, count);
-  };
-  cached("assumed_pods", cache_.assumed_count());
-  cached("nodes", cache_.nodes().size());
-  cached("pods", cache_.pod_count());
-  text += fmt::format(
-      "# HELP kubeloop_scheduler_requests_in_flight Writes and notes on their way to the API server.\n"
-      "# TYPE kubeloop_scheduler_requests_in_flight gauge\n"
-      "kubeloop_scheduler_requests_in_flight{{kind=\"note\"}} {}\n"
-      "kubeloop_scheduler_requests_in_flight{{kind=\"write\"}} {}\n",
-      notes_, writes_);
-  text += client::task_failures_text(tasks_);
-  if (elector_) text += elector_->metrics();
-  return text;
 }
 
 }  // namespace kubeloop::scheduler

@@ -20,6 +20,7 @@
 #include "scheduler/object_changes.hpp"
 #include "scheduler/object_informers.hpp"
 #include "scheduler/schedule_pod.hpp"
+#include "scheduler/scheduler_metrics.hpp"
 #include "scheduler/scheduling_queue.hpp"
 
 namespace kubeloop::scheduler {
@@ -117,7 +118,7 @@ class Scheduler {
   DecisionLog decisions_;
   Signal wake_;
   std::size_t next_start_ = 0;
-  std::map<std::pair<std::string, std::string>, std::uint64_t> attempts_;  // their number by profile and result
+  SchedulerMetrics metrics_;
   std::size_t writes_ = 0, notes_ = 0;                                     // requests in progress
   std::size_t idle_bindings_ = 0;  // those of writes_ that wait for a PreBind plugin
   std::optional<client::LeaderElector> elector_;

@@ -22,6 +22,8 @@ struct QueuedPod {
   Instant timestamp{};                          // when it was added to the queue or last put back
   std::uint64_t sequence = 0;                   // order of arrival; breaks ties between equal timestamps
   int attempts = 0;                             // number of pops
+  Instant attempt_began{};                      // for the metrics, like the next
+  std::optional<Instant> first_attempt_began;
   int unschedulable_count = 0;                  // attempts rejected by a plugin
   int consecutive_errors = 0;                   // attempts that ended in an error, since the last rejection
   std::set<std::string> unschedulable_plugins;  // plugins that rejected the last attempt

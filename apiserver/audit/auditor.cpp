@@ -14,6 +14,7 @@
 #include "libs/api/ip_address.hpp"
 #include "libs/api/names.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/metrics.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
@@ -267,18 +268,18 @@ awaitable<void> Auditor::stop() {
 }
 
 std::string Auditor::metrics() const {
-  auto head = [](std::string_view name, std::string_view help) {
-    return fmt::format("# HELP apiserver_audit_{0} {1}\n# TYPE apiserver_audit_{0} counter\n", name, help);
-  };
-  std::string out = head("event_total", "Audit events that were made.");
-  out += fmt::format("apiserver_audit_event_total {}\n", events);
-  out += head("requests_rejected_total", "Requests that were refused because they could not be recorded.");
-  out += fmt::format("apiserver_audit_requests_rejected_total {}\n", rejected_requests);
-  out += head("error_total", "Audit events that a backend has lost.");
-  for (const auto& backend : backends) {
-    out += fmt::format("apiserver_audit_error_total{{plugin=\"{}\"}} {}\n", backend->name(), backend->lost_events);
-  }
-  return out;
+  using kubeloop::metrics::Definition;
+  constexpr auto kCounter = kubeloop::metrics::Type::kCounter;
+  static constexpr Definition kEvents{kCounter, "apiserver_audit_event_total", "", "Audit events that were made."};
+  static constexpr Definition kRejected{kCounter, "apiserver_audit_requests_rejected_total", "",
+                                        "Requests that were refused because they could not be recorded."};
+  static constexpr Definition kLost{kCounter, "apiserver_audit_error_total", "plugin",
+                                    "Audit events that a backend has lost."};
+  kubeloop::metrics::Registry out;
+  out.series(kEvents).set(events);
+  out.series(kRejected).set(rejected_requests);
+  for (const auto& backend : backends) out.series(kLost, {backend->name()}).set(backend->lost_events);
+  return out.text();
 }
 
 }  // namespace kubeloop::apiserver

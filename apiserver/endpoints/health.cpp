@@ -1,4 +1,4 @@
-// /healthz, /livez and /readyz with their checks, /version, and /metrics.
+// /healthz, /livez and /readyz with their checks, and /version.
 #include "apiserver/endpoints/endpoints.hpp"
 
 #include <fmt/core.h>
@@ -7,9 +7,7 @@
 #include <array>
 #include <set>
 
-#include "apiserver/audit/auditor.hpp"
 #include "apiserver/background.hpp"
-#include "apiserver/metrics.hpp"
 #include "apiserver/responses.hpp"
 
 namespace kubeloop::apiserver {
@@ -102,22 +100,6 @@ std::optional<http::Response> serve_health(HubState& hub, const RequestContext& 
   std::erase_if(checks, [&](const HealthCheck& check) { return check.name != name; });
   if (checks.empty()) return page_not_found();
   return answer(checks, root, ctx);
-}
-
-http::Response serve_metrics(HubState& hub) {
-  Metrics::Gauges gauges;
-  for (const auto& kind : hub.serving.schema->kinds()) {
-    if (!kind->is_served || kind->group == "events.k8s.io") continue;
-    gauges.objects[kind->group_resource()] = hub.objects.count("/registry/" + kind->storage_prefix + "/");
-  }
-  gauges.revision = hub.objects.revision();
-  gauges.compacted = hub.objects.compacted();
-  gauges.task_failures = hub.tasks.failures();
-  gauges.watchers = hub.watches.subscriptions();
-  gauges.reads_in_flight = hub.serving.reads_in_flight;
-  gauges.writes_in_flight = hub.serving.writes_in_flight;
-  const std::string audit = hub.options.auditor ? hub.options.auditor->metrics() : "";
-  return http::Response(200, "text/plain; version=0.0.4; charset=utf-8", hub.metrics->text(gauges) + audit);
 }
 
 }  // namespace kubeloop::apiserver

@@ -2,6 +2,7 @@
 // helpers that make writes and handle conflicts.
 #include "apiserver/registry/commit.hpp"
 
+#include "apiserver/metrics.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"
@@ -16,7 +17,12 @@ awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Writ
   result->object = write.object;
   result->expires_at_ms = write.expires_at_ms;
   WriteInProgress in_progress(hub->flow, *ctx, write);
+  const char* operation = write.expected == 0 ? "create" : "update";
+  if (write.kind == Change::Kind::kDelete) operation = "delete";
+  const Instant began = hub->env.clock.now();
   auto revision = co_await hub->store.commit(std::move(write));
+  const bool has_failed = !revision && !is_conflict(revision.error());
+  hub->metrics->count_write(result->header->resource, operation, hub->env.clock.now() - began, has_failed);
   if (!revision) co_return std::unexpected(revision.error());
   result->revision = *revision;
   // The write is durable, and the map will contain it soon unless the hub is stopping. So a timeout here is not an

@@ -258,6 +258,10 @@ awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint)
     http::Request forwarded(ctx->request.method, location.real_url());
     forwarded.headers = ctx->request.headers;
     forwarded.headers.erase("Host");
+    // One process is the kubelet of many nodes.
+    if (ctx->info.resource == "nodes") {
+      forwarded.headers.set("Kubeloop-Node", read_proxy_name(ctx->info.name, "node")->name);
+    }
     if (is_log) forwarded.headers.erase("Upgrade");  // that WebSocket ends here, see answer_format.hpp
     remove_credentials(forwarded.headers, hub->serving.authentication->options().front_proxy);
     forwarded.body = ctx->request.body;

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include "apiserver/answer_format.hpp"
+#include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/list_options.hpp"
@@ -120,6 +121,7 @@ api::ObjectPtr for_long_work(const api::ObjectPtr& object) {
 constexpr std::size_t kHeadersPerSlice = 5000;
 constexpr std::size_t kSplicesPerSlice = 500;
 constexpr std::size_t kTreesPerSlice = 20;
+constexpr std::size_t kTurnsPerSlice = 20;  // a list that takes turns (fairness/turns.hpp) does less in each
 
 // Writes a list document in the format that the client asked for: its head, then each item.
 class ListWriter {
@@ -283,8 +285,11 @@ awaitable<http::Response> page_response(HubPtr hub, RequestPtr ctx, Endpoint end
     writer.reserve(list->size());
   }
   std::size_t slice = writer.is_spliced() ? kSplicesPerSlice : kTreesPerSlice;
+  const bool takes_turns = ctx->ticket != nullptr && ctx->ticket->takes_turns();
+  if (takes_turns) slice /= kTurnsPerSlice;
   for (std::size_t i = 0; i < page->objects.size(); ++i) {
-    if (i % slice == slice - 1) co_await yield(hub->env);
+    if (i % slice == slice - 1 && takes_turns) co_await ctx->ticket->wait_for_turn();
+    if (i % slice == slice - 1 && !takes_turns) co_await yield(hub->env);
     const api::ObjectPtr object = for_long_work(page->objects[i]->object);
     auto add = [&] {
       writer.add(*object);

@@ -34,11 +34,6 @@ nlohmann::json usage_json(const ResourceUsage& usage) {
           {"memory", api::Quantity::from_value(usage.bytes / 1024 * 1024, api::QuantityFormat::kBinarySI).text()}};
 }
 
-struct ContainerSample {
-  std::string pod_uid, name;
-  ResourceUsage usage;
-};
-
 std::vector<ContainerSample> sample_containers(const KubeletSim& sim, const std::string& node) {
   const Instant now = sim.env().clock.now();
   std::vector<ContainerSample> samples;
@@ -49,27 +44,37 @@ std::vector<ContainerSample> sample_containers(const KubeletSim& sim, const std:
     for (const auto& [name, records] : on_node.containers) {
       const auto* container = find_container(*pod, name);
       if (!container || records.empty() || !records.back().is_running(now)) continue;
-      samples.push_back({pod->metadata.uid, name, container_usage(sim.runtime(), *pod, *container, now)});
+      samples.push_back({pod, name, records.back().started_at, container_usage(sim.runtime(), *pod, *container, now)});
     }
   }
   return samples;
 }
 
 nlohmann::json sample_node(const KubeletSim& sim, const NodeProfile& node) {
-  auto containers = sample_containers(sim, node.name);
-  ResourceUsage wanted = kSystemUsage;
-  for (const auto& one : containers) wanted += one.usage;
-  const ResourceUsage given = capped(wanted, node.capacity);
+  const NodeSample taken = sample_usage(sim, node);
   nlohmann::json sample{{"timestamp", api::format_time(sim.env().clock.wall())}, {"window", kUsageWindow}};
-  sample["usage"] = usage_json(given);
-  for (auto& [pod_uid, name, usage] : containers) {
-    usage.millicores = static_cast<std::int64_t>(__int128{usage.millicores} * given.millicores / wanted.millicores);
-    sample["pods"][pod_uid].push_back({{"name", name}, {"usage", usage_json(usage)}});
+  sample["usage"] = usage_json(taken.usage);
+  for (const auto& container : taken.containers) {
+    sample["pods"][container.pod->metadata.uid].push_back(
+        {{"name", container.name}, {"usage", usage_json(container.usage)}});
   }
   return sample;
 }
 
 }  // namespace
+
+NodeSample sample_usage(const KubeletSim& sim, const NodeProfile& node) {
+  NodeSample sample;
+  sample.containers = sample_containers(sim, node.name);
+  ResourceUsage wanted = kSystemUsage;
+  for (const auto& container : sample.containers) wanted += container.usage;
+  sample.usage = capped(wanted, node.capacity);
+  for (auto& container : sample.containers) {
+    auto& millicores = container.usage.millicores;
+    millicores = static_cast<std::int64_t>(__int128{millicores} * sample.usage.millicores / wanted.millicores);
+  }
+  return sample;
+}
 
 ResourceUsage container_usage(const Runtime& runtime, const api::Pod& pod, const api::Container& container,
                               Instant now) {

@@ -3,6 +3,9 @@
 // memory will pass its limit.
 #pragma once
 #include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
 
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
@@ -12,6 +15,7 @@ namespace kubeloop::kubelet_sim {
 
 class KubeletSim;
 class Runtime;
+struct NodeProfile;
 
 struct ResourceUsage {
   std::int64_t millicores = 0;
@@ -23,6 +27,20 @@ struct ResourceUsage {
     return *this;
   }
 };
+
+struct ContainerSample {
+  std::shared_ptr<const api::Pod> pod;
+  std::string name;
+  Instant started_at{};
+  ResourceUsage usage;
+  double cpu_seconds = 0;  // since its start; only NodePages sets it
+};
+struct NodeSample {
+  ResourceUsage usage;
+  double cpu_seconds = 0;
+  std::vector<ContainerSample> containers;  // the running ones; those of a pod follow each other
+};
+NodeSample sample_usage(const KubeletSim& sim, const NodeProfile& node);
 
 // What the container uses now, within its limits; zero if it does not run.
 ResourceUsage container_usage(const Runtime& runtime, const api::Pod& pod, const api::Container& container,

@@ -69,6 +69,7 @@ class Runtime {
   void restore_claims();  // before the pods, whose commands may need what earlier pods have left
   void restore_adopted();
 
+  const Timings& timings() const { return timings_; }
   Kernel& kernel() { return kernel_; }
   // The root folder of a node.
   FilePointer machine(const std::string& node) { return volumes_.machine(node); }

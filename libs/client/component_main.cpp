@@ -22,6 +22,7 @@
 #include "libs/base/version.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"
+#include "libs/client/metered_transport.hpp"
 #include "libs/http/server.hpp"
 
 namespace kubeloop::client {
@@ -184,14 +185,18 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   auto hub = api::connect_hub(context, make_env().child("http"), *config);
   if (!hub) return fail(options, log, hub.error());
 
+  MeteredTransport metered(**hub, clock, config->server);
   Program program(make_env(), hub->get(), options);
   HealthFacts facts;
   facts.is_ready = [&program] { return program.component.is_ready(); };
   facts.is_stopping = [&program] { return program.is_stopping; };
-  facts.metrics = [&program] { return program.component.metrics ? program.component.metrics() : std::string(); };
+  facts.metrics = [&program, &metered] {
+    const std::string own = program.component.metrics ? program.component.metrics() : "";
+    return own + metered.metrics() + metrics::process_text();
+  };
   facts.faults = &faults;
   if (config->server.starts_with("https:")) facts.key = api::access_key(options.kubeconfig);
-  program.component = make(make_env(), **hub);
+  program.component = make(make_env(), metered);
   auto served = serve_health(context, program, facts, options);
   if (!served) return fail(options, log, served.error());
 

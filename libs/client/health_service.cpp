@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/metrics.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/url.hpp"
 
@@ -49,6 +50,14 @@ http::Response answer_fault(const http::Request& request, std::string_view place
 }
 
 }  // namespace
+
+std::string task_failures_text(const TaskGroup& tasks) {
+  static constexpr metrics::Definition kFailures{metrics::Type::kCounter, "kubeloop_task_failures_total", "",
+                                                 "Tasks of this process that ended with an exception."};
+  metrics::Registry out;
+  out.series(kFailures).set(tasks.failures());
+  return out.text();
+}
 
 http::Response answer_health(const http::Request& request, const HealthFacts& facts) {
   auto url = http::parse_url(request.target);

@@ -1,8 +1,6 @@
 // The HTTP endpoints that every component serves: health checks, metrics, and one with which tests make a fault happen
 // at a named place in the code. Synchronous; component_main.cpp runs the server.
 #pragma once
-#include <fmt/core.h>
-
 #include <functional>
 #include <map>
 #include <string>
@@ -44,12 +42,6 @@ struct HealthFacts {
 http::Response answer_health(const http::Request& request, const HealthFacts& facts);
 
 // The metric kubeloop_task_failures_total as Prometheus text.
-inline std::string task_failures_text(const TaskGroup& tasks) {
-  return fmt::format(
-      "# HELP kubeloop_task_failures_total Tasks of this process that ended with an exception.\n"
-      "# TYPE kubeloop_task_failures_total counter\n"
-      "kubeloop_task_failures_total {}\n",
-      tasks.failures());
-}
+std::string task_failures_text(const TaskGroup& tasks);
 
 }  // namespace kubeloop::client

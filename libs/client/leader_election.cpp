@@ -13,6 +13,7 @@
 #include "libs/api/codec/view.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/base/cancellable.hpp"
+#include "libs/base/metrics.hpp"
 #include "libs/client/event_recorder.hpp"
 
 namespace kubeloop::client {
@@ -283,14 +284,14 @@ const std::string& LeaderElector::identity() const {
 }
 
 std::string LeaderElector::metrics() const {
-  return fmt::format(
-      "# HELP leader_election_master_status Whether this process leads by the lease: 0 standby, 1 leader.\n"
-      "# TYPE leader_election_master_status gauge\n"
-      "leader_election_master_status{{name=\"{0}\"}} {1}\n"
-      "# HELP leader_election_slowpath_total Renewals that had to read the lease again.\n"
-      "# TYPE leader_election_slowpath_total counter\n"
-      "leader_election_slowpath_total{{name=\"{0}\"}} {2}\n",
-      state_->options.lease_name, state_->is_leading() ? 1 : 0, state_->slow_paths);
+  static constexpr metrics::Definition kStatus{metrics::Type::kGauge, "leader_election_master_status", "name",
+                                               "Whether this process leads by the lease: 0 standby, 1 leader."};
+  static constexpr metrics::Definition kSlowPaths{metrics::Type::kCounter, "leader_election_slowpath_total", "name",
+                                                  "Renewals that had to read the lease again."};
+  metrics::Registry out;
+  out.series(kStatus, {state_->options.lease_name}).set(state_->is_leading() ? 1 : 0);
+  out.series(kSlowPaths, {state_->options.lease_name}).set(state_->slow_paths);
+  return out.text();
 }
 
 LeaderFence::LeaderFence(http::Transport& hub, std::function<bool()> is_leading)

@@ -1,14 +1,27 @@
 // The metrics of work queues, with the names and buckets that they have in Kubernetes.
-#include <fmt/format.h>
-
+#include "libs/base/metrics.hpp"
 #include "libs/client/work_queue.hpp"
 
 namespace kubeloop::client {
 namespace {
 
-constexpr const char* kQueueBuckets[] = {"1e-08", "1e-07", "1e-06", "1e-05", "0.0001", "0.001",
-                                         "0.01",  "0.1",   "1",     "10",    "+Inf"};
+namespace of_queues {
 
+using metrics::Definition;
+using enum metrics::Type;
+constexpr double kBounds[] = {1e-8, 1e-7, 1e-6, 1e-5, 1e-4, 0.001, 0.01, 0.1, 1, 10};
+constexpr Definition kDepth{kGauge, "workqueue_depth", "name", "Keys that are ready to be worked on."};
+constexpr Definition kAdds{kCounter, "workqueue_adds_total", "name", "Keys added."};
+constexpr Definition kRetries{kCounter, "workqueue_retries_total", "name", "Keys added again after a failure."};
+constexpr Definition kUnfinished{kGauge, "workqueue_unfinished_work_seconds", "name",
+                                 "Time spent so far on the keys in progress."};
+constexpr Definition kLongest{kGauge, "workqueue_longest_running_processor_seconds", "name",
+                              "Time spent so far on the oldest key in progress."};
+constexpr Definition kWaits{kHistogram, "workqueue_queue_duration_seconds", "name", "Time that a key waits.", kBounds};
+constexpr Definition kWork{kHistogram, "workqueue_work_duration_seconds", "name", "Time for the work on a key.",
+                           kBounds};
+
+}  // namespace of_queues
 }  // namespace
 
 void WorkQueue::Durations::add(Duration duration) {
@@ -19,34 +32,18 @@ void WorkQueue::Durations::add(Duration duration) {
 }
 
 std::string queue_metrics(const std::vector<std::pair<std::string, const WorkQueue*>>& queues) {
-  std::string text;
-  const auto plain = [&](const char* metric, const char* type, auto value_of) {
-    text += fmt::format("# TYPE workqueue_{} {}\n", metric, type);
-    for (const auto& [name, queue] : queues)
-      text += fmt::format("workqueue_{}{{name=\"{}\"}} {}\n", metric, name, value_of(*queue));
-  };
-  const auto histogram = [&](const char* metric, WorkQueue::Durations WorkQueue::Counts::* member) {
-    text += fmt::format("# TYPE workqueue_{} histogram\n", metric);
-    for (const auto& [name, queue] : queues) {
-      const auto durations = queue->counts().*member;
-      std::uint64_t count = 0;
-      for (std::size_t i = 0; i < durations.buckets.size(); ++i) {
-        count += durations.buckets[i];
-        text += fmt::format("workqueue_{}_bucket{{name=\"{}\",le=\"{}\"}} {}\n", metric, name, kQueueBuckets[i], count);
-      }
-      text += fmt::format("workqueue_{}_sum{{name=\"{}\"}} {}\n", metric, name, durations.sum / 1.0s);
-      text += fmt::format("workqueue_{}_count{{name=\"{}\"}} {}\n", metric, name, count);
-    }
-  };
-  plain("depth", "gauge", [](const auto& queue) { return queue.depth(); });
-  plain("adds_total", "counter", [](const auto& queue) { return queue.counts().adds; });
-  plain("retries_total", "counter", [](const auto& queue) { return queue.counts().retries; });
-  plain("unfinished_work_seconds", "gauge", [](const auto& queue) { return queue.counts().unfinished / 1.0s; });
-  plain("longest_running_processor_seconds", "gauge",
-        [](const auto& queue) { return queue.counts().longest_unfinished / 1.0s; });
-  histogram("queue_duration_seconds", &WorkQueue::Counts::waiting);
-  histogram("work_duration_seconds", &WorkQueue::Counts::working);
-  return text;
+  metrics::Registry out;
+  for (const auto& [name, queue] : queues) {
+    const auto counts = queue->counts();
+    out.series(of_queues::kDepth, {name}).set(queue->depth());
+    out.series(of_queues::kAdds, {name}).set(counts.adds);
+    out.series(of_queues::kRetries, {name}).set(counts.retries);
+    out.series(of_queues::kUnfinished, {name}).set(metrics::seconds(counts.unfinished));
+    out.series(of_queues::kLongest, {name}).set(metrics::seconds(counts.longest_unfinished));
+    out.series(of_queues::kWaits, {name}).set_buckets(counts.waiting.buckets, metrics::seconds(counts.waiting.sum));
+    out.series(of_queues::kWork, {name}).set_buckets(counts.working.buckets, metrics::seconds(counts.working.sum));
+  }
+  return out.text();
 }
 
 }  // namespace kubeloop::client

@@ -16,6 +16,7 @@
 #include "libs/http/joined_streams.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/message_encoding.hpp"
+#include "libs/http/paced_content.hpp"
 #include "libs/http/streamed_body.hpp"
 
 namespace kubeloop::http {
@@ -305,16 +306,22 @@ awaitable<bool> Session::respond_with_text(Response response) {
 
 awaitable<bool> Session::respond_in_parts(Response response) {
   const LongContent& content = *long_content(response);
+  const auto* paced = dynamic_cast<const PacedContent*>(&content);
   std::string slice;
   append_response_head(slice, response.code, response.headers);
   append_field(slice, "Content-Length", std::to_string(content.size()));
   append_connection_field(slice);
   slice += "\r\n";
   for (std::size_t i = 0; i < content.parts(); ++i) {
-    if (slice.size() >= kWriteSlice) {
+    if (slice.size() >= (paced ? PacedContent::kSliceBytes : kWriteSlice)) {
       if (!co_await send(slice, std::string_view())) co_return false;
       slice.clear();
-      co_await asio::post(asio::use_awaitable);  // a client that reads fast takes turns with the others
+      // A client that reads fast takes turns with the others.
+      if (paced) {
+        co_await paced->wait_for_turn();
+      } else {
+        co_await asio::post(asio::use_awaitable);
+      }
     }
     content.append_part(i, slice);
   }

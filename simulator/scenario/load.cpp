@@ -155,7 +155,10 @@ awaitable<void> Load::create(std::shared_ptr<State> state, std::int64_t number, 
   std::string name = (*object)["metadata"]["name"].get<std::string>();
   std::string body = object->dump();
   client::Cause cause;
-  auto created = co_await state->client.create(target->resource, target->namespace_, std::move(body), cause);
+  auto creator = state->client.identity();
+  if (!state->step.user.empty()) creator.impersonate_user = state->step.user;
+  auto client = state->client.as(std::move(creator));
+  auto created = co_await client.create(target->resource, target->namespace_, std::move(body), cause);
   if (!created && is_refusal(created.error())) {
     if (!state->error) {
       state->error = Status(created.error().code, created.error().reason, name + ": " + created.error().message);

@@ -166,6 +166,7 @@ std::string describe_load(const LoadStep& load, const std::string& rate, const s
   if (load.distribution == LoadStep::Distribution::kUniform) text += " uniform";
   text += ", for " + format_duration(load.length);
   if (!lifetime.empty()) text += ", each lives " + lifetime;
+  if (!load.user.empty()) text += ", as " + load.user;
   if (load.is_in_background) text += ", in the background";
   return text;
 }
@@ -215,6 +216,7 @@ Step parse_load(Source& source, const json& value, const std::string& pointer) {
   }
   parse_lifetime(source, fields, load);
   load.is_in_background = fields.boolean("background");
+  load.user = fields.text("as");
   std::string rate = fields.has("rate") ? fields.text("rate") : "";
   std::string lifetime = fields.has("lifetime") ? fields.text("lifetime") : "";
   fields.finish();

@@ -111,6 +111,7 @@ struct LoadStep {
   std::optional<Duration> lifetime;  // unset = objects are not deleted
   Duration lifetime_spread{};        // the lifetime varies by up to this much in both directions
   bool is_in_background = false;
+  std::string user;  // who creates the objects; "" = the administrator
 };
 // Runs a program outside the cluster. Real time only.
 struct ExecStep : CommandCheck {};

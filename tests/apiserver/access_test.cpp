@@ -1,5 +1,6 @@
 // Tests who may send requests to the API server: certificates, anonymous callers and impersonation. Also tests its
 // limits on concurrent requests and on their duration. Source: Kubernetes' generic API server.
+#include "apiserver/fairness/options.hpp"
 #include "apiserver/request_context.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
@@ -128,8 +129,10 @@ TEST_CASE("a request that takes too long is answered 504") {
   CHECK(answer.json()["message"] == "Timeout: request did not complete within the allotted timeout");
 }
 
-TEST_CASE("more than 400 concurrent reads are refused with 429 in plain text") {
-  HubFixture hub;
+TEST_CASE("without priority and fairness, more than 400 concurrent reads are refused with 429 in plain text") {
+  auto options = HubFixture::default_options();
+  options.fairness = std::make_shared<FairnessOptions>(FairnessOptions{.is_enabled = false});
+  HubFixture hub(1, options);
   hub.peer = HubFixture::make_peer("system:kube-controller-manager", {});
   constexpr std::size_t kReaders = 401;
   std::vector<std::optional<http::Response>> answers(kReaders);

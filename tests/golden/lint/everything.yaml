@@ -69,7 +69,7 @@ spec:
       for: 20s
       lifetime: 5s±1s
       background: true
-  - load: {template: small, name: "more-{i}", rate: 1/s, for: 3s}
+  - load: {template: small, name: "more-{i}", rate: 1/s, for: 3s, as: ann}
   - wait: {say: the web is up, object: deployment/default/web, condition: Available, matches: {status: {readyReplicas: {$gte: 1}}}, within: 60s}
   - wait: {objects: pods, namespace: default, selector: app=web, count: {$gt: 0}, condition: Ready, within: 60s}
     at: 1m
