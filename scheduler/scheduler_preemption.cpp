@@ -50,7 +50,7 @@ void Scheduler::begin_preemption(QueuedPtr queued, const Verdict& verdict, clien
   const PodInfoPtr pod = queued->pod;
   const PreemptionCandidate& chosen = *verdict.preemption.chosen();
   const std::string& node = chosen.node->name;
-  ++attempts_[{queued->profile->scheduler_name, "unschedulable"}];
+  metrics_.count_attempt(queued->profile->scheduler_name, "unschedulable", env_.clock.now() - queued->attempt_began);
   events_.write(PodEvent(*pod->pod, "Warning", "FailedScheduling", "Scheduling", verdict.message), cause);
   queue_.nominate(pod, node, env_.clock.now());
   // Less important pods that wait for this node may no longer fit on it, so they must look again.
