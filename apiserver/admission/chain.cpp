@@ -5,6 +5,7 @@
 
 #include "apiserver/admission/admin_access.hpp"
 #include "apiserver/admission/flow_notes.hpp"
+#include "apiserver/admission/metrics.hpp"
 #include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/registry/verbs.hpp"
@@ -94,6 +95,19 @@ awaitable<void> wait_for_default_account(HubPtr hub, const AdmissionAttributes* 
   }
 }
 
+// Counts a phase in the metrics when it ends, however it does.
+struct CountedStep {
+  const HubState& hub;
+  std::string_view type;
+  Operation operation;
+  const Result<void>& outcome;
+  Instant began;
+
+  ~CountedStep() {
+    count_admission_step(*hub.metrics, type, operation_name(operation), !outcome, hub.env.clock.now() - began);
+  }
+};
+
 }  // namespace
 
 std::string disable_admission_plugins(HubOptions& options, const std::string& names) {
@@ -108,7 +122,9 @@ std::string disable_admission_plugins(HubOptions& options, const std::string& na
 
 awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, AdmissionAttributes* attributes) {
   if (lacks_default_account(*attributes, hub->objects)) co_await wait_for_default_account(hub, attributes);
+  const Instant began = hub->env.clock.now();
   auto outcome = run_mutating_plugins(hub, ctx, *attributes);
+  const CountedStep step{*hub, "admit", attributes->operation, outcome, began};
   if (outcome && has_mutating_webhook(*hub, *attributes)) {
     StageTimer timer(hub->flow, *ctx, "mutating-admission/MutatingAdmissionWebhook");
     std::function<Result<void>()> run_plugins = [&] { return run_mutating_plugins(hub, ctx, *attributes); };
@@ -129,6 +145,7 @@ awaitable<Result<void>> run_validating_admission(HubPtr hub, RequestPtr ctx, con
   context.needed_rights = &needed;
   const bool is_transient = is_transient_request(*attributes);
   auto outcome = check_admin_access(*attributes, hub->objects);
+  const CountedStep step{*hub, "validate", attributes->operation, outcome, hub->env.clock.now()};
   if (!outcome) co_return outcome;
   check_escalation(*attributes, hub->serving.authorizer->policy(), needed);
   for (const auto& plugin : admission_plugins()) {

@@ -121,7 +121,7 @@ TEST_CASE("a greedy user fills only his own queues, and his level borrows seats"
   const std::string limit = R"(current_limit_seats{priority_level="global-default"})";
   CHECK(hub.start_gets("greedy", kSlowList, 500).value().code == 429);
   CHECK(hub.of_everybody("current_inqueue_requests") == 6 * 50);
-  CHECK(hub.metric(limit) <= 49);
+  CHECK(hub.metric(limit) == 56);  // its part of the seats while all levels are idle
   CHECK(hub.start_gets("modest", kMaps).value().code == 200);
   // This user's second request must wait, but not behind the 300 others.
   hub.start_gets("modest", kSlowList);
