@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../docs/scenario.schema.json
-# A client sends 5000 requests a second. Its FlowSchema puts it into a level that serves one request at a time and
+# A client sends 10,000 requests a second. Its FlowSchema puts it into a level that serves one request at a time and
 # answers the rest with 429. The scheduler has a level of its own, and places pods as fast as ever.
 apiVersion: kubeloop.dev/v1
 kind: Scenario
@@ -45,12 +45,12 @@ spec:
           rules:
           - subjects: [{kind: User, user: {name: greedy}}]
             resourceRules: [{verbs: ["*"], apiGroups: ["*"], resources: ["*"], namespaces: ["*"]}]
-  - load: {template: note, as: greedy, rate: 5000/s, for: 200ms, background: true}
+  - load: {template: note, as: greedy, rate: 10000/s, for: 30ms, background: true}
   - create: {template: web, count: 5}
   - name: the scheduler places all pods during the flood
-    wait: {objects: pods, selector: app=web, count: 5, condition: PodScheduled, within: 100ms}
+    wait: {objects: pods, selector: app=web, count: 5, condition: PodScheduled, within: 20ms}
     underFaults: false
   - wait: {objects: pods, selector: app=web, count: 5, condition: Ready, within: 60s}
-  - name: the greedy client was served, but most of its 1000 requests were refused
-    assert: {objects: configmaps, selector: from=greedy, count: {$gt: 0, $lt: 500}}
+  - name: the greedy client was served, but most of its 300 requests were refused
+    assert: {objects: configmaps, selector: from=greedy, count: {$gt: 0, $lt: 150}}
     underFaults: false
