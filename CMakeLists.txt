@@ -96,13 +96,14 @@ if(JEMALLOC AND NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanit
 endif()
 kubeloop_library(kubeloop_http libs/http kubeloop_base OpenSSL::SSL ZLIB::ZLIB)
 kubeloop_library(kubeloop_api libs/api kubeloop_http nlohmann_json::nlohmann_json yaml-cpp::yaml-cpp)
+kubeloop_library(kubeloop_cel libs/cel kubeloop_api kubeloop_re2)
 kubeloop_library(kubeloop_client libs/client kubeloop_api)
-kubeloop_library(kubeloop_apiserver apiserver kubeloop_api SQLite::SQLite3 ZLIB::ZLIB)
+kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_cel SQLite::SQLite3 ZLIB::ZLIB)
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client)
 kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client ZLIB::ZLIB)
 kubeloop_library(kubeloop_simulator simulator kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager
-                 kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_re2)
+                 kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
 kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_simulator)
 kubeloop_library(kubeloop_cli kubeloop kubeloop_lab_runner)
 

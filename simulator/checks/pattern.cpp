@@ -1,14 +1,13 @@
 // Translates expressions for RE2, and bounds std::regex for those that RE2 does not take.
 #include "simulator/checks/pattern.hpp"
 
-#include <re2/re2.h>
-
 #include <cstdint>
 #include <iterator>
 #include <optional>
 #include <regex>
 
 #include "libs/base/text.hpp"
+#include "libs/cel/pattern.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -117,7 +116,7 @@ bool is_undecided(std::string_view problem) {
 
 struct Pattern::Compiled {
   std::string expression;
-  std::unique_ptr<RE2> linear;  // null: `backtracking` is used
+  std::optional<cel::Pattern> linear;  // none: `backtracking` is used
   std::regex backtracking;
 };
 
@@ -127,13 +126,10 @@ Result<Pattern> Pattern::parse(const std::string& expression) {
   Pattern pattern;
   pattern.compiled_ = compiled;
   if (const auto translated = translate_for_re2(expression)) {
-    RE2::Options options;
-    options.set_encoding(RE2::Options::EncodingLatin1);  // logs need not be UTF-8
-    options.set_log_errors(false);
-    options.set_never_capture(true);
-    compiled->linear = std::make_unique<RE2>(*translated, options);
-    if (compiled->linear->ok()) return pattern;
-    compiled->linear = nullptr;
+    if (auto linear = cel::Pattern::compile(*translated, cel::Pattern::Encoding::kBytes)) {  // logs need not be UTF-8
+      compiled->linear = std::move(*linear);
+      return pattern;
+    }
   }
   if (expression.size() > kMaxBacktrackedPatternBytes) return failure(400, "BadRequest", "it is too long");
   try {
@@ -145,7 +141,7 @@ Result<Pattern> Pattern::parse(const std::string& expression) {
 }
 
 bool Pattern::is_found_in(std::string_view text) const {
-  if (compiled_->linear) return RE2::PartialMatch({text.data(), text.size()}, *compiled_->linear);
+  if (compiled_->linear) return compiled_->linear->is_found_in(text);
   SearchBudget budget(compiled_->expression);
   const BudgetIterator begin{text.begin(), &budget};
   const BudgetIterator end{text.end(), &budget};

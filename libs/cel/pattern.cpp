@@ -1,0 +1,106 @@
+// Compiles and searches with RE2, and words its errors as Go's regexp does.
+#include "libs/cel/pattern.hpp"
+
+#include <fmt/format.h>
+#include <re2/re2.h>
+
+namespace kubeloop::cel {
+namespace {
+
+std::string go_pattern_error(const RE2& compiled) {
+  const auto say = [](std::string_view problem, std::string_view part) {
+    return fmt::format("error parsing regexp: {}: `{}`", problem, part);
+  };
+  const std::string& part = compiled.error_arg();
+  switch (compiled.error_code()) {
+    case RE2::ErrorBadEscape:
+      return say("invalid escape sequence", part);
+    case RE2::ErrorBadCharClass:
+    case RE2::ErrorBadCharRange:
+      return say("invalid character class range", part);
+    case RE2::ErrorMissingBracket:
+      return say("missing closing ]", part);
+    case RE2::ErrorMissingParen:
+      return say("missing closing )", compiled.pattern());
+    case RE2::ErrorUnexpectedParen:
+      return say("unexpected )", compiled.pattern());
+    case RE2::ErrorTrailingBackslash:
+      return say("trailing backslash at end of expression", "");
+    case RE2::ErrorRepeatArgument:
+      return say("missing argument to repetition operator", part);
+    case RE2::ErrorRepeatSize:
+      return say("invalid repeat count", part);
+    case RE2::ErrorRepeatOp:
+      return say("invalid nested repetition operator", part);
+    case RE2::ErrorBadPerlOp:
+      return say("invalid or unsupported Perl syntax", part);
+    case RE2::ErrorBadUTF8:
+      return say("invalid UTF-8", part);
+    case RE2::ErrorBadNamedCapture:
+      return say("invalid named capture", part);
+    default:
+      return say("expression too large", compiled.pattern());
+  }
+}
+
+// Go also reads (?<name>...), which RE2 before 2023 knows only as (?P<name>...).
+std::string with_python_group_names(std::string_view expression) {
+  std::string out;
+  bool is_in_class = false;
+  while (!expression.empty()) {
+    std::size_t length = 1;
+    if (expression.starts_with("\\Q")) {
+      length = expression.find("\\E");
+    } else if (expression[0] == '\\') {
+      length = 2;
+    } else if (expression[0] == '[' || expression[0] == ']') {
+      is_in_class = expression[0] == '[';
+    } else if (!is_in_class && expression.starts_with("(?<") && !expression.starts_with("(?<=") &&
+               !expression.starts_with("(?<!")) {
+      out += "(?P";
+      expression.remove_prefix(2);
+    }
+    length = std::min(length, expression.size());
+    out += expression.substr(0, length);
+    expression.remove_prefix(length);
+  }
+  return out;
+}
+
+}  // namespace
+
+struct Pattern::Compiled {
+  Compiled(const std::string& expression, const RE2::Options& options) : re2(expression, options) {}
+  RE2 re2;
+};
+
+std::expected<Pattern, std::string> Pattern::compile(std::string_view expression, Encoding encoding) {
+  RE2::Options options;
+  options.set_log_errors(false);
+  options.set_never_capture(true);
+  const bool is_utf8 = encoding == Encoding::kUtf8;
+  if (!is_utf8) options.set_encoding(RE2::Options::EncodingLatin1);
+  Pattern pattern;
+  pattern.compiled_ =
+      std::make_shared<Compiled>(is_utf8 ? with_python_group_names(expression) : std::string(expression), options);
+  if (!pattern.compiled_->re2.ok()) return std::unexpected(go_pattern_error(pattern.compiled_->re2));
+  return pattern;
+}
+
+bool Pattern::is_found_in(std::string_view text) const {
+  return compiled_->re2.Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, nullptr, 0);
+}
+
+std::optional<std::string_view> Pattern::find(std::string_view text, std::size_t from) const {
+  re2::StringPiece match;
+  if (!compiled_->re2.Match({text.data(), text.size()}, from, text.size(), RE2::UNANCHORED, &match, 1)) {
+    return std::nullopt;
+  }
+  return std::string_view(match.data(), match.size());
+}
+
+std::size_t Pattern::program_size() const {
+  return static_cast<std::size_t>(compiled_->re2.ProgramSize());
+}
+
+}  // namespace kubeloop::cel
