@@ -106,12 +106,11 @@ awaitable<Result<std::string>> OutsideServer::post(std::string json) {
   return send(std::move(request));
 }
 
-awaitable<Result<nlohmann::json>> OutsideServer::review(nlohmann::json question) {
+awaitable<Result<nlohmann::json>> OutsideServer::review(nlohmann::json question, Duration pause) {
   constexpr int kTries = 5;
   // Names and tokens come from headers, which need not be UTF-8.
   const auto text = question.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   auto answer = co_await post(text);
-  Duration pause = 500ms;
   for (int tries = 1; tries < kTries && !answer && (answer.error().code >= 500 || answer.error().code == 429);
        ++tries) {
     co_await sleep_for(env_, pause);

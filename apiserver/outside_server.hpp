@@ -27,9 +27,9 @@ class OutsideServer {
   // server cannot be reached, 504 after 30 seconds.
   awaitable<Result<std::string>> get();
   awaitable<Result<std::string>> post(std::string json);
-  // Posts a review and returns the answer, a JSON object. Tries five times in four seconds if the server fails or is
-  // busy.
-  awaitable<Result<nlohmann::json>> review(nlohmann::json question);
+  // Posts a review and returns the answer, a JSON object. Tries five times if the server fails or is busy; each pause
+  // is half as long again as the one before.
+  awaitable<Result<nlohmann::json>> review(nlohmann::json question, Duration pause = 500ms);
 
  private:
   awaitable<Result<std::string>> send(http::Request request);

@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "apiserver/admission/options.hpp"
 #include "apiserver/admission/webhooks/dialer.hpp"
 #include "apiserver/authentication/client_authorities.hpp"
 #include "apiserver/feature_gates.hpp"
@@ -39,11 +40,6 @@ std::string check_advertised(const std::string& text) {
 std::string check_gates(const std::string& text) {
   auto schema = schema_with_gates(text);
   return schema ? "" : schema.error().message;
-}
-
-std::string check_plugins(const std::string& names) {
-  HubOptions tried;
-  return disable_admission_plugins(tried, names);
 }
 
 std::string check_pod_ports(const std::string& text) {
@@ -96,9 +92,10 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   auto disable = [&options](const std::string& names) { return disable_admission_plugins(options.hub, names); };
   line.add_reader("--disable-admission-plugins", disable, "admission plugins that do not run, separated by commas")
       .checked(disable, "NAME,...");
-  line.add_reader("--enable-admission-plugins", check_plugins,
-                  "changes nothing: all run by default, even NodeRestriction")
-      .checked(check_plugins, "NAME,...");
+  auto enable = [&options](const std::string& names) { return enable_admission_plugins(options.hub, names); };
+  line.add_reader("--enable-admission-plugins", enable, "admission plugins that run too, such as AlwaysPullImages")
+      .checked(enable, "NAME,...");
+  line.add("--admission-control-config-file", options.admission_file, "an AdmissionConfiguration");
   line.add("--default-not-ready-toleration-seconds", options.hub.not_ready_toleration_seconds,
            "how long pods stay on a node that is not ready")
       .at_least(0)
@@ -204,6 +201,16 @@ Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& 
   auto store = SqliteStore::open(context.get_executor(), sqlite);
   if (!store) return std::unexpected(store.error());
   return std::unique_ptr<Store>(std::move(*store));
+}
+
+Result<void> configure_admission(asio::io_context& context, const Env& env, const std::string& path, HubOptions& hub) {
+  if (auto read = read_admission_configuration(path, hub); !read) return read;
+  const auto& images = hub.admission->image_policy;
+  if (!images) return {};
+  auto server = OutsideServer::open(context, env.child("image-policy"), images->kubeconfig_path);
+  if (!server) return failure(server.error());
+  images->server = std::move(*server);
+  return {};
 }
 
 // The state that the program's coroutines share. Owned by run_server(), and outlives them.
@@ -349,6 +356,8 @@ int run_server(const ServerProgramOptions& options) {
     auto authorization = options.authorization.open(context, env.child("authorization"));
     if (!authorization) return fail(options, log, authorization.error());
     hub_options.authorization = std::move(*authorization);
+    auto admission = configure_admission(context, env, options.admission_file, hub_options);
+    if (!admission) return fail(options, log, admission.error());
     NodeConnections nodes(context, env.child("nodes"), options.kubelet_key_file);
     hub_options.nodes = &nodes;
     DialerOptions dialing{options.calls_webhook_urls, parse_handed_ports(options.pod_ports).value()};

@@ -25,6 +25,7 @@ struct ServerProgramOptions {
   bool calls_webhook_urls = true;
   std::string pod_ports;  // see parse_handed_ports()
   std::string encryption_file;
+  std::string admission_file;
   AuditFlags audit;
   FairnessOptions fairness;
   std::string feature_gates;

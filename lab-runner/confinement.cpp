@@ -31,7 +31,8 @@ bool stays_in_folder(std::string_view path) {
 
 // A flag that is in neither list is refused, so a new flag of the API server opens no hole.
 bool is_work_file_flag(const std::string& name) {
-  static const std::set<std::string> kNames = {"audit-log-path",
+  static const std::set<std::string> kNames = {"admission-control-config-file",
+                                               "audit-log-path",
                                                "audit-policy-file",
                                                "authentication-config",
                                                "client-ca-file",
@@ -97,6 +98,18 @@ bool has_entries(const std::string& text, const char* key) {
          });
 }
 
+// Whether an AdmissionConfiguration names another file, or a server.
+bool leads_elsewhere(const std::string& text) {
+  auto leads = [](const json& entry) {
+    return entry.contains("path") || simulator::at(entry, {"configuration", "imagePolicy"}) != nullptr;
+  };
+  const auto documents = api::parse_yaml(text, "");
+  return documents && std::ranges::any_of(*documents, [&leads](const api::YamlDocument& document) {
+           const json* plugins = simulator::at(document.value, {"plugins"});
+           return document.value.contains("imagePolicy") || (plugins && std::ranges::any_of(*plugins, leads));
+         });
+}
+
 // "" when the flag is allowed.
 std::string flag_breach(const Lab& lab, std::string flag) {
   flag.erase(0, flag.find_first_not_of('-'));
@@ -112,8 +125,12 @@ std::string flag_breach(const Lab& lab, std::string flag) {
     return "the file must lie in the work folder";
   }
   const auto file = lab.files.find(fs::path(value).lexically_normal().string());
-  if (name != "authentication-config" || file == lab.files.end()) return "";
+  if (file == lab.files.end()) return "";
   const std::string text = decode_user_text(file->second.bytes, "").value_or("");
+  if (name == "admission-control-config-file" && leads_elsewhere(text)) {
+    return "the file has a `path` or an `imagePolicy`; a lab configures plugins in place, and calls no server";
+  }
+  if (name != "authentication-config") return "";
   return has_entries(text, "jwt") ? "the file names an OpenID provider, and a lab calls no server" : "";
 }
 

@@ -129,6 +129,12 @@ std::unique_ptr<AdmissionPlugin> make_pod_topology_labels();
 std::unique_ptr<AdmissionPlugin> make_pod_security();
 std::unique_ptr<AdmissionPlugin> make_mutating_webhooks();
 std::unique_ptr<AdmissionPlugin> make_validating_webhooks();
+std::unique_ptr<AdmissionPlugin> make_always_pull_images();
+std::unique_ptr<AdmissionPlugin> make_image_policy_webhook();
+std::unique_ptr<AdmissionPlugin> make_pod_node_selector();
+std::unique_ptr<AdmissionPlugin> make_event_rate_limit();
+std::unique_ptr<AdmissionPlugin> make_owner_references_permission();
+std::unique_ptr<AdmissionPlugin> make_deny_service_external_ips();
 std::unique_ptr<AdmissionPlugin> make_resource_quota();
 
 }  // namespace kubeloop::apiserver

@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 
+#include "apiserver/admission/options.hpp"
 #include "controller-manager/options.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election_plan.hpp"
@@ -96,6 +97,7 @@ const Setters<apiserver::HubOptions>& hub_setters() {
       {"default-not-ready-toleration-seconds", number(&Options::not_ready_toleration_seconds, 0, INT32_MAX)},
       {"default-unreachable-toleration-seconds", number(&Options::unreachable_toleration_seconds, 0, INT32_MAX)},
       {"disable-admission-plugins", apiserver::disable_admission_plugins},
+      {"enable-admission-plugins", apiserver::enable_unconfigured_plugins},
       {"etcd-compaction-interval", duration(&Options::compaction_interval)},
       {"event-ttl", duration(&Options::event_ttl)},
       {"request-timeout", duration(&Options::request_timeout)}};
