@@ -128,8 +128,9 @@ StatusCause forbidden(std::string path, std::string_view detail) {
 }
 
 StatusCause too_long(std::string path, std::int64_t limit_bytes) {
-  std::string detail =
-      limit_bytes < 0 ? "value is too long" : fmt::format("may not be more than {} bytes", limit_bytes);
+  std::string detail = limit_bytes < 0    ? "value is too long"
+                       : limit_bytes == 1 ? "may not be more than 1 byte"
+                                          : fmt::format("may not be more than {} bytes", limit_bytes);
   return cause(std::move(path), "FieldValueTooLong", "Too long", detail);
 }
 
