@@ -120,6 +120,11 @@ add_executable(fuzz_shell EXCLUDE_FROM_ALL fuzz-shell/main.cpp)
 target_link_libraries(fuzz_shell PRIVATE kubeloop_kubelet_sim kubeloop_sim_loop)
 kubeloop_use_precompiled(fuzz_shell base)
 
+# The fuzzer of the schemas of custom kinds; .ci/nightly builds it with the sanitizers.
+add_executable(fuzz_schemas EXCLUDE_FROM_ALL fuzz-schemas/main.cpp fuzz/change_json.cpp apiserver/random_schemas.cpp)
+target_link_libraries(fuzz_schemas PRIVATE kubeloop_apiserver)
+kubeloop_use_precompiled(fuzz_schemas base)
+
 # The fuzzer of the parsers, only with the preset `fuzz`.
 if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
   add_executable(fuzz_parsers EXCLUDE_FROM_ALL fuzz-parsers/main.cpp)

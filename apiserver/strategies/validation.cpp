@@ -166,16 +166,6 @@ void check_metadata_change(const Json& object, const Json& old, FieldErrors& err
   check_owners(member(metadata, "ownerReferences"), errors);
 }
 
-void check_embedded_metadata(const Json& metadata, FieldErrors& errors) {
-  check_names(metadata, !text_at(metadata, "namespace").empty(), nullptr, errors);
-  if (text_at(metadata, "name").empty()) {
-    std::erase_if(errors, [](const StatusCause& error) { return error.field == "metadata.name"; });
-  }
-  check_labels_and_annotations(metadata, "metadata", errors);
-  check_owners(member(metadata, "ownerReferences"), errors);
-  check_finalizers(member(metadata, "finalizers"), errors);
-}
-
 api::Findings validate_write(const ObjectWrite& write) {
   api::Findings findings;
   auto& errors = findings.errors;

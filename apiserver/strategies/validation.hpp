@@ -23,7 +23,5 @@ api::Findings validate_write(const ObjectWrite& write);
 
 // The checks of how an update changes the metadata, for a strategy that repeats them at a place of its own.
 void check_metadata_change(const Json& object, const Json& old, FieldErrors& errors);
-// The checks of the metadata of a resource inside a custom object, which needs neither a name nor a namespace.
-void check_embedded_metadata(const Json& metadata, FieldErrors& errors);
 
 }  // namespace kubeloop::apiserver

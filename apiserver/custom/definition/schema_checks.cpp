@@ -21,12 +21,6 @@ using api::FieldValue;
 constexpr std::string_view kListType = "x-kubernetes-list-type", kMapType = "x-kubernetes-map-type";
 constexpr std::string_view kListKeys = "x-kubernetes-list-map-keys", kRules = "x-kubernetes-validations";
 
-std::string_view without_margins(std::string_view text) {
-  constexpr std::string_view kSpaces = " \t\n\v\f\r";
-  text.remove_prefix(std::min(text.find_first_not_of(kSpaces), text.size()));
-  return text.substr(0, text.find_last_not_of(kSpaces) + 1);
-}
-
 bool has_line_breaks(std::string_view text) {
   return text.find_first_of("\n\r") != text.npos;
 }
@@ -279,6 +273,12 @@ class KeywordChecker {
 }  // namespace
 
 // A write of the status is validated by the schema of `status` alone, so the root must not say anything about it.
+std::string_view without_margins(std::string_view text) {
+  constexpr std::string_view kSpaces = " \t\n\v\f\r";
+  text.remove_prefix(std::min(text.find_first_not_of(kSpaces), text.size()));
+  return text.substr(0, text.find_last_not_of(kSpaces) + 1);
+}
+
 void check_root_with_status(const Json& schema, const std::string& path, FieldErrors& errors) {
   static constexpr std::array<std::string_view, 22> kAllowed{"description",
                                                              "type",
@@ -332,6 +332,7 @@ void check_schema(const Json& schema, const Json* old_spec, const std::string& p
   const auto unsupported = find_unsupported(schema);
   FieldErrors faults;
   if (unsupported.empty()) faults = check_structure(root);
+  if (unsupported.empty() && faults.empty()) check_schema_defaults(schema, path, faults);
   errors.insert(errors.end(), faults.begin(), faults.end());
 
   KeywordChecker keywords;
@@ -342,6 +343,8 @@ void check_schema(const Json& schema, const Json* old_spec, const std::string& p
   if (!unsupported.empty()) {
     // The errors above say it better, if there are any.
     if (errors.size() == before) errors.push_back(field::invalid(path, "", unsupported));
+  } else if (faults.empty()) {
+    check_schema_rules(schema, old_spec, path, errors);
   }
 }
 

@@ -6,6 +6,7 @@
 #include "apiserver/custom/schema/keywords.hpp"
 #include "apiserver/custom/schema/limits.hpp"
 #include "apiserver/custom/schema/pruning.hpp"
+#include "apiserver/custom/schema/rules.hpp"
 #include "apiserver/custom/schema/structural.hpp"
 #include "libs/api/field_error.hpp"
 
@@ -60,24 +61,43 @@ class DefaultChecker {
  public:
   explicit DefaultChecker(std::vector<StatusCause>& errors) : findings_(errors) {}
 
-  // Kubernetes does not check the defaults below additionalProperties.
-  void visit(const Node& node, const Place& place, InResource position) {
-    if (findings_.is_full() || steps_left_ < 0) return;
+  // Kubernetes does not check the defaults below additionalProperties. `rules` are those of the node, if a default
+  // above it has needed them.
+  void visit(const Node& node, const Place& place, InResource position, const RuleTree* rules) {
+    if (findings_.is_full() || steps_left_ < 0 || budget_.is_spent()) return;
     if (node.is_embedded) position = {.resource = &node};
-    if (!node.default_value.is_null()) check(node, place.field("default").text(), position);
+    std::unique_ptr<RuleTree> compiled;
+    if (!node.default_value.is_null()) {
+      if (rules == nullptr) compiled = compile_rules(node, node.is_embedded);
+      if (compiled) rules = compiled.get();
+      check(node, place.field("default").text(), position, rules);
+    }
     if (!node.has_inner_defaults) return;
     if (node.items) {
-      visit(*node.items, place.field("items"), {position.resource, &position, nullptr, position.is_meta});
+      visit(*node.items, place.field("items"), {position.resource, &position, nullptr, position.is_meta},
+            rules == nullptr ? nullptr : rules->items.get());
     }
     const Place properties = place.field("properties");
-    for (const Node& property : node.properties) {
+    for (std::size_t i = 0; i < node.properties.size(); ++i) {
+      const Node& property = node.properties[i];
       const bool is_meta = position.is_meta || (node.is_embedded && is_resource_member(property.name));
-      visit(property, properties.key(property.name), {position.resource, &position, &property, is_meta});
+      visit(property, properties.key(property.name), {position.resource, &position, &property, is_meta},
+            rules == nullptr ? nullptr : rules->properties[i].get());
     }
   }
 
  private:
-  void check(const Node& node, const std::string& path, const InResource& position) {
+  // A default must pass both as the value of an update that changes nothing and as that of a creation.
+  void check_rules(const RuleTree& rules, const Json& value, const std::string& path,
+                   std::vector<StatusCause>& errors) {
+    RuleBudget on_creation = budget_;
+    run_rules(rules, value, {.path = path, .old = &value}, budget_, errors);
+    if (!errors.empty()) return;
+    run_rules(rules, value, {.path = path}, on_creation, errors);
+    budget_ = {.cost = std::min(budget_.cost, on_creation.cost), .runs = std::min(budget_.runs, on_creation.runs)};
+  }
+
+  void check(const Node& node, const std::string& path, const InResource& position, const RuleTree* rules) {
     Json value = node.default_value;
     std::vector<StatusCause> errors;
     if (position.is_meta) {
@@ -94,11 +114,13 @@ class DefaultChecker {
       errors = resource_errors(node, value, Place(path));
     }
     if (errors.empty()) check_keywords(node, value, {.path = path, .is_default = true}, steps_left_, errors);
+    if (errors.empty() && rules != nullptr) check_rules(*rules, value, path, errors);
     for (StatusCause& error : errors) findings_.add(std::move(error));
   }
 
   Findings findings_;
   std::int64_t steps_left_ = kMaxKeywordSteps;
+  RuleBudget budget_;
 };
 
 }  // namespace
@@ -108,7 +130,7 @@ void check_schema_defaults(const nlohmann::json& schema, const std::string& path
   structural::Node root = structural::read_schema(schema, structural::Patterns::kForDefaults);
   root.is_embedded = true;
   root.has_embedded = true;
-  structural::DefaultChecker(errors).visit(root, structural::Place(path), {});
+  structural::DefaultChecker(errors).visit(root, structural::Place(path), {}, nullptr);
 }
 
 }  // namespace kubeloop::apiserver

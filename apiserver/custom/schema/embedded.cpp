@@ -93,7 +93,22 @@ std::string type_meta_fault(std::string_view name, const Json& value) {
   return messages.empty() ? "" : "may have mixed case, but should otherwise match: " + joined_messages(messages, ",");
 }
 
-void check_resource(const Json& resource, const Place& place, Findings& findings) {
+// Those of a new object of a kind without rules of its own, which needs neither a name nor a namespace.
+FieldErrors embedded_metadata_errors(const Json& resource) {
+  static const api::Type kNoFields;
+  static const api::KindInfo kNamespaced{.is_namespaced = true, .type = &kNoFields};
+  static const api::KindInfo kClusterWide{.is_namespaced = false, .type = &kNoFields};
+  static const Strategy kAnyName{.check_name = nullptr};
+  const Json& metadata = member(resource, "metadata");
+  const api::KindInfo& kind = text_at(metadata, "namespace").empty() ? kClusterWide : kNamespaced;
+  FieldErrors errors = validate_write({kind, kind, kAnyName, resource}).errors;
+  if (text_at(metadata, "name").empty()) {
+    std::erase_if(errors, [](const StatusCause& error) { return error.field == "metadata.name"; });
+  }
+  return errors;
+}
+
+void check_embedded_resource(const Json& resource, const Place& place, Findings& findings) {
   for (const char* name : {"apiVersion", "kind"}) {
     if (!resource.contains(name)) findings.add(api::field::required(place.field(name).text()));
   }
@@ -102,9 +117,7 @@ void check_resource(const Json& resource, const Place& place, Findings& findings
     const std::string fault = value == nullptr ? "" : type_meta_fault(name, *value);
     if (!fault.empty()) findings.add(api::field::invalid_text(place.field(name).text(), shown(*value), fault));
   }
-  FieldErrors errors;
-  check_embedded_metadata(member(resource, "metadata"), errors);
-  for (StatusCause& error : errors) {
+  for (StatusCause& error : embedded_metadata_errors(resource)) {
     if (findings.is_full()) return;
     error.field = place.field(error.field).text();
     findings.add(std::move(error));
@@ -149,7 +162,7 @@ void decode_embedded_defaults(Node& node) {
 void check_embedded(const Node& node, const Json& value, const Place& place, Findings& findings) {
   if (!node.has_embedded || findings.is_full()) return;
   if (const auto* members = value.get_ptr<const Json::object_t*>()) {
-    if (node.is_embedded) check_resource(value, place, findings);
+    if (node.is_embedded) check_embedded_resource(value, place, findings);
     for (const auto& [name, inner] : *members) {
       const Node* child = node.schema_of(name);
       if (child == nullptr) continue;

@@ -54,9 +54,9 @@ std::vector<std::string> enum_texts(const Node& node) {
   return texts;
 }
 
-class KeywordChecker {
+class ValueChecker {
  public:
-  KeywordChecker(const KeywordCheck& check, std::int64_t& steps_left) : check_(check), steps_left_(steps_left) {}
+  ValueChecker(const KeywordCheck& check, std::int64_t& steps_left) : check_(check), steps_left_(steps_left) {}
 
   Outcome check(const Node& node, const Json& value, const Json* old, const Place& place, Findings* findings) {
     if (--steps_left_ < 0) return {.is_valid = false};
@@ -118,7 +118,7 @@ class KeywordChecker {
 
   bool is_int_or_string(const Node& node) const { return node.is_int_or_string && !check_.is_default; }
   std::string_view types_of(const Node& node) const {
-    return is_int_or_string(node) ? "integer,string" : name_of(node.type);
+    return is_int_or_string(node) ? "integer,string" : type_name_of(node.type);
   }
   bool allows(const Node& node, ValueType type) const {
     return is_int_or_string(node) ? type == ValueType::kInteger || type == ValueType::kString : type == node.type;
@@ -170,7 +170,7 @@ class KeywordChecker {
         return wrong_type(visit, node.format, go_type);
       }
     }
-    if (!fits) return wrong_type(visit, types_of(node), name_of(type));
+    if (!fits) return wrong_type(visit, types_of(node), type_name_of(type));
     ++visit.outcome.matches;
   }
 
@@ -359,7 +359,7 @@ class KeywordChecker {
 
 void check_keywords(const Node& node, const Json& value, const KeywordCheck& check, std::int64_t& steps_left,
                     std::vector<StatusCause>& errors) {
-  KeywordChecker checker(check, steps_left);
+  ValueChecker checker(check, steps_left);
   Findings findings(errors);
   if (!checker.check(node, value, nullptr, Place(), nullptr).is_valid) {
     checker.check(node, value, check.old, Place(), &findings);

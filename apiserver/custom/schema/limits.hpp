@@ -23,6 +23,17 @@ inline constexpr std::size_t kInstructionsPerByte = 64;
 // With more schemas than this inside allOf, anyOf, oneOf and not, even a small object can take milliseconds.
 inline constexpr std::size_t kFewAlternatives = 64;
 
+// Kubernetes' limits for rules: the cost of all runs for one object, the estimated cost of one expression and of all
+// in a schema, and the result of a messageExpression.
+inline constexpr std::int64_t kRuleCostPerObject = 10'000'000;
+inline constexpr std::uint64_t kMaxEstimatedRuleCost = 10'000'000;
+inline constexpr std::uint64_t kMaxEstimatedSchemaCost = 100'000'000;
+inline constexpr std::size_t kMaxRuleMessageBytes = std::size_t{5} * 1024;
+// The rules that one object meets, which matters only for those that cost nothing, such as `true`.
+inline constexpr std::int64_t kMaxRuleRuns = 10'000'000;
+// The name of an object's type in CEL is its path. A longer one is replaced by a number.
+inline constexpr std::size_t kMaxTypeNameBytes = 256;
+
 // The text of all errors, warnings or unknown fields that are reported for one object. Each can quote a long key.
 inline constexpr std::size_t kMaxReportedBytes = std::size_t{1024} * 1024;
 

@@ -7,6 +7,7 @@
 #include <numeric>
 #include <set>
 
+#include "apiserver/custom/definition/checks.hpp"
 #include "apiserver/custom/schema/limits.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -87,6 +88,23 @@ void read_value_keywords(const Json& schema, Node& node) {
   });
 }
 
+std::string resolved_field_path(const std::string& field_path, const Json& schema) {
+  const auto found = definition_checks::find_field(field_path, schema, definition_checks::Brackets::kAllowed);
+  if (!found) return "";
+  std::string path;
+  const Json* at = &schema;
+  for (const std::string& step : found->steps) {
+    if (const Json* property = find_member(member_of(*at, "properties"), step)) {
+      path.append(path.empty() ? "" : ".").append(step);
+      at = property;
+    } else {
+      path.append("[").append(step).append("]");
+      at = &member_of(*at, "additionalProperties");
+    }
+  }
+  return path;
+}
+
 void read_extensions(const Json& schema, Node& node) {
   node.is_int_or_string = flag_keyword(schema, "x-kubernetes-int-or-string");
   node.keeps_unknown = flag_keyword(schema, "x-kubernetes-preserve-unknown-fields");
@@ -102,6 +120,7 @@ void read_extensions(const Json& schema, Node& node) {
     rule.message = text_keyword(entry, "message");
     rule.message_expression = text_keyword(entry, "messageExpression");
     rule.field_path = text_keyword(entry, "fieldPath");
+    if (!rule.field_path.empty()) rule.resolved_path = resolved_field_path(rule.field_path, schema);
     if (member_of(entry, "reason").is_string()) rule.reason = text_keyword(entry, "reason");
     if (const Json& flag = member_of(entry, "optionalOldSelf"); flag.is_boolean()) {
       rule.optional_old_self = flag.get<bool>();
@@ -194,7 +213,7 @@ class SchemaReader {
 
 }  // namespace
 
-std::string_view name_of(ValueType type) {
+std::string_view type_name_of(ValueType type) {
   return kTypeNames.at(static_cast<std::size_t>(type));
 }
 

@@ -17,7 +17,7 @@ enum class ListType : std::uint8_t { kAtomic, kSet, kMap };
 enum class OtherMembers : std::uint8_t { kUnspecified, kAllowed, kForbidden };  // additionalProperties
 
 // "object", "array", ...; "" for kAny.
-std::string_view name_of(ValueType type);
+std::string_view type_name_of(ValueType type);
 
 // The least and the greatest length of a string, a list or an object.
 struct SizeRange {
@@ -37,6 +37,7 @@ struct RuleText {
   std::string message_expression;
   std::optional<std::string> reason;
   std::string field_path;
+  std::string resolved_path;  // field_path as errors write it: "a.map[key]"; empty if it leads nowhere
   std::optional<bool> optional_old_self;
 };
 

@@ -2,11 +2,15 @@
 // resources.
 #include "apiserver/custom/schema/structural.hpp"
 
+#include <algorithm>
+
 #include "apiserver/custom/schema/embedded.hpp"
 #include "apiserver/custom/schema/keywords.hpp"
 #include "apiserver/custom/schema/limits.hpp"
 #include "apiserver/custom/schema/list_types.hpp"
 #include "apiserver/custom/schema/pruning.hpp"
+#include "apiserver/custom/schema/rules.hpp"
+#include "libs/api/field_error.hpp"
 #include "libs/api/status.hpp"
 
 namespace kubeloop::apiserver {
@@ -47,17 +51,26 @@ void check_new_duplicates(const Node& root, const Json& object, const Json* old,
   if (!old_errors.empty()) findings.keep_first(0);
 }
 
+// The types and the estimated costs of rules rely on what these errors are about.
+bool blocks_rules(const StatusCause& error) {
+  return error.reason == "FieldValueNotSupported" || error.reason == "FieldValueRequired" ||
+         error.reason == "FieldValueTooLong" || error.reason == "FieldValueTooMany" ||
+         error.reason == "FieldValueTypeInvalid";
+}
+
 }  // namespace
 }  // namespace structural
 
 struct Structural::Compiled {
   structural::Node root;
+  std::unique_ptr<structural::RuleTree> rules;  // null: it has none
   bool has_many_alternatives = false;
 };
 
 Structural::Structural(const nlohmann::json& schema) : compiled_(std::make_unique<Compiled>()) {
   compiled_->root = structural::read_schema(schema, structural::Patterns::kAll);
   structural::decode_embedded_defaults(compiled_->root);
+  compiled_->rules = structural::compile_rules(compiled_->root, true);
   compiled_->has_many_alternatives = structural::count_alternatives(compiled_->root) > structural::kFewAlternatives;
 }
 
@@ -92,12 +105,19 @@ void Structural::validate(const nlohmann::json& object, const nlohmann::json* ol
     structural::check_embedded(root, object, {}, findings);
   }
   structural::check_new_duplicates(root, object, old, errors);
+  if (!compiled_->rules) return;
+  if (std::ranges::any_of(errors, structural::blocks_rules)) {
+    errors.push_back(api::field::invalid_text("<nil>", "null",
+                                              "some validation rules were not checked because the object was invalid; "
+                                              "correct the existing errors to complete validation"));
+    return;
+  }
+  structural::RuleBudget budget;
+  structural::run_rules(*compiled_->rules, object, {.old = old, .warnings = &warnings}, budget, errors);
 }
 
 bool Structural::has_rules() const {
   return compiled_->root.has_rules || compiled_->has_many_alternatives;
 }
-
-void check_schema_rules(const nlohmann::json&, const nlohmann::json*, const std::string&, std::vector<StatusCause>&) {}
 
 }  // namespace kubeloop::apiserver

@@ -22,6 +22,7 @@ class Structural {
   // alone. `unknown` receives the paths of the unknown members ("spec.a[0].b"), sorted. With `unknown` null the object
   // comes from the store: nothing fails then, and malformed metadata is dropped. The error has only a message.
   Result<void> prune(nlohmann::json& object, std::vector<std::string>* unknown) const;
+  // Stops once it has added more than any object that is stored can have (limits.hpp).
   void apply_defaults(nlohmann::json& object) const;
 
   enum class Part { kWhole, kStatus };  // kStatus: a write to the subresource `status`
@@ -43,7 +44,8 @@ class Structural {
 // Every default must be pruned and valid.
 void check_schema_defaults(const nlohmann::json& schema, const std::string& path, std::vector<StatusCause>& errors);
 // Every rule of x-kubernetes-validations must compile, and its estimated cost be within the limits. `old_spec` is the
-// spec of the stored definition on an update, else null.
+// spec of the stored definition on an update, else null. The rules of a schema in which `errors` already has
+// one are not looked at.
 void check_schema_rules(const nlohmann::json& schema, const nlohmann::json* old_spec, const std::string& path,
                         std::vector<StatusCause>& errors);
 
