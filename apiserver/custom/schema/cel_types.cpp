@@ -76,15 +76,14 @@ const Node& resource_members() {
   static const Node kMembers = read_schema(Json::parse(R"({"properties": {
       "apiVersion": {"type": "string"}, "kind": {"type": "string"},
       "metadata": {"type": "object",
-                   "properties": {"name": {"type": "string"}, "generateName": {"type": "string"}}}}})"),
-                                           Patterns::kNone);
+                   "properties": {"name": {"type": "string"}, "generateName": {"type": "string"}}}}})"));
   return kMembers;
 }
 
 }  // namespace
 
 cel::TypePtr cel_type_of_resource(const Json& schema, const std::string& name) {
-  const Node root = read_schema(schema, Patterns::kNone);
+  const Node root = read_schema(schema);
   return TypeDeclarations().declare(root, true, name).type;
 }
 

@@ -63,11 +63,12 @@ class DefaultChecker {
 
   // Kubernetes does not check the defaults below additionalProperties. `rules` are those of the node, if a default
   // above it has needed them.
-  void visit(const Node& node, const Place& place, InResource position, const RuleTree* rules) {
+  void visit(Node& node, const Place& place, InResource position, const RuleTree* rules) {
     if (findings_.is_full() || steps_left_ < 0 || budget_.is_spent()) return;
     if (node.is_embedded) position = {.resource = &node};
     std::unique_ptr<RuleTree> compiled;
     if (!node.default_value.is_null()) {
+      compile_patterns(node);
       if (rules == nullptr) compiled = compile_rules(node, node.is_embedded);
       if (compiled) rules = compiled.get();
       check(node, place.field("default").text(), position, rules);
@@ -79,7 +80,7 @@ class DefaultChecker {
     }
     const Place properties = place.field("properties");
     for (std::size_t i = 0; i < node.properties.size(); ++i) {
-      const Node& property = node.properties[i];
+      Node& property = node.properties[i];
       const bool is_meta = position.is_meta || (node.is_embedded && is_resource_member(property.name));
       visit(property, properties.key(property.name), {position.resource, &position, &property, is_meta},
             rules == nullptr ? nullptr : rules->properties[i].get());
@@ -127,7 +128,7 @@ class DefaultChecker {
 }  // namespace structural
 
 void check_schema_defaults(const nlohmann::json& schema, const std::string& path, std::vector<StatusCause>& errors) {
-  structural::Node root = structural::read_schema(schema, structural::Patterns::kForDefaults);
+  structural::Node root = structural::read_schema(schema);
   root.is_embedded = true;
   root.has_embedded = true;
   structural::DefaultChecker(errors).visit(root, structural::Place(path), {}, nullptr);

@@ -132,11 +132,13 @@ void note_what_is_below(Node& node) {
   node.has_embedded = node.is_embedded;
   node.has_list_types = node.list_type != ListType::kAtomic;
   node.has_rules = !node.rules.empty();
+  node.has_patterns = !node.pattern_text.empty();
   auto note = [&](const Node& child) {
     node.has_inner_defaults |= child.has_inner_defaults || !child.default_value.is_null();
     node.has_embedded |= child.has_embedded;
     node.has_list_types |= child.has_list_types;
     node.has_rules |= child.has_rules;
+    node.has_patterns |= child.has_patterns;
   };
   for (std::size_t i = 0; i < node.properties.size(); ++i) {
     note(node.properties[i]);
@@ -146,70 +148,77 @@ void note_what_is_below(Node& node) {
   if (node.items) note(*node.items);
 }
 
-class SchemaReader {
- public:
-  explicit SchemaReader(Patterns wanted) : wanted_(wanted) {}
+// Calls `visit` for each schema inside allOf, anyOf, oneOf and not.
+template <class Visit>
+void for_each_alternative(Node& node, const Visit& visit) {
+  for (auto* alternatives : {&node.all_of, &node.any_of, &node.one_of}) std::ranges::for_each(*alternatives, visit);
+  if (node.negated) visit(*node.negated);
+}
 
-  Node read(const Json& schema, int depth, bool is_below_default) {
-    Node node;
-    if (depth > kMaxSchemaDepth) return node;
-    const auto type = std::ranges::find(kTypeNames, text_keyword(schema, "type"));
-    if (type != kTypeNames.end()) node.type = static_cast<ValueType>(type - kTypeNames.begin());
-    node.is_nullable = flag_keyword(schema, "nullable");
-    node.default_value = member_of(schema, "default");
-    if (!node.default_value.is_null()) node.default_bytes = api::json_text(node.default_value).size();
-    read_value_keywords(schema, node);
-    read_extensions(schema, node);
-    const bool checks_default = is_below_default || !node.default_value.is_null();
-    const bool needs_pattern = wanted_ == Patterns::kAll || (wanted_ == Patterns::kForDefaults && checks_default);
-    if (needs_pattern && !node.pattern_text.empty()) node.pattern = compiled(node.pattern_text);
-    read_children(schema, depth + 1, checks_default, node);
-    note_what_is_below(node);
-    return node;
-  }
+Node read_node(const Json& schema, int depth);
 
- private:
-  void read_children(const Json& schema, int depth, bool is_below_default, Node& node) {
-    auto one = [&](std::string_view name) -> std::unique_ptr<Node> {
-      const Json& child = member_of(schema, name);
-      return child.is_object() ? std::make_unique<Node>(read(child, depth, is_below_default)) : nullptr;
-    };
-    auto several = [&](std::string_view name) {
-      std::vector<Node> nodes;
-      for (const Json& child : list_keyword(schema, name)) nodes.push_back(read(child, depth, is_below_default));
-      return nodes;
-    };
-    if (const Json& properties = member_of(schema, "properties"); properties.is_object()) {
-      node.properties.reserve(properties.size());
-      for (const auto& [name, child] : properties.get_ref<const Json::object_t&>()) {
-        node.properties.push_back(read(child, depth, is_below_default));
-        node.properties.back().name = name;
-      }
+void read_children(const Json& schema, int depth, Node& node) {
+  auto one = [&](std::string_view name) -> std::unique_ptr<Node> {
+    const Json& child = member_of(schema, name);
+    return child.is_object() ? std::make_unique<Node>(read_node(child, depth)) : nullptr;
+  };
+  auto several = [&](std::string_view name) {
+    std::vector<Node> nodes;
+    for (const Json& child : list_keyword(schema, name)) nodes.push_back(read_node(child, depth));
+    return nodes;
+  };
+  if (const Json& properties = member_of(schema, "properties"); properties.is_object()) {
+    node.properties.reserve(properties.size());
+    for (const auto& [name, child] : properties.get_ref<const Json::object_t&>()) {
+      node.properties.push_back(read_node(child, depth));
+      node.properties.back().name = name;
     }
-    if (const Json& others = member_of(schema, "additionalProperties"); !others.is_null()) {
-      const bool is_forbidden = others.is_boolean() && !others.get<bool>();
-      node.other_members = is_forbidden ? OtherMembers::kForbidden : OtherMembers::kAllowed;
+  }
+  if (const Json& others = member_of(schema, "additionalProperties"); !others.is_null()) {
+    const bool is_forbidden = others.is_boolean() && !others.get<bool>();
+    node.other_members = is_forbidden ? OtherMembers::kForbidden : OtherMembers::kAllowed;
+  }
+  node.values = one("additionalProperties");
+  node.items = one("items");
+  node.negated = one("not");
+  node.all_of = several("allOf");
+  node.any_of = several("anyOf");
+  node.one_of = several("oneOf");
+}
+
+Node read_node(const Json& schema, int depth) {
+  Node node;
+  if (depth > kMaxSchemaDepth) return node;
+  const auto type = std::ranges::find(kTypeNames, text_keyword(schema, "type"));
+  if (type != kTypeNames.end()) node.type = static_cast<ValueType>(type - kTypeNames.begin());
+  node.is_nullable = flag_keyword(schema, "nullable");
+  node.default_value = member_of(schema, "default");
+  if (!node.default_value.is_null()) node.default_bytes = api::json_text(node.default_value).size();
+  read_value_keywords(schema, node);
+  read_extensions(schema, node);
+  read_children(schema, depth + 1, node);
+  note_what_is_below(node);
+  for_each_alternative(node, [&](const Node& alternative) { node.has_patterns |= alternative.has_patterns; });
+  return node;
+}
+
+// Generated schemas repeat a few patterns many times.
+using KnownPatterns = std::map<std::string_view, std::optional<cel::Pattern>>;
+
+void compile_each_pattern(Node& node, KnownPatterns& known) {
+  if (!node.has_patterns) return;
+  if (!node.pattern_text.empty() && !node.pattern) {
+    const auto [entry, is_new] = known.try_emplace(node.pattern_text);
+    if (is_new) {
+      if (auto pattern = cel::Pattern::compile(node.pattern_text)) entry->second = std::move(*pattern);
     }
-    node.values = one("additionalProperties");
-    node.items = one("items");
-    node.negated = one("not");
-    node.all_of = several("allOf");
-    node.any_of = several("anyOf");
-    node.one_of = several("oneOf");
+    node.pattern = entry->second;
   }
-
-  // Generated schemas repeat a few patterns many times.
-  std::optional<cel::Pattern> compiled(const std::string& text) {
-    const auto [entry, is_new] = patterns_.try_emplace(text);
-    if (!is_new) return entry->second;
-    auto pattern = cel::Pattern::compile(text);
-    if (pattern) entry->second = std::move(*pattern);
-    return entry->second;
-  }
-
-  Patterns wanted_;
-  std::map<std::string, std::optional<cel::Pattern>> patterns_;
-};
+  for (Node& property : node.properties) compile_each_pattern(property, known);
+  if (node.values) compile_each_pattern(*node.values, known);
+  if (node.items) compile_each_pattern(*node.items, known);
+  for_each_alternative(node, [&](Node& alternative) { compile_each_pattern(alternative, known); });
+}
 
 }  // namespace
 
@@ -242,8 +251,13 @@ bool is_resource_member(std::string_view name) {
   return name == "apiVersion" || name == "kind" || name == "metadata";
 }
 
-Node read_schema(const Json& schema, Patterns patterns) {
-  return SchemaReader(patterns).read(schema, 0, false);
+Node read_schema(const Json& schema) {
+  return read_node(schema, 0);
+}
+
+void compile_patterns(Node& node) {
+  KnownPatterns known;
+  compile_each_pattern(node, known);
 }
 
 }  // namespace kubeloop::apiserver::structural

@@ -53,6 +53,7 @@ struct Node {
   bool has_embedded = false;
   bool has_list_types = false;
   bool has_rules = false;
+  bool has_patterns = false;
 
   std::vector<Node> properties;        // sorted by name
   std::vector<std::size_t> defaulted;  // the properties that have a default
@@ -90,9 +91,9 @@ struct Node {
 // The members that every resource has, whatever its schema says.
 bool is_resource_member(std::string_view name);
 
-// Compiling patterns is most of the work of reading a schema.
-enum class Patterns : std::uint8_t { kAll, kForDefaults, kNone };
 // Takes any JSON, and ignores what a valid definition cannot contain.
-Node read_schema(const Json& schema, Patterns patterns);
+Node read_schema(const Json& schema);
+// Sets `pattern` in all nodes, which only the check of keywords needs, and which takes longer than reading them.
+void compile_patterns(Node& node);
 
 }  // namespace kubeloop::apiserver::structural

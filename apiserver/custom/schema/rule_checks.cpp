@@ -160,7 +160,7 @@ class RuleChecker {
 
 void check_schema_rules(const nlohmann::json& schema, const nlohmann::json* old_spec, const std::string& path,
                         std::vector<StatusCause>& errors) {
-  const structural::Node root = structural::read_schema(schema, structural::Patterns::kNone);
+  const structural::Node root = structural::read_schema(schema);
   const auto tree = structural::compile_rules(root, true);
   if (!tree) return;
   const bool is_stored = old_spec != nullptr && structural::is_schema_of_a_version(schema, *old_spec);

@@ -3,6 +3,8 @@
 #include "apiserver/custom/schema/structural.hpp"
 
 #include <algorithm>
+#include <atomic>
+#include <mutex>
 
 #include "apiserver/custom/schema/embedded.hpp"
 #include "apiserver/custom/schema/keywords.hpp"
@@ -63,14 +65,24 @@ bool blocks_rules(const StatusCause& error) {
 
 struct Structural::Compiled {
   structural::Node root;
-  std::unique_ptr<structural::RuleTree> rules;  // null: it has none
   bool has_many_alternatives = false;
+  // Patterns and rules are compiled for the first object that is validated. Reading objects needs neither.
+  std::once_flag once;
+  std::atomic<bool> is_prepared = false;
+  std::unique_ptr<structural::RuleTree> rules;  // null: it has none
+
+  void prepare() {
+    std::call_once(once, [this] {
+      structural::compile_patterns(root);
+      rules = structural::compile_rules(root, true);
+      is_prepared = true;
+    });
+  }
 };
 
 Structural::Structural(const nlohmann::json& schema) : compiled_(std::make_unique<Compiled>()) {
-  compiled_->root = structural::read_schema(schema, structural::Patterns::kAll);
+  compiled_->root = structural::read_schema(schema);
   structural::decode_embedded_defaults(compiled_->root);
-  compiled_->rules = structural::compile_rules(compiled_->root, true);
   compiled_->has_many_alternatives = structural::count_alternatives(compiled_->root) > structural::kFewAlternatives;
 }
 
@@ -95,6 +107,7 @@ void Structural::apply_defaults(nlohmann::json& object) const {
 
 void Structural::validate(const nlohmann::json& object, const nlohmann::json* old, Part part,
                           std::vector<StatusCause>& errors, std::vector<std::string>& warnings) const {
+  compiled_->prepare();
   const structural::Node& root = compiled_->root;
   if (part == Part::kStatus) {
     structural::check_status_keywords(root, object, old, errors);
@@ -117,7 +130,8 @@ void Structural::validate(const nlohmann::json& object, const nlohmann::json* ol
 }
 
 bool Structural::has_rules() const {
-  return compiled_->root.has_rules || compiled_->has_many_alternatives;
+  const bool compiles_patterns = compiled_->root.has_patterns && !compiled_->is_prepared;
+  return compiled_->root.has_rules || compiled_->has_many_alternatives || compiles_patterns;
 }
 
 }  // namespace kubeloop::apiserver

@@ -31,7 +31,8 @@ class Structural {
   // from it is ratcheted, for rules with a warning.
   void validate(const nlohmann::json& object, const nlohmann::json* old, Part part, std::vector<StatusCause>& errors,
                 std::vector<std::string>& warnings) const;
-  // Whether validate() can take long even for a small object.
+  // Whether validate() can take long even for a small object: it runs rules or many alternatives, or has yet to
+  // compile the patterns.
   bool has_rules() const;
 
  private:
