@@ -7,6 +7,7 @@
 
 #include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/custom/definitions.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/registry/commit.hpp"
@@ -38,7 +39,8 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   // Hardly anybody reads the replaced object again, and it is freed fastest now, while the processor has it cached.
   if (entry->before && entry->before->object) entry->before->object->forget();
   if (is_live && affects_conditions(change.key)) hub.conditions_due.notify();
-  hub.watches.publish(std::move(entry));
+  hub.watches.publish(entry);
+  hub.definitions->apply(hub, change);
 }
 
 }  // namespace
@@ -63,6 +65,7 @@ awaitable<Result<void>> load(HubPtr hub) {
   for (const auto& change : base->changes) {
     hub->objects.apply(change);
     hub->addresses.apply(change);
+    hub->definitions->apply(*hub, change);
     hub->serving.authorizer->apply(change);
     note_webhook_change(*hub, change);
     hub->serving.flow_control->note_change(change.key);

@@ -3,6 +3,7 @@
 #include "apiserver/hub.hpp"
 
 #include "apiserver/background.hpp"
+#include "apiserver/custom/controller.hpp"
 #include "apiserver/handler_chain.hpp"
 
 namespace kubeloop::apiserver {
@@ -38,6 +39,7 @@ awaitable<Result<void>> Hub::start() {
   hub->tasks.spawn("expiry", expire_objects(hub));
   hub->tasks.spawn("kubernetes-service", maintain_kubernetes_service(hub));
   hub->tasks.spawn("conditions", maintain_conditions(hub));
+  hub->tasks.spawn("definitions", maintain_definitions(hub));
   hub->tasks.spawn("compaction", compact_store(hub));
   hub->tasks.spawn("loop-lag", measure_loop_lag(hub));
   hub->tasks.spawn("store-recovery", recover_store(hub));

@@ -4,6 +4,7 @@
 
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/custom/definitions.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
 
@@ -18,6 +19,7 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       store(s),
       decoded(options.decoded_objects),
       addresses(options.service_ranges, env.rng.fork("service-ip"), env.rng.fork("node-port")),
+      definitions(std::make_shared<Definitions>()),
       watches(WatchHub::Limits()),
       uids(env.rng.fork("uid")),
       names(env.rng.fork("name")),

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "apiserver/custom/columns.hpp"
+#include "apiserver/custom/custom_kind.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
 
@@ -53,8 +55,14 @@ Json partial_metadata(const Json& object, const std::string& transform_version) 
   return out;
 }
 
+Json table_of(const api::KindInfo& kind, const std::vector<Json>& objects, WallTime now, const TableMetadata& metadata,
+              const TableOptions& options) {
+  if (kind.custom) return custom_kind(kind).columns().table(objects, now, metadata, options);
+  return make_table(kind.group_resource(), objects, now, metadata, options);
+}
+
 http::Response object_tree_response(const RequestContext& ctx, const Output& output, int code,
-                                    const std::string& resource, Json tree, WallTime now) {
+                                    const std::string& resource, Json tree, WallTime now, const api::KindInfo* kind) {
   if (output.format.transform == Transform::kPartialObjectMetadata) {
     tree = partial_metadata(tree, output.format.transform_version);
   } else if (output.format.transform == Transform::kTable) {
@@ -65,7 +73,7 @@ http::Response object_tree_response(const RequestContext& ctx, const Output& out
     options.api_version = "meta.k8s.io/" + output.format.transform_version;
     std::vector<Json> rows;
     rows.push_back(std::move(tree));
-    tree = make_table(resource, rows, now, metadata, options);
+    tree = kind ? table_of(*kind, rows, now, metadata, options) : make_table(resource, rows, now, metadata, options);
   }
   return json_response(ctx, code, api::json_text(tree));
 }
@@ -76,7 +84,7 @@ http::Response object_response(const RequestContext& ctx, const Endpoint& endpoi
     return http::Response(code, "application/json", std::make_shared<const api::ObjectBody>(object));
   }
   auto tree = object_tree(endpoint, *object);
-  return object_tree_response(ctx, output, code, endpoint.kind->group_resource(), std::move(tree), now);
+  return object_tree_response(ctx, output, code, endpoint.kind->group_resource(), std::move(tree), now, endpoint.kind);
 }
 
 }  // namespace kubeloop::apiserver

@@ -32,9 +32,14 @@ nlohmann::json object_tree(const Endpoint& endpoint, const api::Object& object);
 // A PartialObjectMetadata of the object.
 nlohmann::json partial_metadata(const nlohmann::json& object, const std::string& transform_version);
 
-// One object, given as a tree. `resource` selects the printer for a Table (find_printer()).
+// The Table of objects of a built-in or custom kind.
+nlohmann::json table_of(const api::KindInfo& kind, const std::vector<nlohmann::json>& objects, WallTime now,
+                        const TableMetadata& metadata, const TableOptions& options);
+
+// One object, given as a tree. A Table has the columns of `kind`, or without one those of `resource` (find_printer()).
 http::Response object_tree_response(const RequestContext& ctx, const Output& output, int code,
-                                    const std::string& resource, nlohmann::json tree, WallTime now);
+                                    const std::string& resource, nlohmann::json tree, WallTime now,
+                                    const api::KindInfo* kind = nullptr);
 // One stored object.
 http::Response object_response(const RequestContext& ctx, const Endpoint& endpoint, const Output& output, int code,
                                const api::ObjectPtr& object, WallTime now);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "apiserver/background.hpp"
+#include "apiserver/custom/routes.hpp"
 #include "apiserver/endpoints/endpoints.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/negotiation.hpp"
@@ -112,6 +113,10 @@ awaitable<http::Response> route_resource(const HubPtr& hub, const RequestPtr& ct
   auto endpoint = find_endpoint(*ctx->schema, info.group, info.version, plural);
   if (!endpoint && !is_group_served(*ctx->schema, info.group)) return answer_with(page_not_found());
   if (info.name.contains('/')) return refuse_with(*ctx, api::unknown_path());
+  if (endpoint && endpoint->kind->custom) {
+    select_name(*ctx);
+    return route_custom(hub, ctx, *endpoint);
+  }
   if (!endpoint || is_misplaced(info, *endpoint->kind)) return refuse_with(*ctx, api::unknown_path());
   if (is_bindings) {
     if (info.verb != "create") return refuse_with(*ctx, api::method_not_allowed());

@@ -12,7 +12,7 @@ namespace kubeloop::apiserver {
 namespace {
 
 bool writes_certificate_request(const AdmissionAttributes& a, std::string_view subresource) {
-  return a.kind->plural == "certificatesigningrequests" && a.subresource == subresource;
+  return a.kind->full_name == "certificatesigningrequests.certificates.k8s.io" && a.subresource == subresource;
 }
 
 class SignerRight final : public AdmissionPlugin {

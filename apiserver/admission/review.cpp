@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "apiserver/custom/conversion.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/update.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -67,14 +69,24 @@ Json scale_in_review(const ScaleView& view, const Json& parent) {
   return scale;
 }
 
+awaitable<Result<Json>> converted_custom(HubPtr hub, const api::KindInfo* to, Json object) {
+  std::vector<Json> one;
+  one.push_back(std::move(object));
+  auto converted = co_await convert_custom_objects(hub, &custom_kind(*to), &one, kLongWork + 1);
+  if (!converted) co_return failure(converted.error());
+  co_return std::move(one.front());
+}
+
 awaitable<Result<Json>> converted_to(HubPtr hub, const AdmissionAttributes* a, const api::KindInfo* version,
                                      Json object) {
+  if (version->custom) co_return co_await converted_custom(hub, version, std::move(object));
   if (const Conversion* conversion = find_conversion(*version)) conversion->from_stored(object);
   co_return object;
 }
 
 awaitable<Result<Json>> converted_from(HubPtr hub, const AdmissionAttributes* a, const api::KindInfo* version,
                                        Json object) {
+  if (version->custom) co_return co_await converted_custom(hub, a->kind, std::move(object));
   api::apply_defaults(*version->type, object);
   if (const Conversion* conversion = find_conversion(*version)) conversion->to_stored(object);
   const auto set_defaults = find_strategy(*a->kind).set_defaults;

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "apiserver/authentication/authentication.hpp"
@@ -76,6 +77,10 @@ http::Response serve_paths(const HubState& hub, const RequestContext& ctx) {
     paths.insert("/apis/" + kind->group);
     paths.insert("/apis/" + kind->api_version());
   }
+  for (const auto& kind : ctx.schema->custom_kinds()) {
+    paths.insert("/apis/" + kind->group);
+    paths.insert("/apis/" + kind->api_version());
+  }
   for (const std::string root : {"healthz", "livez", "readyz"}) {
     paths.insert("/" + root);
     for (const auto& check : health_checks(hub, root)) paths.insert("/" + root + "/" + check.name);
@@ -133,8 +138,9 @@ std::optional<http::Response> serve_discovery(HubState& hub, const RequestContex
   if (!is_version) return std::nullopt;
   const auto group = is_core ? std::string() : segments[1];
   auto resources = api::discovery_resource_list(*ctx.schema, group, segments.back());
-  const bool is_group_known = is_core || api::discovery_group(*ctx.schema, group);
-  if (!resources && is_group_known) return status_response(ctx, api::unknown_path());
+  const auto is_of_group = [&](const auto& kind) { return kind->group == group; };
+  if (!resources && std::ranges::any_of(ctx.schema->kinds(), is_of_group))
+    return status_response(ctx, api::unknown_path());
   if (!resources) return std::nullopt;
   return json_response(ctx, 200, std::move(*resources));
 }

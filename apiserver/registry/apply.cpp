@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "apiserver/audit/auditor.hpp"
+#include "apiserver/custom/objects.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/managers.hpp"
@@ -72,7 +73,9 @@ Result<Json> make_applied(RequestContext& ctx, const Endpoint& endpoint, const J
   const auto& kind = *endpoint.kind;
   auto applied = api::apply_configuration(kind, live, configuration, manager, http::is_switched_on(ctx.url, "force"));
   if (!applied) return applied;
-  auto decoded = api::decode_document(*ctx.schema, kind, std::move(*applied), api::Wording::kPatchedDocument);
+  auto decoded = kind.custom
+                     ? decode_custom_object(custom_kind(kind), std::move(*applied), /*is_applied=*/true)
+                     : api::decode_document(*ctx.schema, kind, std::move(*applied), api::Wording::kPatchedDocument);
   if (!decoded) return failure(not_applicable(configuration, decoded.error().message));
   if (kind.is_namespaced) decoded->object["metadata"]["namespace"] = ctx.info.namespace_;
   api::apply_defaults(*kind.type, decoded->object);

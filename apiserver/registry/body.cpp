@@ -8,6 +8,7 @@
 #include <charconv>
 
 #include "apiserver/audit/auditor.hpp"
+#include "apiserver/custom/objects.hpp"
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -46,6 +47,7 @@ std::string yaml_error(std::string_view message, std::string_view body) {
 
 // The schema has no type for a map of lists, so it accepts any value in the `extra` of a user.
 Result<void> check_user_extra(const api::KindInfo& kind, const Json& object) {
+  if (kind.custom) return {};
   if (kind.group != "authorization.k8s.io" && kind.group != "certificates.k8s.io") return {};
   auto refuse = [&](const Json& value, const char* wanted) {
     const char* owner = kind.kind == "CertificateSigningRequest" ? "CertificateSigningRequest" : "SubjectAccessReview";
@@ -62,6 +64,19 @@ Result<void> check_user_extra(const api::KindInfo& kind, const Json& object) {
   return {};
 }
 
+Result<api::Decoded> decode_custom_json(const api::KindInfo& kind, const std::string& body) {
+  std::vector<std::string> duplicates;
+  auto document = api::parse_json(body, &duplicates);
+  if (!document && document.error().code != 400) return failure(document.error());
+  if (!document) {
+    return failure(
+        api::unrecognized(kind, "couldn't get version/kind; json parse error: " + document.error().message, body));
+  }
+  auto decoded = decode_custom_body(custom_kind(kind), std::move(*document), body);
+  if (decoded) decoded->warnings.insert(decoded->warnings.begin(), duplicates.begin(), duplicates.end());
+  return decoded;
+}
+
 Result<api::Decoded> decode(const RequestContext& ctx, BodyType type, const api::Schema& schema,
                             const api::KindInfo& kind) {
   const auto& body = ctx.request.body;
@@ -70,13 +85,15 @@ Result<api::Decoded> decode(const RequestContext& ctx, BodyType type, const api:
   }
   switch (type) {
     case BodyType::kProtobuf:
+      if (kind.custom) return failure(api::unsupported_media_type({"application/json", "application/yaml"}));
       return api::decode_protobuf(schema, kind, body);
     case BodyType::kYaml: {
       auto documents = api::parse_yaml(body, "body", api::RepeatedKeys::kUseLast);
       if (!documents) return failure(api::unrecognized(kind, yaml_error(documents.error().message, body), body));
       if (documents->empty()) return failure(api::bad_request("the body has no YAML document"));
       auto& first = documents->front();  // as in Kubernetes, further ones are ignored
-      auto decoded = api::decode_document(schema, kind, std::move(first.value));
+      auto decoded = kind.custom ? decode_custom_body(custom_kind(kind), std::move(first.value), body)
+                                 : api::decode_document(schema, kind, std::move(first.value));
       if (decoded) {
         decoded->warnings.insert(decoded->warnings.begin(), first.repeated_keys.begin(), first.repeated_keys.end());
       }
@@ -85,7 +102,7 @@ Result<api::Decoded> decode(const RequestContext& ctx, BodyType type, const api:
     case BodyType::kJson:
       break;
   }
-  return api::decode_object(schema, kind, body);
+  return kind.custom ? decode_custom_json(kind, body) : api::decode_object(schema, kind, body);
 }
 
 // `values` is a list; empty means that this is no dry run.

@@ -2,6 +2,7 @@
 // helpers that make writes and handle conflicts.
 #include "apiserver/registry/commit.hpp"
 
+#include "apiserver/custom/conversion.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"
@@ -37,7 +38,8 @@ Write make_put(const HubState& hub, const Endpoint& endpoint, std::string key, c
   Write write;
   write.key = std::move(key);
   write.expected = current ? current->revision : 0;
-  write.header = make_header(*endpoint.stored, object);
+  write.header =
+      endpoint.kind->custom ? header_of_stored(*endpoint.kind, object) : make_header(*endpoint.stored, object);
   if (current && *current->header == *write.header) write.header = current->header;  // one for all these revisions
   write.object = std::make_shared<api::Object>(std::move(object));
   if (size > kLongWork) write.object->forget();

@@ -2,6 +2,8 @@
 #include "apiserver/registry/verbs.hpp"
 
 #include "apiserver/admission/chain.hpp"
+#include "apiserver/custom/conversion.hpp"
+#include "apiserver/custom/definitions.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/charge_quota.hpp"
@@ -88,10 +90,7 @@ Result<void> prepare_new_object(const HubPtr& hub, const RequestPtr& ctx, const 
 Result<void> complete_and_validate(RequestContext& ctx, const Endpoint& endpoint, Json& object) {
   prepare_create(*endpoint.stored, *endpoint.strategy, object);
   auto findings = validate_write({*endpoint.kind, *endpoint.stored, *endpoint.strategy, object});
-  if (!findings.errors.empty()) {
-    const auto& name = text_at(member(object, "metadata"), "name");
-    return failure(api::invalid(endpoint.stored->group_kind(), name, std::move(findings.errors)));
-  }
+  if (!findings.errors.empty()) return failure(invalid_object(*endpoint.stored, object, std::move(findings.errors)));
   for (auto& warning : findings.warnings) ctx.warnings.push_back(std::move(warning));
   return {};
 }
@@ -99,6 +98,42 @@ Result<void> complete_and_validate(RequestContext& ctx, const Endpoint& endpoint
 Status name_taken(const Endpoint& endpoint, const StoredObject& existing) {
   bool is_being_deleted = !deletion_timestamp(existing.object->document()).empty();
   return api::already_exists(endpoint.kind->group_resource(), existing.header->name, is_being_deleted);
+}
+
+// Nothing may wait between the check of the definition and the commit: its deletion would miss the object.
+awaitable<Result<StoredObjectPtr>> commit_new_custom(HubPtr hub, RequestPtr ctx, const api::KindInfo* kind,
+                                                     Write write) {
+  Result<StoredObjectPtr> stored;
+  if (auto open = hub->definitions->check_open(custom_kind(*kind), write.header->name); !open) {
+    stored = failure(open.error());
+  } else if (ctx->is_dry_run()) {
+    stored = dry_run_result(write, nullptr);
+  } else {
+    stored = co_await commit_write(hub, ctx, std::move(write));
+  }
+  co_return co_await as_served(hub, kind, std::move(stored));
+}
+
+awaitable<Result<StoredObjectPtr>> commit_new_object(HubPtr hub, RequestPtr ctx, Endpoint endpoint, std::string name,
+                                                     Json* object, AddressReservation* addresses) {
+  const std::size_t size = ctx->request.body.size();
+  const auto key = endpoint.key(ctx->info.namespace_, name);
+  if (endpoint.kind->custom) {
+    auto converted = co_await convert_to_stored(hub, endpoint.kind, object, size);
+    if (!converted) co_return std::unexpected(converted.error());
+  }
+  auto make_write = [&] { return make_put(*hub, endpoint, key, nullptr, std::move(*object), size); };
+  auto write = co_await run_aside(hub->options.worker, size, make_write);
+  if (ctx->is_dry_run() && !endpoint.kind->custom) co_return dry_run_result(write, nullptr);
+  addresses->begin_write();
+  auto commit = endpoint.kind->custom ? commit_new_custom(hub, ctx, endpoint.kind, std::move(write))
+                                      : commit_write(hub, ctx, std::move(write));
+  auto committed = co_await std::move(commit);
+  addresses->end_write();
+  if (committed || !is_conflict(committed.error())) co_return committed;
+  co_await wait_for_competing_write(hub);
+  if (const auto existing = hub->objects.get(key)) co_return failure(name_taken(endpoint, *existing));
+  co_return failure(api::already_exists(endpoint.kind->group_resource(), name));
 }
 
 }  // namespace
@@ -124,32 +159,21 @@ awaitable<Result<StoredObjectPtr>> create_decoded(HubPtr hub, RequestPtr ctx, En
   auto valid = prepare_new_object(hub, ctx, endpoint, object, addresses);
   if (!valid) co_return std::unexpected(valid.error());
   auto validate = [&] { return complete_and_validate(*ctx, endpoint, object); };
-  valid = co_await run_aside(hub->options.worker, size, validate);
+  valid = co_await run_aside(hub->options.worker, validation_work(endpoint, size), validate);
   validation.finish();
   if (!valid) co_return std::unexpected(valid.error());
   auto validating = attributes_of_create(*ctx, endpoint, object);
   admitted = co_await run_validating_admission(hub, ctx, &validating);
   if (!admitted) co_return std::unexpected(admitted.error());
   auto name = text_at(object["metadata"], "name");
-  auto key = endpoint.key(ctx->info.namespace_, name);
-  auto existing = hub->objects.get(key);
+  auto existing = hub->objects.get(endpoint.key(ctx->info.namespace_, name));
   if (existing) co_return failure(name_taken(endpoint, *existing));
   auto charge = find_quota_charge(hub->objects, validating, hub->env.clock.wall());
   if (charge) {
     auto charged = co_await charge_quotas(hub, ctx, charge);
     if (!charged) co_return std::unexpected(charged.error());
   }
-  auto make_write = [&] { return make_put(*hub, endpoint, key, nullptr, std::move(object), size); };
-  auto write = co_await run_aside(hub->options.worker, size, make_write);
-  if (ctx->is_dry_run()) co_return dry_run_result(write, nullptr);
-  addresses.begin_write();
-  auto committed = co_await commit_write(hub, ctx, std::move(write));
-  addresses.end_write();
-  if (committed || !is_conflict(committed.error())) co_return committed;
-  co_await wait_for_competing_write(hub);
-  existing = hub->objects.get(key);
-  if (existing) co_return failure(name_taken(endpoint, *existing));
-  co_return failure(api::already_exists(endpoint.kind->group_resource(), name));
+  co_return co_await commit_new_object(hub, ctx, endpoint, std::move(name), &object, &addresses);
 }
 
 awaitable<http::Response> create(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {

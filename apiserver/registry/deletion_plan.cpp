@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "apiserver/custom/conditions.hpp"
 #include "apiserver/registry/metadata.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/planted.hpp"
@@ -139,6 +140,12 @@ DeletionPlan plan_deletion(const Json& current, const Strategy& strategy, const 
   if (strategy.resource == "namespaces") return plan_namespace(current, options, now);
   DeletionPlan plan;
   Json object = current;
+  if (strategy.resource == kDefinitionResource && deletion_timestamp(object).empty()) {
+    mark_definition_deleted(object, now);
+    plan.kind = DeletionPlan::Kind::kMark;
+    plan.object = std::move(object);
+    return plan;
+  }
   adjust_finalizers(object, options, strategy.resource != "events", strategy.orphans_by_default);
   if (!has_finalizers(object) || is_planted("hub-removes-despite-finalizers")) return plan;
   bool is_being_deleted = !deletion_timestamp(object).empty();

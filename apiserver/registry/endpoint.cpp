@@ -4,7 +4,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apiserver/custom/custom_kind.hpp"
+#include "apiserver/custom/schema/structural.hpp"
+#include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -23,6 +27,23 @@ void Endpoint::to_stored(nlohmann::json& object) const {
 
 void Endpoint::from_stored(nlohmann::json& object) const {
   if (conversion) conversion->from_stored(object);
+}
+
+Endpoint endpoint_of_custom(const api::KindInfo& kind) {
+  Endpoint out;
+  out.kind = out.stored = &kind;
+  out.strategy = &find_strategy(kind);
+  return out;
+}
+
+Status invalid_object(const api::KindInfo& kind, const Json& object, FieldErrors errors) {
+  const auto group_kind = kind.custom ? text_at(object, "kind") + "." + kind.group : kind.group_kind();
+  return api::invalid(group_kind, text_at(member(object, "metadata"), "name"), std::move(errors));
+}
+
+std::size_t validation_work(const Endpoint& endpoint, std::size_t bytes) {
+  const bool has_rules = endpoint.kind->custom && custom_kind(*endpoint.kind).structural().has_rules();
+  return has_rules || endpoint.strategy->is_slow_to_validate ? kLongWork + 1 : bytes;
 }
 
 std::optional<Endpoint> find_endpoint(const api::Schema& schema, std::string_view group, std::string_view version,

@@ -33,6 +33,15 @@ struct Endpoint {
   void from_stored(nlohmann::json& object) const;
 };
 
+// A custom kind counts as stored in its own version: custom/conversion.hpp converts at the edge of the store.
+Endpoint endpoint_of_custom(const api::KindInfo& kind);
+
+// 422. It names the object as it is after admission.
+Status invalid_object(const api::KindInfo& kind, const Json& object, FieldErrors errors);
+
+// What to tell run_aside() about validating an object of this size.
+std::size_t validation_work(const Endpoint& endpoint, std::size_t bytes);
+
 // Nothing when the schema does not serve such a resource.
 std::optional<Endpoint> find_endpoint(const api::Schema& schema, std::string_view group, std::string_view version,
                                       std::string_view plural);

@@ -128,7 +128,8 @@ Result<void> read_selectors(const RequestContext& ctx, const Endpoint& endpoint,
   auto fields = api::parse_field_selector(ctx.url.get("fieldSelector"));
   if (!fields) return std::unexpected(fields.error());
   auto selectable = endpoint.kind->selectable_fields;
-  if (endpoint.kind->plural == "pods") selectable.emplace_back(kSpecHost);
+  out.is_of_pods = endpoint.kind->full_name == "pods";
+  if (out.is_of_pods) selectable.emplace_back(kSpecHost);
   if (auto ok = api::check_fields(*fields, selectable); !ok) return ok;
   out.fields = std::move(*fields);
   out.conversion = endpoint.conversion;
@@ -152,7 +153,7 @@ bool ListOptions::matches(const Header& header) const {
   if (fields.is_everything()) return true;
   auto lookup = [&](std::string_view field) {
     if (conversion) return header_field(header, conversion->stored_field(field));
-    return header_field(header, field == kSpecHost ? std::string_view("spec.nodeName") : field);
+    return header_field(header, is_of_pods && field == kSpecHost ? std::string_view("spec.nodeName") : field);
   };
   return fields.matches(lookup);
 }

@@ -27,6 +27,7 @@ struct ListOptions {
   api::LabelSelector labels;
   api::FieldSelector fields;
   const Conversion* conversion = nullptr;  // for field names of a version that is not stored; null: none
+  bool is_of_pods = false;
 
   ListOptions() = default;
   bool selects_all() const { return labels.is_everything() && fields.is_everything(); }

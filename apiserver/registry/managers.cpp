@@ -1,9 +1,27 @@
 // Names the field manager of a request, and records in metadata.managedFields which fields the request has changed.
 #include "apiserver/registry/managers.hpp"
 
+#include "apiserver/custom/custom_kind.hpp"
+#include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::apiserver {
+namespace {
+
+// Whether a manager has written a version of a custom kind that is not served any more. Kubernetes then drops all.
+bool has_unserved_manager(const api::KindInfo& kind, const Json& object) {
+  if (!kind.custom) return false;
+  constexpr std::string_view kKey = R"("apiVersion":")";
+  const std::string text = api::json_text(member(member(object, "metadata"), "managedFields"));
+  for (auto at = text.find(kKey); at != text.npos; at = text.find(kKey, at)) {
+    at += kKey.size();
+    const auto* version = custom_kind(kind).definition().find(text.substr(at, text.find('"', at) - at));
+    if (!version || !version->info().is_served) return true;
+  }
+  return false;
+}
+
+}  // namespace
 
 api::FieldManager manager_of(const RequestContext& ctx, WallTime now) {
   constexpr std::size_t kMaxBytes = 128;
@@ -22,7 +40,12 @@ void record_managers(const RequestContext& ctx, const Endpoint& endpoint, WallTi
   const bool has_managers = endpoint.strategy->has_managers;
   if (old) {
     const bool is_tracked = has_managers && !member(member(*old, "metadata"), "managedFields").is_null();
-    if (is_tracked) return api::record_update(*endpoint.stored, *old, manager_of(ctx, now), object);
+    if (is_tracked && !has_unserved_manager(*endpoint.kind, *old)) {
+      auto manager = manager_of(ctx, now);
+      // Kubernetes cannot convert the Scale of a custom object, so nobody owns the replicas after a patch of it.
+      manager.owns_nothing = endpoint.kind->custom && manager.subresource == "scale" && ctx.info.verb == "patch";
+      return api::record_update(*endpoint.stored, *old, manager, object);
+    }
   } else if (has_managers && tracks_all) {
     return api::record_creation(*endpoint.stored, manager_of(ctx, now), object);
   }

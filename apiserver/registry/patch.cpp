@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "apiserver/audit/auditor.hpp"
+#include "apiserver/custom/objects.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/commit.hpp"
@@ -110,16 +111,16 @@ void append_as_shown(std::string& out, const Json& value, const api::Type* type,
   out += value.is_array() ? "]" : "}";
 }
 
-std::string as_shown(const Json& document, const api::Type& type, const Json& touched) {
+std::string as_shown(const Json& document, const api::Type* type, const Json& touched) {
   std::string out;
-  append_as_shown(out, document, &type, touched);
+  append_as_shown(out, document, type, touched);
   return out;
 }
 
 // The error when the patched document is not a valid object of the kind. It shows the patch for a strategic merge, and
 // the patched document for the others. Source: applyPatchToCurrentObject of jsonPatcher and smpPatcher in
 // k8s.io/apiserver.
-Status invalid_result(const Patch& patch, const Json& document, const api::Type& type, std::string_view why) {
+Status invalid_result(const Patch& patch, const Json& document, const api::Type* type, std::string_view why) {
   bool is_strategic = patch.kind == PatchKind::kStrategicMerge;
   std::vector<StatusCause> causes;
   causes.push_back(api::field::invalid(
@@ -191,11 +192,13 @@ Result<Json> apply_patch(RequestContext& ctx, const api::Schema& schema, const a
   // Decoding consumes the document. Some errors show it, so it is built again for them.
   auto invalid = [&](std::string_view why) {
     auto document = apply_one_patch(patch, current, *kind.type);
-    return failure(invalid_result(patch, document ? *document : Json(), *kind.type, why));
+    if (document && kind.custom) *document = Json::parse(api::json_text(*document), nullptr, false);  // all is sorted
+    return failure(invalid_result(patch, document ? *document : Json(), kind.custom ? nullptr : kind.type, why));
   };
   auto wording =
       patch.kind == PatchKind::kStrategicMerge ? api::Wording::kStrategicMerge : api::Wording::kPatchedDocument;
-  auto decoded = api::decode_document(schema, kind, std::move(*patched), wording);
+  auto decoded = kind.custom ? decode_custom_object(custom_kind(kind), std::move(*patched))
+                             : api::decode_document(schema, kind, std::move(*patched), wording);
   if (!decoded) return invalid(decoded.error().message);
   auto warnings = patch.duplicates;
   warnings.insert(warnings.end(), decoded->warnings.begin(), decoded->warnings.end());

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include "apiserver/answer_format.hpp"
+#include "apiserver/custom/conversion.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/output.hpp"
@@ -36,7 +37,7 @@ void take_current(const HubState& hub, const Endpoint& endpoint, std::string_vie
   if (is_one_key && name->find('/') == std::string::npos) {
     auto key = endpoint.key(namespace_, *name);
     if (auto object = hub.objects.get(key); object && key >= start) out.objects.push_back(std::move(object));
-  } else if (auto node = options.fields.required_value("spec.nodeName")) {
+  } else if (auto node = options.fields.required_value("spec.nodeName"); node && !endpoint.kind->custom) {
     out.objects = hub.objects.list_on_node(*node, out.prefix, start);
   } else {
     out.objects = hub.objects.list(out.prefix, start);
@@ -110,6 +111,15 @@ awaitable<Result<StoredObjectPtr>> load_content(HubPtr hub, StoredObjectPtr obje
   co_return out;
 }
 
+awaitable<Result<void>> load_as_served(HubPtr hub, const api::KindInfo* kind, std::span<StoredObjectPtr> objects) {
+  for (auto& object : objects) {
+    auto whole = co_await load_content(hub, object);
+    if (!whole) co_return std::unexpected(whole.error());
+    object = *whole;
+  }
+  co_return co_await convert_to_served(hub, kind, objects);
+}
+
 // A large object as a copy that shares only its text, so that another thread may decode it.
 api::ObjectPtr for_long_work(const api::ObjectPtr& object) {
   if (object->weight() <= kLongWork) return object;
@@ -140,7 +150,7 @@ class ListWriter {
   void add(const api::Object& object) {
     if (out_.back() != '[') out_ += ',';
     if (is_spliced()) {
-      object.append_to(out_, false);
+      object.append_to(out_, endpoint_.kind->custom != nullptr);
       return;
     }
     auto tree = object_tree(endpoint_, object);
@@ -158,7 +168,7 @@ class ListWriter {
   std::string finish() {
     // As in Kubernetes, only these lists are null when they are empty.
     const bool may_be_null = output_.format.transform == Transform::kTable
-                                 ? has_null_rows(endpoint_.kind->group_resource())
+                                 ? !endpoint_.kind->custom && has_null_rows(endpoint_.kind->group_resource())
                                  : output_.format.transform == Transform::kPartialObjectMetadata;
     const bool is_null = may_be_null && out_.back() == '[';
     if (is_null) out_.pop_back();
@@ -169,7 +179,8 @@ class ListWriter {
  private:
   void write_head(const Page& page) {
     std::string metadata;
-    if (!page.continue_token.empty()) metadata += R"("continue":")" + page.continue_token + R"(",)";
+    const bool is_unstructured = endpoint_.kind->custom && output_.format.transform == Transform::kNone;
+    if (!page.continue_token.empty() || is_unstructured) metadata += R"("continue":")" + page.continue_token + R"(",)";
     if (page.remaining) metadata += fmt::format(R"("remainingItemCount":{},)", *page.remaining);
     if (page.revision != 0) metadata += fmt::format(R"("resourceVersion":"{}")", page.revision);
     auto meta_version = "meta.k8s.io/" + output_.format.transform_version;
@@ -199,7 +210,7 @@ class ListWriter {
     TableOptions options;
     options.include_object = output_.include_object;
     options.api_version = "meta.k8s.io/" + output_.format.transform_version;
-    return make_table(endpoint_.kind->group_resource(), objects, now_, TableMetadata(), options);
+    return table_of(*endpoint_.kind, objects, now_, TableMetadata(), options);
   }
 
   Endpoint endpoint_;
@@ -211,8 +222,12 @@ class ListWriter {
 // A list of objects as they are stored. Its parts are the head, each object, and the end.
 class SplicedList final : public http::LongContent {
  public:
-  SplicedList(std::string head, std::shared_ptr<const Page> page, std::size_t item_bytes)
-      : head_(std::move(head)), page_(std::move(page)), item_bytes_(item_bytes) {}
+  SplicedList(std::string head, std::shared_ptr<const Page> page, bool has_kinds)
+      : head_(std::move(head)), page_(std::move(page)), has_kinds_(has_kinds) {
+    for (const auto& stored : page_->objects) {
+      item_bytes_ += stored->object->size_without_kind() + (has_kinds ? stored->object->stored()->metadata_at - 1 : 0);
+    }
+  }
 
   std::size_t size() const override {
     const std::size_t commas = std::max<std::size_t>(page_->objects.size(), 1) - 1;
@@ -226,7 +241,7 @@ class SplicedList final : public http::LongContent {
       out += kEnd;
     } else {
       if (index > 1) out += ',';
-      page_->objects[index - 1]->object->append_to(out, false);
+      page_->objects[index - 1]->object->append_to(out, has_kinds_);
     }
   }
 
@@ -235,7 +250,8 @@ class SplicedList final : public http::LongContent {
 
   std::string head_;
   std::shared_ptr<const Page> page_;
-  std::size_t item_bytes_;
+  bool has_kinds_;  // the items of custom kinds keep their apiVersion and kind
+  std::size_t item_bytes_ = 0;
 };
 
 // Whether the JSON of a response goes to the client as it is. Otherwise somebody needs the whole text.
@@ -252,16 +268,17 @@ awaitable<Result<Page>> take_page(HubPtr hub, Endpoint endpoint, std::string nam
   page.revision = snapshot->revision;
   auto& all = snapshot->objects;
   auto limit = static_cast<std::size_t>(snapshot->limit);
-  std::size_t i = 0;
+  std::size_t i = 0, ready = 0;
   bool is_full = false;
   for (; i < all.size() && !is_full; ++i) {
     if (i % kHeadersPerSlice == kHeadersPerSlice - 1) co_await yield(hub->env);
-    auto object = std::move(all[i]);
-    if (!object->object || !object->header) {
-      auto whole = co_await load_content(hub, object);
-      if (!whole) co_return std::unexpected(whole.error());
-      object = *whole;
+    if (i >= ready && (!all[i]->object || !all[i]->header || !is_served_as_stored(*endpoint.kind, *all[i]->header))) {
+      const auto next = std::span(all).subspan(i, std::min(all.size() - i, endpoint.kind->custom ? kTreesPerSlice : 1));
+      auto loaded = co_await load_as_served(hub, endpoint.kind, next);
+      if (!loaded) co_return std::unexpected(loaded.error());
+      ready = i + next.size();
     }
+    auto object = std::move(all[i]);
     if (!options.matches(*object->header)) continue;
     page.objects.push_back(std::move(object));
     is_full = limit != 0 && page.objects.size() == limit;
@@ -278,9 +295,7 @@ awaitable<http::Response> page_response(HubPtr hub, RequestPtr ctx, Endpoint end
                                         std::shared_ptr<const Page> page) {
   ListWriter writer(endpoint, output, hub->env.clock.wall(), *page);
   if (writer.is_spliced()) {
-    std::size_t item_bytes = 0;
-    for (const auto& stored : page->objects) item_bytes += stored->object->size_without_kind();
-    auto list = std::make_shared<const SplicedList>(writer.text(), page, item_bytes);
+    auto list = std::make_shared<const SplicedList>(writer.text(), page, endpoint.kind->custom != nullptr);
     if (is_sent_unchanged(*ctx)) co_return http::Response(200, "application/json", http::Body(std::move(list)));
     writer.reserve(list->size());
   }
@@ -328,7 +343,8 @@ awaitable<Result<StoredObjectPtr>> get_stored(HubPtr hub, RequestPtr ctx, Endpoi
   }
   auto object = hub->objects.get(endpoint.key(ctx->info.namespace_, ctx->info.name));
   if (!object) co_return failure(api::not_found(endpoint.kind->group_resource(), ctx->info.name));
-  co_return object;
+  if (is_served_as_stored(*endpoint.kind, *object->header)) co_return object;
+  co_return co_await as_served(hub, endpoint.kind, object);
 }
 
 awaitable<http::Response> get(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {

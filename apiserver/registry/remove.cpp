@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include "apiserver/admission/chain.hpp"
+#include "apiserver/custom/conversion.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/read.hpp"
@@ -37,6 +38,10 @@ awaitable<std::optional<Result<Removed>>> execute_deletion(HubPtr hub, RequestPt
   bool is_marked = plan->kind != DeletionPlan::Kind::kRemove;
   if (is_marked) {
     const std::size_t size = current->object->weight();
+    if (endpoint.kind->custom) {
+      auto converted = co_await convert_to_stored(hub, endpoint.kind, &plan->object, size);
+      if (!converted) co_return std::unexpected(converted.error());
+    }
     auto make_write = [&] { return make_put(*hub, endpoint, current->key, current, std::move(plan->object), size); };
     auto write = co_await run_aside(hub->options.worker, size, make_write);
     if (is_dry_run) {
@@ -78,11 +83,24 @@ void add_orphan_warning(RequestContext& ctx, const Endpoint& endpoint, const Del
       "set propagationPolicy=Orphan to suppress this warning");
 }
 
+// The preconditions on a CustomResourceDefinition have other words.
+Result<void> check_definition_preconditions(const Json& metadata, const DeleteOptions& options) {
+  auto check = [&](const std::optional<std::string>& wanted, const char* field, const char* shown) -> Result<void> {
+    if (!wanted || *wanted == text_at(metadata, field)) return {};
+    const auto detail = fmt::format("Precondition failed: {0} in precondition: {1}, {0} in object meta: {2}", shown,
+                                    *wanted, text_at(metadata, field));
+    return failure(api::conflict(kDefinitionResource, text_at(metadata, "name"), detail));
+  };
+  if (auto ok = check(options.uid, "uid", "UID"); !ok) return ok;
+  return check(options.resource_version, "resourceVersion", "ResourceVersion");
+}
+
 }  // namespace
 
 Result<void> check_delete_preconditions(const Endpoint& endpoint, const Json& metadata, const DeleteOptions& options) {
   auto name = text_at(metadata, "name");
   auto uid = text_at(metadata, "uid");
+  if (endpoint.kind->full_name == kDefinitionResource) return check_definition_preconditions(metadata, options);
   if (options.uid && *options.uid != uid) {
     auto detail = fmt::format(
         "the UID in the precondition ({}) does not match the UID in record ({}). The object might have been deleted "
@@ -117,7 +135,10 @@ awaitable<Result<Removed>> remove_one(HubPtr hub, RequestPtr ctx, Endpoint endpo
       }
       co_return failure(api::not_found(endpoint.kind->group_resource(), name));
     }
-    auto document = co_await document_of(hub, current);
+    Result<StoredObjectPtr> served = current;
+    if (endpoint.kind->custom) served = co_await as_served(hub, endpoint.kind, current);
+    if (!served) co_return std::unexpected(served.error());
+    auto document = co_await document_of(hub, *served);
     const Json& old = *document;
     if (auto ok = check_delete_preconditions(endpoint, member(old, "metadata"), options); !ok) {
       co_return std::unexpected(ok.error());
@@ -147,6 +168,11 @@ awaitable<http::Response> remove(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
   add_orphan_warning(*ctx, endpoint, *options);
   auto removed = co_await remove_one(hub, ctx, endpoint, ctx->info.namespace_, ctx->info.name, *options);
   if (!removed) co_return status_response(*ctx, removed.error());
+  if (endpoint.kind->custom && !removed->is_gone) {
+    auto served = co_await as_served(hub, endpoint.kind, removed->object);
+    if (!served) co_return status_response(*ctx, served.error());
+    removed->object = *served;
+  }
   co_return removed_response(*ctx, endpoint, *output, *options, *removed, hub->env.clock.wall());
 }
 

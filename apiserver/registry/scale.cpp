@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include "apiserver/custom/objects.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/commit.hpp"
@@ -19,8 +20,23 @@ namespace {
 
 constexpr const char* kPrinter = "scales.autoscaling";
 
-// The Scale of `parent`, an object with spec.replicas, spec.selector and status.replicas.
-Json scale_of(const Json& parent) {
+const ScalePaths& scale_paths(const api::KindInfo& kind) {
+  static const ScalePaths kBuiltin{".spec.replicas", ".status.replicas", ""};
+  return kind.custom ? *custom_kind(kind).version().subresources.scale : kBuiltin;
+}
+
+std::string selector_of_scaled(const api::KindInfo& kind, const Json& parent) {
+  if (!kind.custom) return api::selector_text(read_selector_spec(member(member(parent, "spec"), "selector")));
+  const Json& text = value_at_path(parent, scale_paths(kind).labelSelectorPath);
+  return text.is_string() ? text.get<std::string>() : "";
+}
+
+// A custom object need not have replicas.
+bool lacks_replicas(const api::KindInfo& kind, const Json& parent) {
+  return kind.custom && value_at_path(parent, scale_paths(kind).specReplicasPath).is_null();
+}
+
+Json scale_of(const api::KindInfo& kind, const Json& parent) {
   Json scale = Json::object();
   scale["apiVersion"] = "autoscaling/v1";
   scale["kind"] = "Scale";
@@ -31,12 +47,12 @@ Json scale_of(const Json& parent) {
   }
   // Kubernetes' encoder leaves out 0 replicas.
   auto& spec = scale["spec"] = Json::object();
-  const auto& wanted = member(member(parent, "spec"), "replicas");
+  const auto& wanted = value_at_path(parent, scale_paths(kind).specReplicasPath);
   if (wanted.is_number_integer() && wanted != 0) spec["replicas"] = wanted;
   auto& status = scale["status"] = Json::object();
-  const auto& seen = member(member(parent, "status"), "replicas");
+  const auto& seen = value_at_path(parent, scale_paths(kind).statusReplicasPath);
   status["replicas"] = seen.is_number_integer() ? seen.get<std::int64_t>() : 0;
-  auto selector = api::selector_text(read_selector_spec(member(member(parent, "spec"), "selector")));
+  auto selector = selector_of_scaled(kind, parent);
   if (!selector.empty()) status["selector"] = selector;
   return scale;
 }
@@ -50,6 +66,7 @@ using MakeScale = std::function<Result<Json>(const Json& current)>;
 
 Result<void> validate_scale(const UpdateCall& call, const Json& scale) {
   const auto& replicas = member(member(scale, "spec"), "replicas");
+  if (call.endpoint.kind->custom) return {};  // the validation of the parent refuses it
   if (!replicas.is_number_integer() || replicas.get<std::int64_t>() >= 0) return {};
   std::vector<StatusCause> causes;
   causes.push_back(api::field::invalid("spec.replicas", replicas, "must be greater than or equal to 0"));
@@ -65,20 +82,29 @@ Result<void> check_uid(const UpdateCall& call, const Json& scale, const Json& pa
   return failure(api::conflict(resource, call.name, detail));
 }
 
-void set_replicas(const Json& scale, Json& parent) {
-  parent["spec"]["replicas"] = number_at(member(scale, "spec"), "replicas");
+void set_replicas(const api::KindInfo& kind, const Json& scale, Json& parent) {
+  set_value_at_path(parent, scale_paths(kind).specReplicasPath, number_at(member(scale, "spec"), "replicas"));
 }
 
 // The parent with the replicas and the resourceVersion of the wanted Scale. The update checks that resourceVersion.
 Result<Json> scaled_parent(const UpdateCall& call, const MakeScale& make_scale, const Json& parent) {
-  auto scale = make_scale(scale_of(parent));
+  constexpr std::int64_t kNotSet = std::numeric_limits<std::int32_t>::min();
+  const api::KindInfo& kind = *call.endpoint.kind;
+  Json current = scale_of(kind, parent);
+  if (lacks_replicas(kind, parent)) current["spec"]["replicas"] = kNotSet;
+  auto scale = make_scale(current);
   if (!scale) return scale;
+  if (kind.custom && number_at(member(*scale, "spec"), "replicas") == kNotSet) {
+    const auto path = api::go_quoted(scale_paths(kind).specReplicasPath);
+    return failure(api::bad_request("the spec replicas field " + path + " cannot be empty"));
+  }
   if (auto ok = check_matches_url(call, *scale); !ok) return std::unexpected(ok.error());
   if (auto ok = validate_scale(call, *scale); !ok) return std::unexpected(ok.error());
   if (auto ok = check_uid(call, *scale, parent); !ok) return std::unexpected(ok.error());
   Json out = parent;
-  set_replicas(*scale, out);
-  out["metadata"]["resourceVersion"] = text_at(member(*scale, "metadata"), "resourceVersion");
+  set_replicas(kind, *scale, out);
+  const auto& revision = text_at(member(*scale, "metadata"), "resourceVersion");
+  if (!revision.empty() || !kind.custom) out["metadata"]["resourceVersion"] = revision;
   return out;
 }
 
@@ -89,7 +115,8 @@ std::shared_ptr<UpdateCall> call_for(const RequestContext& ctx, const Endpoint& 
   call->name = ctx.info.name;
   call->subresource = ctx.info.subresource;
   call->stage = "decoding";
-  call->scale = ScaleView{scale_of, set_replicas};
+  call->scale = ScaleView{std::bind_front(scale_of, std::cref(*endpoint.kind)),
+                          std::bind_front(set_replicas, std::cref(*endpoint.kind))};
   return call;
 }
 
@@ -97,7 +124,7 @@ awaitable<http::Response> write_scale(HubPtr hub, RequestPtr ctx, Output output,
   const Endpoint& endpoint = call->endpoint;
   auto updated = co_await run_update(hub, ctx, call);
   if (!updated) co_return status_response(*ctx, updated.error());
-  auto scale = scale_of(object_tree(endpoint, *updated->object->object));
+  auto scale = scale_of(*endpoint.kind, object_tree(endpoint, *updated->object->object));
   co_return object_tree_response(*ctx, output, 200, kPrinter, std::move(scale), hub->env.clock.wall());
 }
 
@@ -112,6 +139,21 @@ awaitable<http::Response> put_scale(HubPtr hub, RequestPtr ctx, Endpoint endpoin
   co_return co_await write_scale(hub, ctx, output, call);
 }
 
+// Kubernetes finds conflicts in the Scale of a custom object, but then fails to convert it. If nobody owns the
+// replicas, it fails sooner.
+Status failed_custom_apply(const RequestContext& ctx, const api::KindInfo& kind, Json configuration,
+                           const api::FieldManager& manager, const Json& parent) {
+  auto applied = api::apply_configuration(kind, parent, configuration, manager, http::is_switched_on(ctx.url, "force"));
+  if (!applied) return applied.error();
+  set_value_at_path(configuration, scale_paths(kind).specReplicasPath, -1);
+  const bool is_owned = !api::apply_configuration(kind, parent, configuration, manager, false);
+  const auto step = is_owned ? "failed to convert new object (/" + ctx.info.name
+                             : "failed to create manager for existing fields: failed to convert live object (/";
+  return api::plain_error(step +
+                          "; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid "
+                          "group/version: autoscaling/v1");
+}
+
 // The parent to which `manager` has applied the replicas of a Scale.
 Result<Json> applied_parent(const RequestContext& ctx, const UpdateCall& call, const Json& scale,
                             const api::FieldManager& manager, const Json& parent) {
@@ -121,7 +163,8 @@ Result<Json> applied_parent(const RequestContext& ctx, const UpdateCall& call, c
   Json configuration{{"apiVersion", kind.api_version()}, {"kind", kind.kind}};
   configuration["metadata"]["name"] = call.name;
   const Json& replicas = member(member(scale, "spec"), "replicas");
-  if (!replicas.is_null()) configuration["spec"]["replicas"] = replicas;
+  if (!replicas.is_null()) set_replicas(kind, scale, configuration);
+  if (kind.custom) return failure(failed_custom_apply(ctx, kind, std::move(configuration), manager, parent));
   // 0 replicas are absent in a Scale, so that to apply them is always a change.
   Json live = parent;
   if (number_at(live["spec"], "replicas") == 0) live["spec"].erase("replicas");
@@ -166,7 +209,12 @@ awaitable<http::Response> scale(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
   if (ctx->info.verb == "patch") co_return co_await patch_scale(hub, ctx, endpoint, *output);
   auto object = co_await get_stored(hub, ctx, endpoint);
   if (!object) co_return status_response(*ctx, object.error());
-  auto seen = scale_of(object_tree(endpoint, *(*object)->object));
+  const Json parent = object_tree(endpoint, *(*object)->object);
+  if (lacks_replicas(*endpoint.kind, parent)) {
+    const auto path = api::go_quoted(scale_paths(*endpoint.kind).specReplicasPath);
+    co_return status_response(*ctx, api::internal_error("the spec replicas field " + path + " does not exist"));
+  }
+  auto seen = scale_of(*endpoint.kind, parent);
   co_return object_tree_response(*ctx, *output, 200, kPrinter, std::move(seen), hub->env.clock.wall());
 }
 

@@ -9,6 +9,7 @@
 #include "apiserver/admission/chain.hpp"
 #include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/custom/conversion.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/charge_quota.hpp"
@@ -135,14 +136,14 @@ void record_managers_as_sent(const RequestContext& ctx, const UpdateCall& call, 
 Result<void> prepare_and_validate_update(const RequestPtr& ctx, const UpdateCall& call, WallTime now, Json& object,
                                          const Json& old, AddressReservation& addresses, bool has_managers) {
   const auto& strategy = *call.endpoint.strategy;
+  // The writer of a custom object's status also owns the metadata that it has sent, although that is dropped.
+  const bool owns_as_sent = !has_managers && call.endpoint.kind->custom && call.subresource == "status";
+  if (owns_as_sent) record_managers(*ctx, call.endpoint, now, true, object, &old);
   if (auto ok = prepare_update(call, object, old, addresses); !ok) return ok;
-  if (!has_managers) record_managers(*ctx, call.endpoint, now, true, object, &old);
+  if (!has_managers && !owns_as_sent) record_managers(*ctx, call.endpoint, now, true, object, &old);
   const auto& endpoint = call.endpoint;
   auto findings = validate_write({*endpoint.kind, *endpoint.stored, strategy, object, &old, call.subresource});
-  if (!findings.errors.empty()) {
-    const auto& name = text_at(member(object, "metadata"), "name");  // a webhook may have changed it
-    return failure(api::invalid(endpoint.stored->group_kind(), name, std::move(findings.errors)));
-  }
+  if (!findings.errors.empty()) return failure(invalid_object(*endpoint.stored, object, std::move(findings.errors)));
   add_update_warnings(*ctx, std::move(findings.warnings));
   return {};
 }
@@ -155,7 +156,8 @@ bool completes_deletion(const Json& object) {
   if (grace.is_number_integer() && grace != 0) return false;
   if (!member(metadata, "finalizers").empty()) return false;
   // A namespace has its own finalizers in its spec.
-  return text_at(object, "kind") != "Namespace" || member(member(object, "spec"), "finalizers").empty();
+  const bool is_namespace = text_at(object, "kind") == "Namespace" && text_at(object, "apiVersion") == "v1";
+  return !is_namespace || member(member(object, "spec"), "finalizers").empty();
 }
 
 // What decides whether an update is computed aside: the size of the request, or of the object.
@@ -201,7 +203,7 @@ awaitable<Result<Json>> prepare_attempt(HubPtr hub, RequestPtr ctx, std::shared_
   // Addresses are shared by all requests. Only services have them, and these are small.
   const bool has_addresses = static_cast<bool>(strategy.allocate);
   WorkerThread* worker = has_addresses ? nullptr : hub->options.worker;
-  auto valid = co_await run_aside(worker, size, validate);
+  auto valid = co_await run_aside(worker, validation_work(call->endpoint, size), validate);
   validation.finish();
   if (!valid) co_return std::unexpected(valid.error());
   const auto note_time = call->endpoint.strategy->note_time;
@@ -225,6 +227,10 @@ awaitable<std::optional<Result<StoredObjectPtr>>> commit_attempt(HubPtr hub, Req
   const Json& old = *current_document;
   bool is_removal = completes_deletion(object);
   const std::size_t size = update_size(*ctx, *current);
+  if (call->endpoint.kind->custom) {
+    auto converted = co_await convert_to_stored(hub, call->endpoint.kind, &object, size);
+    if (!converted) co_return std::unexpected(converted.error());
+  }
   const bool is_stale = hub->store.is_stale(current->revision);
   auto make_write = [&]() -> std::optional<Write> {
     const bool is_same = object == old || (call->is_apply && api::is_same_but_times(old, object));
@@ -275,13 +281,20 @@ awaitable<Result<Updated>> run_update(HubPtr hub, RequestPtr ctx, std::shared_pt
       co_return Updated(*created, true);
     }
     auto document = co_await document_of(hub, current);
+    auto served = document;
+    if (!is_served_as_stored(*endpoint.kind, *current->header)) {
+      auto converted = co_await as_served(hub, endpoint.kind, current);
+      if (!converted) co_return std::unexpected(converted.error());
+      served = co_await document_of(hub, *converted);
+    }
     AddressReservation addresses(hub->addresses, ctx->is_dry_run(), hub->env.clock.now());
-    auto planned = co_await prepare_attempt(hub, ctx, call, current, document, &addresses);
+    auto planned = co_await prepare_attempt(hub, ctx, call, current, served, &addresses);
     if (!planned) co_return std::unexpected(planned.error());
     addresses.begin_write();
     auto done = co_await commit_attempt(hub, ctx, call, current, document, std::move(*planned));
     addresses.end_write();
     if (done) {
+      if (endpoint.kind->custom) *done = co_await as_served(hub, endpoint.kind, std::move(*done));
       if (!*done) co_return std::unexpected(done->error());
       co_return Updated(**done, false);
     }

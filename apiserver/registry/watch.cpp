@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "apiserver/custom/conversion.hpp"
+#include "apiserver/custom/definitions.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/read.hpp"
@@ -84,7 +86,7 @@ Json WatchEventMaker::make_table_of_one(Json tree, WallTime now) {
   options.api_version = "meta.k8s.io/" + output_.format.transform_version;
   std::vector<Json> rows;
   rows.push_back(std::move(tree));
-  return make_table(endpoint_.kind->group_resource(), rows, now, metadata, options);
+  return table_of(*endpoint_.kind, rows, now, metadata, options);
 }
 
 api::WatchEvent WatchEventMaker::bookmark(Revision revision, bool is_end_of_initial, WallTime now) {
@@ -156,6 +158,7 @@ class WatchStream final : public http::BodyReader {
     }
     while (events.empty() && !is_over_) {
       auto changes = co_await plan_.changes->next(hub_->env, kChangesPerChunk, wake_at());
+      if (changes && plan_.endpoint.kind->custom) changes = co_await served_changes(std::move(*changes));
       add_changes(events, changes);
       if (events.empty() && !is_over_) co_await yield(hub_->env);
     }
@@ -170,6 +173,32 @@ class WatchStream final : public http::BodyReader {
     auto at = plan_.end;
     if (plan_.options.allow_bookmarks) at = std::min(at, next_bookmark_);
     return at;
+  }
+
+  // The changes of custom objects, with the objects in the version of the watch. Without selectors, only the existence
+  // of an earlier state matters.
+  awaitable<Result<std::vector<WatchChangePtr>>> served_changes(std::vector<WatchChangePtr> changes) {
+    const api::KindInfo* kind = plan_.endpoint.kind;
+    for (auto& change : changes) {
+      const bool needs_before = change->before && !plan_.options.selects_all();
+      if (is_served_as_stored(*kind, *change->change.header) &&
+          (!needs_before || is_served_as_stored(*kind, *change->before->header))) {
+        continue;
+      }
+      auto after = std::make_shared<StoredObject>();
+      after->header = change->change.header;
+      after->object = change->change.object;
+      std::array<StoredObjectPtr, 2> states{std::move(after), needs_before ? change->before : nullptr};
+      auto converted = co_await convert_to_served(hub_, kind, states);
+      if (!converted) co_return std::unexpected(converted.error());
+      auto served = std::make_shared<WatchChange>();
+      served->change = change->change;
+      served->change.header = states[0]->header;
+      served->change.object = states[0]->object;
+      served->before = needs_before ? states[1] : change->before;
+      change = std::move(served);
+    }
+    co_return changes;
   }
 
   void add_initial(Events& events) {
@@ -274,6 +303,10 @@ awaitable<http::Response> watch(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
     current.revision_match = current.resource_version.empty() ? "" : "NotOlderThan";
     auto snapshot = co_await take_snapshot(hub, endpoint, namespace_, current);
     if (!snapshot) co_return status_response(*ctx, snapshot.error());
+    if (endpoint.kind->custom) {
+      auto converted = co_await convert_to_served(hub, endpoint.kind, snapshot->objects);
+      if (!converted) co_return status_response(*ctx, converted.error());
+    }
     for (auto& object : snapshot->objects) {
       if (options->matches(*object->header)) plan.initial.push_back(std::move(object));
     }
@@ -294,6 +327,10 @@ awaitable<http::Response> watch(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
                      ? options->timeout_seconds
                      : kMinTimeoutSeconds + static_cast<std::int64_t>(hub->timeouts.below(kMinTimeoutSeconds));
   plan.end = hub->env.clock.now() + std::chrono::seconds(seconds);
+  // The definition has changed while this request waited, so that the end of its watches has missed this one.
+  if (endpoint.kind->custom && !hub->definitions->is_current(custom_kind(*endpoint.kind))) {
+    plan.error = api::watch_expired(plan.revision, hub->objects.revision());
+  }
   plan.options = std::move(*options);
   http::Response response(200, "application/json", "");
   response.body = std::make_unique<WatchStream>(hub, ctx, std::move(plan));

@@ -44,14 +44,14 @@ std::string zero_of(const api::Field* field) {
 
 std::string field_text(const api::KindInfo& kind, const Json& object, std::string_view path) {
   // For events, "source" is source.component, else reportingComponent. Source: EventStrategy's ToSelectableFields.
-  if (kind.plural == "events" && path == "source") {
+  if (!kind.custom && kind.plural == "events" && path == "source") {
     auto component = text_at(member(object, "source"), "component");
     return component.empty() ? text_at(object, "reportingComponent") : component;
   }
   // Jobs are selected by a name that differs from the field's. Source: JobToSelectableFields.
-  if (kind.plural == "jobs" && path == "status.successful") path = "status.succeeded";
+  if (kind.full_name == "jobs.batch" && path == "status.successful") path = "status.succeeded";
   const Json* at = &object;
-  const api::Type* type = kind.type;
+  const api::Type* type = kind.custom ? nullptr : kind.type;
   const api::Field* field = nullptr;
   while (!path.empty()) {
     auto dot = path.find('.');

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <deque>
 #include <functional>
+#include <limits>
 #include <map>
 #include <unordered_map>
 
@@ -37,7 +38,7 @@ namespace {
 template <class Watch>
 struct WatchGroup {
   std::size_t watches = 0;
-  std::size_t ends = 0;         // how often its watches were ended
+  std::vector<Revision> ends;   // the revisions at which its watches were ended
   std::vector<Watch*> waiting;  // in the order in which they started to wait
 };
 
@@ -76,9 +77,14 @@ struct WatchHub::State {
     auto it = groups.try_emplace(watch.prefix).first;
     ++it->second.watches;
     watch.group = &it->second;
-    watch.ends_at_join = watch.group->ends;
+    watch.ends_at_join = watch.group->ends.size();
   }
-  bool has_ended(const Watch& watch) const { return is_closed || watch.group->ends != watch.ends_at_join; }
+  // A watch that has been ended still gets the changes up to then.
+  static Revision last_revision(const Watch& watch) {
+    const auto& ends = watch.group->ends;
+    return watch.ends_at_join < ends.size() ? ends[watch.ends_at_join] : std::numeric_limits<Revision>::max();
+  }
+  bool has_ended(const Watch& watch) const { return is_closed || watch.position >= last_revision(watch); }
 
   void leave(Watch& watch) {
     stop_waiting(watch);
@@ -137,8 +143,9 @@ struct WatchHub::State {
     auto it = first_after(watch.position);
     bool is_at_edge = oldest > 0 && it == window.begin() && it != window.end();
     if (is_planted("watch-drops-after-compaction") && is_at_edge) ++it;
-    for (; it != window.end() && out.size() < limit; ++it) {
+    for (; it != window.end() && out.size() < limit && !has_ended(watch); ++it) {
       watch.position = (*it)->change.revision;
+      if (watch.position > last_revision(watch)) break;
       if ((*it)->change.key.starts_with(watch.prefix)) out.push_back(*it);
     }
     if (it == window.end() || is_planted("watch-loses-rest-of-chunk")) watch.position = head;
@@ -171,7 +178,7 @@ void WatchHub::end(std::string_view prefix) {
     if (known.starts_with(prefix)) ordered.emplace(known, &group);
   }
   for (auto& [known, group] : ordered) {
-    ++group->ends;
+    group->ends.push_back(state_->head);
     for (auto* watch : group->waiting) {
       watch->is_waiting = false;
       watch->wake.notify();
@@ -269,7 +276,7 @@ awaitable<Result<std::vector<WatchChangePtr>>> WatchHub::Subscription::next(cons
     if (!hub || hub->has_ended(watch)) co_return std::vector<WatchChangePtr>();
     if (watch.position < hub->oldest) co_return failure(hub->too_old(watch.position));
     auto found = hub->scan(watch, limit);
-    if (!found.empty() || limit == 0) co_return found;
+    if (!found.empty() || limit == 0 || hub->has_ended(watch)) co_return found;
     if (env.clock.now() >= deadline) co_return std::vector<WatchChangePtr>();
     hub->wait(watch);
     hub.reset();

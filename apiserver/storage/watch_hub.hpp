@@ -42,7 +42,7 @@ class WatchHub {
 
   // Call it for every change in revision order, after the object map has it.
   void publish(WatchChangePtr change);
-  // Ends the subscriptions whose prefix begins with `prefix`; is_closed() is then true for them.
+  // Ends the subscriptions whose prefix begins with `prefix`: is_closed() is true once they have all changes so far.
   void end(std::string_view prefix);
   // Ends every subscription (shutdown).
   void close();

@@ -7,6 +7,7 @@
 #include <ranges>
 
 #include "apiserver/custom/definition/strategy.hpp"
+#include "apiserver/custom/objects.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -44,6 +45,7 @@ bool is_status_write(std::string_view subresource) {
 }
 
 const Strategy& find_strategy(const api::KindInfo& kind) {
+  if (kind.custom) return custom_strategy(custom_kind(kind));
   static const std::array kAll{
       &pod_strategy(),
       &node_strategy(),

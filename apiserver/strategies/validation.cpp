@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "apiserver/custom/objects.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
@@ -52,14 +53,6 @@ void check_finalizers(const Json& finalizers, FieldErrors& errors) {
     errors.push_back(field::invalid("metadata.finalizers", finalizers,
                                     "finalizer orphan and foregroundDeletion cannot be both set"));
   }
-}
-
-void check_metadata(const ObjectWrite& write, NameCheck check, FieldErrors& errors) {
-  const auto& metadata = member(write.object, "metadata");
-  check_names(metadata, write.stored.is_namespaced, check, errors);
-  check_labels_and_annotations(metadata, "metadata", errors);
-  check_owners(member(metadata, "ownerReferences"), errors);
-  check_finalizers(member(metadata, "finalizers"), errors);
 }
 
 // Go's %q of a list of strings: []string{"a", "b"}.
@@ -154,6 +147,14 @@ void add_strategy_warnings(const ObjectWrite& write, std::vector<std::string>& w
 
 }  // namespace
 
+void check_metadata(const ObjectWrite& write, NameCheck check, FieldErrors& errors) {
+  const auto& metadata = member(write.object, "metadata");
+  check_names(metadata, write.stored.is_namespaced, check, errors);
+  check_labels_and_annotations(metadata, "metadata", errors);
+  check_owners(member(metadata, "ownerReferences"), errors);
+  check_finalizers(member(metadata, "finalizers"), errors);
+}
+
 void check_metadata_change(const Json& object, const Json& old, FieldErrors& errors) {
   const auto& metadata = member(object, "metadata");
   const auto& before = member(old, "metadata");
@@ -167,6 +168,7 @@ void check_metadata_change(const Json& object, const Json& old, FieldErrors& err
 }
 
 api::Findings validate_write(const ObjectWrite& write) {
+  if (write.kind.custom) return validate_custom_object(write);
   api::Findings findings;
   auto& errors = findings.errors;
   const auto& strategy = write.strategy;

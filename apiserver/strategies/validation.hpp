@@ -21,6 +21,8 @@ struct ObjectWrite {
 
 api::Findings validate_write(const ObjectWrite& write);
 
+// The checks of the metadata as it is. Without `check_name`, any name is allowed that is valid in a URL path.
+void check_metadata(const ObjectWrite& write, api::Messages (*check_name)(std::string_view), FieldErrors& errors);
 // The checks of how an update changes the metadata, for a strategy that repeats them at a place of its own.
 void check_metadata_change(const Json& object, const Json& old, FieldErrors& errors);
 

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "apiserver/custom/objects.hpp"
 #include "apiserver/registry/body.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -87,7 +88,8 @@ Result<Json> decode_patched(const api::Schema& schema, const api::KindInfo& kind
         fmt::format("no kind {} is registered for version {} in scheme \"pkg/api/legacyscheme/scheme.go:30\"",
                     api::go_quoted(name), api::go_quoted(api_version))));
   }
-  auto decoded = api::decode_document(schema, kind, std::move(patched), api::Wording::kPatchedDocument);
+  auto decoded = kind.custom ? decode_custom_object(custom_kind(kind), std::move(patched), /*is_applied=*/true)
+                             : api::decode_document(schema, kind, std::move(patched), api::Wording::kPatchedDocument);
   if (!decoded) return failure(api::internal_error(decoded.error().message));
   return std::move(decoded->object);
 }

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "apiserver/custom/definition/approval.hpp"
 #include "apiserver/custom/definition/checks.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "libs/base/text.hpp"
@@ -243,40 +244,18 @@ void check_stored_versions(const Json& stored, const Json& versions, FieldErrors
   }
 }
 
-constexpr std::string_view kApprovalKey = "api-approved.kubernetes.io";
-enum class Approval { kMissing, kInvalid, kGiven };
-
-bool has_scheme_and_host(std::string_view url) {
-  const auto colon = url.find("://");
-  if (colon == url.npos || std::ranges::any_of(url, [](unsigned char c) { return c < ' '; })) return false;
-  const auto scheme = to_lower(url.substr(0, colon));
-  const bool is_scheme = !scheme.empty() && scheme[0] >= 'a' &&
-                         scheme.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789+-.") == scheme.npos;
-  url.remove_prefix(colon + 3);
-  const auto host = url.substr(0, url.find_first_of("/?"));
-  return is_scheme && !host.empty() && !host.contains(' ');
-}
-
-Approval approval_of(const Json& definition) {
-  const auto& text = text_at(annotations_of(definition), kApprovalKey);
-  if (text.empty()) return Approval::kMissing;
-  return text.starts_with("unapproved") || has_scheme_and_host(text) ? Approval::kGiven : Approval::kInvalid;
-}
-
 // A type in one of Kubernetes' own groups must say who has approved it.
 void check_approval(const Json& definition, const Json* old, FieldErrors& errors) {
-  const auto group = "." + text_at(member(definition, "spec"), "group");
-  if (!group.ends_with(".k8s.io") && !group.ends_with(".kubernetes.io")) return;
-  const Approval approval = approval_of(definition);
-  if (approval == Approval::kGiven || (old != nullptr && approval_of(*old) == approval)) return;
-  const auto path = fmt::format("metadata.annotations[{}]", kApprovalKey);
-  const auto why = fmt::format(
-      "protected groups must have approval annotation \"{}\"{}, see "
-      "https://github.com/kubernetes/enhancements/pull/1111",
-      kApprovalKey,
-      approval == Approval::kMissing ? "" : " with either a URL or a reason starting with \"unapproved\"");
-  if (approval == Approval::kMissing) return errors.push_back(field::required(path, why));
-  errors.push_back(field::invalid(path, text_at(annotations_of(definition), kApprovalKey), why));
+  using State = Approval::State;
+  if (!is_protected_group(text_at(member(definition, "spec"), "group"))) return;
+  const auto& given = text_at(annotations_of(definition), kApprovalAnnotation);
+  const Approval approval = read_approval(given);
+  if (approval.state == State::kApproved || approval.state == State::kUnapproved) return;
+  if (old != nullptr && read_approval(text_at(annotations_of(*old), kApprovalAnnotation)).state == approval.state)
+    return;
+  const auto path = fmt::format("metadata.annotations[{}]", kApprovalAnnotation);
+  if (approval.state == State::kMissing) return errors.push_back(field::required(path, approval.message));
+  errors.push_back(field::invalid(path, given, approval.message));
 }
 
 }  // namespace

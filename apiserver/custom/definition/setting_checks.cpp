@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "apiserver/custom/definition/approval.hpp"
 #include "apiserver/custom/definition/checks.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
@@ -59,14 +60,6 @@ void check_column(const Json& column, const std::string& path, FieldErrors& erro
     errors.push_back(field::invalid(path + ".format", format, one_of(kFormats)));
   }
   check_leading_dot(text_at(column, "jsonPath"), path + ".JSONPath", errors);
-}
-
-// Why the certificates of a webhook's clientConfig cannot be used; "" if they can, or there are none.
-std::string fault_of_bundle(const Json& config) {
-  const auto pem = crypto::base64_decode(text_at(config, "caBundle")).value_or("");
-  if (pem.empty() || crypto::Authorities::read(pem)) return "";
-  if (!pem.contains("-----BEGIN ")) return "unable to load root certificates: unable to parse bytes as PEM block";
-  return "unable to load root certificates: failed to parse certificate: x509: malformed certificate";
 }
 
 void check_service(const api::FieldValue& service, api::Findings& findings) {

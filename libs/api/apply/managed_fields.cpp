@@ -204,11 +204,13 @@ const FieldSet& unowned_fields() {
   return kUnowned;
 }
 
+bool has_status_path(const KindInfo& kind) {
+  return std::ranges::find(kind.subresources, "status", &SubresourceInfo::name) != kind.subresources.end();
+}
+
 // Takes out what nobody owns, and what this path does not write.
 void drop_unowned(FieldSet& fields, const KindInfo& kind, const std::string& subresource) {
-  const bool has_status =
-      std::ranges::find(kind.subresources, "status", &SubresourceInfo::name) != kind.subresources.end();
-  if (has_status) fields.inside.erase(subresource == "status" ? "f:spec" : "f:status");
+  if (has_status_path(kind)) fields.inside.erase(subresource == "status" ? "f:spec" : "f:status");
   fields.has_itself = false;
   for (const auto& [step, part] : unowned_fields().inside) {
     auto it = fields.inside.find(step);
@@ -244,7 +246,7 @@ void record_changes(const KindInfo& kind, const FieldChanges& changes, const Fie
     entry.fields.remove(changes.set);
     entry.fields.remove(changes.removed);
   }
-  if (changes.set.is_empty()) return;
+  if (changes.set.is_empty() || manager.owns_nothing) return;
   Entry& own = find_entry(entries, manager, kUpdate, kind.api_version());
   own.fields.set().add(changes.set);
   own.time = manager.now;
@@ -330,7 +332,7 @@ void record_creation(const KindInfo& kind, const FieldManager& manager, json& ob
   std::string text = "[";
   append_entry(text, entry);
   const std::size_t length = text.size();
-  append_fields_of_new(*kind.type, object, kLeftOut, text);
+  append_fields_of_new(*kind.type, object, kind.custom && !has_status_path(kind) ? unowned_fields() : kLeftOut, text);
   if (std::string_view(text).substr(length) == "{}") return;
   text += "}]";
   metadata["managedFields"] = kept_text(text);

@@ -19,6 +19,7 @@ struct FieldManager {
   std::string now;          // RFC 3339; "": its entry has no time
   // The version in which conflicts with others are described; "": that of each entry.
   std::string shown_version;
+  bool owns_nothing = false;  // of an update: it takes fields away from others, but gets no entry
 
   FieldManager() = default;
 };

@@ -29,6 +29,12 @@ struct Slot {
   const Type* type = nullptr;    // of a struct
   // Go writes the field even if it is empty, so nobody adds or removes it.
   bool is_always_there = false;
+  bool is_named = false;  // a field of a struct, not a key or an item
+  bool is_open = false;   // any value of a custom object: only an object has parts
+
+  bool is_leaf(const json& value) const { return form == Form::kLeaf || (is_open && !value.is_object()); }
+  // Only in a custom object is a null not the same as nothing. Its types have no name.
+  bool holds(const json& part) const { return type && type->name.empty() ? &part != &kNothing : !part.is_null(); }
 };
 
 Slot slot_of_struct(const Type* type, bool is_atomic) {
@@ -44,6 +50,7 @@ Slot slot_of(const Field& field) {
   if (field.shape == Shape::kOne) {
     slot = slot_of_struct(field.type, is_atomic);
     slot.is_always_there = field.type != nullptr && !field.is_pointer && !field.is_omitted_when_zero;
+    slot.is_open = field.type != nullptr && field.scalar == Scalar::kRaw;
   } else if (field.shape == Shape::kMap) {
     slot.form = is_atomic ? Form::kLeaf : Form::kMap;
     slot.is_always_there = !field.is_omitted_when_empty;
@@ -57,10 +64,15 @@ Slot slot_of(const Field& field) {
 
 // The slot of one item or of one value inside of `parent`.
 Slot slot_inside(const Slot& parent, std::string_view name) {
-  if (parent.form != Form::kStruct)
-    return slot_of_struct(parent.form == Form::kSet ? nullptr : parent.field->type, false);
+  if (parent.form == Form::kSet || parent.form == Form::kLeaf) return Slot();
+  if (parent.form != Form::kStruct) {
+    return parent.field->inner ? slot_of(*parent.field->inner) : slot_of_struct(parent.field->type, false);
+  }
   const Field* field = parent.type->find(name);
-  return field ? slot_of(*field) : Slot();
+  if (!field && parent.type->other_fields) return slot_of(*parent.type->other_fields);
+  Slot slot = field ? slot_of(*field) : Slot();
+  slot.is_named = true;
+  return slot;
 }
 
 // `k:{"containerPort":80,"protocol":"TCP"}`; absent keys have their default.
@@ -93,13 +105,14 @@ void for_each_part(const Slot& slot, const json& value, Visit visit) {
 
 FieldSet set_fields(const Slot& slot, const json& value) {
   FieldSet out;
-  if (slot.form == Form::kLeaf || is_blank(value)) {
+  if (slot.is_leaf(value) || is_blank(value)) {
     out.has_itself = true;
     return out;
   }
   for_each_part(slot, value, [&](std::string step, const std::string& name, const json& part) {
-    FieldSet inside = set_fields(slot_inside(slot, name), part);
-    if (slot.form != Form::kStruct) inside.has_itself = true;
+    const Slot place = slot_inside(slot, name);
+    FieldSet inside = set_fields(place, part);
+    if (!place.is_named) inside.has_itself = true;
     out.put(std::move(step), std::move(inside));
   });
   return out;
@@ -143,17 +156,18 @@ FieldChanges compare(const Slot& slot, const json& before, bool had, const json&
   const bool is_same_size = is_blank(before) && is_blank(after);
   if (slot.form != Form::kLeaf && !is_same_size) {
     for_each_pair(slot, before, after, [&](auto step, const std::string& name, const json& old, const json& now) {
-      if (old == now) return;
+      if (old == now && slot.holds(old) == slot.holds(now)) return;
       const Slot inside = slot_inside(slot, name);
-      FieldChanges changes = compare(inside, old, !old.is_null() || (had && inside.is_always_there), now,
-                                     !now.is_null() || (has && inside.is_always_there));
+      FieldChanges changes = compare(inside, old, slot.holds(old) || (had && inside.is_always_there), now,
+                                     slot.holds(now) || (has && inside.is_always_there));
       if (!changes.set.is_empty()) out.set.put(step(), std::move(changes.set));
       if (!changes.removed.is_empty()) out.removed.put(step(), std::move(changes.removed));
     });
   }
   if (!had) out.set.has_itself = true;
   if (!has) out.removed.has_itself = true;
-  if (had && has && slot.form == Form::kLeaf && !is_same_size && before != after) out.set.has_itself = true;
+  const bool is_leaf = slot.is_leaf(before) || slot.is_leaf(after);
+  if (had && has && is_leaf && !is_same_size && before != after) out.set.has_itself = true;
   return out;
 }
 
@@ -161,11 +175,11 @@ FieldChanges compare(const Slot& slot, const json& before, bool had, const json&
 bool append_new(const Slot& slot, const json& value, bool had, const FieldSet& left_out, std::string& out) {
   if (had && is_blank(value)) return false;
   out += '{';
-  if (slot.form != Form::kLeaf && !is_blank(value)) {
+  if (!slot.is_leaf(value) && !is_blank(value)) {
     if (!had) out += R"(".":{})";
     auto append = [&](std::string_view step, std::string_view name, const json& part) {
       const FieldSet& left_out_inside = left_out.inside.empty() ? left_out : left_out.at(step);
-      if (part.is_null() || left_out_inside.has_itself) return;
+      if (!slot.holds(part) || left_out_inside.has_itself) return;
       const Slot inside = slot_inside(slot, name);
       const std::size_t length = out.size();
       if (out.back() != '{') out += ',';
@@ -235,7 +249,7 @@ json merge_items(const Slot& slot, json live, const json& applied) {
 
 json merge(const Slot& slot, json live, const json& applied) {
   const bool has_parts = applied.is_structured() && live.type() == applied.type();
-  if (slot.form == Form::kLeaf || !has_parts) return applied;
+  if (slot.is_leaf(applied) || !has_parts) return applied;
   if (slot.form == Form::kStruct || slot.form == Form::kMap) {
     for (const auto& [name, part] : applied.get_ref<const json::object_t&>()) {
       json& target = live[name];
@@ -247,21 +261,22 @@ json merge(const Slot& slot, json live, const json& applied) {
 }
 
 void drop(const Slot& slot, json& value, const FieldSet& dropped, const FieldSet& owned) {
-  if (slot.form == Form::kLeaf || dropped.inside.empty()) return;
-  // A field of a struct is in a set as soon as something inside of it is.
-  auto has = [&](const FieldSet& set) { return set.has_itself || (slot.form == Form::kStruct && !set.inside.empty()); };
+  if (slot.is_leaf(value) || dropped.inside.empty()) return;
   std::vector<std::string> steps;
   for_each_part(slot, value,
                 [&](std::string step, const std::string&, const json&) { steps.push_back(std::move(step)); });
-  std::size_t at = 0;
-  for (auto it = value.begin(); it != value.end(); ++at) {
+  auto it = value.begin();
+  for (std::size_t at = 0; at < steps.size(); ++at) {
+    const Slot inside = slot_inside(slot, value.is_object() ? it.key() : std::string());
+    // A field of a struct is in a set as soon as something inside of it is.
+    auto has = [&](const FieldSet& set) { return set.has_itself || (inside.is_named && !set.inside.empty()); };
     const FieldSet& lost = dropped.at(steps[at]);
     const FieldSet& kept = owned.at(steps[at]);
     if (has(lost) && !has(kept) && kept.inside.empty()) {
       it = value.erase(it);
       continue;
     }
-    drop(slot_inside(slot, value.is_object() ? it.key() : std::string()), *it, lost, kept);
+    drop(inside, *it, lost, kept);
     ++it;
   }
 }
@@ -269,6 +284,7 @@ void drop(const Slot& slot, json& value, const FieldSet& dropped, const FieldSet
 using Errors = std::vector<std::string>;
 
 void find_struct_errors(const Type& type, const json& value, const std::string& path, Errors& errors);
+void find_field_errors(const Field& field, const json& value, const std::string& path, Errors& errors);
 
 // What Go calls the type of a value in JSON.
 const char* go_type_of(const json& value) {
@@ -279,7 +295,8 @@ const char* go_type_of(const json& value) {
 }
 
 void find_value_errors(const Field& field, const json& value, const std::string& path, Errors& errors) {
-  if (value.is_null() || (field.type && field.type->is_either)) return;
+  if (field.inner) return find_field_errors(*field.inner, value, path, errors);
+  if (value.is_null() || field.scalar == Scalar::kRaw || (field.type && field.type->is_either)) return;
   if (field.type) return find_struct_errors(*field.type, value, path, errors);
   const Scalar scalar = field.scalar;
   const bool is_number = scalar == Scalar::kInt32 || scalar == Scalar::kInt64 || scalar == Scalar::kDouble;
@@ -328,6 +345,8 @@ void find_struct_errors(const Type& type, const json& value, const std::string& 
     const std::string inside = path + "." + name;
     if (const Field* field = type.find(name)) {
       find_field_errors(*field, part, inside, errors);
+    } else if (type.other_fields) {
+      find_field_errors(*type.other_fields, part, inside, errors);
     } else {
       errors.push_back(inside + ": field not declared in schema");
     }

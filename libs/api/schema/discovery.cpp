@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "libs/api/version_order.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::api {
@@ -22,6 +23,24 @@ struct GroupVersion {
   std::string text() const { return group.empty() ? version : group + "/" + version; }
 };
 
+// Custom groups follow the built-in ones. A custom version of a built-in group follows the versions of that group.
+void add_custom_versions(const Schema& schema, std::vector<GroupVersion>& all) {
+  std::vector<const KindInfo*> kinds;
+  for (const auto& kind : schema.custom_kinds()) kinds.push_back(kind.get());
+  std::ranges::stable_sort(kinds, [](const KindInfo* a, const KindInfo* b) {
+    return a->group != b->group ? a->group < b->group : is_preferred_version(a->version, b->version);
+  });
+  for (const KindInfo* kind : kinds) {
+    auto at =
+        std::ranges::find_if(all, [&](auto& one) { return one.group == kind->group && one.version == kind->version; });
+    if (at == all.end()) {
+      const auto last = std::ranges::find(all.rbegin(), all.rend(), kind->group, &GroupVersion::group);
+      at = all.insert(last == all.rend() ? all.end() : last.base(), GroupVersion{kind->group, kind->version, {}});
+    }
+    at->kinds.push_back(kind);
+  }
+}
+
 std::vector<GroupVersion> served(const Schema& schema) {
   std::vector<GroupVersion> all;
   for (const auto& kind : schema.kinds()) {
@@ -33,6 +52,7 @@ std::vector<GroupVersion> served(const Schema& schema) {
     if (at == nullptr) at = &all.emplace_back(GroupVersion{kind->group, kind->version, {}});
     at->kinds.push_back(kind.get());
   }
+  add_custom_versions(schema, all);
   return all;
 }
 
@@ -42,7 +62,8 @@ std::string finish(const Json& document) {
 
 // Identifies the version in which objects are stored. Clients compare it between servers.
 std::string storage_version_hash(const KindInfo& kind) {
-  const std::string digest = crypto::sha256(kind.group + "/" + kind.version + "/" + kind.kind);
+  const std::string& version = kind.custom ? kind.custom->storage_version() : kind.version;
+  const std::string digest = crypto::sha256(kind.group + "/" + version + "/" + kind.kind);
   return crypto::base64_encode(std::string_view(digest).substr(0, 8));
 }
 
@@ -75,7 +96,7 @@ Json resource_entry(const KindInfo& kind) {
   if (!kind.categories.empty()) entry["categories"] = kind.categories;
   const bool is_stored = std::ranges::find(kind.verbs, "create") != kind.verbs.end() &&
                          std::ranges::find(kind.verbs, "get") != kind.verbs.end();  // reviews are not
-  if (is_stored) entry["storageVersionHash"] = storage_version_hash(kind);
+  if (is_stored || kind.custom) entry["storageVersionHash"] = storage_version_hash(kind);
   return entry;
 }
 
@@ -101,7 +122,7 @@ Json response_kind(const std::string& kind, const std::string& group = "", const
 Json aggregated_resource(const KindInfo& kind) {
   Json entry;
   entry["resource"] = kind.plural;
-  entry["responseKind"] = response_kind(kind.kind);
+  entry["responseKind"] = kind.custom ? response_kind(kind.kind, kind.group, kind.version) : response_kind(kind.kind);
   entry["scope"] = kind.is_namespaced ? "Namespaced" : "Cluster";
   entry["singularResource"] = kind.singular;
   entry["verbs"] = kind.verbs;
@@ -110,7 +131,7 @@ Json aggregated_resource(const KindInfo& kind) {
   for (const SubresourceInfo& subresource : kind.subresources) {
     Json part;
     part["subresource"] = subresource.name;
-    const bool is_of_group = subresource.group == kind.group && subresource.version == kind.version;
+    const bool is_of_group = !kind.custom && subresource.group == kind.group && subresource.version == kind.version;
     part["responseKind"] = is_of_group ? response_kind(subresource.kind)
                                        : response_kind(subresource.kind, subresource.group, subresource.version);
     part["verbs"] = subresource.verbs;
