@@ -1,27 +1,35 @@
-// Serves /openapi/v2, /openapi/v3 and the documents below it. Each version is made at the first request for it, on the
-// worker thread. Source of the headers: the handlers of k8s.io/kube-openapi.
+// Serves /openapi/v2, /openapi/v3 and the documents below it. What is built in, and the piece of each custom kind, is
+// made at the first request that needs it, on the worker thread, and kept. Source of the headers: the handlers of
+// k8s.io/kube-openapi.
 #include "apiserver/endpoints/endpoints.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
 
 #include <nlohmann/json.hpp>
 
 #include "apiserver/authentication/authenticator.hpp"
+#include "apiserver/custom/custom_kind.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/responses.hpp"
 #include "libs/api/schema/discovery.hpp"
+#include "libs/api/schema/openapi_custom.hpp"
 #include "libs/api/schema/openapi_v2.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
-namespace {
+namespace openapi {
 
 // A value that is computed once, aside. Requests that come meanwhile wait for it.
 template <class T>
 class MadeOnce {
  public:
-  using Make = T (*)(const api::Schema&);
+  using Make = std::function<T()>;
 
-  awaitable<const T*> get(WorkerThread* worker, api::SchemaPtr schema, Make make) {
+  // `make` must live until the result has come.
+  awaitable<const T*> get(WorkerThread* worker, const Make& make) {
     while (is_being_made_) co_await attempt_ended_.wait();
     if (value_) co_return &*value_;
     is_being_made_ = true;
@@ -29,8 +37,7 @@ class MadeOnce {
       is_being_made_ = false;
       attempt_ended_.notify();
     });
-    auto work = [&] { return make(*schema); };
-    value_ = co_await run_aside(worker, kLongWork + 1, work);
+    value_ = co_await run_aside(worker, kLongWork + 1, std::cref(make));
     co_return &*value_;
   }
 
@@ -45,13 +52,118 @@ struct SwaggerForms {
   std::string hash;  // of the JSON
 };
 
-SwaggerForms make_swagger_forms(const api::Schema& schema) {
-  const auto document = api::openapi_v2(schema);
-  SwaggerForms forms;
-  forms.json = document.dump();
-  forms.protobuf = api::openapi_v2_protobuf(document);
-  forms.hash = crypto::sha256_hex(forms.json);
-  return forms;
+struct KindPieces {
+  api::KindPtr kind;
+  MadeOnce<api::OpenApiPiece> v2, v3;
+};
+
+// The custom kinds of one version of a group.
+using CustomGroup = std::vector<std::shared_ptr<KindPieces>>;
+using Hashes = std::map<std::string, std::string>;  // by path
+
+// What belongs to one snapshot of the schema. A request keeps it while it waits, even if the schema changes meanwhile.
+struct Edition {
+  std::uint64_t version = 0;
+  std::map<std::string, CustomGroup, std::less<>> groups;  // by path: "apis/example.com/v1"
+  MadeOnce<Hashes> hashes;
+  MadeOnce<SwaggerForms> v2;
+};
+
+}  // namespace openapi
+
+struct OpenApiDocuments {
+  // The built-in kinds are the same in all snapshots.
+  openapi::MadeOnce<std::vector<api::OpenApiDocument>> built_in_v3;
+  openapi::MadeOnce<api::OpenApiPiece> first_v2, first_v3;
+  std::shared_ptr<openapi::Edition> edition;
+};
+
+namespace {
+
+using openapi::CustomGroup;
+using openapi::Edition;
+using OpenApiPieces = std::vector<const api::OpenApiPiece*>;
+
+// Takes over from `last` the pieces of the kinds that are still the same.
+std::shared_ptr<Edition> next_edition(const Edition* last, const api::Schema& schema) {
+  std::map<const api::KindInfo*, std::shared_ptr<openapi::KindPieces>> known;
+  if (last != nullptr) {
+    for (const auto& [path, group] : last->groups) {
+      for (const auto& pieces : group) known.emplace(pieces->kind.get(), pieces);
+    }
+  }
+  auto edition = std::make_shared<Edition>();
+  edition->version = schema.version();
+  for (const api::KindPtr& kind : schema.custom_kinds()) {
+    auto& pieces = known[kind.get()];
+    if (!pieces) pieces = std::make_shared<openapi::KindPieces>();
+    if (!pieces->kind) pieces->kind = kind;
+    edition->groups["apis/" + kind->api_version()].push_back(pieces);
+  }
+  // A version of a group is either built in or custom.
+  for (const auto& kind : schema.kinds()) {
+    if (kind->is_served) edition->groups.erase("apis/" + kind->api_version());
+  }
+  return edition;
+}
+
+// Needs no document, but the first fingerprint of a kind reads its whole schema.
+openapi::Hashes hashes_of_groups(const Edition& edition) {
+  openapi::Hashes hashes;
+  for (const auto& [path, group] : edition.groups) {
+    std::string text;
+    for (const auto& pieces : group)
+      text += pieces->kind->plural + " " + custom_kind(*pieces->kind).fingerprint() + " ";
+    hashes.emplace(path, crypto::sha256_hex(text));
+  }
+  return hashes;
+}
+
+// The documents that one request reads.
+struct OpenApiSource {
+  WorkerThread* worker = nullptr;
+  api::SchemaPtr schema;
+  std::shared_ptr<OpenApiDocuments> documents;
+  std::shared_ptr<Edition> edition;
+};
+
+using MakePiece = api::OpenApiPiece (*)(const api::Schema&, const api::KindInfo&, nlohmann::json);
+using PieceOfKind = openapi::MadeOnce<api::OpenApiPiece> openapi::KindPieces::*;
+
+awaitable<void> add_pieces(const OpenApiSource& source, const CustomGroup& group, PieceOfKind which, MakePiece make,
+                           OpenApiPieces& pieces) {
+  for (const auto& entry : group) {
+    const api::KindInfo& kind = *entry->kind;
+    const std::function work = [&] { return make(*source.schema, kind, custom_kind(kind).read_schema()); };
+    const auto* piece = co_await ((*entry).*which).get(source.worker, work);
+    pieces.push_back(piece);
+  }
+}
+
+awaitable<const openapi::SwaggerForms*> swagger_forms(const OpenApiSource& source) {
+  const std::function make_first = [&] { return api::first_openapi_v2_piece(*source.schema); };
+  const auto* first = co_await source.documents->first_v2.get(source.worker, make_first);
+  OpenApiPieces pieces{first};
+  for (const auto& entry : source.edition->groups) {
+    co_await add_pieces(source, entry.second, &openapi::KindPieces::v2, api::custom_openapi_v2_piece, pieces);
+  }
+  const std::function join = [&] {
+    openapi::SwaggerForms forms;
+    forms.json = api::joined_openapi_v2(pieces);
+    forms.protobuf = api::joined_openapi_v2_protobuf(pieces);
+    forms.hash = crypto::sha256_hex(forms.json);
+    return forms;
+  };
+  co_return co_await source.edition->v2.get(source.worker, join);
+}
+
+awaitable<std::string> custom_v3_document(const OpenApiSource& source, const CustomGroup& group) {
+  const std::function make_first = [&] { return api::first_openapi_v3_piece(*source.schema); };
+  const auto* first = co_await source.documents->first_v3.get(source.worker, make_first);
+  OpenApiPieces pieces{first};
+  co_await add_pieces(source, group, &openapi::KindPieces::v3, api::custom_openapi_v3_piece, pieces);
+  auto join = [&] { return api::joined_openapi_v3(pieces); };
+  co_return co_await run_aside(source.worker, kLongWork + 1, join);
 }
 
 // The first type in the Accept header that version 2 has; "" if there is none.
@@ -64,7 +176,8 @@ std::string_view swagger_media_type(const RequestContext& ctx) {
   return "";
 }
 
-http::Response swagger_response(const RequestContext& ctx, const SwaggerForms& forms, std::string_view media_type) {
+http::Response swagger_response(const RequestContext& ctx, const openapi::SwaggerForms& forms,
+                                std::string_view media_type) {
   const bool is_protobuf = media_type == api::kOpenApiV2MediaType;
   http::Response response(200, std::string(media_type), is_protobuf ? forms.protobuf : forms.json);
   response.headers.set("Vary", "Accept");
@@ -73,34 +186,47 @@ http::Response swagger_response(const RequestContext& ctx, const SwaggerForms& f
 
 constexpr std::string_view kOpenApiV3Root = "/openapi/v3";
 
-http::Response openapi_v3_response(const RequestContext& ctx, const std::vector<api::OpenApiDocument>& documents) {
-  const auto path = std::string_view(ctx.info.path).substr(kOpenApiV3Root.size());
-  if (path.empty()) {
-    auto text = api::openapi_index(documents);
-    const auto etag = "\"" + crypto::sha256_hex(text) + "\"";
-    return with_etag(ctx, json_response(ctx, 200, std::move(text)), etag);
+http::Response openapi_index_response(const RequestContext& ctx, const std::vector<api::OpenApiDocument>& built_in,
+                                      const openapi::Hashes& custom) {
+  std::vector<api::OpenApiDocument> listed;
+  listed.reserve(built_in.size() + custom.size());
+  for (const auto& document : built_in) listed.push_back({document.path, "", document.hash});
+  for (const auto& [path, hash] : custom) listed.push_back({path, "", hash});
+  auto text = api::openapi_index(listed);
+  const auto etag = "\"" + crypto::sha256_hex(text) + "\"";
+  return with_etag(ctx, json_response(ctx, 200, std::move(text)), etag);
+}
+
+http::Response openapi_v3_response(const RequestContext& ctx, std::string text, const std::string& hash) {
+  auto response = with_etag(ctx, http::Response(200, "application/json", std::move(text)), "\"" + hash + "\"");
+  if (ctx.url.get("hash") == hash) {
+    response.headers.set("Cache-Control", "public, immutable");
+    response.headers.set("Expires", "Fri, 01 Jan 2100 00:00:00 GMT");
   }
-  for (const auto& document : documents) {
-    if (path.substr(1) != document.path) continue;
-    auto response = with_etag(ctx, http::Response(200, "application/json", document.text), "\"" + document.hash + "\"");
-    if (ctx.url.get("hash") == document.hash) {
-      response.headers.set("Cache-Control", "public, immutable");
-      response.headers.set("Expires", "Fri, 01 Jan 2100 00:00:00 GMT");
-    }
-    return response;
+  return response;
+}
+
+awaitable<http::Response> serve_openapi_v3(const OpenApiSource& source, const RequestContext& ctx) {
+  const bool is_index = ctx.info.path == kOpenApiV3Root;
+  const auto path = std::string_view(ctx.info.path).substr(kOpenApiV3Root.size() + (is_index ? 0 : 1));
+  const std::function make_hashes = [&] { return hashes_of_groups(*source.edition); };
+  const auto* hashes = co_await source.edition->hashes.get(source.worker, make_hashes);
+  const auto custom = source.edition->groups.find(path);
+  if (custom != source.edition->groups.end()) {
+    auto text = co_await custom_v3_document(source, custom->second);
+    co_return openapi_v3_response(ctx, std::move(text), hashes->at(custom->first));
   }
-  return http::Response(404, "text/plain; charset=utf-8", "");
+  const std::function make = [&] { return api::openapi_documents(*source.schema); };
+  const auto* built_in = co_await source.documents->built_in_v3.get(source.worker, make);
+  if (is_index) co_return openapi_index_response(ctx, *built_in, *hashes);
+  const auto found = std::ranges::find(*built_in, path, &api::OpenApiDocument::path);
+  if (found == built_in->end()) co_return http::Response(404, "text/plain; charset=utf-8", "");
+  co_return openapi_v3_response(ctx, found->text, found->hash);
 }
 
 }  // namespace
 
-struct OpenApiDocuments {
-  MadeOnce<SwaggerForms> v2;
-  MadeOnce<std::vector<api::OpenApiDocument>> v3;
-};
-
-std::shared_ptr<OpenApiDocuments> SchemaDocuments::openapi(const api::Schema& schema) {
-  follow(schema);
+std::shared_ptr<OpenApiDocuments> SchemaDocuments::openapi() {
   if (!openapi_) openapi_ = std::make_shared<OpenApiDocuments>();
   return openapi_;
 }
@@ -110,14 +236,17 @@ bool is_openapi_path(std::string_view path) {
 }
 
 awaitable<http::Response> serve_openapi(HubPtr hub, RequestPtr ctx) {
-  const auto documents = hub->documents.openapi(*ctx->schema);
-  if (ctx->info.path != "/openapi/v2") {
-    const auto* all = co_await documents->v3.get(hub->options.worker, ctx->schema, api::openapi_documents);
-    co_return openapi_v3_response(*ctx, *all);
-  }
+  OpenApiSource source;
+  source.worker = hub->options.worker;
+  source.schema = ctx->schema;
+  source.documents = hub->documents.openapi();
+  auto& edition = source.documents->edition;
+  if (!edition || edition->version != ctx->schema->version()) edition = next_edition(edition.get(), *ctx->schema);
+  source.edition = edition;
+  if (ctx->info.path != "/openapi/v2") co_return co_await serve_openapi_v3(source, *ctx);
   const auto media_type = swagger_media_type(*ctx);
   if (media_type.empty()) co_return http::Response(406, "text/plain; charset=utf-8", "");
-  const auto* forms = co_await documents->v2.get(hub->options.worker, ctx->schema, make_swagger_forms);
+  const auto* forms = co_await swagger_forms(source);
   co_return swagger_response(*ctx, *forms, media_type);
 }
 

@@ -1,5 +1,5 @@
-// Caches the documents that describe the schema that was used last (OpenAPI and aggregated discovery), because making
-// them is slow, clients ask for them regularly, and the schema seldom changes. Owned by the hub.
+// Caches the documents that describe the schema (OpenAPI and aggregated discovery), because making them is slow,
+// clients ask for them regularly, and the schema seldom changes. Owned by the hub.
 #pragma once
 #include <array>
 #include <cstdint>
@@ -18,14 +18,14 @@ class SchemaDocuments {
     std::string text, etag;
   };
 
-  // A request keeps them while it waits, even if the schema changes meanwhile.
-  std::shared_ptr<OpenApiDocuments> openapi(const api::Schema& schema);
+  // They outlive a change of the custom kinds, and follow it themselves.
+  std::shared_ptr<OpenApiDocuments> openapi();
   // The aggregated discovery of the core group, or of all others.
   const Discovery& discovery(const api::Schema& schema, bool is_core);
 
  private:
   void follow(const api::Schema& schema) {
-    if (version_ != schema.version()) *this = SchemaDocuments();
+    if (version_ != schema.version()) discovery_ = {};
     version_ = schema.version();
   }
 
