@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "apiserver/admission/webhooks/conversion_webhook.hpp"
 #include "apiserver/custom/objects.hpp"
 #include "apiserver/custom/schema/structural.hpp"
 #include "apiserver/storage/object_header.hpp"
@@ -90,16 +91,19 @@ awaitable<Result<void>> convert_custom_objects(HubPtr hub, const CustomKind* to,
                                                std::size_t bytes) {
   const ServedDefinition& definition = to->definition();
   const std::string wanted = to->info().api_version();
+  bool is_other_version = false;
   for (const Json& object : *objects) {
     const std::string& given = text_at(object, "apiVersion");
     if (given == wanted) continue;
     if (!definition.find(given)) {
       co_return failure(api::plain_error("request to convert CR from an invalid group/version: " + given));
     }
-    if (definition.outline().spec.conversion.strategy == "Webhook") {
-      co_return failure(api::plain_error("conversion webhook for " + given + ", Kind=" + to->info().kind +
-                                         " failed: kubeloop does not call conversion webhooks"));
-    }
+    is_other_version = true;
+  }
+  if (is_other_version && definition.outline().spec.conversion.strategy == "Webhook") {
+    const Json webhook = Json::parse(definition.outline().spec.conversion.webhook.text, nullptr, false);
+    auto converted = co_await convert_by_webhook(hub, &webhook, wanted, objects);
+    if (!converted) co_return converted;
   }
   auto finish = [&] {
     for (Json& object : *objects) {
