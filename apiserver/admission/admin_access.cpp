@@ -29,7 +29,7 @@ std::string allocated_admin_access(const Json& claim) {
 }
 
 std::string new_admin_access(const AdmissionAttributes& a) {
-  if (a.object == nullptr || a.kind->group != "resource.k8s.io") return "";
+  if (a.object == nullptr || a.kind->custom || a.kind->group != "resource.k8s.io") return "";
   if (a.operation == Operation::kCreate) {
     const Json& spec = member(*a.object, "spec");
     return requested_admin_access(a.kind->kind == "ResourceClaimTemplate" ? member(spec, "spec") : spec);

@@ -7,7 +7,6 @@
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/update.hpp"
 #include "libs/api/codec/json.hpp"
-#include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -72,8 +71,9 @@ Json scale_in_review(const ScaleView& view, const Json& parent) {
 awaitable<Result<Json>> converted_custom(HubPtr hub, const api::KindInfo* to, Json object) {
   std::vector<Json> one;
   one.push_back(std::move(object));
-  auto converted = co_await convert_custom_objects(hub, &custom_kind(*to), &one, kLongWork + 1);
+  auto converted = co_await convert_custom_objects(hub, &custom_kind(*to), &one);
   if (!converted) co_return failure(converted.error());
+  co_await compile_aside(hub, &custom_kind(*to));  // a webhook may patch it
   co_return std::move(one.front());
 }
 

@@ -2,11 +2,13 @@
 #include "apiserver/custom/conversion.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <limits>
 
 #include "apiserver/admission/webhooks/conversion_webhook.hpp"
-#include "apiserver/custom/objects.hpp"
 #include "apiserver/custom/schema/structural.hpp"
 #include "apiserver/storage/object_header.hpp"
+#include "apiserver/strategies/strategy.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"
 
@@ -20,6 +22,18 @@ constexpr std::size_t kConvertedAtOnce = 100;
 // What run_aside() should be told about work on `bytes` that may have to compile `kind` first.
 std::size_t with_compilation(const CustomKind& kind, std::size_t bytes) {
   return kind.is_compiled() ? bytes : kLongWork + 1;
+}
+
+// Go writes 1.0 as 1, and clients cannot decode "1.0" into an integer.
+void make_whole_numbers_integers(Json& value) {
+  if (value.is_structured()) {
+    for (Json& part : value) make_whole_numbers_integers(part);
+  } else if (value.is_number_float()) {
+    const double number = value.get<double>();
+    if (std::abs(number) < 0x1p63 && number == std::trunc(number)) value = static_cast<std::int64_t>(number);
+  } else if (value.is_number_unsigned() && value > std::uint64_t{std::numeric_limits<std::int64_t>::max()}) {
+    value = value.get<double>();
+  }
 }
 
 std::shared_ptr<const Header> make_custom_header(const CustomKind& kind, const Json& object, bool is_stored) {
@@ -39,8 +53,21 @@ Json read_stored_object(const ServedDefinition& definition, const api::StoredTex
   if (const CustomKind* own = definition.find(text_at(object, "apiVersion"))) {
     std::ignore = own->structural().prune(object, nullptr);
     own->structural().apply_defaults(object);
+    make_whole_numbers_integers(object);
   }
   return object;
+}
+
+awaitable<Result<void>> convert_and_prune(HubPtr hub, const CustomKind* to, std::vector<Json>* objects,
+                                          std::size_t bytes) {
+  auto converted = co_await convert_custom_objects(hub, to, objects);
+  if (!converted) co_return converted;
+  auto prune = [&] {
+    for (Json& object : *objects) std::ignore = to->structural().prune(object, nullptr);
+    return true;
+  };
+  co_await run_aside(hub->options.worker, with_compilation(*to, bytes), prune);
+  co_return Result<void>();
 }
 
 // Converts the objects at these places, which are at most kConvertedAtOnce.
@@ -59,7 +86,7 @@ awaitable<Result<void>> convert_some_to_served(HubPtr hub, const CustomKind* kin
   const bool are_compiled = std::ranges::all_of(kind->definition().versions(), &CustomKind::is_compiled);
   const std::size_t work = are_compiled ? bytes : kLongWork + 1;
   co_await run_aside(hub->options.worker, work, read);
-  auto converted = co_await convert_custom_objects(hub, kind, &objects, bytes);
+  auto converted = co_await convert_and_prune(hub, kind, &objects, bytes);
   if (!converted) co_return converted;
   auto replace = [&] {
     for (std::size_t i = 0; i < objects.size(); ++i) {
@@ -87,8 +114,7 @@ awaitable<void> compile_aside(HubPtr hub, const CustomKind* kind) {
   co_await run_aside(hub->options.worker, with_compilation(*kind, 0), compile);
 }
 
-awaitable<Result<void>> convert_custom_objects(HubPtr hub, const CustomKind* to, std::vector<Json>* objects,
-                                               std::size_t bytes) {
+awaitable<Result<void>> convert_custom_objects(HubPtr hub, const CustomKind* to, std::vector<Json>* objects) {
   const ServedDefinition& definition = to->definition();
   const std::string wanted = to->info().api_version();
   bool is_other_version = false;
@@ -105,14 +131,7 @@ awaitable<Result<void>> convert_custom_objects(HubPtr hub, const CustomKind* to,
     auto converted = co_await convert_by_webhook(hub, &webhook, wanted, objects);
     if (!converted) co_return converted;
   }
-  auto finish = [&] {
-    for (Json& object : *objects) {
-      object["apiVersion"] = wanted;
-      std::ignore = to->structural().prune(object, nullptr);
-    }
-    return true;
-  };
-  co_await run_aside(hub->options.worker, with_compilation(*to, bytes), finish);
+  for (Json& object : *objects) object["apiVersion"] = wanted;
   co_return Result<void>();
 }
 
@@ -146,11 +165,12 @@ awaitable<Result<void>> convert_to_stored(HubPtr hub, const api::KindInfo* kind,
   const CustomKind& storage = custom_kind(*kind).definition().storage();
   std::vector<Json> one;
   one.push_back(std::move(*object));
-  auto converted = co_await convert_custom_objects(hub, &storage, &one, bytes);
+  auto converted = co_await convert_and_prune(hub, &storage, &one, bytes);
   *object = std::move(one.front());
   if (!converted) co_return converted;
   auto complete = [&] {
     storage.structural().apply_defaults(*object);
+    make_whole_numbers_integers(*object);
     return true;
   };
   co_await run_aside(hub->options.worker, bytes, complete);

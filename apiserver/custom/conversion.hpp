@@ -13,9 +13,8 @@ namespace kubeloop::apiserver {
 // Compiles the schema of the kind unless that has been done, without holding up the event loop.
 awaitable<void> compile_aside(HubPtr hub, const CustomKind* kind);
 
-// Converts objects of any of the definition's versions, and prunes them by the schema of `to`.
-awaitable<Result<void>> convert_custom_objects(HubPtr hub, const CustomKind* to, std::vector<nlohmann::json>* objects,
-                                               std::size_t bytes);
+// Converts objects of any of the definition's versions. It prunes nothing.
+awaitable<Result<void>> convert_custom_objects(HubPtr hub, const CustomKind* to, std::vector<nlohmann::json>* objects);
 
 // Whether an object with this header can be sent as it is stored. Always true for a built-in kind.
 bool is_served_as_stored(const api::KindInfo& kind, const Header& header);

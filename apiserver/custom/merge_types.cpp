@@ -42,6 +42,7 @@ api::Scalar scalar_of_type(const std::string& type) {
 
 MergeTypes::MergeTypes(const Json& schema, api::Type& root) {
   describe_members(schema, true, root);
+  std::ranges::find(root.fields, "metadata", &api::Field::name)->is_pointer = false;  // nobody adds it
 }
 
 void MergeTypes::describe_members(const Json& schema, bool is_resource, api::Type& type) {

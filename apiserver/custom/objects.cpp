@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <cmath>
 #include <limits>
 #include <set>
 
@@ -14,18 +13,6 @@
 
 namespace kubeloop::apiserver {
 namespace {
-
-// Go writes 1.0 as 1, and clients cannot decode "1.0" into an integer.
-void make_whole_numbers_integers(Json& value) {
-  if (value.is_structured()) {
-    for (Json& part : value) make_whole_numbers_integers(part);
-  } else if (value.is_number_float()) {
-    const double number = value.get<double>();
-    if (std::abs(number) < 0x1p63 && number == std::trunc(number)) value = static_cast<std::int64_t>(number);
-  } else if (value.is_number_unsigned() && value > std::uint64_t{std::numeric_limits<std::int64_t>::max()}) {
-    value = value.get<double>();
-  }
-}
 
 Result<void> decode_custom_metadata(Json& metadata, std::vector<std::string>& warnings) {
   static const api::Type& type = *api::Schema::builtin().find_type("meta/v1.ObjectMeta");
@@ -90,7 +77,6 @@ Result<api::Decoded> decode_custom_object(const CustomKind& kind, Json document,
   if (!document.is_object()) return failure(api::bad_request("Object 'Kind' is missing"));
   api::Decoded out;
   if (auto ok = decode_custom_metadata(document["metadata"], out.warnings); !ok) return failure(ok.error());
-  make_whole_numbers_integers(document);
   // Validation refuses another kind or version.
   if (text_at(document, "kind") == kind.info().kind) {
     static const Structural kKnowsNothing(Json{{"type", "object"}});
@@ -157,7 +143,7 @@ api::Findings validate_custom_object(const ObjectWrite& write) {
     if (!is_status) check_scale_replicas(write.object, scale->specReplicasPath, errors);
     check_scale_replicas(write.object, scale->statusReplicasPath, errors);
   }
-  if (!is_status) warn_of_new_finalizers(write, findings.warnings);
+  if (!is_status && errors.empty()) warn_of_new_finalizers(write, findings.warnings);
   return findings;
 }
 

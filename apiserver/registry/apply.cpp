@@ -66,11 +66,25 @@ Status not_applicable(const Json& configuration, const std::string& why) {
                                       shown_kind(configuration), why));
 }
 
+// A custom object can be older than its schema, and have values of other types.
+Result<void> check_live_types(const api::KindInfo& kind, Json& live) {
+  Json metadata = std::exchange(live["metadata"], Json());
+  const std::string why = api::check_applied(*kind.type, live);
+  live["metadata"] = std::move(metadata);
+  if (!why.contains(": expected ")) return {};
+  return failure(api::plain_error(fmt::format(
+      "failed to create manager for existing fields: failed to convert new object ({}/{}; {}) to smd typed: {}",
+      text_at(live["metadata"], "namespace"), text_at(live["metadata"], "name"), shown_kind(live), why)));
+}
+
 Result<Json> make_applied(RequestContext& ctx, const Endpoint& endpoint, const Json& configuration,
                           const api::FieldManager& manager, const Json* stored) {
   Json live = stored ? *stored : Json::object();
   if (stored) endpoint.from_stored(live);
   const auto& kind = *endpoint.kind;
+  if (stored && kind.custom) {
+    if (auto ok = check_live_types(kind, live); !ok) return failure(ok.error());
+  }
   auto applied = api::apply_configuration(kind, live, configuration, manager, http::is_switched_on(ctx.url, "force"));
   if (!applied) return applied;
   auto decoded = kind.custom

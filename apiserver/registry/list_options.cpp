@@ -130,6 +130,7 @@ Result<void> read_selectors(const RequestContext& ctx, const Endpoint& endpoint,
   auto selectable = endpoint.kind->selectable_fields;
   out.is_of_pods = endpoint.kind->full_name == "pods";
   if (out.is_of_pods) selectable.emplace_back(kSpecHost);
+  if (endpoint.kind->custom) selectable.emplace_back("metadata.name");  // gives the error of kinds that have some
   if (auto ok = api::check_fields(*fields, selectable); !ok) return ok;
   out.fields = std::move(*fields);
   out.conversion = endpoint.conversion;

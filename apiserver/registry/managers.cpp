@@ -1,7 +1,7 @@
 // Names the field manager of a request, and records in metadata.managedFields which fields the request has changed.
 #include "apiserver/registry/managers.hpp"
 
-#include "apiserver/custom/custom_kind.hpp"
+#include "apiserver/custom/objects.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 
@@ -19,6 +19,13 @@ bool has_unserved_manager(const api::KindInfo& kind, const Json& object) {
     if (!version || !version->info().is_served) return true;
   }
   return false;
+}
+
+// A Scale leaves out 0 replicas, and with them their owner. Kubernetes then no longer tracks that of a custom object.
+bool scales_custom_at_zero(const api::KindInfo& kind, const Json& object, const Json& old) {
+  if (!kind.custom) return false;
+  const std::string& path = custom_kind(kind).version().subresources.scale->specReplicasPath;
+  return value_at_path(object, path) == 0 || value_at_path(old, path) == 0;
 }
 
 }  // namespace
@@ -42,8 +49,7 @@ void record_managers(const RequestContext& ctx, const Endpoint& endpoint, WallTi
     const bool is_tracked = has_managers && !member(member(*old, "metadata"), "managedFields").is_null();
     if (is_tracked && !has_unserved_manager(*endpoint.kind, *old)) {
       auto manager = manager_of(ctx, now);
-      // Kubernetes cannot convert the Scale of a custom object, so nobody owns the replicas after a patch of it.
-      manager.owns_nothing = endpoint.kind->custom && manager.subresource == "scale" && ctx.info.verb == "patch";
+      manager.owns_nothing = manager.subresource == "scale" && scales_custom_at_zero(*endpoint.kind, object, *old);
       return api::record_update(*endpoint.stored, *old, manager, object);
     }
   } else if (has_managers && tracks_all) {

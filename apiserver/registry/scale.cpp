@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include "apiserver/custom/columns.hpp"
 #include "apiserver/custom/objects.hpp"
 #include "apiserver/output.hpp"
 #include "apiserver/registry/body.hpp"
@@ -13,6 +14,7 @@
 #include "apiserver/registry/update.hpp"
 #include "apiserver/responses.hpp"
 #include "apiserver/strategies/pods.hpp"
+#include "libs/api/codec/json_text.hpp"
 #include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
@@ -55,6 +57,21 @@ Json scale_of(const api::KindInfo& kind, const Json& parent) {
   auto selector = selector_of_scaled(kind, parent);
   if (!selector.empty()) status["selector"] = selector;
   return scale;
+}
+
+http::Response scale_response(const RequestContext& ctx, const Output& output, const api::KindInfo& kind,
+                              const Json& parent, WallTime now) {
+  Json scale = scale_of(kind, parent);
+  if (!kind.custom || output.format.transform != Transform::kTable) {
+    return object_tree_response(ctx, output, 200, kPrinter, std::move(scale), now);
+  }
+  static const CustomColumns kColumns(Json::parse(R"([
+    {"name": "Desired", "type": "integer", "jsonPath": ".spec.replicas"},
+    {"name": "Available", "type": "integer", "jsonPath": ".status.replicas"},
+    {"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}])"));
+  const TableMetadata metadata{.resource_version = text_at(scale["metadata"], "resourceVersion")};
+  const TableOptions options{output.include_object, true, "meta.k8s.io/" + output.format.transform_version};
+  return json_response(ctx, 200, api::json_text(kColumns.table(std::vector<Json>(1, scale), now, metadata, options)));
 }
 
 const api::KindInfo& scale_kind() {
@@ -124,8 +141,8 @@ awaitable<http::Response> write_scale(HubPtr hub, RequestPtr ctx, Output output,
   const Endpoint& endpoint = call->endpoint;
   auto updated = co_await run_update(hub, ctx, call);
   if (!updated) co_return status_response(*ctx, updated.error());
-  auto scale = scale_of(*endpoint.kind, object_tree(endpoint, *updated->object->object));
-  co_return object_tree_response(*ctx, output, 200, kPrinter, std::move(scale), hub->env.clock.wall());
+  const Json parent = object_tree(endpoint, *updated->object->object);
+  co_return scale_response(*ctx, output, *endpoint.kind, parent, hub->env.clock.wall());
 }
 
 awaitable<http::Response> put_scale(HubPtr hub, RequestPtr ctx, Endpoint endpoint, Output output) {
@@ -214,8 +231,7 @@ awaitable<http::Response> scale(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
     const auto path = api::go_quoted(scale_paths(*endpoint.kind).specReplicasPath);
     co_return status_response(*ctx, api::internal_error("the spec replicas field " + path + " does not exist"));
   }
-  auto seen = scale_of(*endpoint.kind, parent);
-  co_return object_tree_response(*ctx, *output, 200, kPrinter, std::move(seen), hub->env.clock.wall());
+  co_return scale_response(*ctx, *output, *endpoint.kind, parent, hub->env.clock.wall());
 }
 
 }  // namespace kubeloop::apiserver

@@ -143,8 +143,8 @@ Result<void> prepare_and_validate_update(const RequestPtr& ctx, const UpdateCall
   if (!has_managers && !owns_as_sent) record_managers(*ctx, call.endpoint, now, true, object, &old);
   const auto& endpoint = call.endpoint;
   auto findings = validate_write({*endpoint.kind, *endpoint.stored, strategy, object, &old, call.subresource});
+  if (findings.errors.empty() || endpoint.kind->custom) add_update_warnings(*ctx, std::move(findings.warnings));
   if (!findings.errors.empty()) return failure(invalid_object(*endpoint.stored, object, std::move(findings.errors)));
-  add_update_warnings(*ctx, std::move(findings.warnings));
   return {};
 }
 

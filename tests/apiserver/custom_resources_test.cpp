@@ -80,7 +80,8 @@ TEST_CASE("objects that are older than a default or a selectable field are read 
   for (int i = 0; i < 30; ++i) REQUIRE(hub.post(kBoats, boat("b" + std::to_string(i))).code == 201);
   auto before = hub.watch(kBoats + "?watch=true");
   Json& version = definition["spec"]["versions"][0];
-  version["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["masts"] = {{"type", "integer"}, {"default", 2}};
+  version["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["masts"] = {{"type", "integer"},
+                                                                                       {"default", 2}};
   version["selectableFields"] = Json::parse(R"([{"jsonPath": ".spec.host"}, {"jsonPath": ".spec.masts"}])");
   REQUIRE(hub.patch(kDefinitions + "/boats.example.com", definition, "merge-patch").code == 200);
   hub.events(before);
@@ -94,8 +95,11 @@ TEST_CASE("objects that are older than a default or a selectable field are read 
 
 TEST_CASE("custom kinds with the names of built-in ones get none of their rules") {
   HubFixture hub;
-  for (const auto& [kind, plural] : {std::pair("Pod", "pods"), {"Event", "events"}, {"ResourceClaim", "resourceclaims"},
-                                     {"ComponentStatus", "services"}, {"Namespace", "spaces"}}) {
+  for (const auto& [kind, plural] : {std::pair("Pod", "pods"),
+                                     {"Event", "events"},
+                                     {"ResourceClaim", "resourceclaims"},
+                                     {"ComponentStatus", "services"},
+                                     {"Namespace", "spaces"}}) {
     CAPTURE(kind);
     define_kind(hub, boat_definition(kind, plural));
     const auto path = std::string("/apis/example.com/v1/namespaces/default/") + plural;

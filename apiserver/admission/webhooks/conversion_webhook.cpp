@@ -43,7 +43,7 @@ std::string fill_batch(ConversionBatch& batch, std::vector<Json>& objects, std::
     api::append_document(text, objects[next]);
     batch.objects.push_back(&objects[next]);
   }
-  return text + "]}}";
+  return text + R"(]},"response":{"uid":"","convertedObjects":null,"result":{"metadata":{}}}})";
 }
 
 // These return what is wrong, or "".

@@ -76,6 +76,11 @@ std::string why_patch_fails(const Json& document, const Json& operations) {
 Result<Json> decode_patched(const api::Schema& schema, const api::KindInfo& kind, Json patched) {
   if (text_at(patched, "apiVersion").empty()) patched["apiVersion"] = kind.api_version();
   if (text_at(patched, "kind").empty()) patched["kind"] = kind.kind;
+  if (kind.custom) {  // validation refuses another kind
+    auto decoded = decode_custom_object(custom_kind(kind), std::move(patched), /*is_applied=*/true);
+    if (!decoded) return failure(api::internal_error(decoded.error().message));
+    return std::move(decoded->object);
+  }
   const auto& api_version = text_at(patched, "apiVersion");
   const auto& name = text_at(patched, "kind");
   if (api_version == kind.api_version() && name != kind.kind && schema.find_kind(kind.group, kind.version, name)) {
@@ -88,8 +93,7 @@ Result<Json> decode_patched(const api::Schema& schema, const api::KindInfo& kind
         fmt::format("no kind {} is registered for version {} in scheme \"pkg/api/legacyscheme/scheme.go:30\"",
                     api::go_quoted(name), api::go_quoted(api_version))));
   }
-  auto decoded = kind.custom ? decode_custom_object(custom_kind(kind), std::move(patched), /*is_applied=*/true)
-                             : api::decode_document(schema, kind, std::move(patched), api::Wording::kPatchedDocument);
+  auto decoded = api::decode_document(schema, kind, std::move(patched), api::Wording::kPatchedDocument);
   if (!decoded) return failure(api::internal_error(decoded.error().message));
   return std::move(decoded->object);
 }

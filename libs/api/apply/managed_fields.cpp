@@ -152,21 +152,32 @@ void combine_old_updaters(Entries& entries) {
   }
 }
 
-// Appends an entry up to its fields, with the members in Kubernetes' order: people read them.
-void append_entry(std::string& out, const Entry& entry) {
-  auto append = [&out](char separator, std::string_view name, const std::string& value) {
-    out += separator;
+// Appends an entry with the members in Kubernetes' order, because people read them: in a custom object, from a to z.
+// `append_fields` appends the value of fieldsV1.
+template <class AppendFields>
+void append_entry(std::string& out, const KindInfo& kind, const Entry& entry, AppendFields append_fields) {
+  auto append = [&out](std::string_view name, const std::string& value) {
+    if (out.back() != '{') out += ',';
     append_name(out, name);
     append_document(out, json(value));
   };
-  append('{', "manager", entry.manager);
-  append(',', "operation", entry.operation);
-  append(',', "apiVersion", entry.api_version);
-  if (!entry.time.empty()) append(',', "time", entry.time);
+  auto append_manager = [&] {
+    append("manager", entry.manager);
+    append("operation", entry.operation);
+  };
+  out += '{';
+  if (!kind.custom) append_manager();
+  append("apiVersion", entry.api_version);
+  if (!kind.custom && !entry.time.empty()) append("time", entry.time);
   out += R"(,"fieldsType":"FieldsV1","fieldsV1":)";
+  append_fields();
+  if (kind.custom) append_manager();
+  if (!entry.subresource.empty()) append("subresource", entry.subresource);
+  if (kind.custom && !entry.time.empty()) append("time", entry.time);
+  out += '}';
 }
 
-void write_entries(Entries entries, json& object) {
+void write_entries(const KindInfo& kind, Entries entries, json& object) {
   std::erase_if(entries, [](const Entry& one) { return one.fields.is_empty(); });
   combine_old_updaters(entries);
   auto order = [](const Entry& one) {
@@ -181,10 +192,7 @@ void write_entries(Entries entries, json& object) {
   std::string text = "[";
   for (const Entry& entry : entries) {
     if (text.size() > 1) text += ',';
-    append_entry(text, entry);
-    entry.fields.append_to(text);
-    if (!entry.subresource.empty()) text += R"(,"subresource":)" + json_text(json(entry.subresource));
-    text += '}';
+    append_entry(text, kind, entry, [&] { entry.fields.append_to(text); });
   }
   text += ']';
   metadata["managedFields"] = kept_text(text);
@@ -330,11 +338,14 @@ void record_creation(const KindInfo& kind, const FieldManager& manager, json& ob
   entry.api_version = kind.api_version();
   entry.time = manager.now;
   std::string text = "[";
-  append_entry(text, entry);
-  const std::size_t length = text.size();
-  append_fields_of_new(*kind.type, object, kind.custom && !has_status_path(kind) ? unowned_fields() : kLeftOut, text);
-  if (std::string_view(text).substr(length) == "{}") return;
-  text += "}]";
+  bool has_fields = false;
+  append_entry(text, kind, entry, [&] {
+    const std::size_t length = text.size();
+    append_fields_of_new(*kind.type, object, kind.custom && !has_status_path(kind) ? unowned_fields() : kLeftOut, text);
+    has_fields = std::string_view(text).substr(length) != "{}";
+  });
+  if (!has_fields) return;
+  text += ']';
   metadata["managedFields"] = kept_text(text);
 }
 
@@ -357,7 +368,7 @@ void record_update(const KindInfo& kind, const json& before, const FieldManager&
   if (!entries || entries->empty()) entries = read_entries(known_text);
   if (!entries) entries.emplace();
   record_changes(kind, changes, manager, *entries);
-  write_entries(std::move(*entries), after);
+  write_entries(kind, std::move(*entries), after);
 }
 
 bool is_same_but_times(const json& before, const json& after) {
@@ -419,7 +430,7 @@ Result<json> apply_configuration(const KindInfo& kind, const json& live, const j
   const bool is_changed = live.empty() || !changes.set.is_empty() || !changes.removed.is_empty();
   if (is_changed) own.time = manager.now;
   entries.push_back(std::move(own));
-  write_entries(std::move(entries), merged);
+  write_entries(kind, std::move(entries), merged);
   return merged;
 }
 
