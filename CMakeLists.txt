@@ -101,7 +101,7 @@ kubeloop_library(kubeloop_client libs/client kubeloop_api)
 kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_cel SQLite::SQLite3 ZLIB::ZLIB)
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client)
-kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client ZLIB::ZLIB)
+kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel ZLIB::ZLIB)
 kubeloop_library(kubeloop_simulator simulator kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager
                  kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
 kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_simulator)

@@ -1,11 +1,13 @@
 // The HTTP handler of the simulated kubelets. It checks the key in the path, and lists, stops, starts and adds nodes.
-// It routes requests for logs, exec, attach, port-forward, a node's console, usage and /reach/ to their handlers.
+// It routes requests for logs, exec, attach, port-forward, a node's console, usage, /podPort/ and /reach/ to their
+// handlers.
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/metrics/node_pages.hpp"
 #include "kubelet-sim/metrics/usage.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
+#include "kubelet-sim/webhooks/pod_port.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
@@ -42,6 +44,7 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
     return serve_command(sim, request);
   }
   if (request.target.starts_with("/portForward/")) return serve_port_forward(sim, request);
+  if (request.target.starts_with("/podPort/")) return serve_pod_port(sim, request);
   if (request.target.starts_with("/reach/")) return traffic::serve_reach(sim.cluster(), request);
   auto url = http::parse_url(request.target);
   if (url.path == "/kubeloop/v1/usage") return serve_usage(sim, request);

@@ -83,6 +83,7 @@ struct Behaviour {
   std::optional<HookBehaviour> post_start, pre_stop;
   std::string message;    // what it writes to its termination log
   std::string log;        // the last lines that it prints
+  std::string webhook;    // the text of its rules as a webhook (webhooks/rules.hpp), which may be invalid
   std::int64_t user = 0;  // the user id that the image sets; 0: root
 
   const std::optional<ProbeScript>& probe(ProbeKind kind) const;
@@ -111,6 +112,7 @@ T entry_for(const std::vector<T>& list, int attempt) {
 //                             "250m" | "ramp 10Mi to 500Mi in 5m" | "wave 100m to 900m every 10m"
 //   kubeloop.dev/message      what the container writes to its termination log
 //   kubeloop.dev/log          the last lines that it prints
+//   kubeloop.dev/webhook      what it refuses and patches as a webhook; if that is invalid, its answers say why
 // Invalid annotations are ignored. If several rules match an image, later ones take precedence.
 // Whoever says how a container runs replaces its program: then nothing is concluded from its image and command, and its
 // probes over the network succeed unless something else is said.

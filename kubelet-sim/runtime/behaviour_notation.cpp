@@ -184,7 +184,7 @@ bool apply_pulls(Behaviour& behaviour, std::string_view text) {
 const std::vector<std::string>& behaviour_names() {
   static const std::vector<std::string> kNames = {"cpu",     "createError", "liveness", "log",  "memory",
                                                   "message", "postStart",   "preStop",  "pull", "readiness",
-                                                  "run",     "startError",  "startup",  "stop"};
+                                                  "run",     "startError",  "startup",  "stop", "webhook"};
   return kNames;
 }
 
@@ -212,7 +212,8 @@ bool apply_behaviour(Behaviour& behaviour, std::string_view name, std::string_vi
   }
   if (name == "message") behaviour.message = text;
   if (name == "log") behaviour.log = text;
-  return name == "message" || name == "log";
+  if (name == "webhook") behaviour.webhook = text;
+  return name == "message" || name == "log" || name == "webhook";
 }
 
 }  // namespace kubeloop::kubelet_sim

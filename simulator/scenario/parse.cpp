@@ -156,7 +156,12 @@ Result<Scenario> load_cluster_file(const std::string& path) {
   if (value.contains(json::json_pointer("/spec/cluster"))) pointer = "/spec/cluster";
   Source source(path, *document);
   Scenario scenario;
-  parse_cluster(source, value[json::json_pointer(pointer)], pointer, scenario);
+  const json& given = value[json::json_pointer(pointer)];
+  const bool has_pod_ports = pointer != "/spec/cluster" && given.contains("podPorts");  // a scenario cannot have them
+  json cluster = given;
+  if (has_pod_ports) cluster.erase("podPorts");
+  parse_cluster(source, cluster, pointer, scenario);
+  if (has_pod_ports) parse_pod_ports(source, given["podPorts"], pointer + "/podPorts", scenario);
   if (auto error = source.first_error()) return failure(*error);
   return scenario;
 }

@@ -26,6 +26,8 @@ inline constexpr std::size_t kMaxBehaviours = 100;
 inline constexpr std::size_t kMaxFlags = 50;  // of a component
 
 void parse_cluster(Source& source, const nlohmann::json& value, const std::string& pointer, Scenario& scenario);
+// The value of "podPorts" in a cluster file (parse_pod_ports.cpp). Call it after parse_cluster().
+void parse_pod_ports(Source& source, const nlohmann::json& list, const std::string& pointer, Scenario& scenario);
 // The value of "nodePools". `scenario.nodes` must already be set.
 void parse_node_pools(Source& source, const nlohmann::json& list, const std::string& pointer, Scenario& scenario);
 

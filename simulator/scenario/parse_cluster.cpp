@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "kubelet-sim/runtime/behaviour.hpp"
+#include "kubelet-sim/webhooks/rules.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -122,12 +123,24 @@ void parse_components(Source& source, const json& value, const std::string& poin
 }
 
 // {image: "web:*", run: "5s exit 1 x3, forever"}, in the same notation as the annotations of pods.
+// The rules are a list, or its text as in the annotation.
+std::string parse_webhook_behaviour(Source& source, const json& value, const std::string& pointer) {
+  std::string text = value.is_string() ? value.get<std::string>() : api::json_text(value);
+  const auto rules = kubelet_sim::parse_webhook_rules(text);
+  if (!rules) source.fail(pointer, "\"webhook\": " + rules.error().message);
+  return text;
+}
+
 void parse_behaviour(Source& source, const json& value, const std::string& pointer, Scenario& scenario) {
   Fields fields(source, value, pointer, "a behaviour");
   kubelet_sim::ImageRule rule;
   rule.image = fields.required_text("image");
   for (const auto& name : kubelet_sim::behaviour_names()) {
     if (!fields.has(name)) continue;
+    if (name == "webhook") {
+      rule.texts[name] = parse_webhook_behaviour(source, *fields.get(name), fields.pointer(name));
+      continue;
+    }
     std::string text = fields.text(name);
     kubelet_sim::Behaviour tried;
     if (kubelet_sim::apply_behaviour(tried, name, text)) {

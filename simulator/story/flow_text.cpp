@@ -2,6 +2,7 @@
 #include "simulator/story/flow_text.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <set>
 
@@ -9,6 +10,7 @@
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
+#include "simulator/story/admission_words.hpp"
 
 namespace kubeloop::simulator {
 
@@ -102,6 +104,10 @@ std::string flow_line(const FlowEvent& event) {
       what = fmt::format("{} {}", event.verb(), object);
       break;
     case FlowKind::kStage:
+      if (is_admission_note(event)) {
+        what = fmt::format("  {} {}", event.stage, fmt::join(admission_details(read_admission_note(event)), " "));
+        break;
+      }
       what = fmt::format("  {} {} us{}", event.stage, event.duration_us,
                          event.code ? fmt::format(" ({})", event.code) : "");
       if (event.data) what += "  " + access_text(event);

@@ -13,6 +13,7 @@
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/word_wrap.hpp"
+#include "simulator/story/admission_words.hpp"
 #include "simulator/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
@@ -117,10 +118,16 @@ class Narrator {
   }
 
   void take(const FlowEvent& event) {
-    if (event.kind == FlowKind::kCommit) take_commit(event);
+    if (event.kind == FlowKind::kCommit) {
+      const std::size_t told = sentences_.size();
+      take_commit(event);
+      if (sentences_.size() > told) tell_admission(event);
+    }
     if (event.kind == FlowKind::kNote) take_note(event);
     if (event.kind == FlowKind::kDelivery && is_lead(event.object_name())) take_delivery(event);
     if (event.kind == FlowKind::kStage && event.code >= 400) take_refusal(event);
+    if (event.kind == FlowKind::kStage && event.code != 0) admission_notes_.erase(event.id());
+    if (is_admission_note(event)) admission_notes_[event.id()].push_back(read_admission_note(event));
     if (event.kind == FlowKind::kGap)
       say(sentences_.empty() ? frame_.first_step : sentences_.back().time, "the record",
           "has a gap here: more has happened than the API server could keep");
@@ -155,7 +162,8 @@ class Narrator {
   // Components meet conflicts and missing objects all the time, and try again.
   void take_refusal(const FlowEvent& response) {
     const bool is_users = response.actor() == kScenarioActor;
-    if (response.code != 403 && response.code != 422 && !is_users) return;
+    const bool has_notes = admission_notes_.contains(response.id());
+    if (response.code != 403 && response.code != 422 && !is_users && !has_notes) return;
     const FlowEvent* arrival = arrival_of(response);
     if (!arrival || is_background(*arrival)) return;
     const std::string& verb = arrival->verb();
@@ -169,7 +177,21 @@ class Narrator {
                     object_in_words(object), refusal_in_words(path.code, is_admission), path.code);
     if (std::exchange(last_said_["refusal " + response.object_name()], predicate) != predicate) {
       say(response.time, kHubInWords, predicate);
+      tell_admission(response);
     }
+  }
+
+  // Tells, once, what admission has noted about the event's request. Returns whether there was something.
+  bool tell_admission(const FlowEvent& event) {
+    const auto notes = admission_notes_.extract(event.id());
+    if (notes.empty()) return false;
+    const std::string object = object_in_words(object_parts(event.object_name()));
+    std::set<std::string> told;  // an update may take several attempts
+    for (const AdmissionNote& note : notes.mapped()) {
+      std::string predicate = admission_in_words(note, object);
+      if (told.insert(note.who + predicate).second) say(event.time, note.who, std::move(predicate));
+    }
+    return true;
   }
 
   void tell_gates(const FlowEvent& commit, const ObjectParts& pod) {
@@ -181,7 +203,9 @@ class Narrator {
     }
     if (path.has_passed("authorization"))
       say(commit.time, kHubInWords, "authorizes the request: that user may create pods");
-    if (path.has_passed("admission")) {
+    if (tell_admission(commit)) {
+      say(commit.time, kHubInWords, "admits the pod: no admission plugin objects");
+    } else if (path.has_passed("admission")) {
       say(commit.time, kHubInWords, "admits the pod: the admission plugins check it, and none objects");
     }
     say(commit.time, kHubInWords,
@@ -335,6 +359,7 @@ class Narrator {
   LeadPod lead_;
   bool has_had_lead_ = false;
   std::map<std::string, std::string> last_said_;          // by topic
+  std::map<std::string, std::vector<AdmissionNote>> admission_notes_;  // by request, until they are told
   std::set<std::pair<std::string, std::string>> warned_;  // uid and reason
 };
 

@@ -10,6 +10,7 @@
 
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
+#include "simulator/story/admission_words.hpp"
 #include "simulator/story/field_changes.hpp"
 #include "simulator/story/plain_words.hpp"
 
@@ -68,6 +69,13 @@ class StoryBuilder {
   }
 
   void index_stage(const FlowEvent& event) {
+    if (is_admission_note(event)) {
+      open_notes_[event.id()].push_back(&event);
+      return;
+    }
+    if (event.code != 0 && open_notes_.contains(event.id())) {
+      admission_notes_[&event] = std::move(open_notes_.extract(event.id()).mapped());
+    }
     if (event.actor() == kScenarioActor) stages_[event.id()].push_back(&event);
     if (event.code != 0) responses_[event.id()].push_back(&event);
   }
@@ -78,6 +86,18 @@ class StoryBuilder {
     if (same_id == responses_.end()) return nullptr;
     const auto next = std::ranges::upper_bound(same_id->second, &event);
     return next != same_id->second.end() && (*next)->actor() == event.actor() ? *next : nullptr;
+  }
+
+  // What admission has said about the request of a write, unless that is only a part of it, such as a quota's status.
+  void add_admission(const FlowEvent& event, StoryLine& line) const {
+    const auto notes = admission_notes_.find(response_to(event));
+    if (notes == admission_notes_.end()) return;
+    std::set<std::string> told;  // an update may take several attempts
+    for (const FlowEvent* note : notes->second) {
+      if (object_parts(note->object_name()).resource != object_parts(event.object_name()).resource) continue;
+      if (!note->data || !told.insert(*note->data).second) continue;
+      for (auto& detail : admission_details(read_admission_note(*note))) line.details.push_back(std::move(detail));
+    }
   }
 
   StoryLine line_of(const FlowEvent& event, std::string action) const {
@@ -173,6 +193,7 @@ class StoryBuilder {
     if (is_recorded && phrases.empty() && event.verb() != "create") return;  // a heartbeat, or nothing worth mentioning
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.details = std::move(phrases);
+    add_admission(event, line);
     if (event.actor() == kScenarioActor) add_stages(event, line);
     lines_.push_back(std::move(line));
   }
@@ -198,6 +219,7 @@ class StoryBuilder {
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.code = response->code;
     line.details.push_back(fmt::format("refused with code {}: {}", line.code, refusal_in_words(line.code, false)));
+    add_admission(event, line);
     lines_.push_back(std::move(line));
   }
 
@@ -305,6 +327,8 @@ class StoryBuilder {
   std::vector<StoryLine> lines_;
   std::map<std::string, std::vector<const FlowEvent*>> stages_;                    // of the user's requests
   std::unordered_map<std::string_view, std::vector<const FlowEvent*>> responses_;  // by request id
+  std::map<std::string, std::vector<const FlowEvent*>> open_notes_;  // of admission, by request, until its response
+  std::unordered_map<const FlowEvent*, std::vector<const FlowEvent*>> admission_notes_;  // by response
   std::uint64_t first_user_seq_ = 0;
   std::string first_node_;
   int other_nodes_ = 0;

@@ -51,6 +51,9 @@ std::string why_operation_fails(const Json& document, const Json& operation) {
   const Json* source = container_of_path(document, from);
   if (!source) return lacks("doc is missing from path: " + from);
   if (!container) return lacks("doc is missing destination path: " + path);
+  if (source->is_object() && source->contains(Json::json_pointer(from).back())) {
+    return fmt::format("error in {} for path: '{}': the index is invalid, or the result is too large", op, path);
+  }
   return fmt::format("error in {} for path: '{}': {}", op, from, why_path_is_absent(*source, from, "remove"));
 }
 

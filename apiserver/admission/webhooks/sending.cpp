@@ -62,6 +62,7 @@ Status in_words_of_go(const Status& error, const std::string& host, const std::s
       {"unexpected eof", "EOF"},
       {"wrong version number", "http: server gave HTTP response to HTTPS client"},
       {"body limit", "http: response body too large"},
+      {"malformed response", "net/http: HTTP/1.x transport connection broken: malformed HTTP response"},
       {"mismatch", "{2}certificate is not valid for {0}"},
       {"certificate has expired", "{2}certificate has expired or is not yet valid"},
       {"certificate is not yet valid", "{2}certificate has expired or is not yet valid"},

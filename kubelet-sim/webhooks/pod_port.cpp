@@ -1,0 +1,69 @@
+// Finds the container behind a port of a pod, and lets it answer.
+#include "kubelet-sim/webhooks/pod_port.hpp"
+
+#include <algorithm>
+
+#include "kubelet-sim/runtime/pod_runtime.hpp"
+#include "kubelet-sim/webhooks/rules.hpp"
+#include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/http/url.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+// The one that declares the port; else the first that has rules, else the first.
+const api::Container* container_at_port(const Runtime& runtime, const api::Pod& pod, const std::string& port) {
+  const auto& containers = pod.spec.containers;
+  for (const auto& container : containers) {
+    auto is_wanted = [&](const api::ContainerPort& declared) { return std::to_string(declared.containerPort) == port; };
+    if (std::ranges::any_of(container.ports, is_wanted)) return &container;
+  }
+  for (const auto& container : containers) {
+    if (!runtime.behaviour(pod, container).webhook.empty()) return &container;
+  }
+  return containers.empty() ? nullptr : &containers.front();
+}
+
+bool is_container_running(const KubeletSim& sim, const api::Pod& pod, const api::Container& container) {
+  const PodRuntime* state = sim.runtime().find(pod.spec.nodeName, identity_of(pod));
+  const ContainerRecord* record = state ? state->latest(container.name) : nullptr;
+  return record != nullptr && record->is_running(sim.env().clock.now());
+}
+
+http::Response answer_as_webhook(const std::string& behaviour, const std::string& path, const http::Request& request) {
+  if (request.method != "POST") return http::Response(404, "text/plain", "404 page not found\n");
+  const auto rules = parse_webhook_rules(behaviour);
+  if (!rules) return http::Response(500, "text/plain", "kubeloop.dev/webhook: " + rules.error().message);
+  const auto review = api::parse_json(request.body);
+  if (!review) return http::Response(500, "text/plain", review.error().message);
+  const auto answer = answer_review(*rules, path, *review);
+  if (!answer) {
+    return http::Response(answer.error().code, "text/plain", "kubeloop.dev/webhook: " + answer.error().message);
+  }
+  http::Response response(200, "application/json", api::json_text(answer->review));
+  if (answer->delay > Duration::zero()) {
+    response.headers.add("Kubeloop-Delay", std::to_string(answer->delay / 1ms) + "ms");
+  }
+  return response;
+}
+
+}  // namespace
+
+http::Response serve_pod_port(const KubeletSim& sim, const http::Request& request) {
+  constexpr std::size_t kOwnSegments = 4;
+  const auto url = http::parse_url(request.target);
+  const auto& segments = url.segments;
+  const auto pod = segments.size() >= kOwnSegments ? sim.find_pod(segments[1] + "/" + segments[2]) : nullptr;
+  const api::Container* container = pod ? container_at_port(sim.runtime(), *pod, segments[3]) : nullptr;
+  if (!container || !is_container_running(sim, *pod, *container)) {
+    return http::Response(502, "text/plain", "no container is running there\n");
+  }
+  std::string_view path = url.path;
+  for (std::size_t i = 0; i < kOwnSegments; ++i) path.remove_prefix(std::min(path.find('/', 1), path.size()));
+  auto response = answer_as_webhook(sim.runtime().behaviour(*pod, *container).webhook, std::string(path), request);
+  response.headers.add("Kubeloop-Dial", "connected");
+  return response;
+}
+
+}  // namespace kubeloop::kubelet_sim

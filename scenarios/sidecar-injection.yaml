@@ -1,0 +1,69 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
+# A mutating webhook changes an object before it is stored. Here a pod behind a Service is the webhook, and adds a proxy to
+# the pods of namespaces that ask for one. The Deployment never learns of it: its template still has one container.
+apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata:
+  name: sidecar-injection
+  description: A mutating webhook adds a sidecar to the pods of a labelled namespace, and leaves the others alone.
+  labels: {suite: flow}
+spec:
+  times: [real, virtual]
+  cluster:
+    nodes: 2
+    behaviours:
+    - image: "example.com/injector:*"
+      webhook:
+      - if: "!object.spec.containers.exists(c, c.name == 'proxy')"
+        patch: [{op: add, path: /spec/containers/-, value: {name: proxy, image: "example.com/proxy:1.0"}}]
+        merge: {metadata: {labels: {injected: "true"}}}
+  steps:
+  - name: The injector runs
+    apply:
+      inline:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: injector}
+        spec:
+          selector: {matchLabels: {app: injector}}
+          template:
+            metadata: {labels: {app: injector}}
+            spec: {containers: [{name: injector, image: "example.com/injector:1.0", ports: [{containerPort: 8443}]}]}
+      - apiVersion: v1
+        kind: Service
+        metadata: {name: injector}
+        spec: {selector: {app: injector}, ports: [{port: 443, targetPort: 8443}]}
+      - apiVersion: v1
+        kind: Namespace
+        metadata: {name: shop, labels: {injection: enabled}}
+  - wait: {objects: endpointslices, selector: kubernetes.io/service-name=injector, count: 1, matches: {endpoints: [{conditions: {ready: true}}]}, within: 60s}
+  - apply:
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: MutatingWebhookConfiguration
+      metadata: {name: sidecars}
+      webhooks:
+      - name: inject.example.com
+        clientConfig: {service: {namespace: default, name: injector, path: /inject}}
+        rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
+        namespaceSelector: {matchLabels: {injection: enabled}}
+        admissionReviewVersions: [v1]
+        sideEffects: None
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web, namespace: shop}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
+  - name: The pod has two containers
+    wait: {objects: pods, namespace: shop, selector: app=web, count: 1, shows: {READY: 2/2}, within: 60s}
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: plain}
+      spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
+  - name: A pod of another namespace has one
+    wait: {object: pod/default/plain, shows: {READY: 1/1}, within: 60s}
+  - assert: {objects: pods, namespace: shop, count: 1, matches: {metadata: {labels: {injected: "true"}}}}
