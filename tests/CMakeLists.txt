@@ -127,7 +127,7 @@ kubeloop_use_precompiled(fuzz_schemas base)
 
 # The fuzzer of the parsers, only with the preset `fuzz`.
 if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
-  add_executable(fuzz_parsers EXCLUDE_FROM_ALL fuzz-parsers/main.cpp)
+  add_executable(fuzz_parsers EXCLUDE_FROM_ALL fuzz-parsers/main.cpp cel/random_expressions.cpp)
   target_link_libraries(fuzz_parsers PRIVATE kubeloop_apiserver kubeloop_sim_loop)
   target_link_options(fuzz_parsers PRIVATE -fsanitize=fuzzer)
   kubeloop_use_precompiled(fuzz_parsers base)

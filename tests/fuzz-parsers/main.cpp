@@ -16,6 +16,7 @@
 #include "libs/api/selectors/field_selector.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/http/url.hpp"
+#include "tests/cel/random_expressions.hpp"
 #include "tests/http/wire.hpp"
 
 namespace kubeloop {
@@ -140,13 +141,27 @@ void fuzz_http(std::string_view input) {
   require(wire.received.empty() || wire.received.starts_with("HTTP/1.1 "), "answers are HTTP");
 }
 
+// An expression of CEL goes through parser, checker and evaluator, and once more without the checker.
+void fuzz_cel(std::string_view input) {
+  constexpr std::uint64_t kLimit = 10'000;
+  for (const bool is_checked : {true, false}) {
+    const auto program = cel::sample_environment().compile(input, {.is_checked = is_checked});
+    require(program || !program.error().text.empty(), "an expression is refused with a reason");
+    if (!program) continue;
+    const cel::Outcome outcome = program->run({&cel::sample_self(), 1}, kLimit);
+    require(outcome.is_over_limit == (outcome.cost > kLimit), "a run is stopped when its cost is above the limit");
+    const cel::Outcome again = program->run({&cel::sample_self(), 1}, kLimit);
+    require(again.cost == outcome.cost && again.value.text() == outcome.value.text(), "a run leaves no trace");
+  }
+}
+
 struct Target {
   const char* name;
   void (*run)(std::string_view input);
 };
 constexpr Target kTargets[] = {{"json", fuzz_json},         {"yaml", fuzz_yaml},         {"patch", fuzz_patch},
                                {"selector", fuzz_selector}, {"continue", fuzz_continue}, {"protobuf", fuzz_protobuf},
-                               {"url", fuzz_url},           {"http", fuzz_http}};
+                               {"url", fuzz_url},           {"http", fuzz_http},         {"cel", fuzz_cel}};
 const Target* chosen = nullptr;
 
 }  // namespace
