@@ -33,6 +33,10 @@ std::string go_pattern_error(const RE2& compiled) {
     case RE2::ErrorRepeatOp:
       return say("invalid nested repetition operator", part);
     case RE2::ErrorBadPerlOp:
+      if (part.starts_with("(?<")) {
+        const std::string rest = compiled.pattern().substr(compiled.pattern().find(part));
+        return say("invalid named capture", rest.contains('>') ? rest.substr(0, rest.find('>') + 1) : rest);
+      }
       return say("invalid or unsupported Perl syntax", part);
     case RE2::ErrorBadUTF8:
       return say("invalid UTF-8", part);
@@ -43,12 +47,14 @@ std::string go_pattern_error(const RE2& compiled) {
   }
 }
 
-// Go also reads (?<name>...), which RE2 before 2023 knows only as (?P<name>...).
-std::string with_python_group_names(std::string_view expression) {
+// Go also reads (?<name>...), which RE2 before 2023 knows only as (?P<name>...). It lacks \C, which matches a byte of a
+// character: for that there is no result.
+std::optional<std::string> from_go_syntax(std::string_view expression) {
   std::string out;
   bool is_in_class = false;
   while (!expression.empty()) {
     std::size_t length = 1;
+    if (expression.starts_with("\\C")) return std::nullopt;
     if (expression.starts_with("\\Q")) {
       length = expression.find("\\E");
     } else if (expression[0] == '\\') {
@@ -80,9 +86,10 @@ std::expected<Pattern, std::string> Pattern::compile(std::string_view expression
   options.set_never_capture(true);
   const bool is_utf8 = encoding == Encoding::kUtf8;
   if (!is_utf8) options.set_encoding(RE2::Options::EncodingLatin1);
+  const auto translated = is_utf8 ? from_go_syntax(expression) : std::string(expression);
+  if (!translated) return std::unexpected("error parsing regexp: invalid escape sequence: `\\C`");
   Pattern pattern;
-  pattern.compiled_ =
-      std::make_shared<Compiled>(is_utf8 ? with_python_group_names(expression) : std::string(expression), options);
+  pattern.compiled_ = std::make_shared<Compiled>(*translated, options);
   if (!pattern.compiled_->re2.ok()) return std::unexpected(go_pattern_error(pattern.compiled_->re2));
   return pattern;
 }

@@ -13,16 +13,16 @@
 #include "libs/cel/syntax/parser.hpp"
 
 namespace kubeloop::cel {
-namespace {
-
-using Names = std::set<std::string, std::less<>>;
 
 // What an expression names.
 struct Mentions {
+  using Names = std::set<std::string, std::less<>>;
   Names variables;
   Names functions;
   Names selections;  // "variable field"
 };
+
+namespace {
 
 void collect_mentions(const Expression& expression, Mentions& mentions) {
   using Form = Expression::Form;

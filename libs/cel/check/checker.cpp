@@ -60,8 +60,8 @@ class Checker {
       : variables_(variables), functions_(functions), is_checked_(options.is_checked), diagnostics_(diagnostics) {}
 
   const TypePtr& check(Expression& expression) {
-    TypePtr type = type_of(expression);
-    expression.type = is_checked_ ? std::move(type) : dyn_type();
+    expression.type = type_of(expression);
+    if (!is_checked_) expression.type = dyn_type();
     return expression.type;
   }
 

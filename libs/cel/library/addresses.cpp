@@ -4,6 +4,7 @@
 #include "libs/api/field_error.hpp"
 #include "libs/cel/library/library.hpp"
 #include "libs/cel/text/address_text.hpp"
+#include "libs/cel/values/comparison.hpp"
 
 namespace kubeloop::cel {
 namespace {
@@ -110,7 +111,8 @@ Value is_canonical_ip(const Call& call) {
 
 Value contains_ip(const Call& call) {
   const Value ip = to_ip(call[1]);
-  return ip.is_error() ? ip : Value::boolean(network_in(call[0]).contains(ip_in(ip)));
+  // Unlike containsCIDR(), it does not pass on why a text is wrong.
+  return ip.is_error() ? no_such_overload() : Value::boolean(network_in(call[0]).contains(ip_in(ip)));
 }
 
 Value contains_cidr(const Call& call) {

@@ -6,6 +6,7 @@
 #include "libs/cel/library/library.hpp"
 #include "libs/cel/text/characters.hpp"
 #include "libs/cel/text/number_text.hpp"
+#include "libs/cel/values/comparison.hpp"
 
 namespace kubeloop::cel {
 namespace {
@@ -101,7 +102,7 @@ Amount amount_of(std::string_view text, const api::Quantity& parsed) {
   return amount;
 }
 
-struct QuantityValue final : Opaque {
+struct QuantityValue : Opaque {
   explicit QuantityValue(Amount value) : amount(value) {}
   std::string_view type_name() const override { return kQuantityType; }
   bool equals(const Opaque& other) const override {
@@ -109,6 +110,10 @@ struct QuantityValue final : Opaque {
   }
 
   Amount amount;
+};
+
+struct QuantitySum final : QuantityValue, RefusedOnTheRight {
+  using QuantityValue::QuantityValue;
 };
 
 // Of a quantity or an int.
@@ -126,6 +131,9 @@ Value make_quantity(const Call& call) {
   if (lacks_digits) text.insert(number, "0");
   const auto parsed = api::parse_quantity(text);
   if (!parsed) return Value::error(parsed.error().message);
+  const std::size_t mark = text.find_first_of("eE");
+  const bool has_exponent = parsed->format() == api::QuantityFormat::kDecimalExponent;
+  if (has_exponent && !parse_int(text.substr(mark + 1))) return Value::error("unable to parse quantity's suffix");
   const Amount amount = amount_of(text, *parsed);
   if (lacks_digits && !amount.is_compact) return Value::error("unable to parse numeric part of quantity");
   return Value::opaque<QuantityValue>(amount);
@@ -149,7 +157,7 @@ Value add_to_quantity(const Call& call) {
   Amount added = amount_in(call[1]);
   added.nano *= kSign;
   if (added.huge) *added.huge *= kSign;
-  return Value::opaque<QuantityValue>(sum_of_amounts(amount_in(call[0]), added));
+  return Value::opaque<QuantitySum>(sum_of_amounts(amount_in(call[0]), added));
 }
 
 }  // namespace

@@ -95,15 +95,14 @@ std::string grouped_decimal(double number, std::int64_t precision) {
   return number < 0 ? "-" + text : text;
 }
 
-// 1.234500×10⁰³. cel-go passes the precision on as the least width.
-std::string superscript_scientific(double number, std::int64_t width) {
+// 1.234500×10⁰³
+std::string superscript_scientific(double number) {
   constexpr std::string_view kSuperscripts[] = {"⁰", "¹", "²", "³", "⁴", "⁵", "⁶", "⁷", "⁸", "⁹"};
   const std::string plain = fmt::format("{:.6e}", number == 0 ? 0.0 : number);
   const std::size_t mark = plain.find('e');
   std::string text = plain.substr(0, mark) + (plain[mark + 1] == '-' ? "×10⁻" : "×10");
   for (const char digit : plain.substr(mark + 2)) text += kSuperscripts[digit - '0'];
-  const auto wanted = static_cast<std::size_t>(std::min(width, kMaxFormatPrecision));
-  return std::string(wanted - std::min(wanted, count_characters(text)), ' ') + text;
+  return text;
 }
 
 Formatted format_double(const Value& value, const FormatClause& clause) {
@@ -114,10 +113,13 @@ Formatted format_double(const Value& value, const FormatClause& clause) {
     number = parse_double(text);
   }
   if (!number) return std::unexpected(unformattable_error(value.type_name(), clause.verb));
-  if (std::isnan(*number)) return "NaN";
-  if (std::isinf(*number)) return *number < 0 ? "-∞" : "∞";
-  return clause.verb == 'f' ? grouped_decimal(*number, clause.precision)
-                            : superscript_scientific(*number, clause.precision);
+  std::string text = *number < 0 ? "-∞" : "∞";
+  if (std::isnan(*number)) text = "NaN";
+  if (clause.verb == 'f') return std::isfinite(*number) ? grouped_decimal(*number, clause.precision) : text;
+  if (std::isfinite(*number)) text = superscript_scientific(*number);
+  // cel-go passes the precision of %e on as the least width.
+  const auto width = static_cast<std::size_t>(std::min(clause.precision, kMaxFormatPrecision));
+  return std::string(width - std::min(width, count_characters(text)), ' ') + text;
 }
 
 Formatted format_clause(const Value& value, const FormatClause& clause, Meter& meter) {

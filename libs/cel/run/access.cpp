@@ -27,28 +27,10 @@ std::optional<Value> list_item(const Value& list, const Value& key) {
   return list.at(static_cast<std::size_t>(index));
 }
 
-// The name of the value's type in Go.
-std::string go_type_name(const Value& value) {
-  switch (value.kind()) {
-    case Kind::kNull:
-      return "types.Null";
-    case Kind::kBytes:
-      return "types.Bytes";
-    case Kind::kList:
-      return "*types.baseList";
-    case Kind::kMap:
-      return "*types.baseMap";
-    default:
-      return std::string(value.type_name());
-  }
-}
-
 // Nothing when the owner has no such key.
 std::optional<Value> look_up(const Value& owner, const Value& key, Meter& meter) {
   if (key.is_error()) return key;
-  if (key.kind() < Kind::kBool || key.kind() > Kind::kString) {
-    return Value::error("invalid qualifier type: " + go_type_name(key));
-  }
+  if (auto error = check_key(key)) return Value::error(std::move(*error));
   if (owner.is(Kind::kMap)) return find_entry(owner, key, meter);
   if (owner.is(Kind::kList)) return list_item(owner, key);
   return std::nullopt;
@@ -115,6 +97,11 @@ class AccessNode final : public Node {
 };
 
 }  // namespace
+
+std::optional<std::string> check_key(const Value& key) {
+  if (key.kind() >= Kind::kBool && key.kind() <= Kind::kString) return std::nullopt;
+  return "invalid qualifier type: " + go_type_name(key);
+}
 
 NodePtr make_access(Access access) {
   return std::make_unique<AccessNode>(std::move(access));

@@ -3,6 +3,7 @@
 
 #include "libs/cel/run/node.hpp"
 #include "libs/cel/values/comparison.hpp"
+#include "libs/cel/values/printing.hpp"
 #include "libs/cel/values/representation.hpp"
 
 namespace kubeloop::cel {
@@ -118,11 +119,8 @@ class LoopNode final : public Node {
   }
 
   Value not_iterable(const Value& range) const {
-    std::string name(range.is(Kind::kNull) ? "null" : range.type_name());
-    name = name.substr(name.rfind('.') + 1);
-    if (name[0] >= 'a') name[0] = static_cast<char>(name[0] - 'a' + 'A');
-    if (loop_.has_two_variables) return Value::error("unsupported comprehension range type: types." + name);
-    return Value::error(fmt::format("got 'types.{}', expected iterable type", name));
+    if (loop_.has_two_variables) return Value::error("unsupported comprehension range type: " + go_type_name(range));
+    return Value::error(fmt::format("got '{}', expected iterable type", go_type_name(range)));
   }
 
   Loop loop_;

@@ -53,6 +53,8 @@ struct Access {
 };
 
 NodePtr make_access(Access access);
+// The error for a key that is no bool, number or string.
+std::optional<std::string> check_key(const Value& key);
 
 // run/control.cpp: what does not evaluate all of its operands, or some of them many times.
 

@@ -91,7 +91,9 @@ class Planner {
         .key = is_index ? plan(expression.operands[1], 0) : make_constant(Value::string(expression.name)),
         .is_optional = expression.form == Form::kOptionalSelect || expression.is_call_of("_[?_]"),
         .is_test = is_test};
-    if (const Value* key = qualifier.key->constant(); key && key->is(Kind::kString)) {
+    const Value* key = qualifier.key->constant();
+    if (const auto error = key ? check_key(*key) : std::nullopt) fail(*error);
+    if (key && key->is(Kind::kString)) {
       qualifier.text = key->as_string();
       qualifier.unescaped = unescape_field_name(key->as_string());
     }

@@ -61,7 +61,7 @@ Expression balanced(std::string_view function, std::span<Expression> terms, std:
 class Parser {
  public:
   Parser(std::string_view source, Diagnostics& diagnostics)
-      : diagnostics_(diagnostics), tokens_(tokenize(source, diagnostics)), macros_(diagnostics) {}
+      : source_(source), diagnostics_(diagnostics), tokens_(tokenize(source, diagnostics)), macros_(diagnostics) {}
 
   Expression whole() {
     Expression parsed = expression();
@@ -92,6 +92,12 @@ class Parser {
 
   void report(std::string_view fault, std::string_view expected) {
     report_syntax(fmt::format("{} input '{}' expecting {}", fault, peek().text, expected));
+  }
+
+  // What was read since `start` begins no rule of the grammar.
+  void report_dead_end(Position start) {
+    const std::string_view read = source_.substr(start, peek().position - start + peek().text.size());
+    report_syntax(fmt::format("no viable alternative at input '{}'", read));
   }
 
   [[noreturn]] void stop_at_mismatch(std::string_view expected) {
@@ -187,8 +193,7 @@ class Parser {
     while (accept(first.text)) ++count;
     const bool has_wrong_sign = peek().is("!") || (peek().is("-") && !is_signable(peek(1)));
     if (!starts_expression(peek()) || has_wrong_sign) {
-      report_syntax(fmt::format("no viable alternative at input '{}{}'", first.text,
-                                peek().sort == Sort::kEnd ? "" : peek().text));
+      report_dead_end(first.position);
       throw ParsingStopped();
     }
     if (count % 2 == 0) return member();
@@ -222,7 +227,7 @@ class Parser {
     } else if (peek().sort != Sort::kName) {
       if (is_optional) stop_at_mismatch("{IDENTIFIER, ESC_IDENTIFIER}");
       if (is_among(peek(), {"true", "false", "null"})) stop_at_mismatch("IDENTIFIER");
-      report_syntax(fmt::format("no viable alternative at input '.{}'", peek().sort == Sort::kEnd ? "" : peek().text));
+      report_dead_end(dot);
       if (precedence_of(peek()) == 0) throw ParsingStopped();
       return {.position = dot};
     }
@@ -265,7 +270,7 @@ class Parser {
     const Position start = peek().position;
     std::string name = accept(".") ? "." : "";
     if (peek().sort != Sort::kName) {
-      report_syntax(fmt::format("no viable alternative at input '.{}'", peek().sort == Sort::kEnd ? "" : peek().text));
+      report_dead_end(start);
       throw ParsingStopped();
     }
     std::size_t length = 1;
@@ -341,6 +346,7 @@ class Parser {
     return number ? Value::real(*number) : Value::error("invalid double literal");
   }
 
+  std::string_view source_;
   Diagnostics& diagnostics_;
   std::vector<Token> tokens_;
   MacroExpander macros_;

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 #include <cstdlib>
+#include <memory>
 
 #include "libs/api/field_error.hpp"
 #include "libs/cel/text/characters.hpp"
@@ -14,8 +15,8 @@ namespace kubeloop::cel {
 
 std::optional<std::uint64_t> parse_uint(std::string_view text, int base) {
   std::uint64_t value = 0;
-  const char* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, value, base);
+  const char* end = std::to_address(text.end());
+  const auto read = std::from_chars(std::to_address(text.begin()), end, value, base);
   if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
   return value;
 }
@@ -38,7 +39,12 @@ std::expected<std::int64_t, std::string> parse_int_or_explain(std::string_view t
 }
 
 std::optional<double> parse_double(std::string_view text) {
-  const std::string lower = to_lower(text);
+  std::string joined;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const bool is_between_digits = at > 0 && at + 1 < text.size() && is_digit(text[at - 1]) && is_digit(text[at + 1]);
+    if (text[at] != '_' || !is_between_digits) joined += text[at];
+  }
+  const std::string lower = to_lower(joined);
   if (lower == "nan") return std::nan("");
   std::string_view rest = lower;
   const bool is_negative = skip(rest, "-");

@@ -156,7 +156,7 @@ Value equal(const Value& left, const Value& right, Meter& meter) {
       if (left.has_value() && right.has_value()) return equal(left.value(), right.value(), meter);
       return Value::boolean(left.has_value() == right.has_value());
     case Kind::kOpaque:
-      if (left.type_name() != right.type_name()) return no_such_overload();
+      if (left.type_name() != right.type_name() || right.as<RefusedOnTheRight>()) return no_such_overload();
       return Value::boolean(left.as<Opaque>()->equals(*right.as<Opaque>()));
     case Kind::kError:
       return left;

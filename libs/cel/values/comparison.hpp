@@ -8,6 +8,11 @@
 
 namespace kubeloop::cel {
 
+// An opaque value that gives an error on the right side of `==`, as the sum of two quantities does on Kubernetes.
+struct RefusedOnTheRight {
+  virtual ~RefusedOnTheRight() = default;
+};
+
 // cel-go's error for operands of the wrong kinds.
 Value no_such_overload();
 

@@ -148,6 +148,27 @@ std::string plain_text(const Value& value) {
   return out;
 }
 
+std::string go_type_name(const Value& value) {
+  // In the order of Kind.
+  constexpr std::string_view kNames[] = {"types.Null",
+                                         "types.Bool",
+                                         "types.Int",
+                                         "types.Uint",
+                                         "types.Double",
+                                         "types.String",
+                                         "types.Bytes",
+                                         "types.Duration",
+                                         "types.Timestamp",
+                                         "*types.baseList",
+                                         "*types.baseMap",
+                                         "*types.Optional",
+                                         "",
+                                         "*types.Type",
+                                         "*types.Err"};
+  if (!value.is(Kind::kOpaque)) return std::string(kNames[static_cast<std::size_t>(value.kind())]);
+  return fmt::format("cel.{}", value.type_name().substr(value.type_name().rfind('.') + 1));
+}
+
 std::string Value::text() const {
   std::string out;
   append_value(out, *this, false);
