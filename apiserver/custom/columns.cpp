@@ -1,6 +1,7 @@
 // Computes the cells of custom objects from the paths of their printer columns.
 #include "apiserver/custom/columns.hpp"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
@@ -9,6 +10,7 @@
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -39,6 +41,10 @@ json date_cell(const json& value, WallTime now) {
   if (!value.is_string()) return nullptr;
   const auto& text = value.get_ref<const std::string&>();
   if (text.empty() || text == "null" || text == "0001-01-01T00:00:00Z") return cells::kUnknown;
+  // WallTime cannot hold every year. A time in the future has no age, and Go's durations end at 292 years.
+  const bool has_year = text.size() > 4 && std::ranges::all_of(text.substr(0, 4), is_digit);
+  if (!has_year || text >= "2200") return "<invalid>";
+  if (text < "1800") return api::parse_time("2000" + text.substr(4)) ? "292y" : "<invalid>";
   return api::parse_time(text) ? cells::since(text, now) : "<invalid>";
 }
 

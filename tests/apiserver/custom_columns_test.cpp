@@ -12,7 +12,7 @@ using nlohmann::json;
 json table_of_one_widget(const json& columns) {
   static const json kWidget = json::parse(R"({
     "metadata":{"name":"w","creationTimestamp":"2026-01-01T00:00:00Z","labels":{"a.b/c":"d"}},
-    "spec":{"n":3,"f":2.5,"on":true,"none":null,"list":[1,2,3],"map":{"k":"<v>"}},
+    "spec":{"n":3,"f":2.5,"on":true,"none":null,"far":"2999-01-01T00:00:00Z","list":[1,2,3],"map":{"k":"<v>"}},
     "status":{"conditions":[{"type":"A","status":"False","n":1},{"type":"Ready","status":"True","n":2,"why":"x"}]}})");
   const WallTime now = api::parse_time("2026-01-01T00:05:00Z").value_or(WallTime());
   return CustomColumns(columns).table({kWidget}, now, TableMetadata(), TableOptions());
@@ -34,6 +34,7 @@ TEST_CASE("custom columns: a cell is the first value that its path finds, if tha
       {"boolean", ".spec.on", "true"},
       {"date", ".metadata.creationTimestamp", R"("5m")"},
       {"date", ".metadata.name", R"("<invalid>")"},
+      {"date", ".spec.far", R"("<invalid>")"},
       {"string", ".spec.f", R"("2.5")"},
       {"string", ".spec.none", R"("<no value>")"},
       {"string", ".spec.absent", "null"},

@@ -180,7 +180,6 @@ class KeywordChecker {
   void check(const FieldValue& at, Place place) {
     const Json& schema = *at.value;
     if (!schema.is_object()) return;
-    const std::size_t before = errors_.size();
     check_supported(at, place);
     check_inner_schemas(at, place);
     if (member(schema, "x-kubernetes-preserve-unknown-fields") == false) {
@@ -192,24 +191,9 @@ class KeywordChecker {
       check_rule_texts(rule, errors_);
       check_rule_path(rule, schema, errors_);
     });
-    if (errors_.size() > before) faulty_.insert(&schema);
   }
 
   const FieldErrors& errors() const { return errors_; }
-
-  // A copy of the checked schema without the rules of those parts that have errors: they are not compiled.
-  Json without_faulty_rules(const Json& schema) const {
-    if (!faulty_.contains(&schema)) return schema;
-    Json copy = Json::object();
-    for (const auto& [keyword, value] : schema.items()) {
-      if (keyword == "properties") {
-        for (const auto& [name, inner] : value.items()) copy[keyword][name] = without_faulty_rules(inner);
-      } else if (keyword != kRules) {
-        copy[keyword] = without_faulty_rules(value);
-      }
-    }
-    return copy;
-  }
 
  private:
   void forbid(const FieldValue& at, std::string_view keyword, std::string_view why) {
@@ -267,7 +251,6 @@ class KeywordChecker {
   }
 
   FieldErrors errors_;
-  std::set<const Json*> faulty_;  // the schemas with an error in them
 };
 
 }  // namespace

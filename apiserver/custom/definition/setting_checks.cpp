@@ -12,6 +12,7 @@
 #include "apiserver/strategies/rule_functions.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/cel/pattern.hpp"
 
 namespace kubeloop::apiserver::definition_checks {
 namespace {
@@ -116,10 +117,11 @@ void check_deprecation(const Json& version, const std::string& path, FieldErrors
   if (member(version, "deprecated") != true) return refuse("can only be set for deprecated versions");
   if (text.size() > kMaxWarningBytes) refuse("must be <= 256 characters long");
   if (text.empty()) refuse("must not be an empty string");
-  const auto odd = std::ranges::find_if(text, [](unsigned char c) { return c < ' ' || c == 0x7f; });
-  if (odd == text.end()) return;
+  static const cel::Pattern kUnprintable = cel::Pattern::compile(R"([^\pL\pM\pN\pP\pS ])").value();
+  const auto odd = kUnprintable.find(text);
+  if (!odd) return;
   refuse(fmt::format("must only contain printable UTF-8 characters; non-printable character found at index {}",
-                     odd - text.begin()));
+                     odd->data() - text.data()));
 }
 
 void check_subresources_and_columns(const Settings& settings, const std::string& path, FieldErrors& errors) {

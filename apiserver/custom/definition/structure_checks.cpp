@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "apiserver/custom/definition/checks.hpp"
+#include "libs/cel/pattern.hpp"
 
 namespace kubeloop::apiserver::definition_checks {
 namespace {
@@ -122,6 +123,12 @@ class StructureChecker {
     });
     for_each_under(at, "oneOf", errors_, check_inside);
     check_inside(FieldValue(at, "not"));
+    const auto& pattern = text_at(*at.value, "pattern");
+    if (pattern.empty()) return;
+    if (const auto compiled = cel::Pattern::compile(pattern); !compiled) {
+      errors_.push_back(field::invalid(at.path("pattern"), pattern,
+                                       "must be a valid regular expression, but isn't: " + compiled.error()));
+    }
   }
 
   void check_in_junctor(const FieldValue& at, Place place) {
