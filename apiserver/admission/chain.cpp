@@ -42,6 +42,7 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_deny_service_external_ips());
     out.push_back(make_pod_topology_labels());
     out.push_back(make_mutating_webhooks());
+    out.push_back(make_validating_admission_policy());
     out.push_back(make_validating_webhooks());
     out.push_back(make_resource_quota());
     return out;

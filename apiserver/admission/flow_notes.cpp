@@ -130,6 +130,12 @@ void note_refusal(HubState& hub, const AdmissionAttributes& attributes, std::str
   add_admission_note(hub, attributes, "admission/refused", plugin, attributes.refusing_rule, data);
 }
 
+void note_warning(HubState& hub, const AdmissionAttributes& attributes, std::string_view plugin, std::string_view rule,
+                  std::string_view message) {
+  const Json data{{"message", cut_for_note(message, kMaxNoteBytes)}};
+  add_admission_note(hub, attributes, "admission/warned", plugin, rule, data);
+}
+
 void note_ignored_failure(HubState& hub, const AdmissionAttributes& attributes, std::string_view plugin,
                           std::string_view rule, std::string_view message) {
   const Json data{{"message", cut_for_note(message, kMaxNoteBytes)}};

@@ -119,7 +119,9 @@ bool is_exempt_from_webhooks(const AdmissionAttributes& attributes) {
 
 bool is_exempt_from_policies(const AdmissionAttributes& attributes) {
   const auto& group = attributes.kind->group;
-  return is_exempt_from_webhooks(attributes) || group == "authentication.k8s.io" || group == "authorization.k8s.io";
+  if (attributes.is_internal) return true;
+  if (group == "admissionregistration.k8s.io") return !attributes.kind->plural.ends_with("webhookconfigurations");
+  return group == "authentication.k8s.io" || group == "authorization.k8s.io";
 }
 
 RequestMatcher::RequestMatcher(const Json& source)

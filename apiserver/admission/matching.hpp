@@ -12,7 +12,7 @@ namespace kubeloop::apiserver {
 // Whether no webhook and no policy sees this request: it is the hub's own, or it writes their configuration, so that a
 // broken one can always be deleted.
 bool is_exempt_from_webhooks(const AdmissionAttributes& attributes);
-// The same for policies, which do not see reviews either.
+// Policies do see the configurations of webhooks, but no reviews.
 bool is_exempt_from_policies(const AdmissionAttributes& attributes);
 
 struct ResourceRule {

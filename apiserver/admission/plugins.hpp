@@ -135,6 +135,7 @@ std::unique_ptr<AdmissionPlugin> make_pod_node_selector();
 std::unique_ptr<AdmissionPlugin> make_event_rate_limit();
 std::unique_ptr<AdmissionPlugin> make_owner_references_permission();
 std::unique_ptr<AdmissionPlugin> make_deny_service_external_ips();
+std::unique_ptr<AdmissionPlugin> make_validating_admission_policy();
 std::unique_ptr<AdmissionPlugin> make_resource_quota();
 
 }  // namespace kubeloop::apiserver

@@ -1,5 +1,6 @@
 // Reads an AuthenticationConfiguration (apiserver.config.k8s.io): OpenID providers, and the paths for anonymous
-// requests. Refuses unknown fields, and all that need CEL: to ignore a rule would let in whom it should keep out.
+// requests. Refuses unknown fields: to ignore a rule would let in whom it should keep out.
+#include "apiserver/authentication/claim_expressions.hpp"
 #include "apiserver/authentication/options.hpp"
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -9,19 +10,19 @@
 namespace kubeloop::apiserver {
 namespace {
 
-// All fields, each with a value of its type. Null marks those that need CEL.
+// All fields, each with a value of its type.
 constexpr const char* kAuthenticationFields = R"({
   "apiVersion": "", "kind": "",
   "anonymous": {"enabled": true, "conditions": [{"path": ""}]},
   "jwt": [{
     "issuer": {"url": "", "discoveryURL": "", "certificateAuthority": "", "audiences": [""], "audienceMatchPolicy": ""},
-    "claimValidationRules": [{"claim": "", "requiredValue": "", "expression": null, "message": null}],
+    "claimValidationRules": [{"claim": "", "requiredValue": "", "expression": "", "message": ""}],
     "claimMappings": {
-      "username": {"claim": "", "prefix": "", "expression": null},
-      "groups": {"claim": "", "prefix": "", "expression": null},
-      "uid": {"claim": "", "expression": null},
-      "extra": [null]},
-    "userValidationRules": [null]}]})";
+      "username": {"claim": "", "prefix": "", "expression": ""},
+      "groups": {"claim": "", "prefix": "", "expression": ""},
+      "uid": {"claim": "", "expression": ""},
+      "extra": [{"key": "", "valueExpression": ""}]},
+    "userValidationRules": [{"expression": "", "message": ""}]}]})";
 
 // Remembers the first error.
 class AuthenticationReader {
@@ -64,8 +65,6 @@ class AuthenticationReader {
 
   void check_fields(const Json& value, const Json& model, const std::string& path) {
     if (value.is_null()) return;
-    if (!require(!model.is_null(), path, "CEL expressions are not supported; use claim, prefix and requiredValue"))
-      return;
     if (!require(value.type() == model.type(), path, fmt::format("must be of type {}", model.type_name()))) return;
     if (!value.is_structured()) return;
     for (const auto& item : value.items()) {
@@ -108,8 +107,9 @@ class AuthenticationReader {
   void read_claims(const Json& jwt, const std::string& path, OidcOptions& provider) {
     for (const Json& rule : member(jwt, "claimValidationRules")) {
       const auto& claim = text_at(rule, "claim");
+      if (!text_at(rule, "expression").empty()) continue;
       require(!claim.empty() && provider.required_claims.emplace(claim, text_at(rule, "requiredValue")).second,
-              path + "claimValidationRules", "each rule must name a claim of its own");
+              path + "claimValidationRules", "each rule must have an expression, or name a claim of its own");
     }
     const Json& mappings = member(jwt, "claimMappings");
     auto read_mapping = [&](const char* name, std::string& claim, std::string& prefix) {
@@ -120,9 +120,16 @@ class AuthenticationReader {
               "is required when claim is set; it may be \"\"");
     };
     read_mapping("username", provider.username_claim, provider.username_prefix);
-    require(!provider.username_claim.empty(), path + "claimMappings.username.claim", "is required");
+    require(!provider.username_claim.empty() || !text_at(member(mappings, "username"), "expression").empty(),
+            path + "claimMappings.username", "claim or expression is required");
     read_mapping("groups", provider.groups_claim, provider.groups_prefix);
     provider.uid_claim = text_at(member(mappings, "uid"), "claim");
+    auto expressions = read_claim_expressions(jwt);
+    if (expressions) {
+      provider.expressions = std::move(*expressions);
+    } else if (error_.empty()) {
+      error_ = path + expressions.error().message;
+    }
   }
 
   std::vector<std::string> taken_issuers_;

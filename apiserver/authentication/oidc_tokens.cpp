@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "apiserver/authentication/authenticator.hpp"
+#include "apiserver/authentication/claim_expressions.hpp"
 #include "apiserver/authentication/web_token.hpp"
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/time.hpp"
@@ -30,8 +31,9 @@ Identification map_claims(const OidcOptions& provider, const Json& claims) {
   for (const auto& [claim, value] : provider.required_claims) {
     if (member(claims, claim) != value) return refuse(claim, "does not have the required value");
   }
-  const auto& name = text_at(claims, provider.username_claim);
-  if (name.empty()) return refuse(provider.username_claim, "must be a string that is not empty");
+  const auto name = provider.username_claim.empty() ? std::string() : text_at(claims, provider.username_claim);
+  const bool is_computed = provider.expressions && provider.username_claim.empty();
+  if (name.empty() && !is_computed) return refuse(provider.username_claim, "must be a string that is not empty");
   if (provider.username_claim == "email" && claims.contains("email_verified") && claims["email_verified"] != true) {
     return Identification::invalid("oidc: email not verified");
   }
@@ -46,6 +48,8 @@ Identification map_claims(const OidcOptions& provider, const Json& claims) {
     user.uid = text_at(claims, provider.uid_claim);
   }
   if (const auto& id = text_at(claims, "jti"); !id.empty()) user.extra[kCredentialId] = {"JTI=" + id};
+  const auto refusal = provider.expressions ? apply_claim_expressions(*provider.expressions, claims, user) : "";
+  if (!refusal.empty()) return Identification::invalid("oidc: " + refusal);
   return Identification::of(std::move(user));
 }
 

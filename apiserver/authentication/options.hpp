@@ -14,6 +14,8 @@
 
 namespace kubeloop::apiserver {
 
+struct ClaimExpressions;  // claim_expressions.hpp
+
 using Audiences = std::vector<std::string>;
 using StaticTokens = std::map<std::string, User, std::less<>>;
 
@@ -48,6 +50,7 @@ struct OidcOptions {
   std::map<std::string, std::string> required_claims;
   std::string username_claim = "sub", username_prefix;
   std::string groups_claim, groups_prefix, uid_claim;
+  std::shared_ptr<const ClaimExpressions> expressions;  // may be null
 };
 
 struct AnonymousOptions {

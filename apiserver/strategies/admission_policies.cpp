@@ -1,11 +1,12 @@
 // The strategies of the objects that configure admission control, and the rules of policies that the schema cannot
-// express. Expressions are not compiled. Source: k8s.io/kubernetes/pkg/apis/admissionregistration/validation.
+// express. Source: k8s.io/kubernetes/pkg/apis/admissionregistration/validation.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
 
+#include "apiserver/strategies/expression_rules.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
@@ -28,9 +29,9 @@ bool is_blank(std::string_view text) {
 }
 
 bool is_identifier(std::string_view text) {
-  static constexpr std::array<std::string_view, 20> kReserved{
-      "as", "break", "const", "continue", "else",      "false", "for",    "function", "if",   "import",
-      "in", "let",   "loop",  "package",  "namespace", "null",  "return", "true",     "void", "while"};
+  static constexpr std::array<std::string_view, 21> kReserved{
+      "as",  "break", "const",   "continue",  "else", "false",  "for",  "function", "if",   "import", "in",
+      "let", "loop",  "package", "namespace", "null", "return", "true", "var",      "void", "while"};
   auto is_letter = [](char c) { return c == '_' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
   return !text.empty() && is_letter(text[0]) && std::ranges::find(kReserved, text) == kReserved.end() &&
          std::ranges::all_of(text, [&](char c) { return is_letter(c) || is_digit(c); });
@@ -47,13 +48,12 @@ constexpr Strategy webhooks(std::string_view resource) {
       .resource = resource,
       .has_core_finalizers = false,
       .prepare_for_update = count_webhook_changes,
+      .validate = validate_webhook_expressions,
+      .validate_update = validate_changed_webhook_expressions,
       .has_generation = true,
       .needs_revision = true,
+      .is_slow_to_validate = true,
   };
-}
-
-constexpr Strategy policies(std::string_view resource) {
-  return {.resource = resource, .has_core_finalizers = false, .has_generation = true, .needs_revision = true};
 }
 
 }  // namespace
@@ -95,9 +95,9 @@ void check_policy_message(const api::FieldValue& message, api::Findings& finding
   const auto& text = message.value->get_ref<const std::string&>();
   if (text.empty()) return;
   if (is_blank(text)) {
-    findings.errors.push_back(field::invalid(message.path(), text, "message must be non-empty if specified"));
-  } else if (text.find_first_of("\r\n") != std::string::npos) {
-    findings.errors.push_back(field::invalid(message.path(), text, "message must not contain line breaks"));
+    findings.errors.push_back(field::invalid(message.path(), text, "must be non-empty if specified"));
+  } else if (without_blanks(text).find_first_of("\r\n") != std::string::npos) {
+    findings.errors.push_back(field::invalid(message.path(), text, "must not contain line breaks"));
   }
 }
 
@@ -137,12 +137,25 @@ const Strategy& mutating_webhook_strategy() {
 }
 
 const Strategy& admission_policy_strategy() {
-  static const Strategy kStrategy = policies("validatingadmissionpolicies.admissionregistration.k8s.io");
+  static const Strategy kStrategy{
+      .resource = "validatingadmissionpolicies.admissionregistration.k8s.io",
+      .has_core_finalizers = false,
+      .validate = validate_policy_expressions,
+      .validate_update = validate_changed_policy_expressions,
+      .has_generation = true,
+      .needs_revision = true,
+      .is_slow_to_validate = true,
+  };
   return kStrategy;
 }
 
 const Strategy& policy_binding_strategy() {
-  static const Strategy kStrategy = policies("validatingadmissionpolicybindings.admissionregistration.k8s.io");
+  static const Strategy kStrategy{
+      .resource = "validatingadmissionpolicybindings.admissionregistration.k8s.io",
+      .has_core_finalizers = false,
+      .has_generation = true,
+      .needs_revision = true,
+  };
   return kStrategy;
 }
 

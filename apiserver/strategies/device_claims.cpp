@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "apiserver/strategies/expression_rules.hpp"
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
@@ -96,8 +97,12 @@ void check_interface_addresses(const api::FieldValue& addresses, api::Findings& 
 }
 
 const Strategy& device_class_strategy() {
-  static const Strategy kStrategy{
-      .resource = "deviceclasses.resource.k8s.io", .has_generation = true, .returns_deleted_object = true};
+  static const Strategy kStrategy{.resource = "deviceclasses.resource.k8s.io",
+                                  .validate = validate_device_expressions,
+                                  .validate_update = validate_changed_device_expressions,
+                                  .has_generation = true,
+                                  .returns_deleted_object = true,
+                                  .is_slow_to_validate = true};
   return kStrategy;
 }
 
@@ -105,14 +110,20 @@ const Strategy& resource_claim_strategy() {
   static const Strategy kStrategy{.resource = "resourceclaims.resource.k8s.io",
                                   .set_defaults = complete_claim,
                                   .prepare_for_status_update = prepare_claim_status,
-                                  .returns_deleted_object = true};
+                                  .validate = validate_device_expressions,
+                                  .validate_update = validate_changed_device_expressions,
+                                  .returns_deleted_object = true,
+                                  .is_slow_to_validate = true};
   return kStrategy;
 }
 
 const Strategy& resource_claim_template_strategy() {
   static const Strategy kStrategy{.resource = "resourceclaimtemplates.resource.k8s.io",
                                   .set_defaults = complete_template,
-                                  .returns_deleted_object = true};
+                                  .validate = validate_device_expressions,
+                                  .validate_update = validate_changed_device_expressions,
+                                  .returns_deleted_object = true,
+                                  .is_slow_to_validate = true};
   return kStrategy;
 }
 

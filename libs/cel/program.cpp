@@ -115,7 +115,7 @@ std::expected<Program, CompileError> Environment::compile(std::string_view expre
   auto compiled = std::make_shared<Program::Compiled>();
   compiled->functions = functions_ ? functions_ : standard().functions_;
   Diagnostics diagnostics(expression);
-  Expression tree = parse(expression, diagnostics);
+  Expression tree = parse(expression, diagnostics, options.has_bind);
   if (diagnostics.has_errors()) return std::unexpected(diagnostics.error(CompileError::Stage::kSyntax));
 
   PatternCache patterns;

@@ -77,6 +77,8 @@ struct CompileOptions {
   // Without the checker every expression is a dyn, overloads are chosen at run time and no literal is validated.
   // Kubernetes always checks.
   bool is_checked = true;
+  // Adds the macro cel.bind(name, value, expression), which Kubernetes has only in the selectors of devices.
+  bool has_bind = false;
 };
 
 class FunctionTable;

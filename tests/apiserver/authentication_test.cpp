@@ -1,6 +1,7 @@
 // Tests in virtual time how long credentials count, how often outside servers are asked, and the files that configure
 // authentication. tests/authentication/ has the tests with real TLS and with forged credentials.
 #include "apiserver/authentication/authentication.hpp"
+#include "apiserver/authentication/claim_expressions.hpp"
 
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
@@ -202,8 +203,10 @@ TEST_CASE("an invalid AuthenticationConfiguration is refused with the field and 
       {"/jwt/0/issuer/audiences/1", "b", "audienceMatchPolicy: must be MatchAny"},
       {"/jwt/0/issuer/certificateAuthority", "a", "must be PEM"},
       {"/jwt/0/claimMappings/groups/claim", "a", "groups.prefix: is required"},
-      {"/jwt/0/claimMappings/username/expression", "claims.sub", "username.expression: CEL expressions are not"},
-      {"/jwt/0/userValidationRules/0/expression", "false", "userValidationRules[0]: CEL"},
+      {"/jwt/0/claimMappings/username/expression", "claims.sub", "username: claim and expression can't both be set"},
+      {"/jwt/0/userValidationRules/0/expression", "user.name", "undefined field 'name'"},
+      {"/jwt/0/claimValidationRules/1/expression", "claims.a", "Rules[1].expression: must evaluate to bool"},
+      {"/jwt/0/claimMappings/extra/0/key", "a.k8s.io/b", "extra[0].key: k8s.io, kubernetes.io and their"},
       {"/anonymous/conditions/0/path", "/livez", "enabled should be set to true"}};
   for (const auto& mistake : kMistakes) {
     Json file = valid;
@@ -212,6 +215,32 @@ TEST_CASE("an invalid AuthenticationConfiguration is refused with the field and 
     REQUIRE_FALSE(parsed.has_value());
     CHECK_MESSAGE(parsed.error().message.contains(mistake[2]), parsed.error().message);
   }
+}
+
+TEST_CASE("expressions make a user of the claims, and check both") {
+  auto jwt = Json::parse(R"json({
+      "claimValidationRules": [{"expression": "claims.exp - claims.nbf <= 60.0", "message": "lives too long"}],
+      "claimMappings": {"username": {"expression": "claims.name + ':x'"}, "uid": {"expression": "claims.sub"},
+                        "groups": {"expression": "claims.roles.split(',')"},
+                        "extra": [{"key": "a.example/t", "valueExpression": "claims.?t.orValue('')"}]},
+      "userValidationRules": [{"expression": "!user.username.startsWith('system:')", "message": "reserved"}]})json");
+  const auto expressions = read_claim_expressions(jwt).value();
+  const auto claims = Json::parse(R"({"name":"jane","sub":"7","roles":"a,,b","t":["u"],"nbf":0,"exp":60})");
+  User user;
+  CHECK(apply_claim_expressions(*expressions, claims, user) == "");
+  CHECK(Json{user.name, user.uid, user.groups, user.extra}.dump() ==
+        R"(["jane:x","7",["a","b"],{"a.example/t":["u"]}])");
+  const std::tuple<const char*, Json, const char*> refusals[] = {{"exp", 61, "failed: lives too long"},
+                                                                 {"name", "system", "failed: reserved"},
+                                                                 {"sub", 7, "must return a string"},
+                                                                 {"t", true, "a string or a list of strings"}};
+  for (const auto& [claim, value, ending] : refusals) {
+    Json changed = claims;
+    changed[claim] = value;
+    CHECK(apply_claim_expressions(*expressions, changed, user).ends_with(ending));
+  }
+  jwt["claimMappings"]["username"]["expression"] = "claims.email";
+  CHECK(read_claim_expressions(jwt).error().message.contains("claims.email_verified must be used"));
 }
 
 TEST_CASE("a full cache drops what has not been used for the longest time, and more for a long key") {

@@ -194,8 +194,10 @@ Json Conversation::fill(const Json& value) const {
 }
 
 std::string Conversation::normal_text(std::string text) const {
-  replace_pattern(text, "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx", "<uid>", [](std::size_t end) { return end; });
-  replace_pattern(text, "0000-00-00T00:00:00", "<time>", [&](std::size_t end) { return end_of_time(text, end); });
+  if (!is_exact_) {
+    replace_pattern(text, "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx", "<uid>", [](std::size_t end) { return end; });
+    replace_pattern(text, "0000-00-00T00:00:00", "<time>", [&](std::size_t end) { return end_of_time(text, end); });
+  }
   replace_regex(text, "eyJ", R"(eyJ[\w-]{20,}\.[\w-]+\.[\w-]+)", "<token>");
   replace_regex(text, "ersion", R"(([rR]esource ?[vV]ersion\W{1,5}(?:\d+ \()?|ResourceVersion in [a-z ]+\W{1,2})\d+)",
                 "$1<rv>");
@@ -331,6 +333,7 @@ Conversation::Outcome Conversation::play(const std::string& line) {
   const auto ordered = nlohmann::ordered_json::parse(line);
   const Json step = Json::parse(line);
   const auto body = ordered.value("body", nlohmann::ordered_json());
+  is_exact_ = step.value("exact", false);
   Outcome out;
   for (const char* name : {"code", "warnings", "seen", "heard", "events", "text"}) {
     if (step.contains(name)) out.recorded[name] = step[name];

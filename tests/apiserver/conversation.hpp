@@ -36,6 +36,7 @@ class Conversation {
   HubFixture hub_;
   http::Peer admin_;
   std::map<std::string, std::string> names_;  // what {ns} and other names of the file stand for
+  bool is_exact_ = false;                     // in this step, times and uids are values that count
 };
 
 }  // namespace kubeloop::apiserver

@@ -103,6 +103,11 @@ Expression MacroExpander::expanded(Expression call) {
   for (const LoopMacro& macro : kLoopMacros) {
     if (macro.arguments == arguments && macro.name == call.name) return expand_loop(std::move(call), macro.variables);
   }
+  auto& parts = call.operands;
+  if (has_bind_ && arguments == 3 && call.name == "bind" && parts[0].form == Form::kName && parts[0].name == "cel") {
+    if (parts[1].form != Form::kName) return refuse(parts[1], "cel.bind() variable names must be simple identifiers");
+    return binding(call.position, parts[1].name, std::move(parts[2]), std::move(parts[3]));
+  }
   if (arguments != 2) return call;
   if (call.name == "optMap" || call.name == "optFlatMap") return expand_optional_map(std::move(call));
   if (call.name == "sortBy") return expand_sort_by(std::move(call));

@@ -1,5 +1,5 @@
 // The macros: has, all, exists, exists_one, map, filter, their forms with two variables, transformList, transformMap,
-// transformMapEntry, optMap, optFlatMap and sortBy.
+// transformMapEntry, optMap, optFlatMap, sortBy and cel.bind.
 #pragma once
 #include <cstddef>
 
@@ -12,7 +12,7 @@ inline constexpr std::size_t kMaxCopiedNodes = 20'000;
 
 class MacroExpander {
  public:
-  explicit MacroExpander(Diagnostics& diagnostics) : diagnostics_(diagnostics) {}
+  MacroExpander(Diagnostics& diagnostics, bool has_bind) : diagnostics_(diagnostics), has_bind_(has_bind) {}
 
   // The expansion of a call that is a macro; any other call as it is.
   Expression expanded(Expression call);
@@ -24,6 +24,7 @@ class MacroExpander {
   Expression expand_sort_by(Expression call);
 
   Diagnostics& diagnostics_;
+  bool has_bind_;
   std::size_t copied_nodes_ = 0;
 };
 

@@ -60,8 +60,11 @@ Expression balanced(std::string_view function, std::span<Expression> terms, std:
 
 class Parser {
  public:
-  Parser(std::string_view source, Diagnostics& diagnostics)
-      : source_(source), diagnostics_(diagnostics), tokens_(tokenize(source, diagnostics)), macros_(diagnostics) {}
+  Parser(std::string_view source, Diagnostics& diagnostics, bool has_bind)
+      : source_(source),
+        diagnostics_(diagnostics),
+        tokens_(tokenize(source, diagnostics)),
+        macros_(diagnostics, has_bind) {}
 
   Expression whole() {
     Expression parsed = expression();
@@ -358,14 +361,14 @@ class Parser {
 
 }  // namespace
 
-Expression parse(std::string_view source, Diagnostics& diagnostics) {
+Expression parse(std::string_view source, Diagnostics& diagnostics, bool has_bind) {
   if (const std::size_t size = count_characters(source); size > kMaxExpressionCharacters) {
     diagnostics.report(kNoPosition, fmt::format("expression code point size exceeds limit: size: {}, limit {}", size,
                                                 kMaxExpressionCharacters));
     return {};
   }
   try {
-    return Parser(source, diagnostics).whole();
+    return Parser(source, diagnostics, has_bind).whole();
   } catch (const ParsingStopped&) {
     return {};
   }

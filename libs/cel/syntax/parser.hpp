@@ -12,6 +12,6 @@ inline constexpr std::size_t kMaxExpressionCharacters = 100'000;
 inline constexpr std::size_t kMaxExpressionDepth = 250;
 
 // The result means nothing when errors were reported.
-Expression parse(std::string_view source, Diagnostics& diagnostics);
+Expression parse(std::string_view source, Diagnostics& diagnostics, bool has_bind = false);
 
 }  // namespace kubeloop::cel
