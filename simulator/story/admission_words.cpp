@@ -19,6 +19,7 @@ AdmissionNote read_admission_note(const FlowEvent& event) {
   AdmissionNote note;
   if (stage == "admission/refused") note.kind = AdmissionNote::Kind::kRefused;
   if (stage == "admission/ignored") note.kind = AdmissionNote::Kind::kIgnored;
+  if (stage == "admission/warned") note.kind = AdmissionNote::Kind::kWarned;
   note.plugin = word_at(data, "plugin");
   const std::string rule = word_at(data, "rule");
   note.who = "the admission plugin " + note.plugin;
@@ -39,6 +40,7 @@ std::vector<std::string> admission_details(const AdmissionNote& note) {
   if (note.kind == AdmissionNote::Kind::kIgnored) {
     return {fmt::format("a failure of {} is ignored: {}", note.who, note.message)};
   }
+  if (note.kind == AdmissionNote::Kind::kWarned) return {fmt::format("{} warns: {}", note.who, note.message)};
   std::vector<std::string> lines = {fmt::format("changed by {}:", note.who)};
   lines.insert(lines.end(), note.changes.begin(), note.changes.end());
   return lines;
@@ -49,6 +51,7 @@ std::string admission_in_words(const AdmissionNote& note, const std::string& obj
   if (note.kind == AdmissionNote::Kind::kIgnored) {
     return fmt::format("fails, but its failure policy lets {} pass: {}", object, note.message);
   }
+  if (note.kind == AdmissionNote::Kind::kWarned) return fmt::format("warns about {}: {}", object, note.message);
   return fmt::format("changes {} before it is stored: {}", object, fmt::join(note.changes, "; "));
 }
 

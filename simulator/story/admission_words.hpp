@@ -1,5 +1,5 @@
 // Says in words what admission has noted in the flow log (apiserver/admission/flow_notes.hpp): who has changed an
-// object and how, who has refused it, and whose failure was ignored. Pure.
+// object and how, who has refused it or warned, and whose failure was ignored. Pure.
 #pragma once
 #include <string>
 #include <vector>
@@ -9,11 +9,11 @@
 namespace kubeloop::simulator {
 
 struct AdmissionNote {
-  enum class Kind { kChanged, kRefused, kIgnored };
+  enum class Kind { kChanged, kRefused, kIgnored, kWarned };
   Kind kind = Kind::kChanged;
   std::string plugin;
   std::string who;      // `the webhook "a.example.com" of "sidecars"`, or "the admission plugin ResourceQuota"
-  std::string message;  // of a refusal or a failure
+  std::string message;  // of all but a change
   std::vector<std::string> changes;
 };
 

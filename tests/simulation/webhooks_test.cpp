@@ -57,7 +57,8 @@ TEST_CASE("the rules of a simulated webhook refuse, warn and patch, and say what
 TEST_CASE("both stories say who has changed an object and how, and who has refused it") {
   constexpr std::tuple<const char*, const char*, const char*> kTold[] = {
       {"sidecar-injection", R"(the webhook "inject.example.com" of "sidecars")", "+ spec.containers[1]: proxy"},
-      {"dead-webhook", R"(the webhook "pods.example.com" of "gate")", R"(no endpoints available for service "gate")"}};
+      {"dead-webhook", R"(the webhook "pods.example.com" of "gate")", R"(no endpoints available for service "gate")"},
+      {"policy-refuses-pod", R"(the policy "no-latest")", "an image must name its version"}};
   for (const auto& [name, who, what] : kTold) {
     const auto scenario = load_scenario(source_folder() + "/scenarios/" + name + ".yaml");
     REQUIRE(scenario);

@@ -7,6 +7,7 @@
 
 #include "apiserver/admission/webhooks/webhooks.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -17,6 +18,7 @@ WebhookPtr read_webhook(const std::string& configuration, bool is_mutating, cons
   webhook->name = text_at(given, "name");
   webhook->is_mutating = is_mutating;
   webhook->matcher = RequestMatcher::of_webhook(given);
+  webhook->conditions = member(given, "matchConditions");
   webhook->client = read_client_config(member(given, "clientConfig"));
   webhook->review_version = first_review_version(member(given, "admissionReviewVersions"));
   webhook->timeout = std::chrono::seconds(number_at(given, "timeoutSeconds"));
@@ -24,6 +26,27 @@ WebhookPtr read_webhook(const std::string& configuration, bool is_mutating, cons
   webhook->takes_dry_runs = text_at(given, "sideEffects").starts_with("None");
   webhook->is_reinvoked = text_at(given, "reinvocationPolicy") == "IfNeeded";
   return webhook;
+}
+
+// Whether all are true. If one fails and none is false, the failure policy decides between a refusal and no call.
+awaitable<Result<bool>> meets_conditions(HubPtr hub, const AdmissionAttributes* attributes,
+                                         const Invocation* invocation) {
+  const Webhook& webhook = *invocation->webhook;
+  if (!webhook.compiled_conditions) {
+    auto compile = [&webhook] { return MatchConditions(webhook.conditions); };
+    auto compiled = co_await run_aside(hub->options.worker, kLongWork + 1, compile);
+    if (!webhook.compiled_conditions) webhook.compiled_conditions = std::move(compiled);
+  }
+  ExpressionInput input;
+  input.object = invocation->objects.object;
+  input.old_object = invocation->objects.old_object;
+  input.request = &invocation->request;
+  input.user = attributes->user;
+  const ConditionsOutcome outcome = co_await webhook.compiled_conditions->evaluate(hub, input);
+  if (outcome.kind == ConditionsOutcome::Kind::kError && !webhook.ignores_failures) {
+    co_return failure(api::forbidden(attributes->requested->group_resource(), request_name(*attributes), outcome.text));
+  }
+  co_return outcome.kind == ConditionsOutcome::Kind::kMatch;
 }
 
 }  // namespace
@@ -74,6 +97,11 @@ awaitable<Result<std::optional<Invocation>>> plan_invocation(HubPtr hub, const A
   invocation.version = *version;
   invocation.objects = std::move(*objects);
   invocation.request = admission_request(*attributes, **version);
+  if (!webhook->conditions.empty()) {
+    const auto is_met = co_await meets_conditions(hub, attributes, &invocation);
+    if (!is_met) co_return std::unexpected(is_met.error());
+    if (!*is_met) co_return std::optional<Invocation>();
+  }
   co_return std::optional<Invocation>(std::move(invocation));
 }
 

@@ -7,17 +7,20 @@
 #include <string>
 #include <vector>
 
+#include "apiserver/admission/expressions.hpp"
 #include "apiserver/admission/matching.hpp"
 #include "apiserver/admission/review.hpp"
 #include "apiserver/admission/webhooks/review_client.hpp"
 
 namespace kubeloop::apiserver {
 
-// Immutable.
+// Immutable, but for its conditions, which the first request that needs them compiles.
 struct Webhook {
   std::string configuration, name;
   bool is_mutating = false;
   RequestMatcher matcher;
+  Json conditions;
+  mutable std::optional<MatchConditions> compiled_conditions;
   ClientConfig client;
   std::string review_version;
   Duration timeout{};

@@ -1,0 +1,43 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
+# A ValidatingAdmissionPolicy is a rule in CEL that the API server checks by itself, without a webhook. It does nothing
+# until a binding says where it applies and what follows.
+apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata:
+  name: policy-refuses-pod
+  description: A policy refuses a pod whose image has the tag latest, and admits one with a version.
+  labels: {suite: flow}
+spec:
+  times: [real, virtual]
+  cluster: {nodes: 1}
+  steps:
+  - apply:
+      inline:
+      - apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: no-latest}
+        spec:
+          matchConstraints:
+            resourceRules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
+          validations:
+          - expression: "object.spec.containers.all(c, !c.image.endsWith(':latest'))"
+            message: an image must name its version
+            reason: Forbidden
+      - apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata: {name: everywhere}
+        spec: {policyName: no-latest, validationActions: [Deny]}
+  - name: The tag latest is refused
+    apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec: {containers: [{name: nginx, image: "nginx:latest"}]}
+    refused: {code: 403, message: an image must name its version}
+  - name: A version is admitted
+    apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: web}
+      spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
+  - wait: {object: pod/default/web, condition: Ready, within: 60s}
