@@ -204,6 +204,7 @@ std::string Conversation::normal_text(std::string text) const {
   replace_regex(text, "current: ", R"((current: )\d+)", "$1<rv>");
   replace_regex(text, "hash=", "hash=[0-9A-Fa-f]+", "hash=<hash>");
   replace_regex(text, "kube-api-access-", R"(kube-api-access-[a-z0-9]{5}\b)", "kube-api-access-<random>");
+  replace_regex(text, "selfType", R"(selfType\d+)", "selfType<random>");
   for (const auto& [name, known] : names_) {
     if (known.size() <= 5 || known.find_first_not_of("0123456789") == std::string::npos) continue;
     for (std::size_t at = 0; (at = text.find(known, at)) != std::string::npos;) {
