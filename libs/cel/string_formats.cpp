@@ -43,8 +43,7 @@ bool is_uuid_of_version(std::string_view text, char version) {
 // One label with at most a dash after its first character, or several of which the last has only letters.
 bool is_hostname_format(std::string_view text) {
   static const Pattern single = whole_text_pattern(R"([0-9\pS\pL]-?[0-9\pS\pL]*)");
-  static const Pattern dotted =
-      whole_text_pattern(R"([0-9\pS\pL](?:[0-9\pS\pL](?:[-0-9\pS\pL]*[0-9\pS\pL])?\.)+\pL{2,})");
+  static const Pattern dotted = whole_text_pattern(R"((?:[0-9\pS\pL](?:[-0-9\pS\pL]*[0-9\pS\pL])?\.)+\pL{2,})");
   if (text.size() > 255) return false;
   if (std::ranges::any_of(split(text, '.'), [](std::string_view label) { return label.size() > 63; })) return false;
   return (text.contains('.') ? dotted : single).is_found_in(text);

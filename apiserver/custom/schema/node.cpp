@@ -62,7 +62,8 @@ std::optional<Bound> bound_keywords(const Json& schema, std::string_view name, s
 
 // Kubernetes reads a schema back from its store, where 2.0 has become 2.
 Json as_stored(const Json& value) {
-  return api::parse_document(go_json(value));
+  if (!value.is_number() && !value.is_structured()) return value;
+  return Json::parse(go_json(value), nullptr, false);
 }
 
 void read_value_keywords(const Json& schema, Node& node) {
@@ -78,7 +79,7 @@ void read_value_keywords(const Json& schema, Node& node) {
   node.required = names_keyword(schema, "required");
 
   for (const Json& value : list_keyword(schema, "enum")) {
-    node.enum_values.push_back(value.is_string() ? value : as_stored(value));
+    node.enum_values.push_back(as_stored(value));
     if (!value.is_string()) node.enum_bytes += api::json_text(value).size();
   }
   node.enum_order.resize(node.enum_values.size());
@@ -192,7 +193,7 @@ Node read_node(const Json& schema, int depth) {
   const auto type = std::ranges::find(kTypeNames, text_keyword(schema, "type"));
   if (type != kTypeNames.end()) node.type = static_cast<ValueType>(type - kTypeNames.begin());
   node.is_nullable = flag_keyword(schema, "nullable");
-  node.default_value = member_of(schema, "default");
+  node.default_value = as_stored(member_of(schema, "default"));
   if (!node.default_value.is_null()) node.default_bytes = api::json_text(node.default_value).size();
   read_value_keywords(schema, node);
   read_extensions(schema, node);
