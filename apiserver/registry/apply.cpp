@@ -14,6 +14,7 @@
 #include "apiserver/responses.hpp"
 #include "libs/api/apply/typed_fields.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/worker_thread.hpp"
 #include "libs/http/query_switch.hpp"
 
@@ -69,9 +70,15 @@ Status not_applicable(const Json& configuration, const std::string& why) {
 // A custom object can be older than its schema, and have values of other types.
 Result<void> check_live_types(const api::KindInfo& kind, Json& live) {
   Json metadata = std::exchange(live["metadata"], Json());
-  const std::string why = api::check_applied(*kind.type, live);
+  const std::string errors = api::check_applied(*kind.type, live);
   live["metadata"] = std::move(metadata);
-  if (!why.contains(": expected ")) return {};
+  std::vector<std::string_view> wrong_types;  // it may have duplicates
+  for (std::string_view line : split(errors, '\n')) {
+    if (line.contains(": expected ")) wrong_types.push_back(line.substr(line.find_first_not_of(' ')));
+  }
+  if (wrong_types.empty()) return {};
+  std::string why = wrong_types.size() > 1 ? "errors:" : "";
+  for (std::string_view error : wrong_types) why.append(why.empty() ? "" : "\n  ").append(error);
   return failure(api::plain_error(fmt::format(
       "failed to create manager for existing fields: failed to convert new object ({}/{}; {}) to smd typed: {}",
       text_at(live["metadata"], "namespace"), text_at(live["metadata"], "name"), shown_kind(live), why)));
