@@ -94,6 +94,8 @@ constexpr Registration kRegistrations[] = {
     {"ttl-after-finished-controller", "ttl-after-finished", "ttl-after-finished", "ttl-after-finished-controller",
      &make<TtlAfterFinished>},
     {"ttl-controller", "ttl", "ttl", "ttl-controller", &make<NodeTtls>},
+    {"validatingadmissionpolicy-status-controller", "", "policy-status", "validatingadmissionpolicy-status-controller",
+     &make_policy_status},
     {"volumeattributesclass-protection-controller", "vac-protection", "vac-protection",
      "volumeattributesclass-protection-controller", &make_attributes_class_protection},
     // Kubernetes leaves these to add-ons.

@@ -31,6 +31,9 @@ ControllerFactory make_load_balancers, make_ingress_addresses;
 // serviceaccount-token/
 ControllerFactory make_account_tokens;
 
+// policy-status/
+ControllerFactory make_policy_status;
+
 // storage-driver/
 ControllerFactory make_storage_driver, make_default_storage_class;
 

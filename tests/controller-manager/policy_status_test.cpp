@@ -1,0 +1,34 @@
+// Tests that the status of a ValidatingAdmissionPolicy names the expressions that do not fit the types of its kinds.
+#include "tests/controller-manager/hub_world.hpp"
+
+namespace kubeloop::controller_manager {
+namespace {
+
+TEST_CASE("each generation of a policy is checked against the types of its objects and params") {
+  constexpr api::Resource kPolicies{"admissionregistration.k8s.io", "v1", "validatingadmissionpolicies",
+                                    "ValidatingAdmissionPolicy", false};
+  HubWorld world;
+  world.start_manager();
+  const std::string policy = R"json({"metadata":{"name":"p"},"spec":{"paramKind":{"apiVersion":"v1","kind":"ConfigMap"},
+    "matchConstraints":{"resourceRules":[
+      {"apiGroups":["apps"],"apiVersions":["v1"],"operations":["CREATE"],"resources":["deployments"]}]},
+    "validations":[{"expression":"object.spec.template.spec.containers.all(c, c.image != params.data.banned)"},
+                   {"expression":"object.replicas > 1"}, {"expression":"params.spec == 1"}]}})json";
+  auto status = [&] {
+    world.run_for(5s);
+    return nlohmann::json::parse(world.run(world.admin.get(kPolicies, "", "p", client::Cause())))["status"];
+  };
+  world.run(world.admin.create(kPolicies, "", policy, client::Cause()));
+  auto warnings = status()["typeChecking"]["expressionWarnings"];
+  REQUIRE(warnings.size() == 2);
+  CHECK(warnings[0]["warning"] ==
+        "apps/v1, Kind=Deployment: ERROR: <input>:1:7: undefined field 'replicas'\n"
+        " | object.replicas > 1\n | ......^\n");
+  CHECK(warnings[1]["fieldRef"] == "spec.validations[2].expression");
+  const std::string mended = R"({"spec":{"validations":[{"expression":"object.spec.replicas > 1"}]}})";
+  world.run(world.admin.patch(kPolicies, "", "p", client::PatchType::kMerge, mended, client::Cause()));
+  CHECK(status().dump() == R"({"observedGeneration":2,"typeChecking":{}})");
+}
+
+}  // namespace
+}  // namespace kubeloop::controller_manager
