@@ -74,10 +74,25 @@ api::Resource ServedKind::resource() const {
   return api::Resource{group, version, plural, kind, is_namespaced};
 }
 
+bool ServedKind::is_same_resource(const ServedKind& other) const {
+  return std::tie(group, version, plural, kind, is_namespaced) ==
+         std::tie(other.group, other.version, other.plural, other.kind, other.is_namespaced);
+}
+
 const ServedKind* ServedKinds::find(std::string_view api_version, std::string_view kind) const {
   auto it = std::ranges::find_if(
       all, [&](const ServedKind& one) { return one.kind == kind && one.api_version() == api_version; });
   return it == all.end() ? nullptr : &*it;
+}
+
+const ServedKind* ServedKinds::find_preferred(std::string_view group, std::string_view kind) const {
+  auto it = std::ranges::find_if(all, [&](const ServedKind& one) { return one.kind == kind && one.group == group; });
+  return it == all.end() ? nullptr : &*it;
+}
+
+bool is_unserved(const Status& answer) {
+  return answer.code == 404 &&
+         (answer.message.contains("404 page not found") || answer.message.starts_with(api::unknown_path().message));
 }
 
 Result<void> read_discovery(std::string_view text, ServedKinds& kinds) {

@@ -18,6 +18,7 @@ struct ServedKind {
   bool is_preferred = false;  // in the group's preferred version for this kind
   std::vector<std::string> verbs, subresources;
 
+  bool operator==(const ServedKind&) const = default;
   bool supports(std::string_view verb) const;
   bool has_subresource(std::string_view name) const;
   std::string api_version() const { return group.empty() ? version : group + "/" + version; }
@@ -25,6 +26,8 @@ struct ServedKind {
   std::string group_resource() const { return group.empty() ? plural : plural + "." + group; }
   // The result points into this object.
   api::Resource resource() const;
+  // Whether an informer of one serves as an informer of the other.
+  bool is_same_resource(const ServedKind& other) const;
 };
 
 struct ServedKinds {
@@ -33,7 +36,13 @@ struct ServedKinds {
 
   // The kind with this apiVersion and kind, as in an ownerReference; null if it is not served.
   const ServedKind* find(std::string_view api_version, std::string_view kind) const;
+  // The kind in its preferred version.
+  const ServedKind* find_preferred(std::string_view group, std::string_view kind) const;
 };
+
+// Whether a request for an object has failed because its kind or version is not served (any longer). That is a 404,
+// too, but says nothing about the object.
+bool is_unserved(const Status& answer);
 
 // Adds the kinds of an APIGroupDiscoveryList (apidiscovery.k8s.io/v2) to `kinds`. Fails if `text` is not such a
 // document.

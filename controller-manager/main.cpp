@@ -1,6 +1,7 @@
 // The main() of the controller manager: parses the flags, which are named as in kube-controller-manager, and runs the
 // ControllerManager.
 #include <fmt/core.h>
+#include <sys/resource.h>
 
 #include <algorithm>
 
@@ -35,6 +36,14 @@ void add_pem_flag(CommandLine& line, const char* name, std::string& pem, const c
     return text ? "" : text.error().message;
   };
   line.add_reader(name, read, help).checked(read);
+}
+
+// Each kind takes a connection for its watch, and the limit on open files is often only 1024.
+void raise_file_limit() {
+  rlimit files{};
+  if (getrlimit(RLIMIT_NOFILE, &files) != 0) return;
+  files.rlim_cur = files.rlim_max;
+  setrlimit(RLIMIT_NOFILE, &files);
 }
 
 client::Component make_component(std::shared_ptr<ControllerManager> manager) {
@@ -77,6 +86,7 @@ int main(int argc, char** argv) {
     auto config = api::load_kubeconfig(component.kubeconfig);
     if (config) options.root_ca_pem = config->ca_pem;
   }
+  raise_file_limit();
   election.identity = client::process_identity();
   if (is_elected) options.election = election;
   return client::run_component(component, [&options](Env env, http::Transport& hub) {

@@ -66,7 +66,8 @@ api::Amounts masked(const api::Amounts& amounts, const std::set<std::string>& na
 }
 
 bool can_change_usage(const AdmissionAttributes& a) {
-  if (!a.kind->is_namespaced || a.kind->plural == "events") return false;
+  const auto& resource = a.kind->group_resource();
+  if (!a.kind->is_namespaced || resource == "events" || resource == "events.events.k8s.io") return false;
   if (a.operation == Operation::kCreate) return a.subresource.empty();
   if (a.operation != Operation::kUpdate) return false;
   auto has_deadline = [](const Json& pod) { return member(pod, "spec").contains("activeDeadlineSeconds"); };

@@ -85,6 +85,8 @@ class Autoscalers final : public PlanController {
     if (const auto kind = co_await find_served(target, cause)) {
       path = kind->resource().path(object->metadata.namespace_, target.name, "scale");
       seen.scale = view_of_answer<api::Scale>(co_await context_.client.raw("GET", path, "", "", cause));
+      // Its definition has changed, or is gone.
+      if (!seen.scale && is_unserved(seen.scale.error())) kinds_ = ServedKinds();
     } else {
       seen.scale = failure(kind.error());
     }
@@ -106,7 +108,8 @@ class Autoscalers final : public PlanController {
     co_return autoscaler::conclude(seen, std::move(decision));
   }
 
-  // Any version of the group will do. Discovery is read again only for an unknown kind.
+  // Any version of the group will do, but one that can be scaled comes first. Discovery is read again only for an
+  // unknown kind.
   awaitable<Result<ServedKind>> find_served(api::ObjectReference object, client::Cause cause) {
     const auto group = api::group_of(object.apiVersion);
     const auto is_meant = [&](const ServedKind& one) { return one.group == group && one.kind == object.kind; };
@@ -115,7 +118,10 @@ class Autoscalers final : public PlanController {
       if (!found) co_return failure(std::move(found.error()));
       kinds_ = std::move(*found);
     }
-    if (const auto kind = std::ranges::find_if(kinds_.all, is_meant); kind != kinds_.all.end()) co_return *kind;
+    for (const auto& kind : kinds_.all) {
+      if (is_meant(kind) && kind.has_subresource("scale")) co_return kind;
+    }
+    if (const auto* kind = kinds_.find_preferred(group, object.kind)) co_return *kind;
     co_return failure(404, "NotFound", fmt::format(R"(no matches for kind "{}" in group "{}")", object.kind, group));
   }
 

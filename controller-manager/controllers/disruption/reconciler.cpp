@@ -11,8 +11,8 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-// How long to trust a discovery result that lacks a kind before asking again.
-constexpr Duration kDiscoveryAge = std::chrono::seconds(30);
+// The reason of errors that a change of a definition can mend.
+constexpr const char* kKindLacks = "NoKindMatch";
 
 bool is_apps_kind(const api::OwnerReference& reference, std::string_view kind) {
   auto group = api::group_of(reference.apiVersion);
@@ -68,6 +68,7 @@ void DisruptionController::on_pod_change(const PodPtr& before, const PodPtr& aft
 }
 
 void DisruptionController::on_budget_change(const BudgetPtr& before, const BudgetPtr& after, client::Cause cause) {
+  if (!after) lacking_kind_.erase(client::key_of(*before));
   if (!after) return index_.erase(*before);
   index_.set(*after, context_.informers.pods.objects());
   bool is_new = !before || before->metadata.generation != after->metadata.generation;
@@ -75,7 +76,12 @@ void DisruptionController::on_budget_change(const BudgetPtr& before, const Budge
   budgets_.add_after(client::key_of(*after), delay, cause);
 }
 
+void DisruptionController::on_discovery() {
+  for (const auto& key : std::exchange(lacking_kind_, {})) budgets_.add(key, client::Cause());
+}
+
 awaitable<DisruptionController::Outcome> DisruptionController::sync_budget(std::string key, client::Cause cause) {
+  lacking_kind_.erase(key);
   auto budget = context_.informers.disruption_budgets.find(key);
   if (!budget) co_return client::ReconcileResult();
   const auto& metadata = budget->metadata;
@@ -89,6 +95,7 @@ awaitable<DisruptionController::Outcome> DisruptionController::sync_budget(std::
       copy.pod = *owner.pods.begin();
     }
     scale = co_await total_scale(metadata.namespace_, std::move(owners), cause);
+    if (!scale && scale.error().reason == kKindLacks) lacking_kind_.insert(key);
     budget = context_.informers.disruption_budgets.find(key);
     if (!budget) co_return client::ReconcileResult();
   }
@@ -194,26 +201,25 @@ std::optional<DisruptionController::Scale> DisruptionController::known_scale(
 
 awaitable<Result<std::optional<DisruptionController::Scale>>> DisruptionController::read_scale(
     std::string namespace_, api::OwnerReference reference, client::Cause cause) {
-  const auto* known = kinds_.find(reference.apiVersion, reference.kind);
-  auto now = context_.env.clock.now();
-  if (!known && (kinds_.all.empty() || now - kinds_read_at_ >= kDiscoveryAge)) {
-    auto found = co_await discover(context_.client, cause);
-    if (!found) co_return failure(std::move(found.error()));
-    kinds_ = std::move(*found);
-    kinds_read_at_ = now;
-    known = kinds_.find(reference.apiVersion, reference.kind);
+  // Only a group with a dot can have custom kinds.
+  if (api::group_of(reference.apiVersion).contains('.')) kinds_.watch_definitions();
+  if (kinds_.kinds().all.empty() || kinds_.is_outdated()) {
+    const bool is_discovered = co_await kinds_.refresh(cause);
+    if (!is_discovered) co_return failure(503, kKindLacks, "the kinds of the API server cannot be discovered");
   }
+  const auto* known = kinds_.kinds().find(reference.apiVersion, reference.kind);
   if (!known) {
     co_return failure(
-        404, "NotFound",
+        404, kKindLacks,
         fmt::format("no matches for kind \"{}\" in version \"{}\"", reference.kind, reference.apiVersion));
   }
   if (!known->has_subresource("scale")) {
-    co_return failure(404, "NotFound",
+    co_return failure(404, kKindLacks,
                       fmt::format("{} does not implement the scale subresource", known->group_resource()));
   }
   auto path = known->resource().path(namespace_, reference.name, "scale");
   auto text = co_await context_.client.raw("GET", std::move(path), "", "", cause);
+  if (!text && is_unserved(text.error())) co_return failure(404, kKindLacks, text.error().message);
   if (!text && text.error().code == 404) co_return std::optional<Scale>();
   if (!text) co_return failure(std::move(text.error()));
   auto view = api::decode_view<api::Scale>(*text);

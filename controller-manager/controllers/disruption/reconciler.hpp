@@ -11,7 +11,7 @@
 #include "controller-manager/controller.hpp"
 #include "controller-manager/controllers/disruption/budget_index.hpp"
 #include "controller-manager/controllers/disruption/plan.hpp"
-#include "controller-manager/discovery.hpp"
+#include "controller-manager/kind_follower.hpp"
 #include "libs/client/event_recorder.hpp"
 #include "libs/client/work_queue.hpp"
 
@@ -56,6 +56,7 @@ class DisruptionController final : public Controller {
 
   void on_pod_change(const PodPtr& before, const PodPtr& after, client::Cause cause);
   void on_budget_change(const BudgetPtr& before, const BudgetPtr& after, client::Cause cause);
+  void on_discovery();
   awaitable<Outcome> sync_budget(std::string key, client::Cause cause);
   awaitable<Outcome> reset_stale_condition(std::string key, client::Cause cause);
   // The total replicas that the controllers of the budget's pods want.
@@ -73,8 +74,8 @@ class DisruptionController final : public Controller {
   BudgetSync budget_sync_{*this};
   StaleSync stale_sync_{*this};
   BudgetIndex index_;
-  ServedKinds kinds_;
-  Instant kinds_read_at_{};
+  KindFollower kinds_{context_, [this] { on_discovery(); }};
+  std::set<std::string> lacking_kind_;  // the budgets that wait for a kind, or for its subresource `scale`
 };
 
 }  // namespace kubeloop::controller_manager

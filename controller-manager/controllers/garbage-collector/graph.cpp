@@ -238,6 +238,7 @@ void Graph::change_owners(Node& node, const std::vector<api::OwnerReference>& ow
     if (!before.contains(reference.uid)) added.push_back(reference);
   }
   remove_from_owners(node, lost, work);
+  for (const auto& uid : lost) node.deleted_owners.erase(uid);
   for (const auto& uid : after) {
     Node* owner = before.contains(uid) ? at(uid) : nullptr;
     if (!owner || !owner->dependents.contains(&node)) continue;
@@ -262,7 +263,10 @@ void Graph::start_policies(Node& node, const api::ObjectMeta* before, const api:
 
 GraphWork Graph::forget(const ObjectIdentity& identity) {
   GraphWork work;
-  if (Node* node = at(identity.uid)) remove(*node, identity, work);
+  Node* node = at(identity.uid);
+  if (!node) return work;
+  for (Node* dependent : node->dependents) dependent->deleted_owners.insert(identity.uid);
+  remove(*node, identity, work);
   return work;
 }
 

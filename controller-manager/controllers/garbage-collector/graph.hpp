@@ -53,6 +53,7 @@ struct Node {
     bool operator()(const Node* a, const Node* b) const;
   };
   std::set<Node*, ByName> dependents;
+  std::set<std::string> deleted_owners;  // the uids of those whose deletion an informer has reported
   int blocking = 0;                     // number of dependents' references with blockOwnerDeletion
   bool is_virtual = false;              // known only from references to it
   bool is_being_deleted = false;        // has a deletionTimestamp

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "libs/base/cancellable.hpp"
+#include "controller-manager/kind_follower.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -13,25 +13,7 @@ bool is_collectable(const ServedKind& kind) {
   return kind.is_preferred && !is_event && kind.supports("delete") && kind.supports("list") && kind.supports("watch");
 }
 
-client::ListOptions metadata_of(std::string field_selector) {
-  client::ListOptions options;
-  options.field_selector = std::move(field_selector);
-  options.metadata_only = true;
-  return options;
-}
-
 }  // namespace
-
-struct Monitors::Monitor {
-  Monitor(const Env& env, const client::ApiClient& client, ServedKind k, std::string field_selector)
-      : kind(std::move(k)),
-        informer(env, client, kind.resource(), metadata_of(std::move(field_selector))),
-        gate(std::make_shared<CancelGate>()) {}
-
-  ServedKind kind;  // the informer's resource points into it
-  client::Informer<api::AnyObject> informer;
-  std::shared_ptr<CancelGate> gate;
-};
 
 Monitors::Monitors(const ControllerContext& context, Handler handler)
     : context_(context), handler_(std::move(handler)) {
@@ -78,9 +60,12 @@ void Monitors::follow(const ServedKinds& kinds) {
     if (is_collectable(kind)) wanted.emplace(Key(kind.group, kind.plural, kind.version), &kind);
   }
   std::erase_if(monitors_, [&](auto& entry) {
-    bool is_unknown = std::ranges::binary_search(kinds.failed, entry.second->kind.api_version());
-    if (wanted.contains(entry.first) || is_unknown) return false;
-    entry.second->gate->cancel();
+    const auto& [key, monitor] = entry;
+    bool is_unknown = std::ranges::binary_search(kinds.failed, monitor->kind().api_version());
+    bool is_wanted = wanted.contains(key) && wanted.at(key)->is_same_resource(monitor->kind());
+    if (is_wanted || is_unknown) return false;
+    monitor->stop();
+    if (!monitor->objects().objects().empty()) stopped_.push_back(monitor);
     return true;
   });
   for (const auto& [key, kind] : wanted) {
@@ -95,29 +80,60 @@ void Monitors::follow(const ServedKinds& kinds) {
 void Monitors::start(const Key& key, const ServedKind& kind) {
   auto shared = shared_.find(key);
   auto selector = shared == shared_.end() ? std::string() : shared->second.other_selector;
-  auto monitor = std::make_shared<Monitor>(context_.env, context_.client, kind, std::move(selector));
-  monitor->informer.add_handler([this, api_version = kind.api_version(), name = kind.kind](
-                                    const auto& before, const auto& after, std::uint64_t revision) {
+  auto handler = [this, api_version = kind.api_version(), name = kind.kind](const auto& before, const auto& after,
+                                                                            std::uint64_t revision) {
     handler_(api_version, name, before ? &before->metadata : nullptr, after ? &after->metadata : nullptr, revision);
-  });
-  monitors_.emplace(key, monitor);
-  context_.tasks.spawn("garbage collector: " + kind.group_resource(), run(monitor, context_.env.executor));
+  };
+  monitors_[key] = KindWatch::start(context_, "garbage collector: " + kind.group_resource(), kind, std::move(handler),
+                                    std::move(selector));
 }
 
-awaitable<bool> Monitors::run_informer(std::shared_ptr<Monitor> monitor) {
-  co_await monitor->informer.run();
-  co_return true;
+const KindWatch* Monitors::find_monitor(const ServedKind& in_any_version) const {
+  auto it = monitors_.lower_bound(Key(in_any_version.group, in_any_version.plural, ""));
+  bool is_found = it != monitors_.end() && it->second->kind().group_resource() == in_any_version.group_resource();
+  return is_found ? it->second.get() : nullptr;
 }
 
-awaitable<void> Monitors::run(std::shared_ptr<Monitor> monitor, asio::any_io_executor executor) {
-  co_await run_cancellable(executor, run_informer(monitor), monitor->gate);
+void Monitors::report_missing(const KindWatch& stopped, const KindWatch* successor) {
+  for (const auto& [key, object] : stopped.objects().objects()) {
+    auto current = successor ? successor->objects().find(key) : nullptr;
+    if (current && current->metadata.uid == object->metadata.uid) continue;
+    handler_(stopped.kind().api_version(), stopped.kind().kind, &object->metadata, nullptr, 0);
+  }
+}
+
+awaitable<bool> Monitors::settle() {
+  client::ApiClient api_client = context_.client;
+  bool is_settled = true;
+  const auto candidates = stopped_;  // follow() may add more meanwhile
+  for (const auto& stopped : candidates) {
+    const std::string name = stopped->kind().group_resource();
+    const KindWatch* successor = find_monitor(stopped->kind());
+    if (successor && !successor->objects().is_synced()) {
+      is_settled = false;
+      continue;
+    }
+    if (!successor) {
+      if (!defined_.contains(name)) continue;
+      // A definition may serve no version at all, and still have its objects.
+      auto definition = co_await api_client.get(kDefinitions, "", name, client::Cause());
+      if (definition) continue;
+      if (definition.error().code != 404) {
+        is_settled = false;
+        continue;
+      }
+    }
+    report_missing(*stopped, successor);
+    std::erase(stopped_, stopped);
+  }
+  co_return is_settled;
 }
 
 bool Monitors::are_synced() const {
   bool are_shared = std::ranges::all_of(
       shared_, [](const auto& entry) { return !entry.second.is_served || entry.second.is_synced(); });
   return are_shared &&
-         std::ranges::all_of(monitors_, [](const auto& entry) { return entry.second->informer.is_synced(); });
+         std::ranges::all_of(monitors_, [](const auto& entry) { return entry.second->objects().is_synced(); });
 }
 
 }  // namespace kubeloop::controller_manager

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -12,6 +13,7 @@
 
 #include "controller-manager/controller.hpp"
 #include "controller-manager/discovery.hpp"
+#include "controller-manager/kind_watch.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -25,20 +27,26 @@ class Monitors {
   Monitors(const ControllerContext& context, Handler handler);
 
   // Starts and stops informers so that exactly these kinds are watched. Kinds of unavailable group versions stay
-  // watched. Objects of a stopped informer stay in the graph, because they may still exist.
+  // watched. Objects of a stopped informer stay in the graph, because they may still exist: see settle().
   void follow(const ServedKinds& kinds);
+  // An informer of a custom kind may be stopped before it has reported the last deletions. Reports its objects as
+  // deleted if their definition is gone, or if the informer of another version does not have them. False if that
+  // cannot be told yet: call it again later.
+  awaitable<bool> settle();
+  // Tells that the kind with this "plural.group" has, or had, a CustomResourceDefinition.
+  void note_definition(const std::string& name) { defined_.insert(name); }
   // Whether every kind has delivered its first list.
   bool are_synced() const;
 
  private:
-  struct Monitor;
   using Key = std::tuple<std::string, std::string, std::string>;  // group, plural, version
 
   template <class T>
   void use_shared(client::Informer<T>& informer, const api::Resource& resource, std::string other_selector = "");
-  static awaitable<bool> run_informer(std::shared_ptr<Monitor> monitor);
-  static awaitable<void> run(std::shared_ptr<Monitor> monitor, asio::any_io_executor executor);
   void start(const Key& key, const ServedKind& kind);
+  const KindWatch* find_monitor(const ServedKind& in_any_version) const;
+  // Reports the objects of `stopped` as deleted, except those that `successor` has. It may be null.
+  void report_missing(const KindWatch& stopped, const KindWatch* successor);
 
   struct Shared {
     std::function<bool()> is_synced;
@@ -49,7 +57,9 @@ class Monitors {
   const ControllerContext& context_;
   Handler handler_;
   std::map<Key, Shared> shared_;
-  std::map<Key, std::shared_ptr<Monitor>> monitors_;
+  std::map<Key, std::shared_ptr<KindWatch>> monitors_;
+  std::vector<std::shared_ptr<KindWatch>> stopped_;  // those that still have objects
+  std::set<std::string> defined_;
 };
 
 }  // namespace kubeloop::controller_manager

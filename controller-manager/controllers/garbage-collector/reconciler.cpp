@@ -17,7 +17,13 @@ constexpr Duration kFirstDiscoveryRetry = std::chrono::seconds(1);
 // kube-controller-manager.
 constexpr Duration kSyncLimit = std::chrono::seconds(30);
 constexpr Duration kGraphSyncPoll = std::chrono::milliseconds(100);
+constexpr Duration kSettleRetry = std::chrono::seconds(1);
 constexpr int kMaxOwnerConflicts = 5;
+
+// Whether the answer to a request for an object means that the object does not exist.
+bool is_not_found(const Status& answer) {
+  return answer.code == 404 && !is_unserved(answer);
+}
 
 }  // namespace
 
@@ -36,7 +42,11 @@ std::vector<std::pair<std::string, const client::WorkQueue*>> GarbageCollector::
 }
 
 awaitable<void> GarbageCollector::run() {
-  while (!co_await rediscover()) co_await sleep_for(context_.env, kFirstDiscoveryRetry);
+  for (;;) {
+    const bool is_discovered = co_await kinds_.refresh(client::Cause());
+    if (is_discovered) break;
+    co_await sleep_for(context_.env, kFirstDiscoveryRetry);
+  }
   co_await wait_until_synced();
   for (int i = 0; i < context_.options.concurrent_gc_syncs; ++i) {
     context_.tasks.spawn("collect garbage", client::run_reconciler(context_.env, to_delete_, deleter_));
@@ -46,15 +56,22 @@ awaitable<void> GarbageCollector::run() {
   co_await rediscover_periodically();
 }
 
-awaitable<bool> GarbageCollector::rediscover() {
-  auto found = co_await discover(context_.client, client::Cause());
-  if (!found) {
-    context_.env.log.warning("discovery failed: {}", found.error().message);
-    co_return false;
+void GarbageCollector::on_discovery() {
+  discovered_.notify();
+  monitors_.follow(kinds_.kinds());
+  if (std::exchange(followed_, kinds_.kinds().all) == kinds_.kinds().all) return;
+  for (const auto& uid : std::exchange(lacking_kind_, {})) to_delete_.add(uid, client::Cause());
+}
+
+awaitable<void> GarbageCollector::settle_monitors() {
+  for (;;) {
+    const bool is_settled = co_await monitors_.settle();
+    if (is_settled) {
+      co_await discovered_.wait();
+    } else {
+      co_await sleep_for(context_.env, kSettleRetry);
+    }
   }
-  kinds_ = std::move(*found);
-  monitors_.follow(kinds_);
-  co_return true;
 }
 
 awaitable<void> GarbageCollector::rediscover_periodically() {
@@ -62,8 +79,8 @@ awaitable<void> GarbageCollector::rediscover_periodically() {
     co_await sleep_for(context_.env, context_.options.gc_discovery_period);
     if (!std::exchange(may_have_new_kinds_, false)) continue;
     // g++ 12 miscompiles a co_await in a condition, if the coroutine has no variable.
-    const bool is_discovered = co_await rediscover();
-    if (!is_discovered || !kinds_.failed.empty()) may_have_new_kinds_ = true;
+    const bool is_discovered = co_await kinds_.refresh(client::Cause());
+    if (!is_discovered || !kinds_.kinds().failed.empty()) may_have_new_kinds_ = true;
   }
 }
 
@@ -76,9 +93,14 @@ awaitable<void> GarbageCollector::wait_until_synced() {
 void GarbageCollector::on_object_change(std::string_view api_version, std::string_view kind,
                                         const api::ObjectMeta* before, const api::ObjectMeta* after,
                                         std::uint64_t revision) {
-  if (kind == "APIService" || kind == "CustomResourceDefinition") may_have_new_kinds_ = true;
-  if (before && after && is_same_for_graph(*before, *after)) return;
   const auto& metadata = after ? *after : *before;
+  if (kind == "APIService") may_have_new_kinds_ = true;
+  if (kind == kDefinitions.kind && api::group_of(api_version) == kDefinitions.group) {
+    if (!std::exchange(has_definitions_, true)) context_.tasks.spawn("settle monitors", settle_monitors());
+    monitors_.note_definition(metadata.name);
+    kinds_.note_change();
+  }
+  if (before && after && is_same_for_graph(*before, *after)) return;
   ObjectIdentity identity;
   identity.api_version = api_version;
   identity.kind = kind;
@@ -106,6 +128,14 @@ void GarbageCollector::report(const GraphWork::InvalidOwner& invalid, client::Ca
       about, "Warning", "OwnerRefInvalidNamespace",
       fmt::format("ownerRef {} does not exist in namespace \"{}\"", invalid.owner.text(), invalid.dependent.namespace_),
       cause);
+}
+
+// The backoff grows to many minutes, which is too long to wait once the kind is there.
+awaitable<GarbageCollector::Outcome> GarbageCollector::attempt_or_await_kind(std::string uid, client::Cause cause) {
+  lacking_kind_.erase(uid);
+  auto outcome = co_await attempt_to_delete(uid, cause);
+  if (!outcome && outcome.error().code == 404) lacking_kind_.insert(uid);
+  co_return outcome;
 }
 
 awaitable<GarbageCollector::Outcome> GarbageCollector::attempt_to_delete(std::string uid, client::Cause cause) {
@@ -201,7 +231,7 @@ awaitable<Result<void>> GarbageCollector::remove(ObjectIdentity identity, Served
       removed = failure(404, "NotFound", "");
     }
   }
-  if (!removed && removed.error().code != 404) co_return failure(std::move(removed.error()));
+  if (!removed && !is_not_found(removed.error())) co_return failure(std::move(removed.error()));
   if (!removed) enqueue_work(graph_.confirm_absent(identity), cause);
   co_return Result<void>();
 }
@@ -217,11 +247,16 @@ awaitable<Result<std::optional<OwnerState>>> GarbageCollector::check_owner(api::
   if (graph_.absent_owners().contains(owner)) co_return OwnerState::kDangling;
   owner.namespace_ = dependent.namespace_;
   if (graph_.absent_owners().contains(owner)) co_return OwnerState::kDangling;
+  // An owner that has gone with its definition cannot be asked for. Without that knowledge, the dependent stays.
+  const Node* node = graph_.find(dependent.uid);
+  const bool was_deleted = node && node->deleted_owners.contains(owner.uid);
   auto kind = kind_of(owner.api_version, owner.kind);
+  if (!kind && was_deleted) co_return OwnerState::kDangling;
   if (!kind) co_return failure(std::move(kind.error()));
   if (!kind->is_namespaced) owner.namespace_.clear();
   if (kind->is_namespaced && dependent.namespace_.empty()) co_return std::optional<OwnerState>();
   auto live = co_await get_live(*kind, owner, cause);
+  if (!live && was_deleted && is_unserved(live.error())) co_return OwnerState::kDangling;
   if (!live) co_return failure(std::move(live.error()));
   if (!*live) {
     graph_.absent_owners().add(owner);
@@ -284,7 +319,7 @@ awaitable<Result<void>> GarbageCollector::release(ObjectIdentity dependent, std:
     patched = co_await context_.client.patch(kind->resource(), dependent.namespace_, dependent.name,
                                              client::PatchType::kMerge, std::move(body), cause);
   }
-  if (patched || patched.error().code == 404) co_return Result<void>();
+  if (patched || is_not_found(patched.error())) co_return Result<void>();
   co_return failure(std::move(patched.error()));
 }
 
@@ -313,7 +348,7 @@ awaitable<Result<void>> GarbageCollector::remove_finalizer(ObjectIdentity identi
     if (body.empty()) co_return Result<void>();
     auto patched = co_await context_.client.patch(kind->resource(), identity.namespace_, identity.name,
                                                   client::PatchType::kMerge, std::move(body), cause);
-    if (patched || patched.error().code == 404) co_return Result<void>();
+    if (patched || is_not_found(patched.error())) co_return Result<void>();
     last = std::move(patched.error());
     if (last.code != 409) break;
   }
@@ -327,7 +362,7 @@ awaitable<Result<std::optional<api::ObjectMeta>>> GarbageCollector::get_live(Ser
   if (kind.is_namespaced && identity.namespace_.empty()) co_return found;
   auto namespace_ = kind.is_namespaced ? identity.namespace_ : std::string();
   auto text = co_await context_.client.get(kind.resource(), namespace_, identity.name, cause);
-  if (!text && text.error().code == 404) co_return found;
+  if (!text && is_not_found(text.error())) co_return found;
   if (!text) co_return failure(std::move(text.error()));
   auto object = api::decode_view<api::AnyObject>(*text);
   if (!object) co_return failure(std::move(object.error()));
@@ -337,7 +372,7 @@ awaitable<Result<std::optional<api::ObjectMeta>>> GarbageCollector::get_live(Ser
 }
 
 Result<ServedKind> GarbageCollector::kind_of(const std::string& api_version, const std::string& kind) {
-  if (const auto* served = kinds_.find(api_version, kind)) return *served;
+  if (const auto* served = kinds_.kinds().find(api_version, kind)) return *served;
   may_have_new_kinds_ = true;
   return failure(404, "NotFound", fmt::format("no kind {} is served in version {}", kind, api_version));
 }

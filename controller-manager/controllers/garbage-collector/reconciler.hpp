@@ -5,6 +5,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "controller-manager/controllers/garbage-collector/graph.hpp"
 #include "controller-manager/controllers/garbage-collector/monitors.hpp"
 #include "controller-manager/controllers/garbage-collector/plan.hpp"
+#include "controller-manager/kind_follower.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/client/event_recorder.hpp"
 #include "libs/client/work_queue.hpp"
@@ -31,7 +33,7 @@ class GarbageCollector final : public Controller {
   struct Deleter final : client::Reconciler {
     explicit Deleter(GarbageCollector& c) : collector(c) {}
     awaitable<Outcome> reconcile(std::string uid, client::Cause cause) override {
-      return collector.attempt_to_delete(std::move(uid), cause);
+      return collector.attempt_or_await_kind(std::move(uid), cause);
     }
     GarbageCollector& collector;
   };
@@ -62,10 +64,12 @@ class GarbageCollector final : public Controller {
   void enqueue_work(const GraphWork& work, client::Cause cause);
   void report(const GraphWork::InvalidOwner& invalid, client::Cause cause);
 
-  awaitable<bool> rediscover();
+  void on_discovery();
+  awaitable<void> settle_monitors();
   awaitable<void> rediscover_periodically();
   awaitable<void> wait_until_synced();
 
+  awaitable<Outcome> attempt_or_await_kind(std::string uid, client::Cause cause);
   awaitable<Outcome> attempt_to_delete(std::string uid, client::Cause cause);
   awaitable<Outcome> attempt_to_orphan(std::string uid, client::Cause cause);
   // Continues a foreground deletion: queues the blocking dependents, or removes the finalizer if there are none.
@@ -82,7 +86,8 @@ class GarbageCollector final : public Controller {
                                            client::Cause cause);
   awaitable<Result<void>> remove_finalizer(ObjectIdentity identity, std::string finalizer, client::Cause cause);
 
-  // Reads the object's metadata from the hub. No value if it does not exist or has another uid.
+  // Reads the object's metadata from the hub. No value if it does not exist or has another uid; an error if its kind is
+  // not served.
   awaitable<Result<std::optional<api::ObjectMeta>>> get_live(ServedKind kind, ObjectIdentity identity,
                                                              client::Cause cause);
   Result<ServedKind> kind_of(const std::string& api_version, const std::string& kind);
@@ -93,8 +98,12 @@ class GarbageCollector final : public Controller {
   Deleter deleter_{*this};
   Orphaner orphaner_{*this};
   Graph graph_;
-  ServedKinds kinds_;
-  bool may_have_new_kinds_ = false;  // discovery is read again only then
+  KindFollower kinds_{context_, [this] { on_discovery(); }};
+  std::vector<ServedKind> followed_;    // by the monitors
+  bool may_have_new_kinds_ = false;     // only then is discovery read periodically
+  std::set<std::string> lacking_kind_;  // uids whose last attempt has failed because a kind was not served
+  bool has_definitions_ = false;
+  Signal discovered_;
   std::deque<Release> releases_;
   Signal releases_filled_;
   Monitors monitors_;  // feed the graph

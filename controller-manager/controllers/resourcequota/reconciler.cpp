@@ -1,6 +1,8 @@
 // Watches the kinds that quotas count, and writes the status of each ResourceQuota whose usage or spec has changed.
 #include "controller-manager/controllers/resourcequota/reconciler.hpp"
 
+#include <algorithm>
+
 #include "controller-manager/object_index.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/planted.hpp"
@@ -18,6 +20,11 @@ const api::KindInfo* find_kind(const std::string& resource) {
     if (kind->is_served && kind->is_namespaced && kind->group_resource() == resource) return kind.get();
   }
   return nullptr;
+}
+
+// The group of a custom kind has a dot.
+bool may_be_custom(const std::string& resource) {
+  return std::ranges::count(resource, '.') >= 2;
 }
 
 bool is_claim(const std::string& resource) {
@@ -121,18 +128,29 @@ void ResourceQuotas::count(const std::string& key, const api::ResourceQuota& quo
   }
   for (const auto& resource : counted_kinds(quota.spec)) {
     watch_kind(resource);
-    const auto& kind = kinds_.at(resource);
-    if (!kind) continue;
-    for (const auto& [object_key, object] : in_namespace(kind->objects(), namespace_)) {
-      ledger_.put_for(key, resource + "/" + object->metadata.name, item_of(resource, *object));
+    if (const auto kind = kinds_.find(resource); kind != kinds_.end()) {
+      for (const auto& [object_key, object] : in_namespace(kind->second->objects(), namespace_)) {
+        ledger_.put_for(key, resource + "/" + object->metadata.name, item_of(resource, *object));
+      }
+    } else if (const auto& custom = custom_kinds_.at(resource)) {
+      for (const auto& [object_key, object] : in_namespace(custom->objects().objects(), namespace_)) {
+        ledger_.put_for(key, resource + "/" + object->metadata.name, api::quota_item_of_object(resource));
+      }
     }
   }
 }
 
 void ResourceQuotas::watch_kind(const std::string& resource) {
-  auto [it, is_new] = kinds_.try_emplace(resource);
-  const auto* kind = is_new ? find_kind(resource) : nullptr;
-  if (!kind) return;
+  if (kinds_.contains(resource) || custom_kinds_.contains(resource)) return;
+  const auto* kind = find_kind(resource);
+  if (!kind) {
+    custom_kinds_[resource] = nullptr;
+    if (!may_be_custom(resource)) return;
+    discovery_.watch_definitions();
+    discovery_.note_change();
+    return;
+  }
+  const auto it = kinds_.try_emplace(resource).first;
   api::Resource watched{kind->group, kind->version, kind->plural, kind->kind, kind->is_namespaced};
   client::ListOptions options;
   options.metadata_only = !is_claim(resource);
@@ -148,10 +166,52 @@ void ResourceQuotas::watch_kind(const std::string& resource) {
   context_.tasks.spawn("quota: " + resource, it->second->run());
 }
 
+void ResourceQuotas::follow_custom_kinds() {
+  std::map<std::string, const ServedKind*> served;
+  for (const auto& kind : discovery_.kinds().all) {
+    if (kind.is_preferred && kind.is_namespaced && kind.supports("watch")) served[kind.group_resource()] = &kind;
+  }
+  std::set<std::string> changed;
+  for (auto& [resource, watch] : custom_kinds_) {
+    const ServedKind* kind = served.contains(resource) ? served.at(resource) : nullptr;
+    const bool is_right = watch ? kind && kind->is_same_resource(watch->kind()) : !kind;
+    if (is_right) continue;
+    changed.insert(resource);
+    if (watch) std::exchange(watch, nullptr)->stop();
+    if (kind) watch_custom_kind(*kind);
+  }
+  if (changed.empty()) return;
+  for (const auto& [key, quota] : quotas_.objects()) {
+    const auto counted = counted_kinds(quota->spec);
+    if (std::ranges::none_of(counted, [&](const auto& resource) { return changed.contains(resource); })) continue;
+    count(key, *quota);
+    queue_.add(key, client::Cause());
+  }
+}
+
+void ResourceQuotas::watch_custom_kind(const ServedKind& kind) {
+  const std::string resource = kind.group_resource();
+  auto handler = [this, resource](const auto& before, const auto& after, std::uint64_t revision) {
+    if (before && after) return;
+    const auto& metadata = (after ? after : before)->metadata;
+    auto item = [&] { return api::quota_item_of_object(resource); };
+    if (on_object_change(resource, metadata, after ? ItemMaker(item) : nullptr))
+      enqueue_quotas(metadata.namespace_, revision);
+  };
+  custom_kinds_.at(resource) = KindWatch::start(context_, "quota: " + resource, kind, std::move(handler));
+}
+
 bool ResourceQuotas::is_watching(const api::ResourceQuota& quota) const {
   for (const auto& resource : counted_kinds(quota.spec)) {
-    auto it = kinds_.find(resource);
-    if (it == kinds_.end() || (it->second && !it->second->is_synced())) return false;
+    if (const auto kind = kinds_.find(resource); kind != kinds_.end()) {
+      if (!kind->second->is_synced()) return false;
+      continue;
+    }
+    const auto custom = custom_kinds_.find(resource);
+    if (custom == custom_kinds_.end()) return false;
+    // A kind that has just been defined may have objects already.
+    if (!custom->second && may_be_custom(resource) && discovery_.is_outdated()) return false;
+    if (custom->second && !custom->second->objects().is_synced()) return false;
   }
   return true;
 }

@@ -10,6 +10,7 @@
 
 #include "controller-manager/controller.hpp"
 #include "controller-manager/controllers/resourcequota/plan.hpp"
+#include "controller-manager/kind_follower.hpp"
 #include "libs/api/views/storage.hpp"
 #include "libs/client/work_queue.hpp"
 
@@ -45,6 +46,9 @@ class ResourceQuotas final : public Controller, private client::Reconciler {
   // Recounts a quota from scratch, and watches the kinds that it limits.
   void count(const std::string& key, const api::ResourceQuota& quota);
   void watch_kind(const std::string& resource);
+  // Starts and stops the informers of custom kinds as discovery says.
+  void follow_custom_kinds();
+  void watch_custom_kind(const ServedKind& kind);
   bool is_watching(const api::ResourceQuota& quota) const;
   // Queues the namespace's quotas for a delayed sync after its usage has changed.
   void enqueue_quotas(const std::string& namespace_, client::Cause cause);
@@ -53,7 +57,10 @@ class ResourceQuotas final : public Controller, private client::Reconciler {
   client::WorkQueue queue_;  // of quotas
   client::Informer<api::ResourceQuota> quotas_;
   QuotaLedger ledger_;
-  std::map<std::string, std::unique_ptr<Objects>> kinds_;  // by "deployments.apps"; null if the kind is not served
+  std::map<std::string, std::unique_ptr<Objects>> kinds_;  // built-in ones, by "deployments.apps"
+  // All others that a quota has named, by "widgets.example.com"; null while the kind is not served.
+  std::map<std::string, std::shared_ptr<KindWatch>> custom_kinds_;
+  KindFollower discovery_{context_, [this] { follow_custom_kinds(); }};
   std::map<std::string, Seen> seen_;
 };
 
