@@ -4,6 +4,8 @@
 
 #include <iterator>
 
+#include "apiserver/storage/flow_object.hpp"
+
 namespace kubeloop::apiserver {
 namespace {
 
@@ -64,7 +66,7 @@ void FlowRecorder::record_commit(const Change& change) {
     event.request = origin->request;
     event.object = origin->object;
   } else {
-    event.object = std::make_shared<const std::string>(change.header->path());
+    event.object = std::make_shared<const std::string>(flow_object_of(*change.header));
   }
   event.revision = change.revision;
   event.previous = change.previous;
@@ -121,7 +123,7 @@ WriteInProgress::WriteInProgress(FlowRecorder& recorder, const RequestContext& c
   origin.written = write.object.get();
   origin.request = ctx.flow_request();
   if (!is_named_by(ctx.info, *write.header)) {
-    auto object = write.header->path();
+    auto object = flow_object_of(*write.header);
     if (!ctx.info.subresource.empty()) object += "/" + ctx.info.subresource;
     origin.object = std::make_shared<const std::string>(std::move(object));
   }

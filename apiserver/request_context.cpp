@@ -6,6 +6,7 @@
 #include <cctype>
 #include <span>
 
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/query_switch.hpp"
 
@@ -80,9 +81,10 @@ RequestContext::RequestContext(http::Request r)
 
 std::string RequestContext::object_path() const {
   if (!info.is_resource) return info.path;
+  const std::string_view group = api::is_custom_group(info.group) ? info.group : std::string_view();
   const std::string_view namespace_ = info.resource == "namespaces" ? std::string_view() : info.namespace_;
-  return concatenated({info.resource, before_any("/", namespace_), namespace_, before_any("/", info.name), info.name,
-                       before_any("/", info.subresource), info.subresource});
+  return concatenated({info.resource, before_any(".", group), group, before_any("/", namespace_), namespace_,
+                       before_any("/", info.name), info.name, before_any("/", info.subresource), info.subresource});
 }
 
 const FlowRequestPtr& RequestContext::flow_request() const {

@@ -23,7 +23,7 @@ bool concerns(const FlowEvent& event, const std::string& pod) {
   auto parts = object_parts(event.object_name());
   if (parts.resource == "pods") return parts.namespace_ + "/" + parts.name == pod;
   // The name of an Event begins with that of its object.
-  return parts.resource.starts_with("events") && (parts.namespace_ + "/" + parts.name).starts_with(pod + ".");
+  return parts.resource == "events" && (parts.namespace_ + "/" + parts.name).starts_with(pod + ".");
 }
 
 awaitable<int> flow(const Env& env, boost::asio::io_context& context, FlowCommand command, Terminal& terminal) {

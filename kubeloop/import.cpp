@@ -88,7 +88,7 @@ int run_import(const ImportCommand& command) {
   std::string state = fmt::format(R"({{"apiVersion":"v1","kind":"List","format":{},"items":[)", kStateFormat);
   for (const auto& object : dump.objects) {
     state += (kinds.empty() ? "\n" : ",\n") + object.dump();
-    ++kinds[object["kind"].get<std::string>()];
+    ++kinds[dump_kind(object)];
   }
   const auto left_out = dump.left_out;
   const std::size_t objects = dump.objects.size();

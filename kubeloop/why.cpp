@@ -10,6 +10,7 @@
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/scenario/served_kinds.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -24,7 +25,8 @@ const api::KindInfo* kind_called(const std::string& word, std::string_view group
   return nullptr;
 }
 
-apiserver::Access asked_access(const WhyCommand& command, const apiserver::User& user) {
+apiserver::Access asked_access(const WhyCommand& command, const apiserver::User& user,
+                               const simulator::CustomKindPtr& custom) {
   if (command.target.starts_with('/'))
     return {.user = &user, .verb = command.verb, .is_path = true, .path = command.target};
   apiserver::Access access{
@@ -38,7 +40,7 @@ apiserver::Access asked_access(const WhyCommand& command, const apiserver::User&
   access.group = cut_off('.');
   // Roles also name resources that are not served.
   bool is_namespaced = access.resource != "users" && access.resource != "groups" && access.resource != "signers";
-  if (const auto* kind = kind_called(to_lower(access.resource), access.group)) {
+  if (const auto* kind = custom ? &custom->info : kind_called(to_lower(access.resource), access.group)) {
     access.resource = kind->plural;
     access.group = kind->group;
     is_namespaced = kind->is_namespaced;
@@ -63,7 +65,14 @@ awaitable<int> ask_why(const Env& env, asio::io_context& context, WhyCommand com
   }
   if (user.name.starts_with("system:node:") && user.groups.empty()) user.groups = {"system:nodes"};
   apiserver::add_implied_groups(user);
-  const auto access = asked_access(command, user);
+  simulator::ObjectPath target;
+  target.kind = command.target.substr(0, command.target.find('/'));
+  if (!target.kind.empty()) {
+    auto served = co_await simulator::with_served_kind(client, target);
+    if (!served) co_return terminal.fail(served.error());
+    target = std::move(*served);
+  }
+  const auto access = asked_access(command, user, target.custom);
   const auto review = api::json_text(nlohmann::json{{"spec", apiserver::review_spec(access)}});
   const auto answer = co_await client.raw("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews",
                                           "application/json", review, client::Cause());

@@ -8,6 +8,7 @@
 #include "lab-runner/judge.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/kubeconfig.hpp"
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/cancellable.hpp"
 #include "simulator/checks/check_runner.hpp"
 #include "simulator/checks/track.hpp"
@@ -27,6 +28,11 @@ constexpr Duration kHistoryTimeout = 10s, kHistorySilence = 20ms;
 
 std::uint64_t revision_of_object(const nlohmann::json& object) {
   return std::strtoull(simulator::text_at(object, {"metadata", "resourceVersion"}).c_str(), nullptr, 10);
+}
+
+// The learner may have deleted the definition of a custom kind.
+bool is_unserved(const api::Resource& kind, const Status& answer) {
+  return answer.code == 404 && api::is_custom_group(kind.group);
 }
 
 class Grader {
@@ -136,13 +142,13 @@ class Grader {
   }
 
   awaitable<Result<std::string>> problem(const UntouchedCheck& check) {
-    const auto now = co_await read_kind(*simulator::find_resource(check.objects.path.kind));
+    const auto now = co_await read_kind(*simulator::find_resource(check.objects.path));
     if (!now) co_return failure(now.error());
     co_return untouched_problem(check, start_, *now);
   }
 
   awaitable<Result<std::string>> problem(const KeptCheck& check) {
-    const auto now = co_await read_kind(*simulator::find_resource(check.object.path.kind));
+    const auto now = co_await read_kind(*simulator::find_resource(check.object.path));
     if (!now) co_return failure(now.error());
     co_return kept_problem(check, start_, *now);
   }
@@ -162,12 +168,13 @@ class Grader {
   // The revision of the result is that of its newest object.
   awaitable<Result<ClusterView>> read_kind(api::Resource kind) {
     const auto text = co_await client_.list(kind, client::ListOptions());
+    if (!text && is_unserved(kind, text.error())) co_return ClusterView();
     if (!text) co_return failure(text.error());
     auto list = nlohmann::json::parse(*text);
     ClusterView view;
     for (auto& object : list["items"]) {
       view.revision = std::max(view.revision, revision_of_object(object));
-      view.put(kind.plural, std::move(object));
+      view.put(simulator::view_name_of(kind), std::move(object));
     }
     co_return view;
   }
@@ -181,9 +188,15 @@ class Grader {
     client::ListOptions options;
     options.resource_version = std::to_string(start_.revision);
     auto watch = co_await client_.watch(kind, options);
+    const std::string plural = simulator::view_name_of(kind);
+    if (!watch && is_unserved(kind, watch.error())) {
+      // All that is known is that its objects are gone.
+      for (const auto& [key, object] : start_.objects(plural)) changes.push_back({UINT64_MAX, plural, object, true});
+      co_return Result<void>();
+    }
     if (!watch) co_return failure(watch.error());
     std::uint64_t revision = start_.revision;
-    auto surplus = std::ssize(start_.objects(kind.plural)) - std::ssize(now->objects(kind.plural));
+    auto surplus = std::ssize(start_.objects(plural)) - std::ssize(now->objects(plural));
     for (bool is_complete = false;;) {
       is_complete |= revision >= now->revision && surplus <= 0;
       const Duration patience = is_complete ? kHistorySilence : kHistoryTimeout;
@@ -196,7 +209,7 @@ class Grader {
       if (type == Type::kBookmark) continue;
       surplus += (type == Type::kAdded) - (type == Type::kDeleted);
       revision = revision_of_object(object->document());
-      changes.push_back({revision, std::string(kind.plural), object->copy_document(), type == Type::kDeleted});
+      changes.push_back({revision, plural, object->copy_document(), type == Type::kDeleted});
     }
   }
 

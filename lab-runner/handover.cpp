@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "libs/api/codec/format_mark.hpp"
+#include "libs/api/schema/custom_groups.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/cluster/virtual_cluster.hpp"
@@ -44,7 +45,7 @@ Duration expected_length(const simulator::Scenario& scenario) {
 
 // New leaders must not wait for the leases of the virtual ones. That of a dead component stays as a clue.
 bool is_lease_of_living(const apiserver::Header& header, const simulator::UpOptions& cluster) {
-  if (!header.resource.starts_with("leases") || header.namespace_ != "kube-system") return false;
+  if (header.resource != "leases.coordination.k8s.io" || header.namespace_ != "kube-system") return false;
   return std::ranges::none_of(cluster.components,
                               [&](const auto& one) { return one.second.is_off && header.name == "kube-" + one.first; });
 }
@@ -151,8 +152,8 @@ std::string start_text(const Situation& situation) {
   std::string text;
   for (const auto& change : situation.objects) {
     const std::string& resource = change.header->resource;
-    text += fmt::format("{}[\"{}\",{}]", text.empty() ? "" : ",\n", resource.substr(0, resource.find('.')),
-                        change.object->text());
+    text +=
+        fmt::format("{}[\"{}\",{}]", text.empty() ? "" : ",\n", api::flow_resource(resource), change.object->text());
   }
   return fmt::format("{{\"format\":{},\"objects\":[\n{}]}}\n", kStartFormat, text);
 }

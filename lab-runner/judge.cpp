@@ -65,10 +65,10 @@ std::map<std::string, json> settings_of(const json& object, const std::vector<st
 }
 
 std::vector<const json*> chosen_objects(const ObjectChoice& choice, const ClusterView& view) {
-  const auto resource = simulator::find_resource(choice.path.kind);
+  const auto resource = simulator::find_resource(choice.path);
   const auto selector = simulator::selector_of(choice.selector);
   std::vector<const json*> chosen;
-  for (const auto& [key, object] : view.objects(resource->plural)) {
+  for (const auto& [key, object] : view.objects(simulator::view_name_of(*resource))) {
     const std::string name = simulator::text_at(object, {"metadata", "name"});
     const bool is_named =
         (choice.path.name.empty() || choice.path.name == name) && std::ranges::count(choice.except, name) == 0;
@@ -82,11 +82,11 @@ std::vector<const json*> chosen_objects(const ObjectChoice& choice, const Cluste
 // The first problem that `compare` finds between a chosen object at the start and now, after the object's name.
 std::string compare_objects(const ObjectChoice& choice, const ClusterView& start, const ClusterView& now,
                             const std::function<std::string(const json&, const json&)>& compare) {
-  const auto resource = simulator::find_resource(choice.path.kind);
+  const auto resource = simulator::find_resource(choice.path);
   const auto chosen = chosen_objects(choice, start);
   if (chosen.empty()) return "the setup of the lab makes no such " + std::string(resource->kind);
   for (const json* before : chosen) {
-    const json* after = now.find(resource->plural, simulator::key_of(*before));
+    const json* after = now.find(simulator::view_name_of(*resource), simulator::key_of(*before));
     const bool is_deleted = !after || simulator::is_terminating(*after) != simulator::is_terminating(*before);
     const std::string problem = is_deleted ? "was deleted" : compare(*before, *after);
     if (!problem.empty()) return fmt::format("{} {} {}", resource->kind, simulator::key_of(*before), problem);

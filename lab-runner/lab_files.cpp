@@ -11,6 +11,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "simulator/scenario/input_files.hpp"
+#include "simulator/scenario/parse.hpp"
 
 namespace kubeloop::lab {
 namespace {
@@ -231,6 +232,15 @@ Result<std::vector<Hint>> parse_hints(const std::string& path, std::string_view 
   return hints;
 }
 
+// The custom kinds that the checks may name. The learner may add and change definitions.
+simulator::Definitions definitions_of_setup(const Lab& lab) {
+  const std::string path = lab.folder + "/setup.yaml";
+  const auto document = simulator::read_scenario_document(path, lab.setup);
+  auto definitions = document ? simulator::applied_definitions(path, document->value) : simulator::Definitions();
+  definitions.is_open = true;
+  return definitions;
+}
+
 Result<void> read_texts(Lab& lab, std::string& hints, std::string& checks) {
   std::vector<std::pair<std::string, std::string*>> wanted = {
       {"setup.yaml", &lab.setup}, {"task.md", &lab.task},         {"hints.md", &hints},
@@ -283,6 +293,7 @@ Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks
   if (!hints) return failure(hints.error());
   lab.hints = std::move(*hints);
   const auto parsed = parse_yaml_file(lab.folder + "/checks.yaml", check_text, [&](Source& source) {
+    source.definitions = definitions_of_setup(lab);
     lab.checks = parse_lab_checks(source, Rng(seed).fork(lab.id));
   });
   if (!parsed) return failure(parsed.error());

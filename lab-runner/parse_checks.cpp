@@ -30,13 +30,13 @@ std::string only_key(Source& source, Fields& fields, const std::string& pointer,
   return "";
 }
 
-void check_kind(Source& source, const std::string& pointer, const std::string& kind) {
-  if (!simulator::find_resource(kind)) source.fail("KL202", pointer, "the server has no kind \"" + kind + "\"");
+void check_kind(Source& source, const std::string& pointer, const simulator::ObjectPath& object) {
+  if (!simulator::find_resource(object)) source.fail("KL202", pointer, simulator::no_such_kind(object.kind));
 }
 
 ObjectChoice parse_one_object(Source& source, Fields& fields, const std::string& key) {
   const auto path = fields.object(key);
-  if (path) check_kind(source, fields.pointer(key), path->kind);
+  if (path) check_kind(source, fields.pointer(key), *path);
   return {path.value_or(simulator::ObjectPath())};
 }
 
@@ -46,7 +46,8 @@ ObjectChoice parse_choice(Source& source, Fields& fields, const std::string& poi
   ObjectChoice choice{{fields.text("objects"), fields.text("namespace"), ""},
                       simulator::parse_selector(source, fields, "selector"),
                       parse_words(source, fields, "except")};
-  check_kind(source, fields.pointer("objects"), choice.path.kind);
+  source.bind_kind(choice.path, pointer);
+  check_kind(source, fields.pointer("objects"), choice.path);
   return choice;
 }
 
@@ -90,6 +91,9 @@ decltype(LabCheck::what) parse_history(Source& source, Fields& fields, const std
   HistoryCheck history{simulator::parse_check(source, inner, fields.pointer(key), simulator::CheckTime::kSpan),
                        key == "always"};
   inner.finish();
+  for (const auto* object : simulator::objects_named_by(history.check)) {
+    if (!object->kind.empty()) check_kind(source, fields.pointer(key), *object);
+  }
   if (history.check.is_sampled() || simulator::needs_history(history.check)) {
     source.fail(fields.pointer(key), "the history has only the states of objects, which do not answer this check");
   }

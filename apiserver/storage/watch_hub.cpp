@@ -8,6 +8,7 @@
 #include <map>
 #include <unordered_map>
 
+#include "apiserver/storage/flow_object.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/planted.hpp"
 
@@ -28,7 +29,7 @@ api::ObjectPtr WatchChange::last() const {
 }
 
 const std::shared_ptr<const std::string>& WatchChange::flow_object() const {
-  if (!flow_object_) flow_object_ = std::make_shared<const std::string>(change.header->path());
+  if (!flow_object_) flow_object_ = std::make_shared<const std::string>(flow_object_of(*change.header));
   return flow_object_;
 }
 

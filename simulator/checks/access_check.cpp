@@ -61,7 +61,10 @@ AccessCheck parse_access(Source& source, const json& value, const std::string& p
   check.resources = parse_texts(fields, "resource");
   if (check.verbs.empty() || check.resources.empty())
     source.fail("KL102", pointer, R"("verb" or "resource" is missing)");
-  for (const auto& resource : check.resources) {
+  for (auto& resource : check.resources) {
+    ObjectPath objects{.kind = resource.substr(0, resource.find('/'))};
+    source.bind_kind(objects, pointer);
+    if (objects.custom) resource.replace(0, objects.kind.size(), objects.custom->info.full_name);
     if (resource.starts_with('/') || !reviewed_resource(resource).is_null()) continue;
     source.fail(fields.pointer("resource"), "\"" + resource + "\" is no known resource; write others as PLURAL.GROUP");
   }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "simulator/checks/ask_containers.hpp"
+#include "simulator/checks/expression.hpp"
 #include "simulator/checks/match.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -12,7 +13,7 @@ namespace {
 
 // "pods in default with app=web", "nodes"
 std::string describe_expected_kind(const Expectation& expected) {
-  auto resource = find_resource(expected.object.kind);
+  auto resource = find_resource(expected.object);
   std::string text = expected.object.kind;
   if (!resource || resource->is_namespaced) {
     text += expected.object.namespace_ == "*" ? " of all namespaces" : " in " + expected.object.namespace_;
@@ -89,7 +90,20 @@ struct DescribeCheck {
 
 }  // namespace
 
+std::vector<ObjectPath*> objects_named_by(Check& check) {
+  std::vector<ObjectPath*> objects;
+  if (auto* expected = std::get_if<Expectation>(&check.what)) objects.push_back(&expected->object);
+  if (auto* events = std::get_if<EventsCheck>(&check.what); events && events->regarding)
+    objects.push_back(&*events->regarding);
+  if (auto* order = std::get_if<OrderCheck>(&check.what)) {
+    for (auto& entry : order->entries) objects.push_back(&entry.expected.object);
+  }
+  return objects;
+}
+
 std::string describe(const Expectation& expected) {
+  if (expected.expression && expected.expression->is_about_all())
+    return fmt::format("the {} satisfy {}", describe_expected_kind(expected), expected.expression->shown());
   bool is_list = expected.count.has_value();
   std::string subject = is_list
                             ? fmt::format("{} {}", describe_count(*expected.count), describe_expected_kind(expected))
@@ -104,6 +118,7 @@ std::string describe(const Expectation& expected) {
     add((is_list ? "have " : "has ") + describe_pattern(pattern));
   }
   if (expected.shows) add((is_list ? "show " : "shows ") + describe_pattern(*expected.shows));
+  if (expected.expression) add((is_list ? "satisfy " : "satisfies ") + expected.expression->shown());
   if (!expected.unchanged.empty()) add("stays the same");
   if (what.empty()) what = is_list ? "exist" : "exists";
   return subject + " " + what;

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
@@ -17,6 +18,8 @@
 
 namespace kubeloop::simulator {
 
+class CheckExpression;  // expression.hpp
+
 // The expected state of one object and of the events about it. With `count`: how many objects of a kind are in that
 // state.
 struct Expectation {
@@ -27,6 +30,8 @@ struct Expectation {
   std::optional<nlohmann::json> matches;  // partial match, see match.hpp
   // What `kubectl get` shows of the object, by column: {"STATUS": "CrashLoopBackOff"}.
   std::optional<nlohmann::json> shows;
+  // Null if there is none. One that is about all selected objects comes alone, with a `count` that always holds.
+  std::shared_ptr<const CheckExpression> expression;
   // These fields keep the values that they have when the check begins; only over a span of time.
   std::vector<std::string> unchanged;
   bool is_absent = false;  // the object must not exist
@@ -173,6 +178,9 @@ struct CheckOutcome {
   bool is_passed() const { return problem.empty(); }
   bool operator==(const CheckOutcome&) const = default;
 };
+
+// The objects whose kinds the check names.
+std::vector<ObjectPath*> objects_named_by(Check& check);
 
 // "pod/default/web is Ready", "3 pods in default with app=web are Ready". Never contains values of Secrets.
 std::string describe(const Expectation& expected);

@@ -2,9 +2,11 @@
 // the past use watches instead. What no watch shows, such as a log, is sampled.
 #include "simulator/checks/check_runner.hpp"
 
+#include "libs/api/schema/custom_groups.hpp"
 #include "simulator/checks/ask_containers.hpp"
 #include "simulator/scenario/object_reference.hpp"
 #include "simulator/scenario/scenario.hpp"
+#include "simulator/scenario/served_kinds.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -60,18 +62,44 @@ awaitable<void> CheckRunner::keep_sampling(std::weak_ptr<SpanCheck> span) {
   }
 }
 
+awaitable<Result<std::optional<Check>>> CheckRunner::with_served_kinds(const Check& check) {
+  std::optional<Check> copy(check);
+  bool has_custom_kind = false;
+  for (ObjectPath* object : objects_named_by(*copy)) {
+    if (find_served_kind(object->kind)) continue;
+    auto served = co_await with_served_kind(client_, *object);
+    if (!served) co_return failure(served.error());
+    *object = std::move(*served);
+    has_custom_kind = true;
+  }
+  if (!has_custom_kind) copy.reset();
+  co_return copy;
+}
+
+awaitable<Result<const Check*>> CheckRunner::to_follow(const Check& check) {
+  auto served = co_await with_served_kinds(check);
+  if (!served) co_return failure(served.error());
+  if (!*served) co_return &check;
+  for (const ObjectPath* object : objects_named_by(**served)) {
+    if (!find_served_kind(*object)) co_return failure(400, "BadRequest", no_such_kind(object->kind));
+  }
+  co_return &followed_.emplace_back(std::move(**served));
+}
+
 awaitable<Result<void>> CheckRunner::follow_history(std::vector<const Check*> checks) {
   std::vector<const Check*> added;
   for (const auto* check : checks) {
     if (!needs_history(*check) || history_.contains(check)) continue;
-    auto span = std::make_unique<SpanCheck>(*check, SpanCheck::Mode::kFollow, env_.clock);
+    const auto served = co_await to_follow(*check);
+    if (!served) co_return failure(served.error());
+    auto span = std::make_unique<SpanCheck>(**served, SpanCheck::Mode::kFollow, env_.clock);
     span->begin(watch().view());
     for (const auto& event : flow_.events()) {
       if (event.kind == FlowKind::kCommit) span->on_commit(event);
     }
     watch().add(*span);
     history_[check] = std::move(span);
-    added.push_back(check);
+    added.push_back(*served);
   }
   // Only now, because the history of a kind is delivered once, to those that listen by then.
   for (const auto* check : added) {
@@ -97,9 +125,19 @@ awaitable<Result<CheckResult>> CheckRunner::check_with(ReadView& read, const Che
     co_await watch_->catch_up();
     co_return CheckResult(with_say(check, past->second->problem()));
   }
-  auto done = co_await read.read(client_, check);
+  auto served = co_await with_served_kinds(check);
+  if (!served) co_return failure(served.error());
+  if (*served) {
+    // With its group, an unknown name is no mistake: somebody may still apply the definition.
+    for (const ObjectPath* object : objects_named_by(**served)) {
+      if (!object->custom && api::is_custom_resource(object->kind))
+        co_return CheckResult(with_say(check, no_such_kind(object->kind)));
+    }
+  }
+  const Check& current = *served ? **served : check;
+  auto done = co_await read.read(client_, current);
   if (!done) co_return std::unexpected(done.error());
-  co_return CheckResult(with_say(check, evaluate(read.view(), check)), read.objects());
+  co_return CheckResult(with_say(check, evaluate(read.view(), current)), read.objects());
 }
 
 awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duration within, Instant deadline) {
@@ -124,8 +162,11 @@ awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duratio
   }
 }
 
-awaitable<Result<SpanCheck*>> CheckRunner::start_span(const Check& check, SpanCheck::Mode mode,
+awaitable<Result<SpanCheck*>> CheckRunner::start_span(const Check& written, SpanCheck::Mode mode,
                                                       std::function<void()> on_update) {
+  const auto served = co_await to_follow(written);
+  if (!served) co_return failure(served.error());
+  const Check& check = **served;
   auto span = std::make_shared<SpanCheck>(check, mode, env_.clock);
   if (check.is_sampled()) {
     auto first = co_await ask(check);

@@ -4,6 +4,7 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,10 @@ class CheckRunner {
   awaitable<CheckOutcome> judge(const NamedCheck& named, Duration at_least = Duration::zero());
 
  private:
+  // A copy of the check with the custom kinds that the cluster serves now; nothing if it names only built-in kinds.
+  awaitable<Result<std::optional<Check>>> with_served_kinds(const Check& check);
+  // The same for a check that is followed; the result lives as long as the runner. 400 when a kind is not known.
+  awaitable<Result<const Check*>> to_follow(const Check& check);
   // Like check_now; callers that poll keep `read`, which saves parsing unchanged objects.
   awaitable<Result<CheckResult>> check_with(ReadView& read, const Check& check);
   // These are for sampled checks. `span` may be stopped while they wait.
@@ -75,6 +80,7 @@ class CheckRunner {
   FlowRecord& flow_;
   TaskGroup& tasks_;
   bool replays_history_;
+  std::list<Check> followed_;  // made by to_follow()
   std::unique_ptr<ClusterWatch> watch_;
   std::map<const Check*, std::unique_ptr<SpanCheck>> history_;
   std::list<std::shared_ptr<SpanCheck>> spans_;  // sampling tasks have weak pointers

@@ -1,6 +1,7 @@
 // The parsed objects of a cluster at one revision, limited to the kinds that checks need, and helpers that read fields
 // of their JSON. Plain data: filled by reads (read_view.hpp) or by watches (cluster_watch.hpp). A key is
-// "namespace/name", or "name" for cluster-scoped kinds; a kind is given by its plural, as in the flow log.
+// "namespace/name", or "name" for cluster-scoped kinds; a kind is given by its plural, a custom one by
+// "plural.group", as in the flow log.
 #pragma once
 #include <nlohmann/json.hpp>
 

@@ -7,12 +7,17 @@
 #include <algorithm>
 #include <charconv>
 
+#include "libs/api/schema/custom_groups.hpp"
+#include "simulator/scenario/served_kinds.hpp"
+
 namespace kubeloop::simulator {
 namespace {
 
 using nlohmann::json;
 
 constexpr Duration kRetry = std::chrono::milliseconds(50);
+// The flow log tells when a definition changes; without it, a kind that is not served is tried this often.
+constexpr Duration kDefinitionPoll = std::chrono::seconds(5);
 
 std::uint64_t revision_of(const json& object) {
   std::string text = text_at(object, {"metadata", "resourceVersion"});
@@ -27,6 +32,14 @@ std::string plural_of(const FlowEvent& event) {
 }
 
 }  // namespace
+
+ClusterWatch::Stream::Stream(const api::Resource& resource)
+    : name(view_name_of(resource)),
+      group(resource.group),
+      version(resource.version),
+      plural(resource.plural),
+      kind(resource.kind),
+      is_namespaced(resource.is_namespaced) {}
 
 ClusterWatch::ClusterWatch(const Env& env, http::Transport& transport, FlowRecord& flow, bool replays_history)
     : env_(env), transport_(transport), flow_(flow), replays_history_(replays_history) {
@@ -64,13 +77,14 @@ void ClusterWatch::note_flow_event(const FlowEvent& event) {
   last_seq_ = event.seq;
   if (event.kind != FlowKind::kCommit) return;
   std::string plural = plural_of(event);
+  if (plural == kCustomResourceDefinitions.plural) definition_changed_.notify();
   merge_.commit(plural, event.revision);
   if (streams_.contains(plural)) times_[event.revision] = event.time;
 }
 
 awaitable<Result<void>> ClusterWatch::follow(std::vector<api::Resource> kinds) {
   for (const auto& kind : kinds) {
-    std::string plural(kind.plural);
+    std::string plural = view_name_of(kind);
     if (streams_.contains(plural)) continue;
     auto& stream = streams_.emplace(plural, Stream(kind)).first->second;
     merge_.follow(plural);
@@ -84,7 +98,7 @@ awaitable<Result<void>> ClusterWatch::follow(std::vector<api::Resource> kinds) {
     tasks_->spawn("watch " + plural, follow_stream(&stream));
   }
   Instant deadline = env_.clock.now() + kTimeout;
-  auto is_in_view = [this](const api::Resource& kind) { return streams_.at(std::string(kind.plural)).is_in_view; };
+  auto is_in_view = [this](const api::Resource& kind) { return streams_.at(view_name_of(kind)).is_in_view; };
   while (!std::ranges::all_of(kinds, is_in_view)) {
     bool was_notified = co_await applied_.wait_until(env_, deadline);
     if (!was_notified && env_.clock.now() >= deadline) {
@@ -151,19 +165,50 @@ awaitable<void> ClusterWatch::follow_stream(Stream* stream) {
   for (;;) {
     if (!stream->is_listed) stream->is_listed = co_await list(stream);
     if (stream->is_listed) co_await watch(stream);
-    merge_.set_connected(std::string(stream->resource.plural), false);
+    // While a kind is not served, nobody need wait for its events.
+    merge_.set_connected(stream->name, stream->is_unserved);
     arrived_.notify();
+    if (stream->is_unserved) co_await await_definition(stream);
     co_await sleep_for(env_, kRetry);
   }
 }
 
+awaitable<void> ClusterWatch::await_definition(Stream* stream) {
+  for (bool has_waited = false;; has_waited = true) {
+    const auto text = co_await get(kCustomResourceDefinitions.path("", stream->name));
+    const auto kind = text ? established_kind(json::parse(*text, nullptr, false), stream->name) : nullptr;
+    if (kind) stream->version = kind->info.version;
+    if (kind || has_waited) co_return;
+    co_await definition_changed_.wait_until(env_, env_.clock.now() + kDefinitionPoll);
+  }
+}
+
+// A kind without a definition has no objects. The revision is read first, so that the watch misses no later object.
+awaitable<bool> ClusterWatch::list_unserved(Stream* stream) {
+  const auto any_list = co_await get("/api/v1/namespaces?limit=1");
+  if (!any_list) co_return false;
+  const auto text = co_await get(kCustomResourceDefinitions.path("", stream->name));
+  if (!text && text.error().code != 404) co_return false;
+  if (text && established_kind(json::parse(*text, nullptr, false), stream->name)) co_return false;
+  MergedEvent event;
+  event.plural = stream->name;
+  event.revision = stream->revision = revision_of(json::parse(*any_list, nullptr, false));
+  event.is_snapshot = true;
+  event.arrived = env_.clock.now();
+  merge_.push(std::move(event));
+  arrived_.notify();
+  co_return true;
+}
+
 awaitable<bool> ClusterWatch::list(Stream* stream) {
-  auto text = co_await get(stream->resource.path("", ""));
+  auto text = co_await get(stream->resource().path("", ""));
+  stream->is_unserved = !text && text.error().code == 404 && api::is_custom_group(stream->group);
+  if (stream->is_unserved) co_return co_await list_unserved(stream);
   if (!text) co_return false;
   auto document = json::parse(*text, nullptr, false);
   if (!document.is_object() || revision_of(document) == 0) co_return false;
   MergedEvent event;
-  event.plural = std::string(stream->resource.plural);
+  event.plural = stream->name;
   event.revision = revision_of(document);
   event.is_snapshot = true;
   event.arrived = env_.clock.now();
@@ -190,13 +235,17 @@ awaitable<bool> ClusterWatch::list(Stream* stream) {
 }
 
 awaitable<void> ClusterWatch::watch(Stream* stream) {
-  std::string plural(stream->resource.plural);
-  http::Request request("GET", stream->resource.path("", "") + "?watch=true&allowWatchBookmarks=true&resourceVersion=" +
-                                   std::to_string(stream->revision));
+  const std::string& plural = stream->name;
+  http::Request request("GET",
+                        stream->resource().path("", "") +
+                            "?watch=true&allowWatchBookmarks=true&resourceVersion=" + std::to_string(stream->revision));
   request.headers.add("User-Agent", "kubeloop-recorder");
   request.headers.add("Accept", "application/json");
   auto response = co_await transport_.send(std::move(request));
   if (!response) co_return;
+  stream->is_unserved = response->code == 404 && api::is_custom_group(stream->group);
+  // The last deletions may have been missed.
+  if (stream->is_unserved && !view_.objects(plural).empty()) stream->is_listed = false;
   if (!response->is_stream()) {
     if (response->code == 410) stream->is_listed = replays_history_ = false;
     co_return;
@@ -223,7 +272,7 @@ bool ClusterWatch::accept_event(Stream& stream, const client::WatchEvent& event)
   stream.revision = revision;
   if (event.type == client::WatchEvent::Type::kBookmark) return true;
   MergedEvent merged;
-  merged.plural = std::string(stream.resource.plural);
+  merged.plural = stream.name;
   merged.revision = revision;
   merged.is_deletion = event.type == client::WatchEvent::Type::kDeleted;
   merged.objects.push_back(std::move(object));
@@ -277,8 +326,9 @@ void ClusterWatch::apply_object(const std::string& plural, json object, bool is_
   if (!before && is_deletion) before = object;
   if (before) change.before = &*before;
   if (!is_deletion) {
-    const auto& kind = streams_.at(plural).resource.kind;
-    if (!object.contains("kind")) object["kind"] = std::string(kind);
+    const Stream& stream = streams_.at(plural);
+    if (!object.contains("kind")) object["kind"] = stream.kind;
+    if (!object.contains("apiVersion")) object["apiVersion"] = stream.resource().api_version();
     view_.put(plural, std::move(object));
     change.after = view_.find(plural, change.key);
   }

@@ -56,19 +56,26 @@ class ClusterWatch {
 
  private:
   struct Stream {
-    api::Resource resource;
+    std::string name;  // in the view
+    std::string group, version, plural, kind;
+    bool is_namespaced = false;
+    bool is_unserved = false;  // a custom kind whose last request got a 404
     bool is_listed = false;
     bool is_in_view = false;
     std::uint64_t revision = 0;    // last one received
     std::uint64_t in_view_at = 0;  // the view is complete from this revision on
 
-    explicit Stream(const api::Resource& r) : resource(r) {}
+    explicit Stream(const api::Resource& resource);
+    api::Resource resource() const { return {group, version, plural, kind, is_namespaced}; }
   };
 
   awaitable<void> apply_in_order();
   awaitable<void> follow_stream(Stream* stream);
   awaitable<bool> list(Stream* stream);
   awaitable<void> watch(Stream* stream);
+  awaitable<bool> list_unserved(Stream* stream);
+  // Waits a while for the definition of a kind, and lets the stream take a version that is served.
+  awaitable<void> await_definition(Stream* stream);
   awaitable<Result<std::string>> get(std::string target);
   // False when the event cannot be read; the stream is then restarted.
   bool accept_event(Stream& stream, const client::WatchEvent& event);
@@ -90,7 +97,7 @@ class ClusterWatch {
   std::uint64_t next_listener_ = 0;
   std::uint64_t last_seq_ = 0;
   std::string gaps_;
-  Signal arrived_, applied_;
+  Signal arrived_, applied_, definition_changed_;
 };
 
 }  // namespace kubeloop::simulator

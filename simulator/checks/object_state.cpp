@@ -6,9 +6,13 @@
 
 #include <algorithm>
 
+#include "apiserver/custom/columns.hpp"
 #include "apiserver/printers/table.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
+#include "simulator/checks/expression.hpp"
 #include "simulator/checks/match.hpp"
+#include "simulator/scenario/definitions.hpp"
 #include "simulator/scenario/object_reference.hpp"
 
 namespace kubeloop::simulator {
@@ -82,11 +86,16 @@ std::string find_condition_reason(const json& object,
 }
 
 // The Table that `kubectl get` receives for the objects, with the columns named as kubectl heads them.
-json table_of(const std::string& kind, const std::vector<json>& objects) {
+json table_of(const ObjectPath& kind, const std::vector<json>& objects) {
   apiserver::TableOptions options;
   options.include_object = apiserver::IncludeObject::kNone;
-  const auto* served = find_served_kind(kind);
-  json table = apiserver::make_table(served->group_resource(), objects, WallTime(), {}, options);
+  json table;
+  if (kind.custom) {
+    const apiserver::CustomColumns columns(api::member_of(kind.custom->version, "additionalPrinterColumns"));
+    table = columns.table(objects, WallTime(), {}, options);
+  } else {
+    table = apiserver::make_table(find_served_kind(kind)->group_resource(), objects, WallTime(), {}, options);
+  }
   for (auto& column : table["columnDefinitions"]) {
     auto& heading = column["name"].get_ref<std::string&>();
     std::ranges::transform(heading, heading.begin(), [](char c) { return c >= 'a' && c <= 'z' ? char(c - 32) : c; });
@@ -96,7 +105,7 @@ json table_of(const std::string& kind, const std::vector<json>& objects) {
 
 }  // namespace
 
-std::vector<std::string> column_names(const std::string& kind) {
+std::vector<std::string> column_names(const ObjectPath& kind) {
   std::vector<std::string> names;
   if (!find_served_kind(kind)) return names;
   json table = table_of(kind, std::vector<json>());
@@ -104,7 +113,7 @@ std::vector<std::string> column_names(const std::string& kind) {
   return names;
 }
 
-std::string columns_problem(const json& object, const std::string& kind, const json& columns) {
+std::string columns_problem(const json& object, const ObjectPath& kind, const json& columns) {
   if (!find_served_kind(kind)) return "";  // reported by the caller
   json table = table_of(kind, std::vector<json>(1, object));
   const json& names = table["columnDefinitions"];
@@ -113,6 +122,7 @@ std::string columns_problem(const json& object, const std::string& kind, const j
     if (column == names.end()) return "has no column " + name;
     const json& cell = table["rows"][0]["cells"][static_cast<std::size_t>(column - names.begin())];
     std::string shown = cell.is_string() ? cell.get<std::string>() : cell.dump();
+    if (cell.is_null() && kind.custom) shown.clear();
     if (shown.ends_with(" ago)")) shown.resize(shown.rfind(" ("));
     bool is_plain = !wanted.is_string() && !wanted.is_structured();
     std::string problem = match_partially(shown, is_plain ? json(wanted.dump()) : wanted, name);
@@ -156,7 +166,7 @@ std::string condition_problem(const json& object, const std::string& condition) 
 }
 
 std::string find_status_reason(const json& object) {
-  std::string kind = text_at(object, {"kind"});
+  std::string kind = text_at(object, {"apiVersion"}).contains('/') ? "" : text_at(object, {"kind"});
   if (kind == "Pod") return find_pod_reason(object);
   if (kind == "Node") {
     if (auto why = find_condition_reason(object, {{"Ready", "False"}, {"Ready", "Unknown"}}); !why.empty()) return why;
@@ -176,9 +186,10 @@ std::string object_problem(const json& object, const Expectation& expected) {
     is_about_status = problem.starts_with("status") || problem.starts_with("spec.nodeName");
   }
   if (problem.empty() && expected.shows) {
-    problem = columns_problem(object, expected.object.kind, *expected.shows);
+    problem = columns_problem(object, expected.object, *expected.shows);
     is_about_status = !problem.empty();
   }
+  if (problem.empty() && expected.expression) return expected.expression->problem(object);
   if (!is_about_status) return problem;
   std::string why = find_status_reason(object);
   // `why` is "Reason: message"; do not repeat the message if the problem already contains it.
@@ -188,10 +199,10 @@ std::string object_problem(const json& object, const Expectation& expected) {
 }
 
 ViewKey view_key_of(const ObjectPath& object) {
-  auto resource = find_resource(object.kind);
+  auto resource = find_resource(object);
   if (!resource) return {};
   std::string in = object.namespace_.empty() ? "default" : object.namespace_;
-  return {std::string(resource->plural), std::string(resource->kind),
+  return {view_name_of(*resource), std::string(resource->kind),
           resource->is_namespaced ? in + "/" + object.name : object.name};
 }
 

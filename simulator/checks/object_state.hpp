@@ -12,16 +12,16 @@
 
 namespace kubeloop::simulator {
 
-// Returns "" when the object meets `condition` and `matches` of the expectation, else the difference, followed by the
-// reason from the object's status.
+// Returns "" when the object meets `condition`, `matches`, `shows` and `expr` of the expectation, else the difference,
+// followed by the reason from the object's status.
 std::string object_problem(const nlohmann::json& object, const Expectation& expected);
 
 // Returns "" when `kubectl get` shows these texts in these columns of the object, else the difference. Columns are
 // named as kubectl heads them. Times in brackets are ignored, since they depend on when one looks: RESTARTS is 2, not
 // "2 (5s ago)".
-std::string columns_problem(const nlohmann::json& object, const std::string& kind, const nlohmann::json& columns);
+std::string columns_problem(const nlohmann::json& object, const ObjectPath& kind, const nlohmann::json& columns);
 // The names of the columns of a kind: NAME, READY, ...
-std::vector<std::string> column_names(const std::string& kind);
+std::vector<std::string> column_names(const ObjectPath& kind);
 
 // Returns "" when the object has the condition ("Ready" means status True, "Ready=False" that status), else its actual
 // status.

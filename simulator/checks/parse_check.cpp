@@ -8,6 +8,7 @@
 #include <set>
 
 #include "libs/api/selectors/label_selector.hpp"
+#include "simulator/checks/expression.hpp"
 #include "simulator/checks/match.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
@@ -24,12 +25,14 @@ constexpr std::size_t kMaxChecks = 1000;
 // {objects: pods, selector: app=web, count: 3}
 void parse_counted(Source& source, Fields& fields, const std::string& pointer, Expectation& expected) {
   expected.object.kind = fields.required_text("objects");
+  source.bind_kind(expected.object, pointer);
   expected.object.namespace_ = fields.text("namespace");
   if (expected.object.namespace_.empty()) expected.object.namespace_ = "default";
   expected.selector = parse_selector(source, fields, "selector");
   bool is_there = fields.has("count");
   expected.count = parse_count(source, fields, "count");
-  if (!is_there) source.fail("KL102", pointer, "\"objects\" needs \"count\"");
+  if (!is_there && fields.has("expr")) expected.count = json{{"$gte", 0}};
+  if (!is_there && !fields.has("expr")) source.fail("KL102", pointer, "\"objects\" needs \"count\"");
   if (!expected.count) expected.count = 0;  // already reported; later code relies on a count here
 }
 
@@ -50,13 +53,32 @@ void parse_unchanged(Source& source, Fields& fields, Expectation& expected) {
 
 // Each key of `shows` must be a column of the kind.
 void check_columns(Source& source, const std::string& pointer, const Expectation& expected) {
-  auto columns = column_names(expected.object.kind);
+  auto columns = column_names(expected.object);
+  const auto& custom = expected.object.custom;
+  if (custom && source.definitions.is_open) return;  // its definition may have changed
   if (columns.empty() || !expected.shows->is_object()) return;
   for (const auto& [name, unused] : expected.shows->items()) {
     if (std::ranges::find(columns, name) != columns.end()) continue;
     std::string suggestion = did_you_mean(name, columns);
     if (suggestion.empty()) suggestion = fmt::format("its columns are {}", fmt::join(columns, ", "));
     source.fail_key("KL106", pointer + "/" + escape_pointer(name), "there is no column \"" + name + "\"", suggestion);
+  }
+}
+
+void parse_expression(Source& source, Fields& fields, Expectation& expected) {
+  if (!fields.has("expr")) return;
+  const std::string text = fields.required_text("expr");
+  if (text.empty()) return;
+  using enum CheckExpression::Subject;
+  const auto subject = expected.count && !fields.has("count") ? kAllObjects : kOneObject;
+  const bool is_secret = find_served_kind(expected.object) == find_served_kind("secret");
+  auto compiled = CheckExpression::compile(text, subject, is_secret);
+  if (!compiled) return source.fail("KL112", fields.pointer("expr"), compiled.error().message);
+  expected.expression = std::move(*compiled);
+  if (subject == kAllObjects && (!expected.condition.empty() || expected.matches || expected.shows)) {
+    source.fail_key("KL107", fields.pointer("expr"),
+                    "without \"count\", \"expr\" is about all objects, and cannot be combined with condition, "
+                    "matches or shows");
   }
 }
 
@@ -137,6 +159,7 @@ void parse_object_state(Source& source, Fields& fields, const std::string& point
     if (auto problem = check_pattern(*shows)) source.fail(fields.pointer("shows") + problem->pointer, problem->message);
     check_columns(source, fields.pointer("shows"), expected);
   }
+  parse_expression(source, fields, expected);
   if (!expected.count) expected.is_absent = fields.boolean("absent");
   const json* event = expected.count ? nullptr : fields.get("event");
   if (event) {
@@ -150,6 +173,8 @@ void parse_object_state(Source& source, Fields& fields, const std::string& point
   if (expected.is_absent && asks_more) {
     source.fail("KL107", pointer, "\"absent\" cannot be combined with condition, matches, shows or event");
   }
+  if (expected.is_absent && expected.expression)
+    source.fail("KL107", pointer, R"("absent" cannot be combined with "expr")");
 }
 
 Check parse_check(Source& source, Fields& fields, const std::string& pointer, CheckTime time) {

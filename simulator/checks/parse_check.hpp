@@ -58,7 +58,7 @@ TextCheck parse_text_check(Source& source, Fields& fields);
 // The keys command, stdin, within, exitCode, stdout and stderr.
 CommandCheck parse_command_check(Source& source, Fields& fields);
 
-// The keys condition, matches, shows, absent and event of an object.
+// The keys condition, matches, shows, expr, absent and event of an object.
 void parse_object_state(Source& source, Fields& fields, const std::string& pointer, Expectation& expected);
 // A number or operators on one; nullopt when the key is missing or its value invalid.
 std::optional<nlohmann::json> parse_count(Source& source, Fields& fields, const std::string& key);

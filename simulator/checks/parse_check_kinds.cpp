@@ -107,7 +107,8 @@ OrderEntry parse_order_entry(Source& source, const json& value, const std::strin
   parse_object_state(source, fields, pointer, entry.expected);
   fields.finish();
   const auto& expected = entry.expected;
-  bool asks_state = !expected.condition.empty() || expected.matches || !expected.event_reason.empty();
+  bool asks_state =
+      !expected.condition.empty() || expected.matches || expected.expression || !expected.event_reason.empty();
   if (int(is_created) + int(is_deleted) + int(asks_state) + int(expected.is_absent) != 1) {
     source.fail("KL107", pointer, "an entry of an order needs one of created, deleted, condition, matches, event");
   }
@@ -203,9 +204,13 @@ WritesCheck parse_writes(Source& source, const json& value, const std::string& p
   check.verb = fields.one_of("verb", {"create", "update", "patch", "delete"});
   std::string kind = fields.text("resource");
   if (!kind.empty()) {
-    auto resource = find_resource(kind);
-    if (!resource) source.fail("KL202", fields.pointer("resource"), resource.error().message, suggest_kind(kind));
-    if (resource) check.resource = resource->plural;
+    ObjectPath objects{.kind = kind};
+    source.bind_kind(objects, pointer);
+    const auto resource = find_resource(objects);
+    check.resource = resource ? view_name_of(*resource) : kind;
+    if (!resource && !source.may_name_kind(kind))
+      source.fail("KL202", fields.pointer("resource"), resource.error().message,
+                  suggest_kind(kind, source.definitions));
   }
   fields.require("count");
   check.count = parse_count(source, fields, "count").value_or(json(0));

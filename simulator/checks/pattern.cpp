@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxBacktrackedPatternBytes = 4096;   // the parser of std::regex is recursive
 constexpr std::uintptr_t kMaxBacktrackingStack = 5u << 20;  // and so is its search; the usual stack has 8 MiB
+constexpr std::string_view kSoGivenUp = ", so it was given up";
 constexpr std::string_view kGivenUp = "needs too much backtracking; write it without lookahead and back references";
 
 // What RE2 needs for the escape of that character. Nothing when only std::regex knows it.
@@ -108,10 +109,12 @@ struct BudgetIterator {
 }  // namespace
 
 PatternTooCostly::PatternTooCostly(const std::string& pattern)
-    : std::runtime_error("/" + pattern + "/ " + std::string(kGivenUp)) {}
+    : CheckGivenUp(std::runtime_error("/" + pattern + "/ " + std::string(kGivenUp))) {}
+
+CheckGivenUp::CheckGivenUp(const std::string& why) : std::runtime_error(why + std::string(kSoGivenUp)) {}
 
 bool is_undecided(std::string_view problem) {
-  return problem.contains(kGivenUp);
+  return problem.contains(kGivenUp) || problem.contains(kSoGivenUp);
 }
 
 struct Pattern::Compiled {

@@ -14,12 +14,18 @@ namespace kubeloop::simulator {
 
 inline constexpr std::size_t kMaxBacktrackingSteps = 5'000'000;  // of one search
 
-// A search that was given up has no answer. It unwinds to the check as a whole, so that no negation on the way can make
-// a success of it.
-struct PatternTooCostly : std::runtime_error {
+// A search or an expression that was given up has no answer. It unwinds to the check as a whole, so that no negation on
+// the way can make a success of it.
+struct CheckGivenUp : std::runtime_error {
+  explicit CheckGivenUp(const std::string& why);
+
+ protected:
+  explicit CheckGivenUp(const std::runtime_error& whole) : std::runtime_error(whole) {}
+};
+struct PatternTooCostly : CheckGivenUp {
   explicit PatternTooCostly(const std::string& pattern);
 };
-// Whether the problem of a check comes from a PatternTooCostly: then the check neither holds nor is known to fail.
+// Whether the problem of a check comes from a CheckGivenUp: then the check neither holds nor is known to fail.
 bool is_undecided(std::string_view problem);
 
 class Pattern {

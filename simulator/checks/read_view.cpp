@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/client/json_slices.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/scenario/object_reference.hpp"
@@ -34,7 +35,7 @@ Read read_events_about(const ObjectPath& object) {
 
 struct PlanReads {
   Result<Reads> operator()(const Expectation& check) const {
-    auto resource = find_resource(check.object.kind);
+    auto resource = find_resource(check.object);
     if (!resource) return std::unexpected(resource.error());
     Reads reads;
     reads.emplace_back(*resource, check.object.namespace_, check.selector);
@@ -97,8 +98,10 @@ bool ReadView::add(const api::Resource& resource, std::string_view text, Texts& 
   auto object = json::parse(text, nullptr, false);
   if (!object.is_object()) return false;
   if (!object.contains("kind")) object["kind"] = std::string(resource.kind);
-  texts_.emplace(std::string(text), ObjectKey(resource.plural, key_of(object)));
-  view_.put(resource.plural, std::move(object));
+  if (!object.contains("apiVersion")) object["apiVersion"] = resource.api_version();
+  const std::string plural = view_name_of(resource);
+  texts_.emplace(std::string(text), ObjectKey(plural, key_of(object)));
+  view_.put(plural, std::move(object));
   return true;
 }
 
@@ -133,6 +136,8 @@ awaitable<Result<void>> ReadView::read_all(client::ApiClient& client, const Chec
     Result<std::string> text;
     if (is_list) {
       text = co_await client.list(read.resource, read.options);
+      // A kind whose definition does not exist has no objects.
+      if (!text && text.error().code == 404 && api::is_custom_group(read.resource.group)) continue;
     } else {
       text = co_await client.get(read.resource, read.options.namespace_, read.name, cause);
       if (!text && text.error().code == 404) continue;

@@ -24,8 +24,7 @@ class ReadView {
 
  private:
   struct ObjectKey {
-    std::string_view plural;  // refers to the built-in table of kinds
-    std::string key;
+    std::string plural, key;
   };
   using Texts = std::unordered_map<std::string, ObjectKey>;
 

@@ -10,7 +10,7 @@ namespace kubeloop::simulator {
 
 SpanCheck::SpanCheck(const Check& check, Mode mode, const Clock& clock)
     : check_(check), mode_(mode), clock_(clock), tracker_(track(check)) {
-  for (const auto& kind : kinds_of(check)) kinds_.insert(std::string(kind.plural));
+  for (const auto& kind : kinds_of(check)) kinds_.insert(view_name_of(kind));
 }
 
 void SpanCheck::begin(const ClusterView& view) {

@@ -45,7 +45,7 @@ class GuardedTracker final : public CheckTracker {
   void guard(const Action& action) const {
     try {
       if (given_up_.empty()) action();
-    } catch (const PatternTooCostly& error) {
+    } catch (const CheckGivenUp& error) {
       given_up_ = error.what();
     }
   }
@@ -57,14 +57,15 @@ class GuardedTracker final : public CheckTracker {
 using Resources = std::vector<api::Resource>;
 
 void add(Resources& all, const api::Resource& resource) {
-  bool is_known = std::ranges::any_of(all, [&](const auto& other) { return other.plural == resource.plural; });
+  bool is_known =
+      std::ranges::any_of(all, [&](const auto& other) { return view_name_of(other) == view_name_of(resource); });
   if (!is_known) all.push_back(resource);
 }
 
 struct FindKinds {
   Resources operator()(const Expectation& check) const {
     Resources all;
-    auto resource = find_resource(check.object.kind);
+    auto resource = find_resource(check.object);
     if (resource) add(all, *resource);
     if (!check.event_reason.empty()) add(all, api::kEvents);
     return all;

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "simulator/checks/expression.hpp"
 #include "simulator/checks/match.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/checks/track.hpp"
@@ -41,8 +42,8 @@ class ObjectTracker final : public CheckTracker {
     if (key_.plural.empty()) return "the server has no kind \"" + expected_.object.kind + "\"";
     const json* object = view.find(key_.plural, key_.key);
     if (expected_.is_absent) return object ? name + " is still there" + explain_finalizers(*object) : "";
-    bool asks_object =
-        !expected_.condition.empty() || expected_.matches || expected_.shows || expected_.event_reason.empty();
+    bool asks_object = !expected_.condition.empty() || expected_.matches || expected_.shows || expected_.expression ||
+                       expected_.event_reason.empty();
     if (!object && asks_object) return name + " does not exist";
     if (object && asks_object) {
       std::string problem = object_problem(*object, expected_);
@@ -142,6 +143,33 @@ class CountTracker final : public CheckTracker {
   std::map<std::string, std::string> failing_;  // key -> problem
 };
 
+// Evaluates an expression about all selected objects.
+class SelectionTracker final : public CheckTracker {
+ public:
+  explicit SelectionTracker(const Expectation& expected)
+      : expected_(expected), plural_(view_key_of(expected.object).plural), selector_(selector_of(expected.selector)) {}
+
+  void apply(const ClusterView& view, const ViewChange& change) override {
+    if (change.plural == plural_) problem_.reset();
+  }
+  std::string problem(const ClusterView& view) const override {
+    if (plural_.empty()) return no_such_kind(expected_.object.kind);
+    if (problem_) return *problem_;
+    std::vector<const json*> selected;
+    for (const auto& [key, object] : view.objects(plural_)) {
+      if (is_selected(object, expected_.object.namespace_, selector_)) selected.push_back(&object);
+    }
+    problem_ = expected_.expression->problem(selected);
+    return *problem_;
+  }
+
+ private:
+  const Expectation& expected_;
+  std::string plural_;
+  api::LabelSelector selector_;
+  mutable std::optional<std::string> problem_;  // until an object of the kind changes
+};
+
 class EventsTracker final : public CheckTracker {
  public:
   explicit EventsTracker(const EventsCheck& check) : check_(check) {
@@ -186,6 +214,7 @@ class EventsTracker final : public CheckTracker {
 }  // namespace
 
 std::unique_ptr<CheckTracker> track_expectation(const Expectation& expected) {
+  if (expected.expression && expected.expression->is_about_all()) return std::make_unique<SelectionTracker>(expected);
   if (expected.count) return std::make_unique<CountTracker>(expected);
   return std::make_unique<ObjectTracker>(expected);
 }

@@ -11,6 +11,7 @@
 #include "apiserver/storage/store.hpp"
 #include "libs/base/result.hpp"
 #include "simulator/scenario/cluster_spec.hpp"
+#include "simulator/scenario/definitions.hpp"
 
 namespace kubeloop::simulator {
 
@@ -36,11 +37,25 @@ Result<void> read_dump(const std::string& path, Dump& dump);
 // settle_dump.cpp. Removes and adds what is needed so that no controller begins by undoing the dump, and sorts it.
 // A second call changes nothing. 400 when there is no node.
 Result<void> settle_dump(Dump& dump);
+// "Pod", or for a custom object "Widget.example.com". Also takes an owner reference.
+std::string dump_kind(const nlohmann::json& object);
 // "Pod/shop/web", "Node//big-1"
 std::string dump_key(const nlohmann::json& object);
-std::string owner_key(const nlohmann::json& object, const nlohmann::json& reference);
+std::string owner_key(const nlohmann::json& object, const nlohmann::json& reference, const Definitions& definitions);
+
+// custom_objects.cpp.
+bool is_custom_object(const nlohmann::json& object);
+// Of a custom object or a reference to one. Null when the dump has no definition that serves it.
+CustomKindPtr kind_in_dump(const nlohmann::json& object, const Definitions& definitions);
+// Removes the conversion webhook, which nobody runs here, and with it all versions but the preferred one.
+void settle_definition(nlohmann::json& definition);
+std::string storage_version_of(const nlohmann::json& definition);
+// Nobody knows which parts of a custom object or its schema are secret. So this leaves of the objects only their
+// metadata and replicas, and of the definitions only their names, versions and subresources.
+void strip_custom_objects(Dump& dump);
 
 // redact.cpp. Replaces the words in all names, labels and selectors, so that the same things match as before.
+// Also strips the custom objects.
 void redact(Dump& dump);
 
 // start_state.cpp.

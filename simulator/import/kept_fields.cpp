@@ -1,5 +1,6 @@
 // Lists what is imported: what the scheduler reads, and what controllers need to replace a pod. Whatever is not listed
-// is dropped, so that Secrets, variables, commands and foreign annotations cannot get through.
+// is dropped, so that Secrets, variables, commands and foreign annotations cannot get through. Of a custom object, only
+// the metadata is filtered.
 #include "simulator/import/kept_fields.hpp"
 
 #include <sstream>
@@ -14,7 +15,7 @@ $object { apiVersion kind metadata {
   annotations {
     kubeloop.dev/kubelet kubeloop.dev/pinned deployment.kubernetes.io/revision pv.kubernetes.io/bind-completed
     volume.kubernetes.io/selected-node storageclass.kubernetes.io/is-default-class
-    storage.alpha.kubernetes.io/migrated-plugins } } }
+    storage.alpha.kubernetes.io/migrated-plugins api-approved.kubernetes.io } } }
 $container { name image resources restartPolicy ports { containerPort hostPort hostIP protocol } }
 $claim { accessModes resources selector storageClassName volumeMode volumeName }
 $disk { awsElasticBlockStore { volumeID readOnly } gcePersistentDisk { pdName readOnly } }
@@ -46,6 +47,7 @@ StorageClass { $object provisioner volumeBindingMode allowedTopologies }
 CSINode { $object spec }
 CSIDriver { $object spec { attachRequired storageCapacity } }
 CSIStorageCapacity { $object storageClassName nodeTopology capacity maximumVolumeSize }
+CustomResourceDefinition { $object spec { group names scope versions conversion { strategy } } }
 )";
 
 void read_kept_fields(std::istream& words, const KeptFields& table, KeptFields& fields) {

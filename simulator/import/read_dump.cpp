@@ -9,6 +9,7 @@
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/api/names.hpp"
 #include "libs/base/invisible_characters.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
@@ -40,10 +41,15 @@ BlockLines find_block_member(BlockLines lines, std::string_view key) {
   return {};
 }
 
-// "" when the kind is missing, or only parse_yaml() can read it.
-std::string kind_in_block(BlockLines lines) {
-  const BlockLines found = find_block_member(lines, "kind");
-  return found.size() == 1 ? text_at(read_block(found, KeptFields()).value_or(json()), "kind") : "";
+// "" when the member is missing, or only parse_yaml() can read it.
+std::string text_in_block(BlockLines lines, const char* key) {
+  const BlockLines found = find_block_member(lines, key);
+  return found.size() == 1 ? text_at(read_block(found, KeptFields()).value_or(json()), key) : "";
+}
+
+// The kind of a custom object may end in "List", too.
+bool is_named_custom_object(const json& object) {
+  return is_custom_object(object) && member(object, "metadata").contains("name");
 }
 
 // Only the lists that `kubeloop import` writes have this mark.
@@ -123,7 +129,8 @@ class DumpReader {
       // kubectl prints the kind of a list after its items.
       throw BrokenDump{"the list does not end with \"kind: List\"; is the file cut off?"};
     }
-    const bool is_block_list = items.size() > 1 && items[1].text.starts_with("- ") && kind_in_block(lines) == "List";
+    const bool is_block_list =
+        items.size() > 1 && items[1].text.starts_with("- ") && text_in_block(lines, "kind") == "List";
     if (!is_block_list || (text_.size() <= api::kMaxYamlBytes && has_anchor(items))) return read_object(lines);
     // Whatever else stands at the top must be valid too: a stray line would end the items early.
     for (BlockLines rest = lines; !rest.empty();) {
@@ -152,9 +159,11 @@ class DumpReader {
     const BlockLine first = lines.front(), last = lines.back();
     at_ = first.text.data();
     report_position(static_cast<std::size_t>(at_ - text_.data()));
-    const std::string kind = kind_in_block(lines);
+    const std::string kind = text_in_block(lines, "kind");
     std::optional<json> object;
-    if (const KeptFields* wanted = kept_fields_of(kind)) {
+    if (is_custom_object({{"apiVersion", text_in_block(lines, "apiVersion")}})) {
+      object = read_block(lines, KeptFields());
+    } else if (const KeptFields* wanted = kept_fields_of(kind)) {
       object = read_block(lines, *wanted);
     } else if (!kind.empty() && !kind.ends_with("List")) {
       object = json{{"kind", kind}};  // a Secret is not even parsed
@@ -176,7 +185,9 @@ class DumpReader {
   void take(json object) {
     const std::string kind = text_at(object, "kind");
     if (kind.empty()) throw broken("expected an object with a kind, as `kubectl get -o yaml` prints it");
-    if (kind == "List" || (kind.ends_with("List") && object.contains("items"))) return take_items(object, kind);
+    if (kind == "List" || (kind.ends_with("List") && object.contains("items") && !is_named_custom_object(object)))
+      return take_items(object, kind);
+    if (is_custom_object(object)) return take_custom(std::move(object), kind);
     const KeptFields* wanted = kept_fields_of(kind);
     const api::KindInfo* info = wanted ? find_served_kind(kind) : nullptr;
     const std::string version = text_at(object, "apiVersion");
@@ -193,6 +204,23 @@ class DumpReader {
     json& metadata = decoded->object["metadata"];
     info->is_namespaced ? void(metadata.emplace("namespace", "default")) : void(metadata.erase("namespace"));
     dump_.objects.push_back(std::move(decoded->object));
+  }
+
+  // Whether the dump has its definition is known only at the end.
+  void take_custom(json object, const std::string& kind) {
+    const std::string name = text_at(member(object, "metadata"), "name");
+    if (!api::check_dns1123_subdomain(name).empty()) {
+      ++dump_.left_out[kind];
+      return;
+    }
+    if (dump_.objects.size() >= kMaxDumpObjects) throw broken(fmt::format("more than {} objects", kMaxDumpObjects));
+    // Its metadata is that of any object.
+    json plain = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", std::move(object["metadata"])}};
+    kept_fields_of("Namespace")->prune(plain);
+    auto decoded = api::decode_document(api::Schema::builtin(), *find_served_kind("Namespace"), std::move(plain));
+    if (!decoded) throw broken(fmt::format("{} {}: {}", kind, json(name).dump(), decoded.error().message));
+    object["metadata"] = std::move(decoded->object["metadata"]);
+    dump_.objects.push_back(std::move(object));
   }
 
   void take_items(json& list, const std::string& kind) {

@@ -42,6 +42,8 @@ const auto kPublicFields = set_of_words(
 const auto kNamedMaps =
     set_of_words("allocatable capacity labels limits matchLabels nodeSelector overhead podFixed requests selector");
 
+const json::json_pointer kApprovalPointer("/annotations/api-approved.kubernetes.io");
+
 using Rewrite = std::function<std::string(const std::string&)>;
 
 bool is_all_digits(const std::string& word) {
@@ -89,16 +91,61 @@ std::string next_code(std::size_t& count) {
   return kPublicWords.contains(code) ? next_code(count) : code;
 }
 
+// Whether it is like "v1" or "v2beta1", which tell nothing.
+bool is_usual_version(std::string version) {
+  std::erase_if(version, is_digit);
+  return version == "v" || version == "vbeta" || version == "valpha";
+}
+
+std::string rewrite_version(const std::string& version, const Rewrite& rewrite) {
+  return is_usual_version(version) ? version : rewrite_words(version, rewrite);
+}
+
+// The apiVersion and kind of a custom object, or of a reference to one, are somebody's own words.
+void rewrite_custom_type(json& typed, const Rewrite& rewrite) {
+  if (!is_custom_object(typed)) return;
+  const std::string api_version = typed["apiVersion"];
+  const auto slash = api_version.find('/');
+  typed["apiVersion"] = rewrite_words(api_version.substr(0, slash), rewrite) + "/" +
+                        rewrite_version(api_version.substr(slash + 1), rewrite);
+  typed["kind"] = rewrite_words(typed.value("kind", ""), rewrite);
+}
+
+// For a stripped definition.
+void rewrite_definition(json& definition, const Rewrite& rewrite) {
+  json& spec = definition["spec"];
+  for (json* word : {&spec["group"], &spec["names"]["plural"], &spec["names"]["kind"]}) {
+    if (word->is_string()) *word = rewrite_words(word->get<std::string>(), rewrite);
+  }
+  for (json& version : spec["versions"]) {
+    if (version["name"].is_string()) version["name"] = rewrite_version(version["name"].get<std::string>(), rewrite);
+  }
+  rewrite_names(definition["metadata"], "metadata", rewrite);
+}
+
+void rewrite_object(json& object, const Rewrite& rewrite) {
+  if (is_definition(object)) {
+    rewrite_definition(object, rewrite);
+  } else {
+    rewrite_names(object, "", rewrite);
+  }
+  rewrite_custom_type(object, rewrite);
+  json& metadata = object["metadata"];
+  if (!metadata.contains("ownerReferences")) return;
+  for (json& owner : metadata["ownerReferences"]) rewrite_custom_type(owner, rewrite);
+}
+
 }  // namespace
 
 void redact(Dump& dump) {
+  strip_custom_objects(dump);
   std::map<std::string, std::string> codes;
   std::vector<std::string> words;
   const Rewrite collect = [&](const std::string& word) {
     if (codes.try_emplace(word).second) words.push_back(word);
     return word;
   };
-  for (json& object : dump.objects) rewrite_names(object, "", collect);
+  for (json& object : dump.objects) rewrite_object(object, collect);
   // Short words get the short codes, because names have a limited length.
   std::ranges::stable_sort(words, {}, [](const std::string& word) { return word.size(); });
   std::size_t count = 0;
@@ -106,7 +153,11 @@ void redact(Dump& dump) {
     codes[word] = word.size() == kDigestLength ? fmt::format("{:064x}", ++count) : next_code(count);
   }
   const Rewrite replace = [&](const std::string& word) { return codes.at(word); };
-  for (json& object : dump.objects) rewrite_names(object, "", replace);
+  for (json& object : dump.objects) {
+    rewrite_object(object, replace);
+    // The server wants this annotation in the groups of Kubernetes, with a link or a text that begins like this.
+    if (object["metadata"].contains(kApprovalPointer)) object["metadata"][kApprovalPointer] = "unapproved, imported";
+  }
 }
 
 }  // namespace kubeloop::simulator

@@ -21,7 +21,7 @@ bool dump_has(const DumpIndex& index, const std::string& prefix) {
 
 // "" = the object stays.
 std::string why_left_out(const json& object, const DumpIndex& index) {
-  const std::string& kind = text_at(object, "kind");
+  const std::string kind = dump_kind(object);
   const json& spec = member(object, "spec");
   if (kind == "Pod") {
     const std::string& phase = text_at(member(object, "status"), "phase");
@@ -83,20 +83,48 @@ void settle_node(json& node) {
   });
 }
 
+// False when the dump has no definition for it.
+bool settle_custom_object(json& object, const Definitions& definitions) {
+  const auto kind = kind_in_dump(object, definitions);
+  if (!kind) return false;
+  if (kind->info.is_namespaced) {
+    object["metadata"].emplace("namespace", "default");
+  } else {
+    object["metadata"].erase("namespace");
+  }
+  return true;
+}
+
 }  // namespace
+
+std::string dump_kind(const json& object) {
+  const std::string& kind = text_at(object, "kind");
+  return is_custom_object(object) ? kind + "." + std::string(api::group_of(text_at(object, "apiVersion"))) : kind;
+}
 
 std::string dump_key(const json& object) {
   const json& metadata = object["metadata"];
-  return text_at(object, "kind") + "/" + text_at(metadata, "namespace") + "/" + text_at(metadata, "name");
+  return dump_kind(object) + "/" + text_at(metadata, "namespace") + "/" + text_at(metadata, "name");
 }
 
-std::string owner_key(const json& object, const json& reference) {
-  return text_at(reference, "kind") + "/" + text_at(object["metadata"], "namespace") + "/" + text_at(reference, "name");
+std::string owner_key(const json& object, const json& reference, const Definitions& definitions) {
+  const auto custom = kind_in_dump(reference, definitions);
+  const std::string namespace_ = custom && !custom->info.is_namespaced ? "" : text_at(object["metadata"], "namespace");
+  return dump_kind(reference) + "/" + namespace_ + "/" + text_at(reference, "name");
 }
 
 Result<void> settle_dump(Dump& dump) {
+  Definitions definitions;
+  for (json& object : dump.objects) {
+    if (is_definition(object)) settle_definition(object);
+    definitions.add(object);
+  }
   DumpIndex index;
   for (json& object : std::exchange(dump.objects, {})) {
+    if (is_custom_object(object) && !settle_custom_object(object, definitions)) {
+      ++dump.left_out[text_at(object, "kind")];
+      continue;
+    }
     const std::string key = dump_key(object);
     if (!index.insert_or_assign(key, std::move(object)).second) ++dump.left_out["listed twice"];
   }
@@ -110,13 +138,16 @@ Result<void> settle_dump(Dump& dump) {
   });
   for (auto& entry : index) {
     json& object = entry.second;
-    if (object["kind"] == "Pod") settle_pod(object, index);
-    if (object["kind"] == "Node") settle_node(object);
-    if (member(object, "spec").contains("template")) drop_plain_volumes(object["spec"]["template"]);
+    if (dump_kind(object) == "Pod") settle_pod(object, index);
+    if (dump_kind(object) == "Node") settle_node(object);
+    if (!is_custom_object(object) && member(object, "spec").contains("template"))
+      drop_plain_volumes(object["spec"]["template"]);
     json& metadata = object["metadata"];
     metadata.erase("deletionTimestamp");
-    drop_entries(metadata, "ownerReferences",
-                 [&](const json& owner) { return !index.contains(owner_key(object, owner)); });
+    drop_entries(metadata, "ownerReferences", [&](const json& owner) {
+      const bool is_unserved = is_custom_object(owner) && !kind_in_dump(owner, definitions);
+      return is_unserved || !index.contains(owner_key(object, owner, definitions));
+    });
     add_missing(index, "v1", "Namespace", text_at(metadata, "namespace"), nullptr);
   }
   for (auto& [key, object] : index) dump.objects.push_back(std::move(object));

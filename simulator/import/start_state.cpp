@@ -92,12 +92,21 @@ class StateMaker {
 
   StartState state;
 
+  // For all objects, before the first add().
+  void learn_kinds(const json& object) {
+    if (!is_definition(object)) return;
+    definitions_.add(object);
+    storage_versions_[text_at(object["metadata"], "name")] = storage_version_of(object);
+  }
+
   // Nodes must come before pods.
   Result<void> add(json object) {
+    if (is_custom_object(object)) return add_custom(std::move(object));
     const api::KindInfo& kind = *find_served_kind(text_at(object, "kind"));
     const auto endpoint = *apiserver::find_endpoint(api::Schema::builtin(), kind.group, kind.version, kind.plural);
     const apiserver::Strategy& strategy = *endpoint.strategy;
-    complete_metadata(object, strategy);
+    complete_metadata(object, strategy.has_generation);
+    if (kind.kind == "Namespace") object["spec"]["finalizers"] = {"kubernetes"};
     complete_spec(object);
     api::apply_defaults(*kind.type, object);
     if (strategy.set_defaults) strategy.set_defaults(object);
@@ -114,14 +123,7 @@ class StateMaker {
     if (kind.kind == "Node") complete_node(object);
     if (kind.kind == "Pod") complete_pod(object);
 
-    apiserver::Change& change = state.objects.emplace_back();
-    change.revision = change.create_revision = state.objects.size();
-    change.key = endpoint.key(namespace_, name);
-    change.header = apiserver::make_header(kind, object);
-    auto stored = std::make_shared<api::Object>(std::move(object));
-    stored->set_revision(change.revision);
-    stored->forget();
-    change.object = std::move(stored);
+    store(kind, endpoint.key(namespace_, name), std::move(object));
     if (kind.kind != "Namespace") return {};
     return add(
         {{"apiVersion", "v1"}, {"kind", "ServiceAccount"}, {"metadata", {{"namespace", name}, {"name", "default"}}}});
@@ -133,19 +135,48 @@ class StateMaker {
     int pods = 0;
   };
 
+  void store(const api::KindInfo& kind, std::string key, json object) {
+    apiserver::Change& change = state.objects.emplace_back();
+    change.revision = change.create_revision = state.objects.size();
+    change.key = std::move(key);
+    change.header = apiserver::make_header(kind, object);
+    auto stored = std::make_shared<api::Object>(std::move(object));
+    stored->set_revision(change.revision);
+    stored->forget();
+    change.object = std::move(stored);
+  }
+
+  // Not validated: a stored object may be older than its schema.
+  Result<void> add_custom(json object) {
+    const auto custom = kind_in_dump(object, definitions_);
+    if (!custom) return failure(400, "BadRequest", dump_key(object) + " has no definition");
+    api::KindInfo kind = custom->info;
+    kind.version = storage_versions_[kind.full_name];
+    for (const json& field : member(custom->version, "selectableFields")) {
+      const std::string& path = text_at(field, "jsonPath");
+      if (!path.empty()) kind.selectable_fields.push_back(path.substr(1));
+    }
+    complete_metadata(object, true);
+    object["apiVersion"] = kind.api_version();
+    const std::string& namespace_ = text_at(object["metadata"], "namespace");
+    std::string key = fmt::format("/registry/{}/{}/{}{}", kind.group, kind.plural,
+                                  namespace_.empty() ? "" : namespace_ + "/", text_at(object["metadata"], "name"));
+    store(kind, std::move(key), std::move(object));
+    return {};
+  }
+
   void complete_time(json& time, const json& otherwise) {
     if (!time.is_string()) time = otherwise;
     state.taken_at = std::max(state.taken_at, api::parse_time(time.get<std::string>()).value_or(WallTime()));
   }
 
-  void complete_metadata(json& object, const apiserver::Strategy& strategy) {
+  void complete_metadata(json& object, bool has_generation) {
     json& metadata = object["metadata"];
     metadata["uid"] = imported_uid(dump_key(object));
-    if (strategy.has_generation) metadata["generation"] = 1;
-    if (object["kind"] == "Namespace") object["spec"]["finalizers"] = {"kubernetes"};
+    if (has_generation) metadata["generation"] = 1;
     complete_time(metadata["creationTimestamp"], kUnknownTime);
     if (!metadata.contains("ownerReferences")) return;
-    for (json& owner : metadata["ownerReferences"]) owner["uid"] = imported_uid(owner_key(object, owner));
+    for (json& owner : metadata["ownerReferences"]) owner["uid"] = imported_uid(owner_key(object, owner, definitions_));
   }
 
   void complete_node(json& node) {
@@ -198,6 +229,8 @@ class StateMaker {
   }
 
   const std::set<std::string>& rescheduled_;
+  Definitions definitions_;
+  std::map<std::string, std::string> storage_versions_;  // by the name of the definition
   std::map<std::string, Network> networks_;  // by node
 };
 
@@ -205,6 +238,7 @@ class StateMaker {
 
 Result<StartState> make_start_state(Dump dump, const std::set<std::string>& rescheduled) {
   StateMaker maker(rescheduled);
+  for (const json& object : dump.objects) maker.learn_kinds(object);
   std::size_t done = 0;
   for (json& object : dump.objects) {
     if (dump.goes_on && !dump.goes_on(done++, dump.objects.size())) return failure(500, "InternalError", "interrupted");

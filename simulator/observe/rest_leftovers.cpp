@@ -3,6 +3,8 @@
 
 #include <set>
 
+#include "libs/api/resource.hpp"
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/api/time.hpp"
 #include "simulator/observe/checker.hpp"
 #include "simulator/observe/rest_state.hpp"
@@ -21,6 +23,12 @@ bool is_overdue(const api::ObjectMeta& metadata, WallTime now) {
 bool is_ready_node(const api::Node& node) {
   const auto* condition = api::find_condition(node.status.conditions, "Ready");
   return condition && condition->status == "True";
+}
+
+// The garbage collector cannot ask for an owner whose kind is not served, so it may keep the dependents.
+bool is_undefined(const RestState& state, const api::OwnerReference& owner) {
+  return api::is_custom_group(api::group_of(owner.apiVersion)) &&
+         !state.custom_kinds.contains(owner.apiVersion + " " + owner.kind);
 }
 
 class RestLeftovers final : public Checker {
@@ -51,6 +59,7 @@ void RestLeftovers::check_owners(const RestState& state) {
     const auto* owner = api::controller_of(object.metadata);
     // An object that is being deleted but held by a finalizer may outlive its owner.
     if (!owner || uids.contains(owner->uid) || !object.metadata.deletionTimestamp.empty()) continue;
+    if (is_undefined(state, *owner)) continue;
     report_violation(fmt::format("{} exists, but its owner {} {} does not", object.title, owner->kind, owner->name), 0,
                      state.at);
   }

@@ -3,6 +3,7 @@
 
 #include "libs/api/codec/view.hpp"
 #include "simulator/observe/ledger.hpp"
+#include "simulator/scenario/definitions.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -37,6 +38,9 @@ void add_typed(RestState& state, std::string_view resource, const api::Object& o
   if (resource == "persistentvolumes") add_to(state.volumes, object);
   if (resource == "resourcequotas") add_to(state.quotas, object);
   if (resource == "poddisruptionbudgets.policy") add_to(state.budgets, object);
+  if (resource != "customresourcedefinitions.apiextensions.k8s.io") return;
+  for (const auto& kind : kinds_of_definition(object.copy_document()))
+    state.custom_kinds.insert(kind->info.api_version() + " " + kind->info.kind);
 }
 
 }  // namespace

@@ -45,6 +45,7 @@ struct RestState {
   std::vector<api::PersistentVolume> volumes;
   std::vector<api::ResourceQuota> quotas;
   std::vector<api::PodDisruptionBudget> budgets;
+  std::set<std::string> custom_kinds;                           // those that are served: "example.com/v1 Widget"
   std::map<std::string, std::vector<const api::Pod*>> pods_of;  // by the uid of their controller
   std::map<std::string, std::vector<const api::Pod*>> pods_in;  // by namespace
 };

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "libs/api/schema/custom_groups.hpp"
+
 namespace kubeloop::simulator {
 
 bool WatchSelection::matches(const apiserver::Header& header) const {
@@ -31,7 +33,14 @@ const LoggedState& state_in_event(const LoggedCommit& commit, std::string_view t
 bool is_state_at(const api::Object& object, const LoggedState& state, apiserver::Revision revision) {
   if (!state.object) return true;
   if (&object == state.object.get()) return object.revision() == revision;
-  return object.text() == api::Object(state.object->stored(), revision).text();
+  const std::string sent = object.text();
+  const std::string stored = api::Object(state.object->stored(), revision).text();
+  if (!state.header || !api::is_custom_resource(state.header->resource)) return sent == stored;
+  // A custom object is converted, pruned and completed when it is read.
+  const auto uid_in = [](std::string_view text) {
+    return client::find_member(client::find_member(text, "metadata"), "uid");
+  };
+  return uid_in(sent) == uid_in(stored);
 }
 
 void WatchLog::add(const Commit& commit) {

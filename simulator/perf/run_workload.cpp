@@ -111,7 +111,8 @@ class WorkloadRunner::State {
     for (const json& object : *objects) {
       const auto target = target_of(object);
       if (!succeeds(target)) co_return;
-      const auto& [resource, within] = *target;
+      const api::Resource& resource = target->resource;
+      const std::string& within = target->namespace_;
       const std::string name = object["metadata"]["name"], body = object.dump();
       const client::Cause cause;
       if (op.opcode == "createPods" && &object == &objects->back())

@@ -42,6 +42,10 @@ StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scena
     if (step == scenario.steps.end()) continue;
     next = step + 1;
     if (auto sentence = sentence_about(*step, outcome)) frame.outside.push_back(std::move(*sentence));
+    if (step->refusal && outcome.verdict == Verdict::kPassed) {
+      const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
+      frame.refusals.push_back({started, outcome.ended, step->refusal->code, outcome.refusal});
+    }
   }
   return frame;
 }

@@ -13,11 +13,11 @@ BackgroundTasks::BackgroundTasks(const Env& env, Cluster& cluster, client::Clien
       tasks_(env) {}
 
 awaitable<Result<void>> BackgroundTasks::create(const CreateStep& step, bool is_repeat) {
-  return create_many(tasks_, client_, step, is_repeat, progress_);
+  return create_many(env_, tasks_, client_, step, is_repeat, progress_);
 }
 
 awaitable<Result<void>> BackgroundTasks::remove(const DeleteStep& step) {
-  return delete_many(tasks_, client_, step, progress_);
+  return delete_many(env_, tasks_, client_, step, progress_);
 }
 
 awaitable<Result<void>> BackgroundTasks::load(const LoadStep& step) {

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/client/api_client.hpp"
-#include "simulator/scenario/object_reference.hpp"
+#include "simulator/scenario/served_kinds.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -31,10 +31,10 @@ awaitable<void> create(client::ApiClient& client, ObjectTarget target, std::stri
   if (!created && !is_there) refusal->note(created.error(), name);
 }
 
-awaitable<void> remove(client::ApiClient& client, api::Resource resource, std::string namespace_, std::string name,
-                       std::string options, std::shared_ptr<FirstRefusal> refusal) {
+awaitable<void> remove(client::ApiClient& client, ObjectTarget target, std::string name, std::string options,
+                       std::shared_ptr<FirstRefusal> refusal) {
   client::Cause cause;
-  auto removed = co_await client.remove(resource, namespace_, name, std::move(options), cause);
+  auto removed = co_await client.remove(target.resource, target.namespace_, name, std::move(options), cause);
   if (!removed && removed.error().code != 404) refusal->note(removed.error(), name);
 }
 
@@ -75,14 +75,20 @@ awaitable<void> BoundedWrites::wait_for_all() {
   while (state_->running > 0) co_await state_->ended.wait();
 }
 
-awaitable<Result<void>> create_many(TaskGroup& tasks, client::ApiClient& client, const CreateStep& step, bool is_repeat,
-                                    BulkProgress progress) {
+awaitable<Result<void>> create_many(const Env& env, TaskGroup& tasks, client::ApiClient& client, const CreateStep& step,
+                                    bool is_repeat, BulkProgress progress) {
   auto refusal = std::make_shared<FirstRefusal>();
   BoundedWrites writes(tasks, kMaxBulkWrites);
+  CustomKindPtr custom;
   for (std::int64_t number = 1; number <= step.count && !refusal->first; ++number) {
     auto object = make_object(step.what, number);
     if (!object) co_return failure(object.error());
-    auto target = target_of(*object);
+    if (!target_of(*object, custom)) {
+      auto served = co_await await_kind_of(env, client, *object);
+      if (!served) co_return failure(served.error());
+      custom = std::move(*served);
+    }
+    auto target = target_of(*object, custom);
     if (!target) co_return failure(target.error());
     std::string name = (*object)["metadata"]["name"].get<std::string>();
     auto write = create(client, *target, name, object->dump(), is_repeat, refusal);
@@ -93,10 +99,11 @@ awaitable<Result<void>> create_many(TaskGroup& tasks, client::ApiClient& client,
   co_return failure_of(*refusal);
 }
 
-awaitable<Result<void>> delete_many(TaskGroup& tasks, client::ApiClient& client, const DeleteStep& step,
+awaitable<Result<void>> delete_many(const Env& env, TaskGroup& tasks, client::ApiClient& client, const DeleteStep& step,
                                     BulkProgress progress) {
-  auto resource = find_resource(step.object.kind);
-  if (!resource) co_return failure(resource.error());
+  const auto objects = co_await await_served_kind(env, client, step.object);
+  if (!objects) co_return failure(objects.error());
+  const auto resource = find_resource(*objects);
   client::ListOptions options;
   options.namespace_ = resource->is_namespaced && step.object.namespace_ != "*" ? step.object.namespace_ : "";
   options.label_selector = step.selector;
@@ -115,8 +122,8 @@ awaitable<Result<void>> delete_many(TaskGroup& tasks, client::ApiClient& client,
   for (const auto& item : items) {
     if (refusal->first) break;
     const json& metadata = item["metadata"];
-    auto write =
-        remove(client, *resource, metadata.value("namespace", ""), metadata.value("name", ""), how.json(), refusal);
+    ObjectTarget target{*resource, metadata.value("namespace", ""), objects->custom};
+    auto write = remove(client, std::move(target), metadata.value("name", ""), how.json(), refusal);
     co_await writes.start(std::move(write));
     report_progress(progress, ++done, static_cast<std::int64_t>(items.size()));
   }

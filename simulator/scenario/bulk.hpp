@@ -43,11 +43,11 @@ using BulkProgress = std::function<void(std::int64_t done, std::int64_t all)>;
 // Creates the objects of the step. Returns the hub's error for the first object that it refused. `is_repeat`: the step
 // may have been tried before, so objects that already exist are not an error. `tasks` and `client` must outlive the
 // requests.
-awaitable<Result<void>> create_many(TaskGroup& tasks, client::ApiClient& client, const CreateStep& step, bool is_repeat,
-                                    BulkProgress progress);
+awaitable<Result<void>> create_many(const Env& env, TaskGroup& tasks, client::ApiClient& client, const CreateStep& step,
+                                    bool is_repeat, BulkProgress progress);
 
 // Deletes all objects that the step selects. Objects that no longer exist are not an error.
-awaitable<Result<void>> delete_many(TaskGroup& tasks, client::ApiClient& client, const DeleteStep& step,
+awaitable<Result<void>> delete_many(const Env& env, TaskGroup& tasks, client::ApiClient& client, const DeleteStep& step,
                                     BulkProgress progress);
 
 }  // namespace kubeloop::simulator

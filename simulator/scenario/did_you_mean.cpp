@@ -130,15 +130,23 @@ std::string suggest_boolean(const json& value) {
   return "";
 }
 
-std::string suggest_kind(const std::string& word) {
+std::string suggest_kind(const std::string& word, const Definitions& definitions) {
   std::vector<std::string> words;
+  for (const auto& kind : definitions.all()) {
+    const api::KindInfo& info = kind->info;
+    words.insert(words.end(), {info.singular, info.plural, info.singular + "." + info.group, info.full_name});
+  }
   for (const auto& info : api::Schema::builtin().kinds()) {
     if (info->is_served) words.push_back(to_lower(info->kind));
   }
   for (const auto& info : api::Schema::builtin().kinds()) {
     if (info->is_served) words.push_back(info->plural);
   }
-  const auto* info = find_served_kind(did_you_mean(word, words));
+  const std::string nearest = did_you_mean(word, words);
+  const auto* info = find_served_kind(nearest);
+  if (const auto custom = info ? nullptr : definitions.find(nearest)) {
+    return custom->info.singular + (nearest.contains('.') ? "." + custom->info.group : "");
+  }
   return info ? to_lower(info->kind) : "";
 }
 

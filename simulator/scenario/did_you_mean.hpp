@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "simulator/scenario/definitions.hpp"
+
 namespace kubeloop::simulator {
 
 // The known word that differs from `word` only in case and separators, or in at most every third letter (two exchanged
@@ -23,6 +25,7 @@ std::string suggest_duration(const nlohmann::json& value);  // 30 -> 30s, "5 min
 std::string suggest_integer(const nlohmann::json& value);   // "3" -> 3, 3.0 -> 3
 std::string suggest_boolean(const nlohmann::json& value);   // "yes" -> true
 std::string suggest_object(const std::string& text);        // pods.web -> pod/default/web
-std::string suggest_kind(const std::string& word);          // pdo -> pod; always the singular
+// pdo -> pod; always the singular
+std::string suggest_kind(const std::string& word, const Definitions& definitions = {});
 
 }  // namespace kubeloop::simulator

@@ -11,6 +11,7 @@
 #include "simulator/scenario/background_tasks.hpp"
 #include "simulator/scenario/check_steps.hpp"
 #include "simulator/scenario/object_reference.hpp"
+#include "simulator/scenario/served_kinds.hpp"
 #include "simulator/scenario/step_actions.hpp"
 
 namespace kubeloop::simulator {
@@ -35,13 +36,24 @@ Outcome refused_outcome(const Status& status) {
   return outcome;
 }
 
-// For a step that must be refused: it passes if it was refused in this way.
+Outcome refused_creation(const Status& status) {
+  Outcome outcome = refused_outcome(status);
+  outcome.is_missing = false;  // what may be missing is its namespace or its kind
+  return outcome;
+}
+
+// Custom kinds take no strategic merge patch.
+client::PatchType patch_type_of(const CustomKindPtr& custom) {
+  return custom ? client::PatchType::kMerge : client::PatchType::kStrategicMerge;
+}
+
+// For a step that must be refused: it passes if it was refused in this way, and then has the server's message.
 Outcome judge_refusal(const Refusal& expected, const Outcome& outcome) {
   if (outcome.verdict == Verdict::kPassed) {
     return Outcome(Verdict::kAssertion, fmt::format("the server accepts it, expected a refusal ({})", expected.code));
   }
   bool is_expected = outcome.code == expected.code && outcome.message.find(expected.message) != std::string::npos;
-  if (is_expected) return Outcome();
+  if (is_expected) return Outcome(Verdict::kPassed, outcome.message);
   return Outcome(Verdict::kError, fmt::format("refused with {}: {}; expected {}: {}", outcome.code, outcome.message,
                                               expected.code, expected.message));
 }
@@ -186,8 +198,9 @@ class Runner {
       auto gone = co_await background_.remove(step);
       co_return outcome_of(gone);
     }
-    auto resource = find_resource(step.object.kind);
-    if (!resource) co_return Outcome(Verdict::kError, resource.error().message);
+    const auto object = co_await await_served_kind(env_, client_, step.object);
+    if (!object) co_return refused_outcome(object.error());
+    const auto resource = find_resource(*object);
     client::DeleteOptions options;
     options.propagation_policy = step.propagation_policy;
     options.grace_seconds = step.grace_period_seconds;
@@ -206,20 +219,22 @@ class Runner {
   }
 
   awaitable<Outcome> run(const PatchStep& step) {
-    auto resource = find_resource(step.object.kind);
-    if (!resource) co_return Outcome(Verdict::kError, resource.error().message);
+    const auto object = co_await await_served_kind(env_, client_, step.object);
+    if (!object) co_return refused_outcome(object.error());
+    const auto resource = find_resource(*object);
     std::string body = step.with.dump();
     std::string namespace_ = namespace_or_default(*resource, step.object.namespace_);
     client::Cause cause;
-    auto type = client::PatchType::kStrategicMerge;
+    auto type = patch_type_of(object->custom);
     auto patched = co_await client_.patch(*resource, namespace_, step.object.name, type, body, cause, step.subresource);
     if (!patched) co_return refused_outcome(patched.error());
     co_return Outcome();
   }
 
   awaitable<Outcome> run(const ScaleStep& step) {
-    auto resource = find_resource(step.object.kind);
-    if (!resource) co_return Outcome(Verdict::kError, resource.error().message);
+    const auto object = co_await await_served_kind(env_, client_, step.object);
+    if (!object) co_return refused_outcome(object.error());
+    const auto resource = find_resource(*object);
     std::string body = json{{"spec", {{"replicas", step.replicas}}}}.dump();
     std::string namespace_ = namespace_or_default(*resource, step.object.namespace_);
     client::Cause cause;
@@ -268,21 +283,21 @@ class Runner {
 
   // Creates the object, or merges the manifest into the existing one.
   awaitable<Outcome> apply(const json& object) {
-    auto target = target_of(object);
-    if (!target) co_return Outcome(Verdict::kError, target.error().message);
-    const auto& [resource, namespace_] = *target;
+    const auto custom = co_await await_kind_of(env_, client_, object);
+    const auto target = custom ? target_of(object, *custom) : failure(custom.error());
+    if (!target) co_return refused_creation(target.error());
+    const api::Resource& resource = target->resource;
+    const std::string& namespace_ = target->namespace_;
     const json& metadata = object["metadata"];
-    std::string body = object.dump();
+    const auto completed = co_await with_owner_uids(env_, client_, object);
+    if (!completed) co_return refused_creation(completed.error());
+    std::string body = completed->dump();
     client::Cause cause;
     auto created = co_await client_.create(resource, namespace_, body, cause);
     if (created) co_return Outcome();
-    if (created.error().code != 409 || !metadata["name"].is_string()) {
-      Outcome outcome = refused_outcome(created.error());
-      outcome.is_missing = false;  // what is missing is its namespace
-      co_return outcome;
-    }
+    if (created.error().code != 409 || !metadata["name"].is_string()) co_return refused_creation(created.error());
     std::string name = metadata["name"].get<std::string>();
-    auto patched = co_await client_.patch(resource, namespace_, name, client::PatchType::kStrategicMerge, body, cause);
+    auto patched = co_await client_.patch(resource, namespace_, name, patch_type_of(*custom), body, cause);
     if (!patched) co_return refused_outcome(patched.error());
     co_return Outcome();
   }
@@ -369,7 +384,12 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     std::string problem = runner.background().problem();
     if (done.verdict == Verdict::kPassed && !problem.empty()) done = Outcome(Verdict::kError, problem);
     result.verdict = done.verdict;
-    result.message = std::move(done.message);
+    const bool is_refused = step.refusal && done.verdict == Verdict::kPassed;
+    if (is_refused) {
+      result.refusal = std::move(done.message);
+    } else {
+      result.message = std::move(done.message);
+    }
     outcome.steps.push_back(result);
     if (result.verdict != Verdict::kPassed) {
       std::string ended = context.cluster.ended();

@@ -36,6 +36,7 @@ struct StepOutcome {
   Verdict verdict = Verdict::kPassed;
   std::string message;  // why the step failed, or the answer to `explain`
   WallTime started{}, ended{};
+  std::string refusal{};  // the server's message, if it has refused the step as it had to
 };
 
 struct ScenarioOutcome {

@@ -159,6 +159,7 @@ std::optional<ObjectPath> Fields::object(const std::string& key) {
     std::string message = "\"" + value + "\" is not an object: write kind/namespace/name, or kind/name";
     source_.fail("KL110", pointer(key), message, suggest_object(value));
   }
+  if (path) source_.bind_kind(*path, pointer_);
   return path;
 }
 

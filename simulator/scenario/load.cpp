@@ -8,7 +8,7 @@
 #include <map>
 
 #include "simulator/scenario/bulk.hpp"
-#include "simulator/scenario/object_reference.hpp"
+#include "simulator/scenario/served_kinds.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -109,6 +109,7 @@ struct Load::State {
   LoadStep step;
   Arrivals arrivals;
   BoundedWrites writes, removals;
+  CustomKindPtr custom;  // `resource` may point into it
   std::optional<api::Resource> resource;
   bool has_ended = false;  // no more arrivals, and all requests are answered
   Signal ended;
@@ -127,6 +128,12 @@ void Load::start() {
 }
 
 awaitable<void> Load::create_arrivals(std::shared_ptr<State> state) {
+  for (;;) {
+    const auto custom = co_await await_kind_of(state->env, state->client, state->step.what.manifest);
+    if (custom) state->custom = *custom;
+    if (custom || is_refusal(custom.error())) break;
+    co_await sleep_for(state->env, kRemoveRetryInterval);
+  }
   Instant begin = state->env.clock.now();
   std::int64_t number = 0;
   for (auto at = state->arrivals.next(); at && !state->error; at = state->arrivals.next()) {
@@ -146,7 +153,7 @@ awaitable<void> Load::create_arrivals(std::shared_ptr<State> state) {
 
 awaitable<void> Load::create(std::shared_ptr<State> state, std::int64_t number, Duration lifetime) {
   auto object = make_object(state->step.what, number);
-  auto target = object ? target_of(*object) : Result<ObjectTarget>(std::unexpected(object.error()));
+  auto target = object ? target_of(*object, state->custom) : Result<ObjectTarget>(std::unexpected(object.error()));
   if (!target) {
     state->error = target.error();
     co_return;

@@ -3,10 +3,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include <algorithm>
-
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/api/schema/schema.hpp"
-#include "libs/base/text.hpp"
+#include "simulator/scenario/definitions.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -40,20 +39,33 @@ std::optional<ObjectPath> parse_object_path(const std::string& text) {
 }
 
 const api::KindInfo* find_served_kind(const std::string& name) {
-  std::string wanted = to_lower(name);
   for (const auto& info : api::Schema::builtin().kinds()) {
-    if (!info->is_served) continue;
-    bool is_short = std::ranges::find(info->short_names, wanted) != info->short_names.end();
-    if (wanted == to_lower(info->kind) || wanted == info->plural || wanted == info->singular || is_short)
-      return info.get();
+    if (info->is_served && is_name_of(name, *info)) return info.get();
   }
   return nullptr;
 }
 
+const api::KindInfo* find_served_kind(const ObjectPath& object) {
+  return object.custom ? &object.custom->info : find_served_kind(object.kind);
+}
+
+std::string no_such_kind(const std::string& kind) {
+  return "the server has no kind \"" + kind + "\"";
+}
+
 Result<api::Resource> find_resource(const std::string& kind) {
   const auto* info = find_served_kind(kind);
-  if (!info) return failure(400, "BadRequest", "the server has no kind \"" + kind + "\"");
+  if (!info) return failure(400, "BadRequest", no_such_kind(kind));
   return api::Resource{info->group, info->version, info->plural, info->kind, info->is_namespaced};
+}
+
+Result<api::Resource> find_resource(const ObjectPath& object) {
+  if (object.custom) return object.custom->resource();
+  return find_resource(object.kind);
+}
+
+std::string view_name_of(const api::Resource& resource) {
+  return api::flow_resource(resource.plural, resource.group);
 }
 
 std::string namespace_or_default(const api::Resource& resource, const std::string& given) {
@@ -61,16 +73,18 @@ std::string namespace_or_default(const api::Resource& resource, const std::strin
   return given.empty() ? "default" : given;
 }
 
-Result<ObjectTarget> target_of(const nlohmann::json& object) {
+Result<ObjectTarget> target_of(const nlohmann::json& object, CustomKindPtr custom) {
   std::string api_version = target_text(object, "apiVersion"), kind = target_text(object, "kind");
   auto slash = api_version.find('/');
   std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
   std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
   const auto* info = api::Schema::builtin().find_kind(group, version, kind);
+  if (custom && custom->info.kind == kind && custom->info.api_version() == api_version) info = &custom->info;
   if (!info || !info->is_served) {
     return failure(404, "NotFound", "no matches for kind \"" + kind + "\" in version \"" + api_version + "\"");
   }
-  ObjectTarget target{{info->group, info->version, info->plural, info->kind, info->is_namespaced}, ""};
+  ObjectTarget target{
+      {info->group, info->version, info->plural, info->kind, info->is_namespaced}, "", std::move(custom)};
   std::string given = object.contains("metadata") ? target_text(object["metadata"], "namespace") : "";
   target.namespace_ = namespace_or_default(target.resource, given);
   return target;

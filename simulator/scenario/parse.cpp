@@ -50,6 +50,7 @@ void parse_times(Source& source, Fields& spec, Scenario& scenario) {
 
 Scenario read_scenario(Source& source) {
   Scenario scenario;
+  source.definitions = applied_definitions(source.path, source.document.value);
   Fields root(source, source.document.value, "", "a scenario");
   if (root.required_text("apiVersion") != "kubeloop.dev/v1")
     source.fail("KL106", "/apiVersion", "apiVersion must be kubeloop.dev/v1", "kubeloop.dev/v1");

@@ -17,6 +17,9 @@ namespace kubeloop::simulator {
 // Reads the whole document. The result is complete only if `source` has no error afterwards.
 Scenario read_scenario(Source& source);
 
+// applied_definitions.cpp: the custom kinds of the scenario in the file at `path`.
+Definitions applied_definitions(const std::string& path, const nlohmann::json& scenario);
+
 // parse_cluster.cpp and parse_node_pools.cpp: spec.cluster.
 inline constexpr int kMaxNodes = 5000;  // of a cluster, including those in pools
 inline constexpr std::size_t kMaxPools = 100;

@@ -159,7 +159,7 @@ Step parse_sleep(Source& source, const json& value, const std::string& pointer) 
 
 // "all pods in default with app=web"
 std::string describe_many(const DeleteStep& remove) {
-  auto resource = find_resource(remove.object.kind);
+  auto resource = find_resource(remove.object);
   std::string text = "all " + remove.object.kind;
   if (!resource || resource->is_namespaced) text += " in " + remove.object.namespace_;
   if (!remove.selector.empty()) text += " with " + remove.selector;
@@ -172,6 +172,7 @@ Step parse_delete(Source& source, const json& value, const std::string& pointer)
   remove.is_bulk = fields.has("objects");
   if (remove.is_bulk) {
     remove.object.kind = fields.text("objects");
+    source.bind_kind(remove.object, pointer);
     remove.object.namespace_ = fields.has("namespace") ? fields.text("namespace") : "default";
     remove.selector = fields.text("selector");
     auto selector = api::parse_label_selector(remove.selector);

@@ -7,6 +7,7 @@
 #include <map>
 #include <tuple>
 
+#include "libs/api/schema/custom_groups.hpp"
 #include "simulator/checks/cluster_view.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/perf/workload.hpp"
@@ -89,6 +90,7 @@ class PodDemand {
   }
 
   void add(const json& manifest, std::int64_t copies) {
+    if (api::is_custom_group(api::group_of(text_at(manifest, {"apiVersion"})))) return;
     const std::string kind = text_at(manifest, {"kind"});
     if (kind == "ResourceQuota") has_quota_ = true;
     set(kind, text_at(manifest, {"metadata", "namespace"}), text_at(manifest, {"metadata", "name"}),

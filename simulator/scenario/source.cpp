@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "libs/api/schema/custom_groups.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
 
 namespace kubeloop::simulator {
@@ -66,6 +67,10 @@ std::string escape_pointer(const std::string& key) {
     }
   }
   return out;
+}
+
+bool Source::may_name_kind(const std::string& kind) const {
+  return definitions.is_open && api::is_custom_resource(kind);
 }
 
 int Source::line(const std::string& pointer) const {

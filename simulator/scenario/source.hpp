@@ -8,7 +8,9 @@
 #include <vector>
 
 #include "libs/api/codec/yaml.hpp"
+#include "simulator/scenario/definitions.hpp"
 #include "simulator/scenario/lint/lint.hpp"
+#include "simulator/scenario/object_reference.hpp"
 
 namespace kubeloop::simulator {
 
@@ -19,6 +21,14 @@ class Source {
 
   std::string path;
   const api::YamlDocument& document;
+  Definitions definitions;  // the custom kinds that the document may name
+
+  // Tells an object that is named at `pointer` its custom kind, if it has one of `definitions`.
+  void bind_kind(ObjectPath& object, const std::string& pointer) const {
+    if (!find_served_kind(object.kind)) object.custom = definitions.find(object.kind, step_at(pointer));
+  }
+  // Whether an unknown kind may be a custom one that the cluster has. Its name must then include the group.
+  bool may_name_kind(const std::string& kind) const;
 
   // The line of the value at a JSON pointer, or of the nearest value around it when there is none.
   int line(const std::string& pointer) const;

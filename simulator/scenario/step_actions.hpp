@@ -1,5 +1,5 @@
 // Steps that need more than one request or a program, each implemented in a file of its own: drain.cpp, undo.cpp,
-// exec.cpp. engine.cpp runs them.
+// owner_uids.cpp, exec.cpp. engine.cpp runs them.
 #pragma once
 #include <string>
 
@@ -23,6 +23,9 @@ std::string eviction_of(const std::string& namespace_, const std::string& name);
 // earlier revision's ReplicaSet. 404 when there is no such revision, 400 when the object is not a Deployment or is
 // paused. Source: kubectl's DeploymentRollbacker.
 awaitable<Result<void>> undo_rollout(client::ApiClient& client, const UndoStep& step);
+
+// Replaces "$uid" in the owner references of a manifest by the uid of that owner. 404 when it does not exist.
+awaitable<Result<nlohmann::json>> with_owner_uids(const Env& env, client::ApiClient& client, nlohmann::json manifest);
 
 // Runs the programs of exec steps, with their own kubeconfig for the cluster and in a temporary folder. The steps of a
 // run share the folder, which is deleted with this object. Works in real time only.

@@ -11,6 +11,7 @@
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
 #include "simulator/story/admission_words.hpp"
+#include "simulator/story/object_record.hpp"
 
 namespace kubeloop::simulator {
 
@@ -58,7 +59,7 @@ const char* lasting_stage(const std::string& name) {
 
 }  // namespace
 
-ObjectParts object_parts(std::string_view object) {
+ObjectParts object_parts(std::string_view object, const ObjectRecord* objects) {
   auto take = [&object] {
     auto slash = object.find('/');
     std::string word(object.substr(0, slash));
@@ -67,14 +68,17 @@ ObjectParts object_parts(std::string_view object) {
   };
   ObjectParts parts;
   parts.resource = take();
-  if (!object.empty() && !is_cluster_scoped(parts.resource)) parts.namespace_ = take();
+  const RecordedKind* custom = objects ? objects->find_custom_kind(parts.resource) : nullptr;
+  if (custom) parts.custom_kind = custom->kind;
+  const bool is_namespaced = custom ? custom->is_namespaced : !is_cluster_scoped(parts.resource);
+  if (!object.empty() && is_namespaced) parts.namespace_ = take();
   parts.name = take();
   parts.subresource = take();
   return parts;
 }
 
-std::string object_key(std::string_view object) {
-  auto parts = object_parts(object);
+std::string object_key(std::string_view object, const ObjectRecord* objects) {
+  auto parts = object_parts(object, objects);
   std::string out = std::move(parts.resource);
   for (const auto* word : {&parts.namespace_, &parts.name}) {
     if (!word->empty()) out += "/" + *word;

@@ -15,13 +15,17 @@ namespace kubeloop::simulator {
 using apiserver::FlowEvent;
 using apiserver::FlowKind;
 
+class ObjectRecord;
+
 // "pods/default/web/status" -> "pods", "default", "web", "status". The schema says which resources have no namespace.
 struct ObjectParts {
   std::string resource, namespace_, name, subresource;
+  std::string custom_kind;  // "Widget"; "" for a built-in kind, or if the definition is not known
 };
-ObjectParts object_parts(std::string_view object);
+// `objects` has the definitions of custom kinds. Without one, a custom kind is taken to be namespaced.
+ObjectParts object_parts(std::string_view object, const ObjectRecord* objects = nullptr);
 // The object without its subresource: "pods/default/web".
-std::string object_key(std::string_view object);
+std::string object_key(std::string_view object, const ObjectRecord* objects = nullptr);
 
 // The data of a note; null for other events.
 nlohmann::json data_of(const FlowEvent& event);

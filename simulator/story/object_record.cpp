@@ -8,7 +8,10 @@
 
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/codec/view.hpp"
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "simulator/checks/object_state.hpp"
+#include "simulator/scenario/definitions.hpp"
 
 namespace kubeloop::simulator {
 
@@ -74,6 +77,23 @@ const RecordedChange* ObjectRecord::find(std::uint64_t revision) const {
   return it == changes_.end() ? nullptr : &it->second;
 }
 
+const RecordedKind* ObjectRecord::find_custom_kind(std::string_view resource) const {
+  auto it = custom_kinds_.find(resource);
+  return it == custom_kinds_.end() ? nullptr : &it->second;
+}
+
+void ObjectRecord::record_definition(const RecordedChange& change, std::uint64_t revision) {
+  const json definition = change.parsed();
+  RecordedKind& kind = custom_kinds_[text_at(definition, {"metadata", "name"})];
+  kind.group = text_at(definition, {"spec", "group"});
+  kind.kind = text_at(definition, {"spec", "names", "kind"});
+  kind.is_namespaced = text_at(definition, {"spec", "scope"}) != "Cluster";
+  if (kind.defined_at == 0) kind.defined_at = revision;
+  const auto served = kinds_of_definition(definition);
+  const bool is_served = !served.empty() && change.type != "DELETED" && has_condition(definition, "Established");
+  kind.watched_path = is_served ? served.front()->resource().path("", "") : "";
+}
+
 void ObjectRecord::take_line(const std::string& resource, std::string_view line, std::string& resource_version) {
   auto event = api::decode_view<RecordedLine>(line);
   if (!event || event->object.text.empty()) return;
@@ -94,7 +114,7 @@ void ObjectRecord::take_change(const apiserver::Change& change) {
   using apiserver::Change;
   if (!change.header || !change.object || is_full()) return;
   const auto& header = *change.header;
-  std::string resource = header.resource.substr(0, header.resource.find('.'));
+  std::string resource(api::flow_resource(header.resource));
   if (resource == "leases") return;
   bool is_deletion = change.kind == Change::Kind::kDelete;
   std::string type = is_deletion ? "DELETED" : change.previous == 0 ? "ADDED" : "MODIFIED";
@@ -117,6 +137,7 @@ void ObjectRecord::record(std::string type, std::string key, std::uint64_t revis
     if (secret.is_object()) secrets_.hide(change.key, secret);
     change.object = secret.is_object() ? secret.dump() : "{}";
   }
+  if (change.key.starts_with("customresourcedefinitions/")) record_definition(change, revision);
   bytes_ += change.object.size();
   changes_.emplace(revision, std::move(change));
 }

@@ -38,6 +38,14 @@ struct RecordedChange {
   nlohmann::json parsed() const { return nlohmann::json::parse(object, nullptr, false); }
 };
 
+// The names of a custom kind, from the latest state of its definition.
+struct RecordedKind {
+  std::string group, kind;
+  bool is_namespaced = true;
+  std::string watched_path;      // of all its objects, in the preferred version; "" while it is not served
+  std::uint64_t defined_at = 0;  // the revision of the first state
+};
+
 class ObjectRecord {
  public:
   // Keeps at most about `limit` bytes of objects; then it stops recording and is_full() is true.
@@ -46,6 +54,9 @@ class ObjectRecord {
   const std::map<std::uint64_t, RecordedChange>& changes() const { return changes_; }
   // Returns the change that made this revision, or null.
   const RecordedChange* find(std::uint64_t revision) const;
+  // By "plural.group". Those of deleted definitions stay.
+  const std::map<std::string, RecordedKind, std::less<>>& custom_kinds() const { return custom_kinds_; }
+  const RecordedKind* find_custom_kind(std::string_view resource) const;
   bool is_full() const { return bytes_ >= limit_; }
 
   // Records one line of a watch of `resource` and sets `resource_version` to where the watch can resume.
@@ -55,11 +66,13 @@ class ObjectRecord {
 
  private:
   void record(std::string type, std::string key, std::uint64_t revision, std::string object);
+  void record_definition(const RecordedChange& change, std::uint64_t revision);
 
   std::size_t limit_;
   std::size_t bytes_ = 0;
   std::map<std::uint64_t, RecordedChange> changes_;
   std::map<std::string, std::uint64_t> latest_;  // key -> revision
+  std::map<std::string, RecordedKind, std::less<>> custom_kinds_;
   SecretMask secrets_;
 };
 

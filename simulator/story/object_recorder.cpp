@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/api/schema/discovery.hpp"
 
 namespace kubeloop::simulator {
@@ -29,6 +30,7 @@ void add_watched_resources(std::vector<WatchedResource>& known, std::string_view
     const json versions = group.value("versions", json::array());
     if (versions.empty()) continue;
     std::string name = group.value("metadata", json::object()).value("name", "");
+    if (api::is_custom_group(name)) continue;
     std::string version = versions[0].value("version", "");
     std::string prefix = name.empty() ? "/api/" + version + "/" : "/apis/" + name + "/" + version + "/";
     const json resources = versions[0].value("resources", json::array());
@@ -44,6 +46,7 @@ void add_watched_resources(std::vector<WatchedResource>& known, std::string_view
 awaitable<void> ObjectRecorder::start(TaskGroup& tasks, bool is_new_cluster) {
   // The hub compacts revision 1 at once. "0" begins with the objects as they are.
   first_version_ = is_new_cluster ? "2" : "0";
+  tasks_ = &tasks;
   tasks.spawn("record objects", find_resources(&tasks));
   const Instant deadline = env_.clock.now() + std::chrono::seconds(10);
   while (unopened_ != 0 && env_.clock.now() < deadline) co_await sleep_for(env_, std::chrono::milliseconds(2));
@@ -69,13 +72,29 @@ awaitable<void> ObjectRecorder::find_resources(TaskGroup* tasks) {
     co_await sleep_for(env_, std::chrono::milliseconds(50));
   }
   unopened_ = found.size();
-  for (const auto& resource : found) tasks->spawn("record " + resource.name, watch(resource.name, resource.target));
+  for (const auto& resource : found)
+    tasks->spawn("record " + resource.name, watch(resource.name, resource.target, first_version_));
 }
 
-awaitable<void> ObjectRecorder::watch(std::string resource, std::string target) {
-  std::string resource_version = first_version_;  // "" when that is compacted
-  bool was_asked = false;
+void ObjectRecorder::watch_custom_kinds() {
+  for (const auto& [resource, kind] : record_.custom_kinds()) {
+    if (kind.watched_path.empty() || !custom_resources_.insert(resource).second) continue;
+    // In a cluster that was there before, the first state that we have seen need not be the first.
+    std::string from = first_version_ == "0" ? first_version_ : std::to_string(kind.defined_at);
+    tasks_->spawn("record " + resource, watch(resource, "", std::move(from)));
+  }
+}
+
+awaitable<void> ObjectRecorder::watch(std::string resource, std::string target, std::string resource_version) {
+  const bool is_custom = target.empty();
+  bool was_asked = is_custom;
   for (;;) {
+    if (is_custom) target = record_.find_custom_kind(resource)->watched_path;
+    if (target.empty()) {
+      custom_resources_.erase(resource);
+      co_return;
+    }
+    // "" when the revision is compacted.
     std::string from = resource_version.empty() ? "0" : resource_version;
     http::Request request("GET", target + "?watch=true&allowWatchBookmarks=true&resourceVersion=" + from);
     request.headers.add("User-Agent", "kubeloop-recorder");
@@ -94,6 +113,7 @@ awaitable<void> ObjectRecorder::watch(std::string resource, std::string target) 
           start = end + 1;
         }
         buffer.erase(0, start);
+        if (resource == "customresourcedefinitions") watch_custom_kinds();
       }
     } else if (response && response->code == 410) {
       resource_version.clear();

@@ -1,7 +1,8 @@
-// Watches all kinds that the hub's discovery lists as watchable, except leases, and records every state of their
-// objects. Its requests are not part of the story.
+// Watches all kinds that the hub's discovery lists as watchable, except leases, and each custom kind once its
+// definition is established. Records every state of their objects. Its requests are not part of the story.
 #pragma once
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,9 +20,9 @@ struct WatchedResource {
   bool operator==(const WatchedResource&) const = default;
 };
 
-// Adds the resources of an aggregated discovery document (APIGroupDiscoveryList) that can be watched, except leases, in
-// the order of the document. Takes the first version of each group and skips names that are already in `known`: events
-// are in two groups. Pure.
+// Adds the resources of an aggregated discovery document (APIGroupDiscoveryList) that can be watched, except leases and
+// custom ones, in the order of the document. Takes the first version of each group and skips names that are already in
+// `known`: events are in two groups. Pure.
 void add_watched_resources(std::vector<WatchedResource>& known, std::string_view discovery);
 
 class ObjectRecorder {
@@ -37,11 +38,15 @@ class ObjectRecorder {
  private:
   awaitable<void> find_resources(TaskGroup* tasks);
   awaitable<bool> discover(std::string path, std::vector<WatchedResource>* found);
-  awaitable<void> watch(std::string resource, std::string target);
+  // `target` is "" for a custom kind, whose path may change.
+  awaitable<void> watch(std::string resource, std::string target, std::string resource_version);
+  void watch_custom_kinds();
 
   const Env& env_;
   http::Transport& transport_;
   ObjectRecord& record_;
+  TaskGroup* tasks_ = nullptr;
+  std::set<std::string> custom_resources_;  // those that are being watched
   std::string first_version_;
   std::optional<std::size_t> unopened_;  // watches; nothing until the kinds are known
 };

@@ -31,6 +31,7 @@ bool is_being_deleted(const json& object) {
 
 // What the components keep in order by themselves, whatever the scenario does.
 bool is_housekeeping(std::string_view actor, const ObjectParts& object) {
+  if (actor == "apiserver/definitions") return object.resource == "apiservices";
   if (!actor.starts_with("controller-manager") && !actor.starts_with("kubelet-sim") && actor != "apiserver")
     return false;
   const std::string& kind = object.resource;
@@ -168,24 +169,37 @@ class Narrator {
     if (!arrival || is_background(*arrival)) return;
     const std::string& verb = arrival->verb();
     if (response.code != 403 && (verb == "get" || verb == "list" || verb == "watch")) return;
-    const ObjectParts object = object_parts(response.object_name());
+    const ObjectParts object = object_parts(response.object_name(), &objects_);
     const RequestPath path = path_of(*arrival);
     const bool is_admission = !path.stages.empty() && path.stages.back().contains("admission");
     const std::string who = is_users && !path.user.empty() ? path.user : actor_in_words(response.actor());
     const std::string predicate =
         fmt::format("does not let {} {} {}: {} (code {})", who, object.subresource == "eviction" ? "evict" : verb,
                     object_in_words(object), refusal_in_words(path.code, is_admission), path.code);
-    if (std::exchange(last_said_["refusal " + response.object_name()], predicate) != predicate) {
+    const std::string why = is_users ? take_message_of(response) : "";
+    if (std::exchange(last_said_["refusal " + response.object_name()], predicate + why) != predicate + why) {
       say(response.time, kHubInWords, predicate);
-      tell_admission(response);
+      if (!tell_admission(response) && !why.empty()) say(response.time, kHubInWords, "says why: " + why);
     }
+  }
+
+  // The message of a refusal that a step has expected; "" for any other.
+  std::string take_message_of(const FlowEvent& response) {
+    const auto& refusals = frame_.refusals;
+    while (next_refusal_ < refusals.size() && refusals[next_refusal_].until < response.time) ++next_refusal_;
+    for (std::size_t i = next_refusal_; i < refusals.size() && refusals[i].from <= response.time; ++i) {
+      if (refusals[i].code != response.code) continue;
+      next_refusal_ = i + 1;
+      return refusals[i].message;
+    }
+    return "";
   }
 
   // Tells, once, what admission has noted about the event's request. Returns whether there was something.
   bool tell_admission(const FlowEvent& event) {
     const auto notes = admission_notes_.extract(event.id());
     if (notes.empty()) return false;
-    const std::string object = object_in_words(object_parts(event.object_name()));
+    const std::string object = object_in_words(object_parts(event.object_name(), &objects_));
     std::set<std::string> told;  // an update may take several attempts
     for (const AdmissionNote& note : notes.mapped()) {
       std::string predicate = admission_in_words(note, object);
@@ -216,11 +230,11 @@ class Narrator {
   // --- Writes.
 
   void take_commit(const FlowEvent& event) {
-    const ObjectParts object = object_parts(event.object_name());
+    const ObjectParts object = object_parts(event.object_name(), &objects_);
     const RecordedChange* change = objects_.find(event.revision);
     if (!change || is_housekeeping(event.actor(), object)) return;
     const json after = change->parsed();
-    if (object.resource.starts_with("events")) {
+    if (object.resource == "events") {
       if (change->type != "DELETED") tell_warning(event, after);
       return;
     }
@@ -252,7 +266,7 @@ class Narrator {
       return;
     }
     has_had_lead_ = true;
-    lead_.key = object_key(event.object_name());
+    lead_.key = object_key(event.object_name(), &objects_);
     lead_.name = short_name(object);
     lead_.node = word_at(member_of(created, "spec"), "nodeName");
     tell_gates(event, object);
@@ -267,7 +281,7 @@ class Narrator {
       say(event, "takes the last finalizer from " + object_in_words(object) + ", which is now gone");
     }
     // Another pod may take its name.
-    if (is_lead(object_key(event.object_name()))) lead_ = LeadPod();
+    if (is_lead(object_key(event.object_name(), &objects_))) lead_ = LeadPod();
   }
 
   // Once for each object and reason. The scheduler's decisions are told from its notes.
@@ -303,7 +317,7 @@ class Narrator {
 
   void tell_binding(const FlowEvent& event, const ObjectParts& object, const json& pod) {
     const std::string node = word_at(member_of(pod, "spec"), "nodeName");
-    if (!is_lead(object_key(event.object_name()))) {
+    if (!is_lead(object_key(event.object_name(), &objects_))) {
       say(event, fmt::format("binds {} to {}", short_name(object), node));
       return;
     }
@@ -346,7 +360,7 @@ class Narrator {
   void tell_pod_status(const FlowEvent& event, const ObjectParts& object, const json& earlier, const json& pod) {
     const std::string state = pod_state_in_words(pod);
     if (is_just_starting(pod) || state == pod_state_in_words(earlier)) return;
-    const bool is_lead_pod = is_lead(object_key(event.object_name()));
+    const bool is_lead_pod = is_lead(object_key(event.object_name(), &objects_));
     if (is_lead_pod && event.actor().starts_with("kubelet-sim")) tell_that_kubelet_sees(event);
     say(event, fmt::format("reports {} as {}{}", short_name(object), state,
                            is_lead_pod ? "; the API server stores that" : ""));
@@ -358,6 +372,7 @@ class Narrator {
   std::vector<Sentence> sentences_, kubelet_steps_;
   LeadPod lead_;
   bool has_had_lead_ = false;
+  std::size_t next_refusal_ = 0;                          // in frame_.refusals
   std::map<std::string, std::string> last_said_;          // by topic
   std::map<std::string, std::vector<AdmissionNote>> admission_notes_;  // by request, until they are told
   std::set<std::pair<std::string, std::string>> warned_;  // uid and reason

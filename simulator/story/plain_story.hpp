@@ -26,11 +26,19 @@ struct PlainStory {
   bool has_more = false;
 };
 
+// The answer to a step that had to be refused.
+struct ToldRefusal {
+  WallTime from{}, until{};  // of the step
+  int code = 0;
+  std::string message;
+};
+
 // What the flow log does not know.
 struct StoryFrame {
   std::string store;              // what stands in for etcd: "SQLite" or "memory"
   WallTime first_step{};          // all that is earlier belongs to the start of the cluster
   std::vector<Sentence> outside;  // what the scenario does past the API server, and what its named steps find
+  std::vector<ToldRefusal> refusals;  // in order
 };
 
 PlainStory tell_story(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame);

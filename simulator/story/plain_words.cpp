@@ -234,6 +234,7 @@ std::string short_name(const ObjectParts& object) {
 
 std::string object_in_words(const ObjectParts& object) {
   if (object.name.empty()) return object.resource + (object.namespace_.empty() ? "" : " in " + object.namespace_);
+  if (!object.custom_kind.empty()) return fmt::format("the {} {}", object.custom_kind, short_name(object));
   std::string kind = kind_of_resource(object.resource);
   if (kind == "Pod" || kind == "Node" || kind == "Namespace") kind[0] = static_cast<char>(std::tolower(kind[0]));
   return fmt::format("the {} {}", kind.empty() ? object.resource : kind, short_name(object));

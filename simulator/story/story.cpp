@@ -106,7 +106,7 @@ class StoryBuilder {
     line.actor = event.actor();
     line.action = std::move(action);
     line.object = event.object_name();
-    line.about = object_key(event.object_name());
+    line.about = object_key(event.object_name(), &objects_);
     line.revision = event.kind == FlowKind::kCommit ? event.revision : 0;
     if (event.actor() != kScenarioActor) line.cause = event.cause();  // the user's own actions have no recorded cause
     // The response to a watch precedes its deliveries.
@@ -132,7 +132,7 @@ class StoryBuilder {
   }
 
   bool is_about_first_node(const FlowEvent& event) const {
-    auto parts = object_parts(event.object_name());
+    auto parts = object_parts(event.object_name(), &objects_);
     return parts.resource == "nodes" && "nodes/" + parts.name == first_node_;
   }
 
@@ -145,7 +145,7 @@ class StoryBuilder {
   }
 
   void add_opening(const FlowEvent& event) {
-    auto parts = object_parts(event.object_name());
+    auto parts = object_parts(event.object_name(), &objects_);
     if (parts.resource != "nodes") return;
     if (!is_about_first_node(event)) {
       if (event.verb() == "create") count_other_node(event);
@@ -180,15 +180,15 @@ class StoryBuilder {
   }
 
   void add_commit(const FlowEvent& event) {
-    auto parts = object_parts(event.object_name());
-    if (parts.resource.starts_with("leases") || creates_default_role(event)) return;
-    if (parts.resource.starts_with("events")) {
+    auto parts = object_parts(event.object_name(), &objects_);
+    if (parts.resource == "leases" || creates_default_role(event)) return;
+    if (parts.resource == "events") {
       add_event(event);
       return;
     }
     auto phrases = phrases_of(event);
     if (event.actor() == kScenarioActor && event.verb() == "create")
-      user_objects_.insert(object_key(event.object_name()));
+      user_objects_.insert(object_key(event.object_name(), &objects_));
     bool is_recorded = objects_.find(event.revision) != nullptr;
     if (is_recorded && phrases.empty() && event.verb() != "create") return;  // a heartbeat, or nothing worth mentioning
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
@@ -214,7 +214,7 @@ class StoryBuilder {
   void add_rejected(const FlowEvent& event) {
     const auto* response = response_to(event);
     if (!response || response->code < 400) return;
-    auto parts = object_parts(event.object_name());
+    auto parts = object_parts(event.object_name(), &objects_);
     if (response->code != 403 && (is_read(event.verb()) || parts.resource == "leases")) return;
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.code = response->code;
@@ -238,8 +238,14 @@ class StoryBuilder {
   }
 
   // Events refer to objects by kind, the flow log by resource.
-  static std::string key_of(const json& reference) {
+  std::string key_of(const json& reference) const {
     std::string kind = reference.value("kind", "");
+    const std::string api_version = reference.value("apiVersion", "");
+    for (const auto& [resource, custom] : objects_.custom_kinds()) {
+      if (custom.kind != kind || !api_version.starts_with(custom.group + "/")) continue;
+      std::string namespace_ = custom.is_namespaced ? reference.value("namespace", "") + "/" : "";
+      return resource + "/" + namespace_ + reference.value("name", "");
+    }
     for (const auto& known : api::Schema::builtin().kinds()) {
       if (known->kind != kind || !known->is_served) continue;
       std::string namespace_ = known->is_namespaced ? reference.value("namespace", "") : "";

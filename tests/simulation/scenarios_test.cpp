@@ -53,6 +53,13 @@ TEST_CASE("all expected scenarios exist") {
   }
 }
 
+TEST_CASE("custom kinds work in every step, also with the names of built-in ones") {
+  const auto scenario = load_scenario(source_folder() + "/tests/simulation/scenarios/custom-kinds.yaml");
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  const auto report = run_in_virtual_time(*scenario, VirtualRunOptions());
+  CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+}
+
 TEST_CASE("the same seed gives the same report") {
   for (const auto& scenario : all_virtual_scenarios()) {
     for (std::uint64_t seed = 1; seed <= seed_count(); ++seed) {

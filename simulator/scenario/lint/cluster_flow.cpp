@@ -45,8 +45,9 @@ std::set<std::string> nodes_of_cluster(const Source& source) {
 class ClusterFlowLint {
  public:
   ClusterFlowLint(Source& source, const Inventory& inventory) : source_(source), nodes_(nodes_of_cluster(source)) {
-    is_certain_ = inventory.unknown_from > 0 &&
-                  std::ranges::none_of(inventory.objects, [](const auto& made) { return made.kind->kind == "Node"; });
+    is_certain_ = inventory.unknown_from > 0 && std::ranges::none_of(inventory.objects, [](const auto& made) {
+                    return builtin_name(*made.kind) == "Node";
+                  });
     apply_planned_faults();
     const json* cluster = find_in_spec(source, "cluster");
     if (!cluster || !cluster->is_object() || !cluster->contains("components")) return;

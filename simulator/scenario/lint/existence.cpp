@@ -34,7 +34,8 @@ class ExistenceLint {
   void check_named(std::size_t index) {
     const auto& step = inventory_.steps[index];
     auto path = parse_object_path(step.text("object"));
-    const auto* kind = path ? find_served_kind(path->kind) : nullptr;
+    if (path) source_.bind_kind(*path, step.pointer);
+    const auto* kind = path ? find_served_kind(*path) : nullptr;
     if (!kind) return;
     std::string namespace_ = kind->is_namespaced && path->namespace_.empty() ? "default" : path->namespace_;
     if (may_exist(inventory_, *kind, namespace_, path->name, index)) return;
@@ -95,7 +96,7 @@ class ExistenceLint {
   const CreatedObject* find_later(const api::KindInfo& kind, const std::string& namespace_, const std::string& name,
                                   std::size_t step) const {
     for (const auto& made : inventory_.objects) {
-      bool is_it = made.kind == &kind && made.namespace_ == namespace_ && is_named(name, made.name);
+      bool is_it = made.kind->full_name == kind.full_name && made.namespace_ == namespace_ && is_named(name, made.name);
       if (is_it && made.step > step) return &made;
     }
     return nullptr;
@@ -105,7 +106,7 @@ class ExistenceLint {
   std::string nearest(const api::KindInfo& kind, const ObjectPath& path, const std::string& namespace_) const {
     std::vector<std::string> names;
     for (const auto& made : inventory_.objects) {
-      if (made.kind != &kind || made.name.empty()) continue;
+      if (made.kind->full_name != kind.full_name || made.name.empty()) continue;
       if (made.namespace_ == namespace_) names.push_back(made.name);
       ObjectPath elsewhere = path;
       elsewhere.namespace_ = made.namespace_;
@@ -119,7 +120,7 @@ class ExistenceLint {
   std::vector<std::string> namespaces() const {
     std::vector<std::string> names = {"default", "kube-system"};
     for (const auto& made : inventory_.objects) {
-      if (made.kind->kind == "Namespace") names.push_back(made.name);
+      if (builtin_name(*made.kind) == "Namespace") names.push_back(made.name);
     }
     return names;
   }

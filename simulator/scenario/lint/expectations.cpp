@@ -8,8 +8,10 @@
 #include <map>
 #include <set>
 
+#include "simulator/checks/expression.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
 #include "simulator/scenario/fields.hpp"
+#include "simulator/scenario/lint/custom_schemas.hpp"
 #include "simulator/scenario/lint/schema_walk.hpp"
 
 namespace kubeloop::simulator {
@@ -17,9 +19,24 @@ namespace {
 
 using nlohmann::json;
 
-bool has_conditions(const api::KindInfo& kind) {
-  const auto* status = kind.type ? kind.type->find("status") : nullptr;
-  return status && status->type && status->type->find("conditions");
+bool has_conditions(const api::Type& type) {
+  const auto* status = type.find("status");
+  if (!status) return type.other_fields != nullptr;
+  if (!status->type) return status->scalar == api::Scalar::kRaw;
+  return status->type->find("conditions") || status->type->other_fields;
+}
+
+// {"spec": {"replicas": null}} for self.spec.replicas, as far as the names are those of fields of structs.
+json pattern_of_fields(const api::Type* type, const std::vector<std::string>& names) {
+  json pattern;
+  json* inner = &pattern;
+  for (const auto& name : names) {
+    if (!type) break;
+    inner = &(*inner)[name];
+    const api::Field* field = type->find(name);
+    type = field && field->shape == api::Shape::kOne ? field->type : nullptr;
+  }
+  return pattern;
 }
 
 // The condition types of a kind, sorted: those that this control plane sets and those that Kubernetes defines. Empty
@@ -34,6 +51,8 @@ const std::vector<std::string>& known_conditions(const std::string& kind) {
       {"ReplicaSet", {"ReplicaFailure"}},
       {"ReplicationController", {"ReplicaFailure"}},
       {"Job", {"Complete", "Failed", "FailureTarget", "SuccessCriteriaMet", "Suspended"}},
+      {"CustomResourceDefinition",
+       {"Established", "KubernetesAPIApprovalPolicyConformant", "NamesAccepted", "NonStructuralSchema", "Terminating"}},
       {"PodDisruptionBudget", {"DisruptionAllowed"}},
       {"Namespace",
        {"NamespaceContentRemaining", "NamespaceDeletionContentFailure", "NamespaceDeletionDiscoveryFailure",
@@ -84,41 +103,53 @@ class ExpectationLint {
       path = *parsed;
     }
     std::string at = pointer + "/" + key;
-    const auto* kind = find_served_kind(path.kind);
+    source_.bind_kind(path, pointer);
+    const auto* kind = find_served_kind(path);
+    if (!kind && source_.may_name_kind(path.kind)) return;
     if (!kind) return report_kind(at, path);
+    if (path.custom && !source_.definitions.is_schema_known(*path.custom, step_at(pointer))) return;
+    const api::Type* type = path.custom ? &schemas_.type_of(path.custom) : kind->type;
     if (!kind->is_namespaced && !path.namespace_.empty()) {
       source_.fail("KL210", at, "a " + kind->kind + " belongs to no namespace", path.kind + "/" + path.name);
     }
     auto condition = value.find("condition");
     if (condition != value.end() && condition->is_string())
-      check_condition(pointer + "/condition", *kind, condition->get<std::string>());
-    check_document(pointer, "matches", Document::kPattern, *kind, value);
-    check_document(pointer, "with", Document::kPatch, *kind, value);
+      check_condition(pointer + "/condition", *kind, type, condition->get<std::string>());
+    if (type) {
+      check_document(pointer, "matches", Document::kPattern, kind->kind, *type, value);
+      if (!path.custom || !is_refused(pointer))
+        check_document(pointer, "with", Document::kPatch, kind->kind, *type, value);
+      check_expression(pointer + "/expr", kind->kind, *type, value);
+    }
     bool is_scaled = pointer.ends_with("/scale");
     bool can_scale = std::ranges::any_of(kind->subresources, [](const auto& sub) { return sub.name == "scale"; });
     if (is_scaled && !can_scale) source_.fail("KL218", at, "a " + kind->kind + " cannot be scaled");
-    if (pointer.ends_with("/undo") && kind->kind != "Deployment")
+    if (pointer.ends_with("/undo") && kind->group_kind() != "Deployment.apps")
       source_.fail("KL218", at, "a " + kind->kind + " has no rollout to undo, only a Deployment has");
   }
 
   void report_kind(const std::string& pointer, const ObjectPath& path) {
-    std::string suggestion = suggest_kind(path.kind);
+    std::string suggestion = suggest_kind(path.kind, source_.definitions);
     ObjectPath better = path;
     better.kind = suggestion;
     if (!suggestion.empty() && !path.name.empty()) suggestion = better.text();
-    const auto* kind = find_served_kind(better.kind);
-    if (path.name.empty() && kind) suggestion = kind->plural;
+    source_.bind_kind(better, pointer);
+    const auto* kind = find_served_kind(better);
+    if (path.name.empty() && kind) suggestion = better.kind.contains('.') ? kind->full_name : kind->plural;
+    if (suggestion.empty() && source_.definitions.is_open)
+      suggestion = "write PLURAL.GROUP for a custom kind whose definition this file does not apply";
     source_.fail("KL202", pointer, "there is no kind \"" + path.kind + "\"", suggestion);
   }
 
-  void check_condition(const std::string& pointer, const api::KindInfo& kind, const std::string& text) {
+  void check_condition(const std::string& pointer, const api::KindInfo& kind, const api::Type* fields,
+                       const std::string& text) {
     auto equals = text.find('=');
     std::string type = text.substr(0, equals);
     std::string status = equals == std::string::npos ? "True" : text.substr(equals + 1);
-    if (!has_conditions(kind)) {
+    if (!fields || !has_conditions(*fields)) {
       return source_.fail("KL209", pointer, "a " + kind.kind + " has no conditions", "use \"matches\" instead");
     }
-    const auto& known = known_conditions(kind.kind);
+    const auto& known = known_conditions(kind.type ? kind.kind : "");
     bool is_known = known.empty() || std::ranges::find(known, type) != known.end() || custom_conditions_.contains(type);
     if (!is_known) {
       std::string suggestion = did_you_mean(type, known);
@@ -133,15 +164,32 @@ class ExpectationLint {
                  suggestion.empty() ? "" : type + "=" + suggestion);
   }
 
-  void check_document(const std::string& pointer, const std::string& key, Document document, const api::KindInfo& kind,
-                      const json& value) {
+  void check_document(const std::string& pointer, const std::string& key, Document document, const std::string& kind,
+                      const api::Type& type, const json& value) {
     auto it = value.find(key);
-    if (it == value.end() || !it->is_object() || !kind.type) return;
-    SchemaWalk(source_, document, kind.kind).check(pointer + "/" + key, *kind.type, *it);
+    if (it == value.end() || !it->is_object()) return;
+    SchemaWalk(source_, document, kind).check(pointer + "/" + key, type, *it);
+  }
+
+  // The fields that the expression selects must be fields of the kind.
+  void check_expression(const std::string& pointer, const std::string& kind, const api::Type& type, const json& value) {
+    auto it = value.find("expr");
+    if (it == value.end() || !it->is_string() || source_.has_error_at(pointer)) return;
+    const auto expression =
+        CheckExpression::compile(it->get<std::string>(), CheckExpression::Subject::kOneObject, false);
+    if (!expression) return;
+    for (const auto& names : (*expression)->fields())
+      SchemaWalk(source_, Document::kPattern, kind).check(pointer, type, pattern_of_fields(&type, names));
+  }
+
+  // Whether the step with this value must be refused: its patch may be wrong then.
+  bool is_refused(const std::string& pointer) const {
+    return source_.document.value.contains(json::json_pointer(pointer).parent_pointer() / "refused");
   }
 
   Source& source_;
   std::set<std::string> custom_conditions_;
+  CustomSchemas schemas_;
 };
 
 }  // namespace

@@ -96,6 +96,8 @@ class InventoryBuilder {
     std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
     std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
     const auto* kind = api::Schema::builtin().find_kind(group, version, text_in(manifest, "kind"));
+    const auto custom = source_.definitions.find(api_version, text_in(manifest, "kind"), step);
+    if (custom) kind = &custom->info;
     if (!kind) return;
     CreatedObject object;
     object.kind = kind;
@@ -141,15 +143,21 @@ bool exists_in_every_cluster(const std::string& kind, const std::string& namespa
 // Whether a controller may create the object from `owner`: pods and ReplicaSets whose names begin with the owner's,
 // Endpoints with the name of a Service.
 bool may_be_derived_from(const CreatedObject& owner, const std::string& kind, const std::string& name) {
-  bool is_after_workload = is_workload(owner.kind->kind) && (kind == "Pod" || kind == "ReplicaSet" || kind == "Job");
+  bool is_after_workload =
+      is_workload(builtin_name(*owner.kind)) && (kind == "Pod" || kind == "ReplicaSet" || kind == "Job");
   if (is_after_workload) {
     auto number = owner.name.find("{i}");
     return name.starts_with(owner.name.substr(0, number)) && name.size() > owner.name.size();
   }
-  return kind == "Endpoints" && owner.kind->kind == "Service" && is_named(name, owner.name);
+  return kind == "Endpoints" && builtin_name(*owner.kind) == "Service" && is_named(name, owner.name);
 }
 
 }  // namespace
+
+const std::string& builtin_name(const api::KindInfo& kind) {
+  static const std::string kCustom;
+  return kind.type ? kind.kind : kCustom;
+}
 
 Inventory build_inventory(const Source& source) {
   return InventoryBuilder(source).build();
@@ -168,22 +176,24 @@ bool is_named(const std::string& name, const std::string& pattern) {
 
 bool may_exist(const Inventory& inventory, const api::KindInfo& kind, const std::string& namespace_,
                const std::string& name, std::size_t step) {
-  bool is_certain = is_created_by_steps_only(kind.kind) && inventory.unknown_from > step;
-  if (!is_certain || exists_in_every_cluster(kind.kind, namespace_, name)) return true;
+  const std::string& builtin = builtin_name(kind);
+  bool is_certain = (builtin.empty() || is_created_by_steps_only(builtin)) && inventory.unknown_from > step;
+  if (!is_certain || exists_in_every_cluster(builtin, namespace_, name)) return true;
   return std::ranges::any_of(inventory.objects, [&](const CreatedObject& made) {
     if (made.step > step || made.namespace_ != namespace_) return false;
     if (made.name.empty()) return true;
-    return (made.kind->kind == kind.kind && is_named(name, made.name)) || may_be_derived_from(made, kind.kind, name);
+    return (made.kind->full_name == kind.full_name && is_named(name, made.name)) ||
+           may_be_derived_from(made, builtin, name);
   });
 }
 
 const json* pod_labels(const CreatedObject& object) {
   const json* where = &object.manifest;
-  if (object.kind->kind == "CronJob") where = &member(member(member(*where, "spec"), "jobTemplate"), "spec");
-  if (is_workload(object.kind->kind)) {
-    if (object.kind->kind != "CronJob") where = &member(*where, "spec");
+  if (builtin_name(*object.kind) == "CronJob") where = &member(member(member(*where, "spec"), "jobTemplate"), "spec");
+  if (is_workload(builtin_name(*object.kind))) {
+    if (builtin_name(*object.kind) != "CronJob") where = &member(*where, "spec");
     where = &member(*where, "template");
-  } else if (object.kind->kind != "Pod") {
+  } else if (builtin_name(*object.kind) != "Pod") {
     return nullptr;
   }
   return &member(member(*where, "metadata"), "labels");

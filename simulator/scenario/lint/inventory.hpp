@@ -31,6 +31,9 @@ struct Inventory {
   std::size_t unknown_from = SIZE_MAX;
 };
 
+// The name of a built-in kind, such as "Pod"; "" for a custom kind, which may have the same name.
+const std::string& builtin_name(const api::KindInfo& kind);
+
 Inventory build_inventory(const Source& source);
 
 // Whether `name` matches `pattern`, in which "{i}" stands for any number.

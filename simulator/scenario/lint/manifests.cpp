@@ -6,9 +6,11 @@
 #include "apiserver/registry/metadata.hpp"
 #include "apiserver/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/user_file.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
 #include "simulator/scenario/input_files.hpp"
+#include "simulator/scenario/lint/custom_schemas.hpp"
 #include "simulator/scenario/lint/schema_walk.hpp"
 #include "simulator/scenario/manifest_file.hpp"
 #include "simulator/scenario/object_template.hpp"
@@ -37,6 +39,13 @@ void report_unknown_kind(Source& source, const std::string& pointer, const std::
                          info->api_version());
     }
     kinds.push_back(info->kind);
+  }
+  for (const auto& custom : source.definitions.all()) {
+    if (custom->info.kind == kind) {
+      return source.fail("KL202", pointer + "/apiVersion", kind + " is not a kind of " + api_version,
+                         custom->info.api_version());
+    }
+    kinds.push_back(custom->info.kind);
   }
   source.fail("KL202", pointer + "/kind", "no kind \"" + kind + "\" in " + api_version, did_you_mean(kind, kinds));
 }
@@ -114,16 +123,49 @@ std::vector<FieldRefusal> find_refusals(const api::KindInfo& kind, const json& m
   return refusals;
 }
 
-void check_server_rules(Source& source, const std::string& pointer, const api::KindInfo& kind, json manifest,
+// The manifest as the server gets it.
+json as_sent(json manifest, bool is_template) {
+  if (!is_template) return manifest;
+  manifest = first_object(std::move(manifest));
+  if (!manifest["metadata"].is_object()) manifest["metadata"] = json::object();
+  if (!manifest["metadata"].contains("name")) manifest["metadata"]["name"] = "x";
+  return manifest;
+}
+
+void report_refusal(Source& source, const std::string& pointer, const std::string& kind, const FieldRefusal& refusal) {
+  std::string field = refusal.field.empty() ? kind : refusal.field + " of a " + kind;
+  source.fail("KL217", pointer + refusal.pointer, "the server refuses " + field + ": " + refusal.message);
+}
+
+void check_server_rules(Source& source, const std::string& pointer, const api::KindInfo& kind, const json& manifest,
                         bool is_template) {
-  if (is_template) {
-    manifest = first_object(std::move(manifest));
-    if (!manifest["metadata"].is_object()) manifest["metadata"] = json::object();
-    if (!manifest["metadata"].contains("name")) manifest["metadata"]["name"] = "x";
+  for (const auto& refusal : find_refusals(kind, as_sent(manifest, is_template)))
+    report_refusal(source, pointer, kind.kind, refusal);
+}
+
+// Where a manifest stands in the scenario.
+struct ManifestPlace {
+  bool is_template = false;  // it may contain "{i}" in its strings and needs no name
+  std::size_t step = Definitions::kLastStep;
+  CustomSchemas* schemas = nullptr;
+};
+
+void check_custom_manifest(Source& source, const std::string& pointer, const CustomKindPtr& kind, const json& manifest,
+                           const ManifestPlace& place) {
+  const std::string& name = kind->info.kind;
+  if (kind->step > place.step && !source.definitions.is_open) {
+    return source.fail("KL202", pointer + "/kind", "the definition of " + name + " is applied only by a later step");
   }
-  for (const auto& refusal : find_refusals(kind, manifest)) {
-    std::string field = refusal.field.empty() ? kind.kind : refusal.field + " of a " + kind.kind;
-    source.fail("KL217", pointer + refusal.pointer, "the server refuses " + field + ": " + refusal.message);
+  if (!source.definitions.is_schema_known(*kind, place.step)) return;
+  SchemaWalk(source, Document::kManifest, name).check(pointer, place.schemas->type_of(kind), manifest);
+  if (source.has_error_at(pointer)) return;
+  for (const auto& cause : place.schemas->find_refusals(kind, as_sent(manifest, place.is_template))) {
+    const std::string field = cause.field == "<nil>" ? "" : cause.field;
+    if (cause.reason == "FieldValueUnknown") {
+      source.fail_key("KL203", pointer + pointer_of_field(field), name + " has no field " + field);
+    } else {
+      report_refusal(source, pointer, name, {pointer_of_field(field), field, cause.message});
+    }
   }
 }
 
@@ -136,8 +178,7 @@ void check_unsupported_fields(Source& source, const std::string& pointer, const 
   }
 }
 
-// Checks one manifest. `is_template`: it may contain "{i}" in its strings and needs no name.
-void check_manifest(Source& source, const std::string& pointer, const json& manifest, bool is_template) {
+void check_manifest(Source& source, const std::string& pointer, const json& manifest, const ManifestPlace& place) {
   if (!manifest.is_object()) return;
   for (const char* key : {"apiVersion", "kind"}) {
     if (!manifest.contains(key)) return;  // already reported by the parser
@@ -146,19 +187,22 @@ void check_manifest(Source& source, const std::string& pointer, const json& mani
   }
   std::string api_version = manifest["apiVersion"].get<std::string>();
   std::string name = manifest["kind"].get<std::string>();
-  const auto* kind = find_kind(api_version, name);
+  const auto custom = source.definitions.find(api_version, name, place.step);
+  const auto* kind = custom ? &custom->info : find_kind(api_version, name);
+  if (!kind && source.definitions.is_open && api::is_custom_group(api::group_of(api_version))) return;
   if (!kind) return report_unknown_kind(source, pointer, api_version, name);
   auto metadata = manifest.value("metadata", json::object());
   if (!kind->is_namespaced && metadata.is_object() && metadata.contains("namespace")) {
     source.fail_key("KL210", pointer + "/metadata/namespace", "a " + name + " belongs to no namespace");
   }
+  if (custom) return check_custom_manifest(source, pointer, custom, manifest, place);
   if (kind->type) SchemaWalk(source, Document::kManifest, name).check(pointer, *kind->type, manifest);
   if (!source.has_error_at(pointer)) check_own_template(source, pointer, name, manifest);
-  if (!source.has_error_at(pointer)) check_server_rules(source, pointer, *kind, manifest, is_template);
+  if (!source.has_error_at(pointer)) check_server_rules(source, pointer, *kind, manifest, place.is_template);
   if (!source.has_error_at(pointer)) check_unsupported_fields(source, pointer, manifest);
 }
 
-void check_file(Source& source, const std::string& name, bool is_template) {
+void check_file(Source& source, const std::string& name, const ManifestPlace& place) {
   std::string path = path_beside(source.path, name);
   auto text = read_referenced_file(path);
   auto documents =
@@ -166,7 +210,8 @@ void check_file(Source& source, const std::string& name, bool is_template) {
   if (!documents) return;  // already reported by the parser
   for (const auto& document : *documents) {
     Source inner(path, document);
-    check_manifest(inner, "", document.value, is_template);
+    inner.definitions = source.definitions;
+    check_manifest(inner, "", document.value, place);
     for (auto& finding : inner.findings()) source.add(std::move(finding));
   }
 }
@@ -174,18 +219,20 @@ void check_file(Source& source, const std::string& name, bool is_template) {
 }  // namespace
 
 void check_manifests(Source& source) {
-  visit(source.document.value, "", [&source](const std::string& pointer, const json& value) {
+  CustomSchemas schemas;
+  visit(source.document.value, "", [&source, &schemas](const std::string& pointer, const json& value) {
     if (!value.is_object() || !pointer.starts_with("/spec/")) return true;
     if (pointer == "/spec/cluster") return false;  // the scheduler's configuration only looks like a manifest
     if (pointer.starts_with("/spec/steps/") && value.contains("refused")) return false;  // it may be wrong
     bool is_template = !pointer.starts_with("/spec/steps/") || pointer.ends_with("/object");
     if (!is_template && is_manifest_list(value)) return true;
+    const ManifestPlace place{is_template, step_at(pointer), &schemas};
     if (value.contains("apiVersion") && value.contains("kind")) {
-      check_manifest(source, pointer, value, is_template);
+      check_manifest(source, pointer, value, place);
       return false;
     }
     auto file = value.find("file");
-    if (file != value.end() && file->is_string()) check_file(source, file->get<std::string>(), is_template);
+    if (file != value.end() && file->is_string()) check_file(source, file->get<std::string>(), place);
     return true;
   });
 }

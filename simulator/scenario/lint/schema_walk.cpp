@@ -181,7 +181,7 @@ void SchemaWalk::check(const std::string& pointer, const Type& type, const json&
 
 void SchemaWalk::check_struct(const std::string& pointer, const std::string& path, const Type& type,
                               const json& value) {
-  if (value.is_null()) return;
+  if (value.is_null() || type.is_either) return;
   if (!value.is_object()) return wrong_type(pointer, path, "a mapping", value, "");
   levels_.push_back({&type, path});
   for (const auto& [key, inner] : value.items()) check_member(pointer, path, type, key, inner);
@@ -195,7 +195,7 @@ void SchemaWalk::check_member(const std::string& pointer, const std::string& pat
   const Field* field = type.find(key);
   std::string at = pointer + "/" + escape_pointer(key);
   if (field) return check_field(at, join(path, key), *field, value);
-  unknown_field(at, path, type, key);
+  if (!type.other_fields) unknown_field(at, path, type, key);
 }
 
 void SchemaWalk::unknown_field(const std::string& pointer, const std::string& path, const Type& type,

@@ -56,8 +56,8 @@ class SelectorLint {
   SelectorLint(Source& source, const Inventory& inventory) : source_(source), inventory_(inventory) { collect_pods(); }
 
   void check_found_pods(const CreatedObject& object) {
-    bool is_service = object.kind->kind == "Service";
-    if (!is_service && object.kind->kind != "PodDisruptionBudget") return;
+    bool is_service = builtin_name(*object.kind) == "Service";
+    if (!is_service && builtin_name(*object.kind) != "PodDisruptionBudget") return;
     std::string pointer = is_service ? "/spec/selector" : "/spec/selector/matchLabels";
     Labels wanted = as_labels(part_at(object.manifest, pointer));
     if (wanted.empty() || is_changed_later(object)) return;

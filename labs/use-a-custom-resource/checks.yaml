@@ -1,0 +1,25 @@
+checks:
+- name: The plan exists
+  say: "There is no backup plan {{database}} in {{ns}} for the database {{database}}."
+  object: "backupplan/{{ns}}/{{database}}"
+  expr: "self.spec.source.database == '{{database}}'"
+- name: It runs daily and keeps enough
+  say: "The plan does not run every day, or does not keep {{copies}} copies."
+  object: "backupplan/{{ns}}/{{database}}"
+  expr: "self.spec.interval == 'Daily' && self.spec.retention.copies == {{copies}}"
+- name: Its copies are encrypted
+  say: The plan does not write to the encrypted target.
+  object: "backupplan/{{ns}}/{{database}}"
+  matches: {spec: {target: cellar}}
+- name: The targets stay as they are
+  say: A backup target was changed or deleted.
+  untouched: {objects: backuptargets}
+  brokenBy: kubectl patch backuptarget attic --type merge -p '{"spec":{"encrypted":true}}'
+- name: The other plan stays as it is
+  say: The plan wiki was changed or deleted.
+  untouched: {object: "backupplan/{{ns}}/wiki"}
+  brokenBy: kubectl -n {{ns}} delete backupplan wiki
+- name: The definitions stay as they are
+  say: A CustomResourceDefinition was changed or deleted.
+  untouched: {objects: crds}
+  brokenBy: kubectl delete crd backupplans.vault.example.com
