@@ -14,6 +14,7 @@ class SeatedBody final : public http::PacedContent {
     if (!parts_) text_ = std::move(body).text();
   }
   SeatedBody(const SeatedBody&) = delete;
+  // NOLINTNEXTLINE(bugprone-exception-escape): release() only counts, and wakes other requests
   ~SeatedBody() override { ticket_.release(); }
 
   std::size_t size() const override { return parts_ ? parts_->size() : text_.size(); }

@@ -135,7 +135,7 @@ std::string CheckExpression::run(const cel::Value& subject) const {
 }
 
 std::string CheckExpression::problem(const json& object) const {
-  const std::string found = run(cel::Value::from_json(object));
+  std::string found = run(cel::Value::from_json(object));
   if (found.empty() || hides_values_ || fields_.empty()) return found;
   std::vector<std::string> values;
   for (const auto& names : fields_) {
@@ -153,7 +153,7 @@ std::string CheckExpression::problem(const std::vector<const json*>& objects) co
     values.push_back(cel::Value::from_json(*object));
     if (names.size() < kMaxShownObjects) names.push_back(text_at(*object, {"metadata", "name"}));
   }
-  const std::string found = run(cel::Value::list(std::move(values)));
+  std::string found = run(cel::Value::list(std::move(values)));
   if (found.empty()) return found;
   if (objects.empty()) return found + ": no object is selected";
   const std::string more =

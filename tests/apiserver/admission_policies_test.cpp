@@ -62,6 +62,7 @@ TEST_CASE("an expression waits for an authorization webhook, also where one ques
     return options;
   }());
   std::vector<std::string> verbs;
+  // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): the server owns it, and outlives its calls
   auto handler = [&verbs](http::Request request) -> awaitable<http::Response> {
     verbs.push_back(Json::parse(request.body)["spec"]["nonResourceAttributes"]["verb"]);
     http::Response response;

@@ -129,6 +129,7 @@ TEST_CASE("ImagePolicyWebhook asks its server once for the same images, and fail
   ImagePolicy& policy = *options.admission->image_policy;
   std::vector<Json> asked;
   int code = 200;
+  // NOLINTNEXTLINE(cppcoreguidelines-avoid-capturing-lambda-coroutines): the server owns it, and outlives its calls
   auto handler = [&](http::Request request) -> awaitable<http::Response> {
     asked.push_back(Json::parse(request.body)["spec"]);
     http::Response response;

@@ -16,7 +16,8 @@ TEST_CASE("each generation of a policy is checked against the types of its objec
                    {"expression":"object.replicas > 1"}, {"expression":"params.spec == 1"}]}})json";
   auto status = [&] {
     world.run_for(5s);
-    return nlohmann::json::parse(world.run(world.admin.get(kPolicies, "", "p", client::Cause())))["status"];
+    const nlohmann::json read = world.run(world.admin.get(kPolicies, "", "p", client::Cause()));
+    return read.at("status");
   };
   world.run(world.admin.create(kPolicies, "", policy, client::Cause()));
   auto warnings = status()["typeChecking"]["expressionWarnings"];

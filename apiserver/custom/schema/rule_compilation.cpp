@@ -1,6 +1,7 @@
 // Implements compile_rules() (rules.hpp).
 #include "apiserver/custom/definition/checks.hpp"
 #include "apiserver/custom/schema/rules.hpp"
+#include "libs/admission/authorizer.hpp"
 
 namespace kubeloop::apiserver::structural {
 namespace {
@@ -48,8 +49,10 @@ std::optional<cel::Program> compile_in_role(const cel::Environment& environment,
 }
 
 void compile_own_rules(RuleTree& tree) {
+  // Rules have the functions of the authorizer, but no variable on which to call them.
+  static const auto kFunctions = cel::Environment::standard().with_overloads(admission::authorizer_overloads());
   const cel::TypePtr& type = tree.self.type;
-  const cel::Environment with_self = cel::Environment::standard().with_variable("self", type);
+  const cel::Environment with_self = kFunctions.with_variable("self", type);
   const cel::Environment plain = with_self.with_variable("oldSelf", type);
   const cel::Environment optional = with_self.with_variable("oldSelf", cel::optional_type(type));
   for (const RuleText& text : tree.node->rules) {
