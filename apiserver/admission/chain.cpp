@@ -39,6 +39,7 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_certificate_approval());
     out.push_back(make_certificate_signing());
     out.push_back(make_certificate_subject_restriction());
+    out.push_back(make_default_ingress_class());
     out.push_back(make_deny_service_external_ips());
     out.push_back(make_pod_topology_labels());
     out.push_back(make_mutating_webhooks());

@@ -9,6 +9,23 @@ struct AccountFixture : HubFixture {
   AccountFixture() { make_default_account(); }
 };
 
+TEST_CASE("DefaultIngressClass: a new Ingress that names no class gets the default one") {
+  HubFixture hub;
+  auto class_of = [&](const char* change) {
+    Json ingress = Json::parse(R"({"metadata":{"name":"a"},
+        "spec":{"defaultBackend":{"service":{"name":"a","port":{"number":80}}}}})");
+    ingress.merge_patch(Json::parse(change));
+    const auto made = hub.post("/apis/networking.k8s.io/v1/namespaces/default/ingresses?dryRun=All", ingress);
+    return made.json().at("spec").value("ingressClassName", "");
+  };
+  CHECK(class_of("{}") == "");
+  hub.post("/apis/networking.k8s.io/v1/ingressclasses", Json::parse(R"({"spec":{"controller":"example.com/a"},
+      "metadata":{"name":"usual","annotations":{"ingressclass.kubernetes.io/is-default-class":"true"}}})"));
+  CHECK(class_of("{}") == "usual");
+  CHECK(class_of(R"({"spec":{"ingressClassName":"other"}})") == "other");
+  CHECK(class_of(R"({"metadata":{"annotations":{"kubernetes.io/ingress.class":"old"}}})") == "");
+}
+
 TEST_CASE("ServiceAccount: the account must exist, and can turn off the mounting of its token") {
   HubFixture hub;
   auto refused = hub.post(kPods, HubFixture::pod("web"));

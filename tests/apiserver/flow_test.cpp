@@ -69,8 +69,8 @@ TEST_CASE("the flow log has a write's arrival, stages, commit, deliveries and re
                       "mutating-admission/TaintNodesByCondition", "mutating-admission/Priority",
                       "mutating-admission/DefaultTolerationSeconds", "mutating-admission/DefaultStorageClass",
                       "mutating-admission/StorageObjectInUseProtection", "mutating-admission/RuntimeClass",
-                      "mutating-admission/PodTopologyLabels", "validation", "validating-admission", "storage",
-                      "response"});
+                      "mutating-admission/DefaultIngressClass", "mutating-admission/PodTopologyLabels", "validation",
+                      "validating-admission", "storage", "response"});
   std::size_t commit = 0, delivery = 0, deliveries = 0;
   for (std::size_t i = 0; i < ours.size(); ++i) {
     if (ours[i]["kind"] == "commit") commit = i;
