@@ -5,78 +5,16 @@ usage: custom_resources.py BIN_FOLDER HTTPROUTE_DEFINITION.yaml [--peers FOLDER]
 The definition is the Gateway API's. FOLDER has the programs kube-apiserver and etcd. Needs PyYAML and openssl.
 """
 import argparse
-import contextlib
-import http.client
 import json
 import pathlib
-import socket
-import ssl
-import subprocess
 import tempfile
 import time
 
 import yaml
+from servers import our_server, their_server
 
-DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 ROUTES = "/apis/gateway.networking.k8s.io/v1/namespaces/default/httproutes"
 PODS = "/api/v1/namespaces/default/pods"
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
-class Server:
-    def __init__(self, commands, port):
-        self.commands, self.port, self.processes, self.connection = commands, port, [], None
-
-    def start(self):
-        """Returns the seconds until it is ready."""
-        began = time.monotonic()
-        self.processes = [subprocess.Popen(one, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-                          for one in self.commands]
-        while time.monotonic() < began + 120:
-            self.connection = http.client.HTTPSConnection("127.0.0.1", self.port,
-                                                          context=ssl._create_unverified_context())
-            with contextlib.suppress(OSError):
-                if self.send("GET", "/readyz")[0] == 200:
-                    return time.monotonic() - began
-            time.sleep(0.01)
-        raise SystemExit(f"{self.commands[-1][0]} does not start")
-
-    def stop(self):
-        for process in reversed(self.processes):
-            process.kill()
-            process.wait()
-
-    def send(self, method, path, body=None):
-        headers = {"Authorization": "Bearer bench", "Content-Type": "application/json"}
-        self.connection.request(method, path, body and json.dumps(body), headers)
-        response = self.connection.getresponse()
-        return response.status, response.read()
-
-    def must(self, method, path, body=None):
-        code, text = self.send(method, path, body)
-        if code >= 300:
-            raise SystemExit(f"{method} {path}: {text[:300]}")
-
-    def define(self, definition, collection):
-        self.must("POST", DEFINITIONS, definition)
-        while self.send("GET", collection)[0] != 200:
-            time.sleep(0.005)
-
-    def cpu(self):
-        threads = [path for one in self.processes for path in pathlib.Path(f"/proc/{one.pid}/task").iterdir()]
-        return sum(int((path / "schedstat").read_text().split()[0]) for path in threads) / 1000
-
-    def measure(self, count, action):
-        """Microseconds of CPU for each call of action(number)."""
-        before = self.cpu()
-        for number in range(count):
-            action(number)
-        return (self.cpu() - before) / count
 
 
 def route(number):
@@ -122,27 +60,6 @@ def measure_many_definitions(server, definition):
     print(f"start with them ({len(json.dumps(version)) // 1000} KB each) and 5,000 routes: {server.start():.2f} s")
 
 
-def make_servers(arguments, folder):
-    key, certificate, tokens = (f"{folder}/{name}" for name in ("key", "certificate", "tokens"))
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=localhost",
-                    "-keyout", key, "-out", certificate], check=True, capture_output=True)
-    pathlib.Path(tokens).write_text("bench,bench,bench,system:masters\n")
-    shared = [f"--tls-cert-file={certificate}", f"--tls-private-key-file={key}", f"--token-auth-file={tokens}",
-              f"--service-account-signing-key-file={key}", "--bind-address=127.0.0.1"]
-    port = free_port()
-    servers = [Server([[f"{arguments.bin}/apiserver", f"--secure-port={port}", f"--data-dir={folder}/data",
-                        f"--client-ca-file={certificate}", *shared]], port)]
-    if arguments.peers:
-        port, etcd = free_port(), f"http://127.0.0.1:{free_port()}"
-        servers.append(Server([
-            [f"{arguments.peers}/etcd", f"--data-dir={folder}/etcd", f"--listen-client-urls={etcd}",
-             f"--advertise-client-urls={etcd}", f"--listen-peer-urls=http://127.0.0.1:{free_port()}"],
-            [f"{arguments.peers}/kube-apiserver", f"--secure-port={port}", f"--etcd-servers={etcd}",
-             f"--service-account-key-file={key}", "--service-account-issuer=https://localhost",
-             "--authorization-mode=RBAC", "--advertise-address=10.0.0.1", *shared]], port))
-    return servers
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bin")
@@ -152,7 +69,10 @@ def main():
     definition = yaml.safe_load(arguments.definition.read_text())
     results = []
     with tempfile.TemporaryDirectory() as folder:
-        for server in make_servers(arguments, folder):
+        servers = [our_server(arguments.bin, folder)]
+        if arguments.peers:
+            servers.append(their_server(arguments.peers, folder))
+        for server in servers:
             try:
                 server.start()
                 results.append(measure_routes(server, definition))
