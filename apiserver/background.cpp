@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "apiserver/admission/webhooks/webhooks.hpp"
+#include "apiserver/aggregation/remote_apis.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/custom/definitions.hpp"
 #include "apiserver/fairness/flow_control.hpp"
@@ -41,6 +42,7 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   if (is_live && affects_conditions(change.key)) hub.conditions_due.notify();
   hub.watches.publish(entry);
   hub.definitions->apply(hub, change);
+  hub.remote_apis->apply(change);
 }
 
 }  // namespace
@@ -64,6 +66,7 @@ awaitable<Result<void>> load(HubPtr hub) {
   if (!base) co_return std::unexpected(base.error());
   for (const auto& change : base->changes) {
     hub->objects.apply(change);
+    hub->remote_apis->apply(change);
     hub->addresses.apply(change);
     hub->definitions->apply(*hub, change);
     hub->serving.authorizer->apply(change);

@@ -26,8 +26,8 @@ awaitable<Result<void>> ensure_system_namespaces(HubPtr hub);
 awaitable<Result<void>> ensure_system_priority_classes(HubPtr hub);
 
 // Creates the other objects of a fresh API server that are missing (system_objects.cpp): FlowSchemas,
-// PriorityLevelConfigurations, the ServiceCIDR `kubernetes`, an APIService for each group and version, and the
-// aggregated ClusterRoles.
+// PriorityLevelConfigurations, the ServiceCIDR `kubernetes`, an APIService for each group and version, the
+// aggregated ClusterRoles, and the ConfigMap extension-apiserver-authentication.
 awaitable<Result<void>> ensure_system_objects(HubPtr hub);
 
 struct SystemObject {
@@ -47,8 +47,10 @@ awaitable<Result<void>> ensure_default_roles(HubPtr hub);
 // Whether it was deferred, and must be done before this request is answered.
 bool needs_default_roles(const HubState& hub, const RequestContext& ctx);
 
-// Endless. Keeps the condition Dangling of FlowSchemas and Available of APIServices right.
+// Endless. Keeps the condition Dangling of FlowSchemas and Available of local APIServices right.
 awaitable<void> maintain_conditions(HubPtr hub);
+// Sets one condition of a cluster-scoped object. A failure is only logged.
+awaitable<void> write_condition(HubPtr hub, const char* group, const char* plural, std::string name, Json wanted);
 // Whether a change of the object with this key can change such a condition.
 bool affects_conditions(std::string_view key);
 

@@ -2,6 +2,7 @@
 // the handler chain, and stops everything in order.
 #include "apiserver/hub.hpp"
 
+#include "apiserver/aggregation/availability.hpp"
 #include "apiserver/background.hpp"
 #include "apiserver/custom/controller.hpp"
 #include "apiserver/handler_chain.hpp"
@@ -40,6 +41,7 @@ awaitable<Result<void>> Hub::start() {
   hub->tasks.spawn("kubernetes-service", maintain_kubernetes_service(hub));
   hub->tasks.spawn("conditions", maintain_conditions(hub));
   hub->tasks.spawn("definitions", maintain_definitions(hub));
+  hub->tasks.spawn("remote-apis", check_remote_apis(hub));
   hub->tasks.spawn("compaction", compact_store(hub));
   hub->tasks.spawn("loop-lag", measure_loop_lag(hub));
   hub->tasks.spawn("store-recovery", recover_store(hub));

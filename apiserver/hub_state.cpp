@@ -2,6 +2,7 @@
 // revision.
 #include "apiserver/hub_state.hpp"
 
+#include "apiserver/aggregation/remote_apis.hpp"
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/custom/definitions.hpp"
@@ -20,6 +21,7 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       decoded(options.decoded_objects),
       addresses(options.service_ranges, env.rng.fork("service-ip"), env.rng.fork("node-port")),
       definitions(std::make_shared<Definitions>()),
+      remote_apis(std::make_shared<RemoteApis>()),
       watches(WatchHub::Limits()),
       uids(env.rng.fork("uid")),
       names(env.rng.fork("name")),

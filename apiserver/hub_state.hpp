@@ -22,6 +22,7 @@ namespace kubeloop::apiserver {
 class AdmissionPolicies;  // admission/policies/
 class Definitions;        // custom/definitions.hpp
 class Metrics;            // metrics.hpp
+class RemoteApis;         // aggregation/remote_apis.hpp
 class Webhooks;           // admission/webhooks/
 
 // One lock for each namespace: only one creation at a time charges its quotas (registry/charge_quota.hpp).
@@ -49,6 +50,7 @@ struct HubState {
   DecodedObjects decoded;
   ServiceAddresses addresses;
   std::shared_ptr<Definitions> definitions;
+  std::shared_ptr<RemoteApis> remote_apis;
   std::shared_ptr<AdmissionPolicies> policies;
   std::shared_ptr<Webhooks> webhooks;
   WatchHub watches;

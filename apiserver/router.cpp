@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "apiserver/aggregation/proxy.hpp"
 #include "apiserver/background.hpp"
 #include "apiserver/custom/routes.hpp"
 #include "apiserver/endpoints/endpoints.hpp"
@@ -145,6 +146,7 @@ awaitable<http::Response> route(const HubPtr& hub, const RequestPtr& ctx) {
     if (ctx->info.is_resource) return refuse_with(*ctx, api::unknown_path());
     return answer_with(page_not_found());
   }
+  if (auto remote = remote_api_of_request(*hub, *ctx)) return pass_on(hub, ctx, std::move(remote));
   if (ctx->info.is_resource) return route_resource(hub, ctx);
   const auto& path = ctx->info.path;
   if (path == "/kubeloop/v1/flow") return answer_with(serve_flow(hub, ctx));

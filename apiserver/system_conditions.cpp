@@ -1,5 +1,5 @@
 // Maintains the conditions that the API server itself sets: whether the priority level of a FlowSchema exists, and
-// whether the service of an APIService can be used. Source: the controllers of k8s.io/apiserver/pkg/util/flowcontrol
+// that a local APIService is available. Source: the controllers of k8s.io/apiserver/pkg/util/flowcontrol
 // and k8s.io/kube-aggregator.
 #include <fmt/format.h>
 
@@ -14,7 +14,7 @@ namespace {
 
 struct Kept {
   const char *group, *plural, *type;
-  // The condition that the object should have now.
+  // The condition that the object should have now; null: any.
   Json (*make)(const HubState& hub, const Json& object);
 };
 
@@ -26,19 +26,10 @@ Json dangling_now(const HubState& hub, const Json& object) {
   return dangling_condition(level, exists, hub.env.clock.wall());
 }
 
-// The hub sends no requests to services, so a service that exists does not answer.
+// That of another server is left to aggregation/availability.hpp.
 Json available_now(const HubState& hub, const Json& object) {
-  const WallTime now = hub.env.clock.wall();
-  const Json& service = member(member(object, "spec"), "service");
-  if (service.is_null()) return available_condition("", "", now);
-  const auto &namespace_ = text_at(service, "namespace"), &name = text_at(service, "name");
-  auto services = find_endpoint(api::Schema::builtin(), "", "v1", "services");
-  if (!services || !hub.objects.get(services->key(namespace_, name))) {
-    auto message = fmt::format("service/{} in {} is not present", name, api::go_quoted(namespace_));
-    return available_condition("ServiceNotFound", message, now);
-  }
-  auto message = fmt::format("failing or missing response from service/{} in {}", name, api::go_quoted(namespace_));
-  return available_condition("FailedDiscoveryCheck", message, now);
+  if (member(object, "spec").contains("service")) return nullptr;
+  return available_condition("", "", hub.env.clock.wall());
 }
 
 constexpr Kept kKept[] = {
@@ -51,14 +42,17 @@ bool is_right(const Json& object, const Json& wanted) {
   return text_at(found, "status") == text_at(wanted, "status") && text_at(found, "reason") == text_at(wanted, "reason");
 }
 
-awaitable<void> correct_condition(HubPtr hub, Endpoint endpoint, StoredObjectPtr object, Json wanted) {
+}  // namespace
+
+awaitable<void> write_condition(HubPtr hub, const char* group, const char* plural, std::string name, Json wanted) {
+  const auto endpoint = *find_endpoint(api::Schema::builtin(), group, "v1", plural);
   auto ctx = make_internal_request("update", endpoint.kind->plural, "", "apiserver/conditions");
   ctx->info.group = endpoint.kind->group;
-  ctx->info.name = object->header->name;
+  ctx->info.name = name;
   ctx->info.subresource = "status";
   auto call = std::make_shared<UpdateCall>();
   call->endpoint = endpoint;
-  call->name = object->header->name;
+  call->name = name;
   call->subresource = "status";
   call->make_wanted = [wanted = std::move(wanted)](const Json* current) -> Result<Json> {
     Json changed = *current;
@@ -67,10 +61,8 @@ awaitable<void> correct_condition(HubPtr hub, Endpoint endpoint, StoredObjectPtr
   };
   // If it fails, the next change of the object repeats it.
   auto updated = co_await run_update(hub, ctx, call);
-  if (!updated) hub->env.log.debug("the condition of {} cannot be set: {}", object->key, updated.error().message);
+  if (!updated) hub->env.log.debug("the condition of {} cannot be set: {}", name, updated.error().message);
 }
-
-}  // namespace
 
 Json dangling_condition(const std::string& priority_level, bool exists, WallTime now) {
   Json condition{
@@ -106,7 +98,8 @@ awaitable<void> maintain_conditions(HubPtr hub) {
       for (const auto& object : hub->objects.list(endpoint->prefix(""), "")) {
         const Json& document = object->object->document();
         Json wanted = kept.make(*hub, document);
-        if (!is_right(document, wanted)) co_await correct_condition(hub, *endpoint, object, std::move(wanted));
+        if (wanted.is_null() || is_right(document, wanted)) continue;
+        co_await write_condition(hub, kept.group, kept.plural, object->header->name, std::move(wanted));
       }
     }
   }

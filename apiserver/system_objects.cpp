@@ -3,6 +3,7 @@
 // missing or need repair. Source: k8s.io/kubernetes/pkg/controlplane/apiserver.
 #include <array>
 
+#include "apiserver/authentication/authentication.hpp"
 #include "apiserver/background.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
@@ -107,6 +108,30 @@ void add_api_services(std::vector<SystemObject>& all, const api::Schema& schema,
   }
 }
 
+Json with_wanted_data(Json stored, const Json& wanted) {
+  stored["data"] = wanted["data"];
+  return stored;
+}
+
+// The servers of APIServices read in it whom they may trust.
+void add_authentication_trust(std::vector<SystemObject>& all, const AuthenticationOptions& options) {
+  Json data;
+  if (!options.client_ca.text.empty()) data["client-ca-file"] = options.client_ca.text;
+  if (const auto& proxy = options.front_proxy; !proxy.ca.text.empty()) {
+    data["requestheader-client-ca-file"] = proxy.ca.text;
+    data["requestheader-allowed-names"] = Json(proxy.allowed_names).dump();
+    data["requestheader-username-headers"] = Json(proxy.username_headers).dump();
+    data["requestheader-group-headers"] = Json(proxy.group_headers).dump();
+    data["requestheader-extra-headers-prefix"] = Json(proxy.extra_prefixes).dump();
+    if (!proxy.uid_headers.empty()) data["requestheader-uid-headers"] = Json(proxy.uid_headers).dump();
+  }
+  if (data.is_null()) return;
+  Json object = named_object("v1", "ConfigMap", "extension-apiserver-authentication");
+  object["metadata"]["namespace"] = "kube-system";
+  object["data"] = std::move(data);
+  all.push_back({"", "configmaps", std::move(object), with_wanted_data});
+}
+
 // The writes that are still going on.
 struct Writes {
   std::size_t left = 0;
@@ -154,6 +179,7 @@ awaitable<Result<void>> ensure_system_objects(HubPtr hub) {
   add_service_network(all, hub->options.service_ranges, now);
   add_api_services(all, api::Schema::builtin(), now);
   add_aggregated_roles(all);
+  add_authentication_trust(all, hub->serving.authentication->options());
   return write_system_objects(std::move(hub), std::move(all));
 }
 

@@ -24,6 +24,9 @@ void add_certificate_flags(CommandLine& line, AuthenticationOptions& options) {
   line.add("--requestheader-uid-headers", proxy.uid_headers, "usually X-Remote-Uid").repeatable();
   line.add("--requestheader-group-headers", proxy.group_headers, "usually X-Remote-Group").repeatable();
   line.add("--requestheader-extra-headers-prefix", proxy.extra_prefixes, "usually X-Remote-Extra-").repeatable();
+  line.add("--proxy-client-cert-file", options.proxy_client_certificate.path,
+           "PEM, the certificate that this server shows to the servers of APIServices");
+  line.add("--proxy-client-key-file", options.proxy_client_key.path, "PEM, the key of that certificate");
 }
 
 void add_service_account_flags(CommandLine& line, AuthenticationFlags& flags) {
@@ -90,6 +93,19 @@ bool share_certificate(std::string one, std::string other) {
   return false;
 }
 
+Result<void> read_proxy_client_flags(AuthenticationOptions& options) {
+  if (options.proxy_client_certificate.path.empty() != options.proxy_client_key.path.empty()) {
+    return unusable_flag("--proxy-client-cert-file and --proxy-client-key-file must be used together");
+  }
+  for (auto* file : {&options.proxy_client_certificate, &options.proxy_client_key}) {
+    if (file->path.empty()) continue;
+    auto text = read_user_file(file->path);
+    if (!text) return failure(text.error());
+    file->text = std::move(*text);
+  }
+  return {};
+}
+
 Result<void> read_certificate_flags(const AuthenticationFlags&, AuthenticationOptions& options) {
   auto& proxy = options.front_proxy;
   for (auto* list : {&proxy.allowed_names, &proxy.username_headers, &proxy.uid_headers, &proxy.group_headers,
@@ -98,6 +114,7 @@ Result<void> read_certificate_flags(const AuthenticationFlags&, AuthenticationOp
   }
   if (auto read = read_ca_file(options.client_ca.path, options.client_ca.text); !read) return read;
   if (auto read = read_ca_file(proxy.ca.path, proxy.ca.text); !read) return read;
+  if (auto read = read_proxy_client_flags(options); !read) return read;
   // Otherwise each client would count as a proxy, and could name any user.
   if (!proxy.allowed_names.empty() || !share_certificate(proxy.ca.text, options.client_ca.text)) return {};
   return unusable_flag("--requestheader-allowed-names is required when front proxies and clients have the same CA");

@@ -61,6 +61,8 @@ struct AnonymousOptions {
 struct AuthenticationOptions {
   FrontProxyOptions front_proxy;
   ReloadedFile client_ca;
+  // With which the hub itself is a front proxy, for the servers of APIServices. Read once.
+  ReloadedFile proxy_client_certificate, proxy_client_key;
   StaticTokens static_tokens;
   ServiceAccountOptions service_accounts;
   bool accepts_bootstrap_tokens = false;

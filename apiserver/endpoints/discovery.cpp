@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "apiserver/aggregation/merged_discovery.hpp"
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/responses.hpp"
@@ -40,7 +41,7 @@ DiscoveryForm form_of(const RequestContext& ctx) {
   return DiscoveryForm::kNone;
 }
 
-http::Response serve_roots(SchemaDocuments& documents, const RequestContext& ctx, bool is_core) {
+http::Response serve_roots(HubState& hub, const RequestContext& ctx, bool is_core) {
   auto form = form_of(ctx);
   http::Response response;
   if (form == DiscoveryForm::kNone) return status_response(ctx, api::not_acceptable(media_types()));
@@ -48,9 +49,10 @@ http::Response serve_roots(SchemaDocuments& documents, const RequestContext& ctx
     auto host = ctx.request.headers.get("Host");
     response = json_response(ctx, 200,
                              is_core ? api::discovery_api_versions(*ctx.schema, host.empty() ? "localhost" : host)
-                                     : api::discovery_group_list(*ctx.schema));
+                                     : merged_group_list(hub, api::discovery_group_list(*ctx.schema)));
   } else {
-    const auto& [text, etag] = documents.discovery(*ctx.schema, is_core);
+    const auto& own = hub.documents.discovery(*ctx.schema, is_core);
+    const auto& [text, etag] = is_core ? own : merged_aggregated_discovery(hub, own);
     response = with_etag(ctx, json_response(ctx, 200, text, std::string(api::kAggregatedDiscovery)), etag);
     response.headers.set("Cache-Control", "public");
   }
@@ -81,6 +83,7 @@ http::Response serve_paths(const HubState& hub, const RequestContext& ctx) {
     paths.insert("/apis/" + kind->group);
     paths.insert("/apis/" + kind->api_version());
   }
+  for (const auto& [name, remote] : hub.remote_apis->all()) paths.insert({"/apis/" + remote->group, remote->path()});
   for (const std::string root : {"healthz", "livez", "readyz"}) {
     paths.insert("/" + root);
     for (const auto& check : health_checks(hub, root)) paths.insert("/" + root + "/" + check.name);
@@ -128,9 +131,9 @@ std::optional<http::Response> serve_discovery(HubState& hub, const RequestContex
   if (segments[0] == ".well-known" || segments[0] == "openid") return serve_issuer(hub, ctx);
   bool is_core = segments[0] == "api";
   if (!is_core && segments[0] != "apis") return std::nullopt;
-  if (segments.size() == 1) return serve_roots(hub.documents, ctx, is_core);
+  if (segments.size() == 1) return serve_roots(hub, ctx, is_core);
   if (!is_core && segments.size() == 2) {
-    auto group = api::discovery_group(*ctx.schema, segments[1]);
+    auto group = merged_group(hub, segments[1], api::discovery_group(*ctx.schema, segments[1]));
     if (!group) return std::nullopt;
     return json_response(ctx, 200, std::move(*group));
   }

@@ -9,6 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apiserver/aggregation/remote_apis.hpp"
 #include "apiserver/authentication/authenticator.hpp"
 #include "apiserver/custom/custom_kind.hpp"
 #include "apiserver/negotiation.hpp"
@@ -125,6 +126,7 @@ struct OpenApiSource {
   api::SchemaPtr schema;
   std::shared_ptr<OpenApiDocuments> documents;
   std::shared_ptr<Edition> edition;
+  openapi::Hashes remote;  // the documents of other servers, which the router passes on
 };
 
 using MakePiece = api::OpenApiPiece (*)(const api::Schema&, const api::KindInfo&, nlohmann::json);
@@ -187,11 +189,12 @@ http::Response swagger_response(const RequestContext& ctx, const openapi::Swagge
 constexpr std::string_view kOpenApiV3Root = "/openapi/v3";
 
 http::Response openapi_index_response(const RequestContext& ctx, const std::vector<api::OpenApiDocument>& built_in,
-                                      const openapi::Hashes& custom) {
+                                      const openapi::Hashes& custom, openapi::Hashes remote) {
+  remote.insert(custom.begin(), custom.end());
   std::vector<api::OpenApiDocument> listed;
-  listed.reserve(built_in.size() + custom.size());
+  listed.reserve(built_in.size() + remote.size());
   for (const auto& document : built_in) listed.push_back({document.path, "", document.hash});
-  for (const auto& [path, hash] : custom) listed.push_back({path, "", hash});
+  for (const auto& [path, hash] : remote) listed.push_back({path, "", hash});
   auto text = api::openapi_index(listed);
   const auto etag = "\"" + crypto::sha256_hex(text) + "\"";
   return with_etag(ctx, json_response(ctx, 200, std::move(text)), etag);
@@ -218,7 +221,7 @@ awaitable<http::Response> serve_openapi_v3(const OpenApiSource& source, const Re
   }
   const std::function make = [&] { return api::openapi_documents(*source.schema); };
   const auto* built_in = co_await source.documents->built_in_v3.get(source.worker, make);
-  if (is_index) co_return openapi_index_response(ctx, *built_in, *hashes);
+  if (is_index) co_return openapi_index_response(ctx, *built_in, *hashes, source.remote);
   const auto found = std::ranges::find(*built_in, path, &api::OpenApiDocument::path);
   if (found == built_in->end()) co_return http::Response(404, "text/plain; charset=utf-8", "");
   co_return openapi_v3_response(ctx, found->text, found->hash);
@@ -243,6 +246,10 @@ awaitable<http::Response> serve_openapi(HubPtr hub, RequestPtr ctx) {
   auto& edition = source.documents->edition;
   if (!edition || edition->version != ctx->schema->version()) edition = next_edition(edition.get(), *ctx->schema);
   source.edition = edition;
+  for (const auto& [name, remote] : hub->remote_apis->all()) {
+    if (remote->openapi_hash.empty() || is_kept_local(*hub, *remote)) continue;
+    source.remote.emplace(remote->path().substr(1), remote->openapi_hash);
+  }
   if (ctx->info.path != "/openapi/v2") co_return co_await serve_openapi_v3(source, *ctx);
   const auto media_type = swagger_media_type(*ctx);
   if (media_type.empty()) co_return http::Response(406, "text/plain; charset=utf-8", "");

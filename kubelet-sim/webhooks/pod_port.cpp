@@ -31,8 +31,19 @@ bool is_container_running(const KubeletSim& sim, const api::Pod& pod, const api:
   return record != nullptr && record->is_running(sim.env().clock.now());
 }
 
+// As the server of an APIService, a container serves each version, but no resource in it.
+http::Response answer_as_api_server(const std::string& path) {
+  const auto parts = http::parse_url(path).segments;
+  if (parts.size() != 3 || parts[0] != "apis") return http::Response(404, "text/plain", "404 page not found\n");
+  const nlohmann::json list{{"kind", "APIResourceList"},
+                            {"apiVersion", "v1"},
+                            {"groupVersion", parts[1] + "/" + parts[2]},
+                            {"resources", nlohmann::json::array()}};
+  return http::Response(200, "application/json", api::json_text(list) + "\n");
+}
+
 http::Response answer_as_webhook(const std::string& behaviour, const std::string& path, const http::Request& request) {
-  if (request.method != "POST") return http::Response(404, "text/plain", "404 page not found\n");
+  if (request.method != "POST") return answer_as_api_server(path);
   const auto rules = parse_webhook_rules(behaviour);
   if (!rules) return http::Response(500, "text/plain", "kubeloop.dev/webhook: " + rules.error().message);
   const auto review = api::parse_json(request.body);

@@ -96,11 +96,24 @@ Result<void> make_token_key(const ClusterDirectory& directory) {
   return write_file(path, *pem);
 }
 
+// With these the hub proves to the servers of APIServices that it may name users.
+Result<void> make_front_proxy_credentials(const ClusterDirectory& directory, WallTime now) {
+  if (std::filesystem::exists(directory.file("pki/front-proxy-client.crt"))) return {};
+  crypto::Validity validity(now - std::chrono::hours(1), kLifetime);
+  auto ca = crypto::make_ca("front-proxy-ca", validity);
+  if (!ca) return std::unexpected(ca.error());
+  if (auto saved = save_credential(directory, "front-proxy-ca", *ca); !saved) return saved;
+  auto client = crypto::make_client_certificate(*ca, "front-proxy-client", {}, validity);
+  if (!client) return std::unexpected(client.error());
+  return save_credential(directory, "front-proxy-client", *client);
+}
+
 }  // namespace
 
 Result<void> make_credentials(const ClusterDirectory& directory, WallTime now) {
   if (auto made = make_token_key(directory); !made) return made;
   if (auto written = write_authentication_config(directory); !written) return written;
+  if (auto made = make_front_proxy_credentials(directory, now); !made) return made;
   if (std::filesystem::exists(directory.file("pki/complete"))) return {};
   crypto::Validity validity(now - std::chrono::hours(1), kLifetime);
   auto ca = crypto::make_ca("kubeloop-" + directory.name(), validity);

@@ -72,6 +72,20 @@ void add_seconds(std::vector<std::string>& argv, const ClusterRecord& record, co
   }
 }
 
+// As kubeadm sets them. Whoever has a front proxy of their own sets all --requestheader flags themselves.
+void add_front_proxy_flags(std::vector<std::string>& argv, const ClusterDirectory& directory,
+                           const ClusterRecord& record) {
+  if (!std::filesystem::exists(directory.file("pki/front-proxy-client.crt"))) return;
+  argv.push_back("--proxy-client-cert-file=" + directory.file("pki/front-proxy-client.crt"));
+  argv.push_back("--proxy-client-key-file=" + directory.file("pki/front-proxy-client.key"));
+  if (has_flag(record, "requestheader-client-ca-file")) return;
+  argv.push_back("--requestheader-client-ca-file=" + directory.file("pki/front-proxy-ca.crt"));
+  argv.insert(argv.end(),
+              {"--requestheader-allowed-names=front-proxy-client", "--requestheader-username-headers=X-Remote-User",
+               "--requestheader-uid-headers=X-Remote-Uid", "--requestheader-group-headers=X-Remote-Group",
+               "--requestheader-extra-headers-prefix=X-Remote-Extra-"});
+}
+
 }  // namespace
 
 std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
@@ -91,6 +105,7 @@ std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const
                                 has_flag(record, "anonymous-auth");
     if (!has_own_config) argv.push_back("--authentication-config=" + directory.file("pki/authentication.yaml"));
     argv.push_back("--enable-bootstrap-token-auth");
+    add_front_proxy_flags(argv, directory, record);
   }
   add_seconds(argv, record, options, "default-not-ready-toleration-seconds");
   add_seconds(argv, record, options, "default-unreachable-toleration-seconds");

@@ -107,6 +107,14 @@ awaitable<Result<http::Response>> send_to_simulated_pod(HubPtr hub, ServiceEndpo
 
 }  // namespace
 
+std::vector<StoredObjectPtr> slices_of_service(const ObjectMap& objects, const ServiceAddress& service) {
+  const auto prefix = builtin_endpoint("discovery.k8s.io", "endpointslices").prefix(service.namespace_);
+  auto slices = objects.list(prefix, prefix);
+  std::erase_if(
+      slices, [&](const auto& one) { return one->header->labels.find("kubernetes.io/service-name") != service.name; });
+  return slices;
+}
+
 Result<ServiceEndpoint> resolve_service(const ObjectMap& objects, const ServiceAddress& service, Rng& rng) {
   const auto name = api::go_quoted(service.name);
   const auto stored = objects.get(builtin_endpoint("", "services").key(service.namespace_, service.name));
@@ -122,10 +130,8 @@ Result<ServiceEndpoint> resolve_service(const ObjectMap& objects, const ServiceA
         api::service_unavailable(fmt::format("no service port {} found for service {}", service.port, name)));
   }
   const std::string port_name = text_at(*port, "name");
-  const auto prefix = builtin_endpoint("discovery.k8s.io", "endpointslices").prefix(service.namespace_);
   std::vector<ReadyEndpoint> ready;
-  for (const auto& slice : objects.list(prefix, prefix)) {
-    if (slice->header->labels.find("kubernetes.io/service-name") != service.name) continue;
+  for (const auto& slice : slices_of_service(objects, service)) {
     add_ready_endpoints(slice->object->document(), port_name, ready);
   }
   if (ready.empty()) return failure(api::service_unavailable("no endpoints available for service " + name));
@@ -136,6 +142,13 @@ Result<ServiceEndpoint> resolve_service(const ObjectMap& objects, const ServiceA
   const auto& pod = text_at(member(*chosen.item, "targetRef"), "name");
   endpoint.pod = pod_with_address(objects, service.namespace_, pod, endpoint.ip);
   return endpoint;
+}
+
+bool is_handed_to_program(const HubState& hub, const ServiceAddress& service) {
+  if (!hub.options.webhook_dialer || hub.options.webhook_dialer->options.ports.empty()) return false;
+  Rng any(0);
+  const auto endpoint = resolve_service(hub.objects, service, any);
+  return endpoint && endpoint->pod && find_handed_port(hub.options, *endpoint) != nullptr;
 }
 
 awaitable<Result<http::Response>> send_to_service(HubPtr hub, ServiceAddress service, http::ClientTls tls,

@@ -22,8 +22,12 @@ struct ServiceEndpoint {
   int port = 0;
   StoredObjectPtr pod;  // null: no pod of the Service's namespace has that address
 };
+std::vector<StoredObjectPtr> slices_of_service(const ObjectMap& objects, const ServiceAddress& service);
 // One of the ready endpoints, drawn with `rng`. The errors are Kubernetes': `no endpoints available for service "a"`.
 Result<ServiceEndpoint> resolve_service(const ObjectMap& objects, const ServiceAddress& service, Rng& rng);
+
+// Whether it has a ready endpoint that is a real program.
+bool is_handed_to_program(const HubState& hub, const ServiceAddress& service);
 
 // Both return the answer, whatever its code is. They have no time limit; the caller cancels them. The message of an
 // error is what Go would say: "dial tcp 10.128.1.2:8443: connect: connection refused". Its code is 400 if `tls` is
