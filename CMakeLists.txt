@@ -96,10 +96,12 @@ if(JEMALLOC AND NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanit
 endif()
 kubeloop_library(kubeloop_http libs/http kubeloop_base OpenSSL::SSL ZLIB::ZLIB)
 kubeloop_library(kubeloop_api libs/api kubeloop_http nlohmann_json::nlohmann_json yaml-cpp::yaml-cpp)
+kubeloop_library(kubeloop_etcd libs/etcd kubeloop_http ${NGHTTP2_LIBRARY})
 kubeloop_library(kubeloop_cel libs/cel kubeloop_api kubeloop_re2)
 kubeloop_library(kubeloop_client libs/client kubeloop_api)
 kubeloop_library(kubeloop_admission libs/admission kubeloop_cel)
-kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQLite::SQLite3 ZLIB::ZLIB)
+kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQLite::SQLite3 ZLIB::ZLIB
+                 kubeloop_etcd)
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client kubeloop_admission)
 kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel ZLIB::ZLIB)

@@ -87,6 +87,13 @@ if(RE2_INCLUDE_DIR AND RE2_LIBRARY)
 endif()
 kubeloop_require(RE2 "${RE2_FOUND}" "" "" libre2-dev)
 
+find_library(NGHTTP2_LIBRARY nghttp2)
+kubeloop_find_header(NGHTTP2 nghttp2/nghttp2ver.h "#define NGHTTP2_VERSION \"([0-9.]+)")
+if(NGHTTP2_INCLUDE_DIR AND NGHTTP2_LIBRARY)
+  set(NGHTTP2_FOUND TRUE)
+endif()
+kubeloop_require(nghttp2 "${NGHTTP2_FOUND}" "${NGHTTP2_VERSION}" 1.40 libnghttp2-dev)
+
 if(KUBELOOP_TESTS)
   find_package(doctest QUIET)
   kubeloop_require("for the tests, doctest" "${doctest_FOUND}" "${doctest_VERSION}" 2.4 doctest-dev)
@@ -98,6 +105,7 @@ if(missing)
   # The next run searches again.
   unset(Boost_INCLUDE_DIR CACHE)
   unset(CLI11_INCLUDE_DIR CACHE)
+  unset(NGHTTP2_INCLUDE_DIR CACHE)
   list(JOIN missing "\n  " lines)
   message(FATAL_ERROR "kubeloop cannot be built without:\n  ${lines}\n"
                       "Libraries are needed with their headers. Where there is apt, tools/install_packages installs "
@@ -124,7 +132,7 @@ if(NOT JEMALLOC)
 endif()
 
 # All sources and the precompiled headers get the same folders.
-set(KUBELOOP_HEADER_FOLDERS ${Boost_INCLUDE_DIR} ${CLI11_INCLUDE_DIR} ${RE2_INCLUDE_DIR})
+set(KUBELOOP_HEADER_FOLDERS ${Boost_INCLUDE_DIR} ${CLI11_INCLUDE_DIR} ${RE2_INCLUDE_DIR} ${NGHTTP2_INCLUDE_DIR})
 foreach(library fmt::fmt nlohmann_json::nlohmann_json doctest::doctest)
   if(TARGET ${library})
     get_target_property(folders ${library} INTERFACE_INCLUDE_DIRECTORIES)

@@ -18,7 +18,7 @@ simulated kubelets, with scenarios and labs. It needs no containers. Only
 clusters and labs need kubectl.")
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "kubectl | kubernetes-client")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "kubectl | kubernetes-client, etcd-server")
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_SOURCE_DIR}/cmake/package_names.cmake)
 set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_SOURCE_DIR}/cmake/package_contents.cmake)

@@ -8,7 +8,8 @@ function(kubeloop_compile_tests name)
   kubeloop_use_precompiled(${name} tests)
 endfunction()
 
-add_library(kubeloop_test_main STATIC support/doctest_main.cpp support/command.cpp support/folders.cpp)
+add_library(kubeloop_test_main STATIC support/doctest_main.cpp support/command.cpp support/folders.cpp
+            support/etcd_process.cpp)
 target_include_directories(kubeloop_test_main PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(kubeloop_test_main PUBLIC kubeloop_base)
 kubeloop_compile_tests(kubeloop_test_main)
@@ -63,6 +64,7 @@ endfunction()
 
 kubeloop_test(base kubeloop_sim_loop)
 kubeloop_test(http kubeloop_http kubeloop_sim_loop)
+kubeloop_test(etcd kubeloop_etcd)
 kubeloop_long_test(api kubeloop_api)
 kubeloop_test(cel kubeloop_cel)
 kubeloop_test(client kubeloop_client kubeloop_sim_loop)

@@ -187,6 +187,11 @@ Result<TlsContext> make_client_context(const ClientTls& tls) {
   return context;
 }
 
+void offer_only_http2(const TlsContext& context) {
+  static constexpr unsigned char kOffer[] = {2, 'h', '2'};
+  if (SSL_CTX_set_alpn_protos(context->native_handle(), kOffer, sizeof kOffer) != 0) throw std::bad_alloc();
+}
+
 void expect_server_name(SSL* ssl, const std::string& name) {
   auto* parameters = SSL_get0_param(ssl);
   if (X509_VERIFY_PARAM_set1_ip_asc(parameters, name.c_str()) == 1) return;

@@ -14,6 +14,7 @@
 #include <memory>
 
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/peer_certificate.hpp"
 
 namespace kubeloop::crypto {
 namespace {
@@ -290,9 +291,12 @@ Result<std::string> sign_request(const Credential& ca, const std::string& pem, c
   return std::move(issued->certificate_pem);
 }
 
-Result<Credential> make_server_certificate(const Credential& ca, const std::string& common_name,
-                                           const std::vector<std::string>& dns_names,
-                                           const std::vector<std::string>& ip_addresses, Validity validity) {
+namespace {
+
+Result<Credential> make_host_certificate(const Credential& ca, const std::string& common_name,
+                                         const std::vector<std::string>& dns_names,
+                                         const std::vector<std::string>& ip_addresses, Validity validity,
+                                         const char* usages) {
   auto authority = read_authority(ca);
   if (!authority) return failure(authority.error());
   auto draft = start_draft(common_name, {}, validity);
@@ -309,12 +313,26 @@ Result<Credential> make_server_certificate(const Credential& ca, const std::stri
   auto* issuer = authority->certificate.get();
   bool is_ok = draft->add_extension(NID_basic_constraints, "critical,CA:FALSE", issuer) &&
                draft->add_extension(NID_key_usage, "critical,digitalSignature", issuer) &&
-               draft->add_extension(NID_ext_key_usage, "serverAuth", issuer);
+               draft->add_extension(NID_ext_key_usage, usages, issuer);
   if (sk_GENERAL_NAME_num(names.get()) > 0) {
     is_ok = is_ok && X509_add1_ext_i2d(draft->certificate.get(), NID_subject_alt_name, names.get(), 0, 0) == 1;
   }
   if (!is_ok) return openssl_failure("make a server certificate");
   return sign_draft(std::move(*draft), issuer, authority->key.get());
+}
+
+}  // namespace
+
+Result<Credential> make_server_certificate(const Credential& ca, const std::string& common_name,
+                                           const std::vector<std::string>& dns_names,
+                                           const std::vector<std::string>& ip_addresses, Validity validity) {
+  return make_host_certificate(ca, common_name, dns_names, ip_addresses, validity, "serverAuth");
+}
+
+Result<Credential> make_peer_certificate(const Credential& ca, const std::string& common_name,
+                                         const std::vector<std::string>& dns_names,
+                                         const std::vector<std::string>& ip_addresses, Validity validity) {
+  return make_host_certificate(ca, common_name, dns_names, ip_addresses, validity, "serverAuth,clientAuth");
 }
 
 Result<Credential> make_client_certificate(const Credential& ca, const std::string& common_name,
