@@ -1,44 +1,26 @@
-// The flag --feature-gates of the API server. A gate that is off by default makes the server drop a field; with the
-// gate on, the field is stored, and the controllers act on it without a flag of their own.
+// The flags of the API server that change its schema. A feature gate that is off by default makes the server drop a
+// field; with the gate on, the field is stored, and the controllers act on it without a flag of their own.
 #pragma once
-#include <algorithm>
-#include <string>
 #include <string_view>
 
 #include "libs/api/schema/schema.hpp"
-#include "libs/api/schema/table_parser.hpp"
-#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 
-struct FeatureGate {
-  std::string_view name, type, field;
+struct SchemaFlags {
+  std::string_view feature_gates;   // "A=true,B=false"
+  std::string_view runtime_config;  // "batch/v1=false"
+  bool has_metrics = true;          // false leaves out metrics.k8s.io, as in a cluster without metrics-server
+  bool allows_privileged = true;
+
+  bool operator==(const SchemaFlags&) const = default;
 };
 
-// Only the gates whose behaviour exists.
-inline constexpr FeatureGate kFeatureGates[] = {
-    {"MaxUnavailableStatefulSet", "apps/v1.RollingUpdateStatefulSetStrategy", "maxUnavailable"},
-};
+// The built-in schema with these changes, for Hub::set_schema. 400 for a setting that is wrong or not simulated.
+Result<api::SchemaPtr> schema_with_flags(const SchemaFlags& flags);
 
-// The built-in schema with the gates of "A=true,B=false", for Hub::set_schema. `has_metrics` false leaves out
-// metrics.k8s.io, as in a cluster without metrics-server.
 inline Result<api::SchemaPtr> schema_with_gates(std::string_view settings, bool has_metrics = true) {
-  auto tables = api::embedded_tables();
-  if (!has_metrics) std::erase_if(tables, [](const auto& table) { return table.first == "metrics.schema"; });
-  auto schema = api::Schema::parse(tables).value();
-  for (auto setting : split(settings, ',')) {
-    if (setting.empty()) continue;
-    auto parts = split(setting, '=');
-    const auto* gate = std::ranges::find(kFeatureGates, parts[0], &FeatureGate::name);
-    if (gate == std::end(kFeatureGates))
-      return failure(400, "BadRequest", "unrecognized feature gate: " + std::string(parts[0]));
-    if (parts.size() != 2 || (parts[1] != "true" && parts[1] != "false"))
-      return failure(400, "BadRequest", "missing bool value for " + std::string(gate->name));
-    for (auto& field : schema->types().find(gate->type)->second->fields) {
-      if (field.name == gate->field) field.is_disabled = parts[1] == "false";
-    }
-  }
-  return api::SchemaPtr(std::move(schema));
+  return schema_with_flags({.feature_gates = settings, .has_metrics = has_metrics});
 }
 
 }  // namespace kubeloop::apiserver

@@ -130,6 +130,7 @@ awaitable<Result<void>> ensure_kubernetes_service(HubPtr hub) {
                                     {"", "endpoints", make_endpoints},
                                     {"discovery.k8s.io", "endpointslices", make_slice}};
   for (const auto& part : kParts) {
+    if (hub->options.advertise_address.empty() && part.make != make_service) continue;  // no endpoint reconciler
     auto endpoint = find_endpoint(api::Schema::builtin(), part.group, "v1", part.plural);
     if (!endpoint) co_return failure(api::internal_error(std::string("the schema has no ") + part.plural));
     auto wanted = part.make(hub->options);

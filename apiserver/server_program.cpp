@@ -18,7 +18,8 @@
 #include "apiserver/node_connections.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
-#include "libs/api/ip_address.hpp"
+#include "libs/api/flags/feature_gates.hpp"
+#include "libs/api/flags/real_flags.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/command_line.hpp"
 #include "libs/base/real_clock.hpp"
@@ -32,14 +33,9 @@
 namespace kubeloop::apiserver {
 namespace {
 
-std::string check_advertised(const std::string& text) {
-  auto messages = api::check_endpoint_ip(text);
-  return !messages.empty() ? messages.front() : parse_ipv4(text) ? "" : "must be an IPv4 address";
-}
-
 std::string check_gates(const std::string& text) {
-  auto schema = schema_with_gates(text);
-  return schema ? "" : schema.error().message;
+  const auto gates = api::parse_feature_gates(text);
+  return gates ? "" : gates.error().message;
 }
 
 std::string check_pod_ports(const std::string& text) {
@@ -108,7 +104,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   add_range(line, "--service-cluster-ip-range", parse_network, ranges, "cluster IPs of services (10.96.0.0/12)");
   add_range(line, "--service-node-port-range", parse_ports, ranges, "node ports of services (30000-32767)");
   line.add("--advertise-address", options.hub.advertise_address,
-           "the endpoint of the service kubernetes; must not be a loopback address")
+           "the endpoint of the service kubernetes; a loopback address means the default")
       .checked(check_advertised)
       .shows_default();
   line.add("--feature-gates", options.feature_gates, "MaxUnavailableStatefulSet=true|false (false)")
@@ -116,6 +112,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--without-metrics-api", options.is_without_metrics_api, "behave like a cluster without metrics-server");
   line.add("--encryption-provider-config", options.encryption_file, "an EncryptionConfiguration for the sqlite store");
   options.audit.add_to(line);
+  options.drop_in.add_to(line);
   add_fairness_flags(line, options.fairness);
   line.add("--log-file", options.log_file, "instead of stderr");
   line.add("--longest-turn", options.longest_turn,
@@ -130,8 +127,8 @@ std::string check_combinations(const ServerProgramOptions& options) {
   if (options.tls_cert_file.empty() != options.tls_private_key_file.empty()) {
     return "--tls-cert-file and --tls-private-key-file must be used together";
   }
-  if (options.tls_cert_file.empty() && !options.hub.is_insecure)
-    return "--tls-cert-file is required without --insecure";
+  if (options.tls_cert_file.empty() && options.drop_in.cert_dir.empty() && !options.hub.is_insecure)
+    return "--tls-cert-file is required without --insecure or --cert-dir";
   const auto& fairness = options.fairness;
   if (fairness.is_enabled && fairness.max_requests_inflight + fairness.max_mutating_requests_inflight == 0) {
     return "--max-requests-inflight and --max-mutating-requests-inflight must add up to something positive";
@@ -147,7 +144,8 @@ ParsedOptions parse_server_options(int argc, char** argv) {
       "kubeloop apiserver: the hub, which stores the cluster's objects and sends their changes to watchers");
   line.set_version(version_line());
   add_flags(line, out.options);
-  out.exit_code = line.parse(argc, argv);
+  out.exit_code = api::parse_as(api::kRealApiserver, line, argc, argv);
+  apply_drop_in_flags(line, out.options);
   auto problem = out.exit_code ? "" : check_combinations(out.options);
   if (!problem.empty()) out.exit_code = line.refuse(problem);
   out.options.fairness.takes_turns = true;
@@ -163,12 +161,19 @@ constexpr int kFailed = 1;
 constexpr int kInUse = 7;
 constexpr Duration kStopLimit = std::chrono::seconds(10);
 
-Result<std::optional<http::ServerTls>> read_tls(const ServerProgramOptions& options) {
-  if (options.tls_cert_file.empty()) return std::optional<http::ServerTls>();
+Result<std::optional<http::ServerTls>> read_tls(const ServerProgramOptions& options, WallTime now) {
+  if (options.tls_cert_file.empty() && options.drop_in.cert_dir.empty()) return std::optional<http::ServerTls>();
   http::ServerTls tls;
   tls.asks_for_certificate = options.authentication.uses_certificates();
   tls.requires_tls_1_3 = options.tls_min_version == "VersionTLS13";
   tls.cipher_suites = options.tls_cipher_suites;
+  if (options.tls_cert_file.empty()) {
+    auto own = credential_of_cert_dir(options, now);
+    if (!own) return failure(own.error());
+    tls.certificate_pem = std::move(own->certificate_pem);
+    tls.key_pem = std::move(own->key_pem);
+    return std::optional<http::ServerTls>(std::move(tls));
+  }
   for (auto [path, text] : {std::pair(&options.tls_cert_file, &tls.certificate_pem),
                             std::pair(&options.tls_private_key_file, &tls.key_pem)}) {
     auto content = read_user_file(*path);
@@ -191,6 +196,7 @@ Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& 
   if (options.store == "memory") return std::unique_ptr<Store>(std::make_unique<MemoryStore>(env));
   SqliteStoreOptions sqlite;
   sqlite.directory = options.data_dir;
+  if (options.drop_in.skips_fsync) sqlite.disk.synchronous = "OFF";
   if (!options.encryption_file.empty()) {
     const auto text = read_user_file(options.encryption_file);
     if (!text) return std::unexpected(text.error());
@@ -295,7 +301,7 @@ void fit_connections(http::SessionLimits& limits) {
 }
 
 Result<void> listen(asio::io_context& context, Program& program, const ServerProgramOptions& options) {
-  auto tls = read_tls(options);
+  auto tls = read_tls(options, program.env.clock.wall());
   if (!tls) return std::unexpected(tls.error());
   http::ServerOptions server;
   server.address = options.bind_address;
@@ -366,9 +372,9 @@ int run_server(const ServerProgramOptions& options) {
     if (!auditor) return fail(options, log, auditor.error());
     hub_options.auditor = std::move(*auditor);
     Program program(env.child("server"), **store, std::move(hub_options));
-    if (!options.feature_gates.empty() || options.is_without_metrics_api) {
-      program.hub.set_schema(schema_with_gates(options.feature_gates, !options.is_without_metrics_api).value());
-    }
+    const SchemaFlags schema{options.feature_gates, options.drop_in.runtime_config, !options.is_without_metrics_api,
+                             options.drop_in.allows_privileged};
+    if (schema != SchemaFlags()) program.hub.set_schema(schema_with_flags(schema).value());
     auto listening = listen(context, program, options);
     if (!listening) return fail(options, log, listening.error());
     asio::signal_set signals(context, SIGTERM, SIGINT);

@@ -10,6 +10,7 @@
 #include "apiserver/audit/flags.hpp"
 #include "apiserver/authentication/flags.hpp"
 #include "apiserver/authorization/flags.hpp"
+#include "apiserver/drop_in_flags.hpp"
 #include "apiserver/fairness/options.hpp"
 #include "apiserver/hub.hpp"
 
@@ -37,6 +38,7 @@ struct ServerProgramOptions {
   int verbosity = 0;     // 4 and more shows debug lines
   std::optional<std::uint64_t> seed;
   Duration longest_turn{};  // 0: not measured
+  DropInFlags drop_in;
   HubOptions hub;
 };
 

@@ -177,7 +177,7 @@ awaitable<Result<void>> ensure_system_objects(HubPtr hub) {
   add_priority_levels(all);
   add_flow_schemas(all, now);
   add_service_network(all, hub->options.service_ranges, now);
-  add_api_services(all, api::Schema::builtin(), now);
+  add_api_services(all, *hub->serving.schema, now);
   add_aggregated_roles(all);
   add_authentication_trust(all, hub->serving.authentication->options());
   return write_system_objects(std::move(hub), std::move(all));

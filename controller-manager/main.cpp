@@ -7,6 +7,7 @@
 
 #include "controller-manager/controller.hpp"
 #include "controller-manager/controller_manager.hpp"
+#include "libs/api/flags/real_flags.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
@@ -17,6 +18,8 @@ using controller_manager::Options;
 
 namespace {
 
+constexpr int kRealSecurePort = 10257;
+
 void add_option_flags(CommandLine& line, Options& options) {
   for (const auto& flag : controller_manager::option_flags()) {
     const auto set = [&](const std::string& value) { return flag.set(options, value); };
@@ -25,7 +28,12 @@ void add_option_flags(CommandLine& line, Options& options) {
   }
   line.add("--cluster-cidr", options.cluster_cidr, "network of all pods");
   line.add("--service-cluster-ip-range", options.service_cluster_ip_range, "network of all services");
-  line.add("--node-cidr-mask-size", options.node_cidr_mask_size, "prefix length of each node's pod network (24)");
+  line.add("--node-cidr-mask-size,--node-cidr-mask-size-ipv4", options.node_cidr_mask_size,
+           "prefix length of each node's pod network (24)");
+  line.add("--gc-discovery-period", options.gc_discovery_period,
+           "how soon the garbage collector learns of a new kind (30s)");
+  line.add("--namespace-deletion-delay", options.namespace_deletion_delay,
+           "how long the content of a deleted namespace stays (5s)");
 }
 
 // Adds a flag that names a file, whose content goes to `pem`.
@@ -66,6 +74,7 @@ int main(int argc, char** argv) {
   CommandLine line("kubeloop's controller manager: runs the controllers that bring the cluster to its desired state",
                    "controller-manager");
   client::add_component_flags(line, component);
+  client::add_drop_in_flags(line, component);
   add_option_flags(line, options);
   auto election = controller_manager::default_election();
   bool is_elected = true;
@@ -76,7 +85,8 @@ int main(int argc, char** argv) {
   add_pem_flag(line, "--cluster-signing-key-file", signer.key_pem, "PEM file of its key");
   add_pem_flag(line, "--root-ca-file", options.root_ca_pem,
                "PEM file of the CA certificate that is published in every namespace; default: the kubeconfig's CA");
-  if (auto code = line.parse(argc, argv)) return *code;
+  if (auto code = api::parse_as(api::kRealControllerManager, line, argc, argv)) return *code;
+  client::choose_secure_port(line, component, kRealSecurePort);
   if (signer.certificate_pem.empty() != signer.key_pem.empty())
     return line.refuse("--cluster-signing-cert-file and --cluster-signing-key-file need each other");
   auto problem = client::check_election(election, is_elected);

@@ -7,6 +7,7 @@
 
 int main(int argc, char** argv) {
   using namespace kubeloop::cli;
+  if (const auto code = run_stand_in(argc, argv)) return *code;
   if (argc > 1 && std::string_view(argv[1]) == kCompleteWord) {
     return print_candidates(std::vector<std::string>(argv + 2, argv + argc));
   }
@@ -41,6 +42,7 @@ int main(int argc, char** argv) {
   if (line.has_command("logs")) return run_logs(asking(commands.logs));
   if (line.has_command("flow")) return run_flow(asking(commands.flow));
   if (line.has_command("lab") || line.has_command("exam")) return run_lab_command(line, commands.lab);
+  if (line.has_command("envtest")) return run_envtest(commands.envtest);
   if (line.has_command("run")) return run_run(commands.run);
   if (line.has_command("copy")) return run_copy(commands.copy);
   if (line.has_command("lint")) return run_lint(commands.lint);

@@ -410,6 +410,8 @@ CommandLine define_commands(Commands& commands) {
   define_ssh(line, commands.ssh);
   line.begin_group("Learn and teach");
   define_lab_commands(line, commands.lab);
+  line.begin_group("Test an operator");
+  define_envtest(line, commands.envtest);
   line.begin_group("Test scheduling");
   define_import(line, commands.import);
   define_sched(line, commands.sched);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "kubeloop/commands.hpp"
+#include "kubeloop/envtest.hpp"
 #include "libs/base/command_line.hpp"
 
 namespace kubeloop::cli {
@@ -18,6 +19,7 @@ struct Commands {
   StatusCommand status;
   KubeconfigCommand kubeconfig;
   RepairCommand repair;
+  EnvtestCommand envtest;
   LabCommand lab;
   RunCommand run;
   CopyCommand copy;

@@ -49,6 +49,7 @@ bool is_work_file_flag(const std::string& name) {
 
 bool is_inward_flag(const std::string& name) {
   static const std::set<std::string> kNames = {"advertise-address",
+                                               "allow-privileged",
                                                "anonymous-auth",
                                                "api-audiences",
                                                "audit-log-format",
@@ -76,6 +77,7 @@ bool is_inward_flag(const std::string& name) {
                                                "requestheader-group-headers",
                                                "requestheader-uid-headers",
                                                "requestheader-username-headers",
+                                               "runtime-config",
                                                "seed",
                                                "service-account-extend-token-expiration",
                                                "service-account-issuer",

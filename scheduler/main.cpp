@@ -1,6 +1,7 @@
 // The main() of the scheduler: reads the flags and the configuration, and runs the Scheduler.
 #include <memory>
 
+#include "libs/api/flags/real_flags.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -8,10 +9,12 @@
 
 using namespace kubeloop;
 
+constexpr int kSecurePort = 10259;
+
 int main(int argc, char** argv) {
   client::ComponentOptions options;
   options.program = "scheduler";
-  options.secure_port = 10259;
+  options.secure_port = kSecurePort;
   scheduler::Configuration config;
   config.election = scheduler::default_election();
   std::string path;
@@ -20,7 +23,10 @@ int main(int argc, char** argv) {
   line.add("--config", path, "a KubeSchedulerConfiguration (v1); the flags of leader election take precedence");
   client::add_component_flags(line, options);
   client::add_election_flags(line, config.election, config.is_elected, options);
-  if (auto code = line.parse(argc, argv)) return *code;
+  client::add_drop_in_flags(line, options);
+  line.add("--pod-max-in-unschedulable-pods-duration", config.queue.max_unschedulable,
+           "after this time, a pod is tried again although nothing has changed (5m0s)");
+  if (auto code = api::parse_as(api::kRealScheduler, line, argc, argv)) return *code;
   if (!path.empty()) {
     auto text = read_user_file(path);
     auto read = text ? scheduler::parse_configuration(*text, path) : failure(text.error());
@@ -29,8 +35,9 @@ int main(int argc, char** argv) {
       return 1;
     }
     config = std::move(*read);
-    line.parse(argc, argv);  // sets the flags again
+    api::parse_as(api::kRealScheduler, line, argc, argv);  // sets the flags again
   }
+  client::choose_secure_port(line, options, kSecurePort);
   if (auto problem = client::check_election(config.election, config.is_elected); !problem.empty())
     return line.refuse(problem);
 

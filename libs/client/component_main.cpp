@@ -12,6 +12,8 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "libs/api/flags/cert_dir.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/real_clock.hpp"
@@ -41,6 +43,22 @@ void add_component_flags(CommandLine& line, ComponentOptions& options) {
   line.add("--log-file", options.log_file, "append the log to this file instead of stderr");
   line.add("--seed", options.seed, "seed of all random choices");
   line.add("-v,--v", options.verbosity, "log level; 4 and more shows debug lines").shows_default();
+}
+
+void add_drop_in_flags(CommandLine& line, ComponentOptions& options) {
+  options.serving.add_to(line);
+  line.add("--master", options.master, "the URL of the API server, in place of the kubeconfig's");
+  const auto check = [](const std::string& text) {
+    const auto gates = api::parse_feature_gates(text);
+    return gates ? "" : gates.error().message;
+  };
+  line.add_reader("--feature-gates", check, "are only checked: the API server's decide").checked(check);
+}
+
+void choose_secure_port(const CommandLine& line, ComponentOptions& options, int real_port) {
+  if (!options.serving.is_wanted()) return;
+  if (!line.has_option("--secure-port")) options.secure_port = real_port;
+  if (options.secure_port == 0) options.secure_port = -1;
 }
 
 void add_election_flags(CommandLine& line, LeaderElectionOptions& election, bool& is_elected,
@@ -81,6 +99,7 @@ struct Program {
   http::Transport* hub;
   TaskGroup tasks;
   Component component;
+  std::unique_ptr<DelegatedAccess> access;  // may be null
   std::unique_ptr<http::HttpServer> health;
   Signal end;
   bool is_stopping = false;
@@ -131,9 +150,20 @@ awaitable<void> stop_at_end(Program* program, asio::io_context* context) {
   context->stop();
 }
 
-Result<std::optional<http::ServerTls>> read_tls(const ComponentOptions& options) {
-  if (options.tls_cert_file.empty() && options.tls_private_key_file.empty()) return std::optional<http::ServerTls>();
+Result<std::optional<http::ServerTls>> read_tls(const ComponentOptions& options, WallTime now) {
+  const bool has_files = !options.tls_cert_file.empty() || !options.tls_private_key_file.empty();
+  if (!has_files && !options.serving.is_wanted()) return std::optional<http::ServerTls>();
   http::ServerTls tls;
+  tls.asks_for_certificate = !options.serving.authorization_kubeconfig.empty();
+  tls.requires_tls_1_3 = options.serving.tls_min_version == "VersionTLS13";
+  tls.cipher_suites = options.serving.tls_cipher_suites;
+  if (!has_files) {
+    auto own = api::serving_credential(options.serving.cert_dir, {.file = "kube-" + options.program}, now);
+    if (!own) return failure(std::move(own.error()));
+    tls.certificate_pem = std::move(own->certificate_pem);
+    tls.key_pem = std::move(own->key_pem);
+    return std::optional<http::ServerTls>(std::move(tls));
+  }
   for (auto [path, text] : {std::pair(&options.tls_cert_file, &tls.certificate_pem),
                             std::pair(&options.tls_private_key_file, &tls.key_pem)}) {
     auto content = read_user_file(*path);
@@ -143,22 +173,30 @@ Result<std::optional<http::ServerTls>> read_tls(const ComponentOptions& options)
   return std::optional<http::ServerTls>(std::move(tls));
 }
 
-awaitable<http::Response> answer(const HealthFacts* facts, const Component* component, http::Request request) {
+awaitable<http::Response> answer(const HealthFacts* facts, const Program* program, http::Request request) {
+  if (program->access) {
+    auto refusal = co_await program->access->refuse(request);
+    if (refusal) co_return std::move(*refusal);
+  }
   auto response = answer_health(request, *facts);
-  if (response.code != 404 || !component->handler) co_return response;
-  co_return co_await component->handler(std::move(request));
+  if (response.code != 404 || !program->component.handler) co_return response;
+  co_return co_await program->component.handler(std::move(request));
 }
 
 Result<void> serve_health(asio::io_context& context, Program& program, const HealthFacts& facts,
                           const ComponentOptions& options) {
   if (options.secure_port < 0) return {};
-  auto tls = read_tls(options);
+  auto tls = read_tls(options, program.env.clock.wall());
   if (!tls) return failure(std::move(tls.error()));
+  auto access = open_delegated_access(context, program.env, options.serving);
+  if (!access) return failure(std::move(access.error()));
+  program.access = std::move(*access);
   http::ServerOptions server;
+  if (!options.serving.bind_address.empty()) server.address = options.serving.bind_address;
   server.port = static_cast<std::uint16_t>(options.secure_port);
   server.tls = std::move(*tls);
-  auto handler = [facts = &facts, component = &program.component](http::Request request) {
-    return answer(facts, component, std::move(request));
+  auto handler = [facts = &facts, program = &program](http::Request request) {
+    return answer(facts, program, std::move(request));
   };
   auto listening = http::HttpServer::listen(context, program.env.child("health"), handler, std::move(server));
   if (!listening) return failure(std::move(listening.error()));
@@ -182,6 +220,7 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
 
   auto config = api::load_kubeconfig(options.kubeconfig);
   if (!config) return fail(options, log, config.error());
+  if (!options.master.empty()) config->server = options.master;
   auto hub = api::connect_hub(context, make_env().child("http"), *config);
   if (!hub) return fail(options, log, hub.error());
 
@@ -195,7 +234,8 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
     return own + metered.metrics() + metrics::process_text();
   };
   facts.faults = &faults;
-  if (config->server.starts_with("https:")) facts.key = api::access_key(options.kubeconfig);
+  if (config->server.starts_with("https:") || options.serving.is_wanted())
+    facts.key = api::access_key(options.kubeconfig);
   program.component = make(make_env(), metered);
   auto served = serve_health(context, program, facts, options);
   if (!served) return fail(options, log, served.error());

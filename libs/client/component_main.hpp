@@ -12,6 +12,7 @@
 #include "libs/base/command_line.hpp"
 #include "libs/base/env.hpp"
 #include "libs/client/leader_election.hpp"
+#include "libs/client/secure_serving.hpp"
 #include "libs/http/transport.hpp"
 
 namespace kubeloop::client {
@@ -25,6 +26,8 @@ struct ComponentOptions {
   int verbosity = 0;                                // 4 or more shows debug lines
   std::optional<std::uint64_t> seed;                // absent = from the operating system
   bool rejoins_election = false;  // a component that has lost its lease is made anew, in the same process
+  SecureServing serving;
+  std::string master;  // replaces the server of the kubeconfig
 };
 
 // What the program runs. All functions are called on the thread of the event loop.
@@ -54,6 +57,13 @@ inline constexpr const char* kIdentityVariable = "KUBELOOP_IDENTITY";
 // Adds --version, --kubeconfig, --secure-port, --tls-cert-file, --tls-private-key-file, --log-file, --seed and -v, as
 // Kubernetes' components have them. The values in `options` are the defaults.
 void add_component_flags(CommandLine& line, ComponentOptions& options);
+
+// Adds the flags that kube-scheduler and kube-controller-manager have besides: --master, --feature-gates, and those of
+// SecureServing.
+void add_drop_in_flags(CommandLine& line, ComponentOptions& options);
+// Call after parsing. With a flag of SecureServing, --secure-port is read as by Kubernetes: `real_port` is its default,
+// and 0 means none.
+void choose_secure_port(const CommandLine& line, ComponentOptions& options, int real_port);
 
 // Adds --leader-elect and the other flags of leader election.
 void add_election_flags(CommandLine& line, LeaderElectionOptions& election, bool& is_elected,

@@ -68,6 +68,8 @@ awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record);
 Result<ProcessId> restart_daemon(const ClusterDirectory& directory, ClusterRecord& record, const std::string& name,
                                  bool dies_with_parent);
 
+// The path of a daemon's program, given the folder of the program kubeloop.
+std::string daemon_program(const std::string& bin_dir, const std::string& name);
 // The command lines of the daemons (daemon_arguments.cpp).
 std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
                                         const UpOptions& options);

@@ -7,14 +7,15 @@
 #include "simulator/launcher/cluster_up.hpp"
 
 namespace kubeloop::simulator {
-namespace {
 
 // An installed kubeloop has its daemons in libexec/, so that they are not on the PATH. In a build they are beside it.
-std::string daemon_program(const UpOptions& options, const std::string& name) {
-  const auto installed = (std::filesystem::path(options.bin_dir) / "../libexec/kubeloop" / name).lexically_normal();
+std::string daemon_program(const std::string& bin_dir, const std::string& name) {
+  const auto installed = (std::filesystem::path(bin_dir) / "../libexec/kubeloop" / name).lexically_normal();
   std::error_code ignored;
-  return std::filesystem::exists(installed, ignored) ? installed.string() : options.bin_dir + "/" + name;
+  return std::filesystem::exists(installed, ignored) ? installed.string() : bin_dir + "/" + name;
 }
+
+namespace {
 
 std::string timing_of(const UpOptions& options, const std::string& name) {
   for (const auto& timing : options.timings) {
@@ -90,8 +91,8 @@ void add_front_proxy_flags(std::vector<std::string>& argv, const ClusterDirector
 
 std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
                                         const UpOptions& options) {
-  std::vector<std::string> argv = {daemon_program(options, "apiserver"), fmt::format("--secure-port={}", record.port),
-                                   "--store=" + record.store};
+  std::vector<std::string> argv = {daemon_program(options.bin_dir, "apiserver"),
+                                   fmt::format("--secure-port={}", record.port), "--store=" + record.store};
   argv.push_back("--kubelet-key-file=" + directory.file("credentials/kubelet-sim.conf"));
   if (record.store == "sqlite") argv.push_back("--data-dir=" + record.data_dir);
   if (record.is_insecure) {
@@ -115,7 +116,7 @@ std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const
 
 std::vector<std::string> component_argv(const ClusterDirectory& directory, const std::string& name,
                                         const ClusterRecord& record, const UpOptions& options, int port) {
-  std::vector<std::string> argv = {daemon_program(options, name),
+  std::vector<std::string> argv = {daemon_program(options.bin_dir, name),
                                    "--kubeconfig=" + directory.file("credentials/" + name + ".conf"),
                                    fmt::format("--secure-port={}", port)};
   if (options.seed != 0) argv.push_back(fmt::format("--seed={}", options.seed));

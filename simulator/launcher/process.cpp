@@ -211,7 +211,8 @@ class RunningProgram {
 }  // namespace
 
 Result<ProcessId> spawn_daemon(const DaemonStart& start, const std::function<Result<void>(ProcessId)>& record) {
-  int log = open(start.log_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+  int log = start.log_path.empty() ? fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
+                                   : open(start.log_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (log < 0) return failure(500, "InternalError", start.log_path + ": " + std::strerror(errno));
   Pipe permission, errors;
   bool has_pipes = permission.open() && errors.open();

@@ -23,7 +23,7 @@ struct ProcessId {
 struct DaemonStart {
   std::vector<std::string> argv;                   // argv[0] is a path
   std::map<std::string, std::string> environment;  // added to the environment of this process
-  std::string log_path;                            // stdout and stderr are appended to it
+  std::string log_path;                            // stdout and stderr are appended to it; "": our stderr
   bool dies_with_parent = false;                   // the kernel kills it when this process ends
 };
 

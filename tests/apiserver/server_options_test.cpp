@@ -47,6 +47,20 @@ TEST_CASE("the flags of an insecure server with a store in memory") {
   CHECK(parsed.options.secure_port == 6443);
 }
 
+TEST_CASE("the server listens on all addresses only when it is started as by kubeadm") {
+  const auto address_with = [](std::vector<std::string> words) {
+    words.insert(words.end(), {"--store=memory", "--cert-dir=d"});
+    return parse(words).options.bind_address;
+  };
+  const std::string advertised = "--advertise-address=10.9.8.7", kubelets = "--kubelet-client-certificate=c";
+  CHECK(address_with({advertised, kubelets}) == "0.0.0.0");
+  CHECK(address_with({advertised, kubelets, "--bind-address=127.0.0.2"}) == "127.0.0.2");
+  CHECK(address_with({advertised, kubelets, "--insecure"}) == "127.0.0.1");
+  CHECK(address_with({"--advertise-address=127.0.0.1", kubelets}) == "127.0.0.1");
+  CHECK(address_with({advertised}) == "127.0.0.1");
+  CHECK(address_with({kubelets}) == "127.0.0.1");
+}
+
 TEST_CASE("the exit code is 2 for wrong usage and 0 for --help") {
   CHECK(parse({"--help"}).exit_code == 0);
   for (const std::vector<std::string>& words :
@@ -59,7 +73,7 @@ TEST_CASE("the exit code is 2 for wrong usage and 0 for --help") {
         {"--store=memory", "--insecure", "--secure-port=70000"},
         {"--store=memory", "--insecure", "--service-cluster-ip-range=10.0.0.1/16"},
         {"--store=memory", "--insecure", "--service-node-port-range=3-2"},
-        {"--store=memory", "--insecure", "--advertise-address=127.0.0.1"},
+        {"--store=memory", "--insecure", "--advertise-address=169.254.0.1"},
         {"--store=memory", "--insecure", "--unknown"}}) {
     CHECK(parse(words).exit_code == 2);
   }

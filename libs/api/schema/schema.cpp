@@ -91,7 +91,8 @@ const Type* Schema::find_type(std::string_view name) const {
 const KindInfo* Schema::find_resource(std::string_view group, std::string_view version, std::string_view plural) const {
   auto [kind, end] = tables_->by_plural.equal_range(plural);
   for (; kind != end; ++kind) {
-    if (kind->second->group == group && kind->second->version == version) return kind->second;
+    const KindInfo* info = kind->second;
+    if (info->group == group && info->version == version && info->is_served) return info;
   }
   const KindPlace wanted(group, plural, version);
   const auto custom = std::ranges::lower_bound(custom_kinds_, wanted, {}, place_of);

@@ -1,0 +1,131 @@
+// Applies real_flag_table.hpp to a command line.
+#include "libs/api/flags/real_flags.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "libs/api/flags/real_flag_table.hpp"
+#include "libs/base/text.hpp"
+#include "libs/base/time.hpp"
+
+namespace kubeloop::api {
+namespace {
+
+bool is_listed_in(std::string_view words, std::string_view word) {
+  return !word.empty() && std::ranges::count(split(words, ' '), word) > 0;
+}
+
+std::unexpected<Status> refused_flag(std::string message) {
+  return failure(400, "BadRequest", std::move(message));
+}
+
+// What the value should have been, or "".
+std::string_view missed_type(real_flag_table::ValueType type, const GivenFlag& flag) {
+  using enum real_flag_table::ValueType;
+  if (type == kSwitch) return parse_go_bool(flag.value.value_or("true")) ? "" : "true or false";
+  if (!flag.value) return "a value";
+  const std::string& text = *flag.value;
+  if (type == kDuration) return parse_go_duration(text) ? "" : "a duration such as 50s";
+  if (type == kText) return "";
+  double number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc() && *end == 0 ? "" : "a number";
+}
+
+Result<void> check_fixed_flag(const real_flag_table::FixedFlags& row, const GivenFlag& flag) {
+  const std::string value = flag.value.value_or("true");
+  const auto fixed_switch = row.values == "0" ? std::nullopt : parse_go_bool(row.values);
+  if (is_listed_in(row.values, value) || (fixed_switch && parse_go_bool(value) == fixed_switch)) return {};
+  if (row.values.empty()) return refused_flag(fmt::format("--{} is not simulated", flag.name));
+  return refused_flag(fmt::format("--{}={} is not simulated; kubeloop behaves as with {}", flag.name, value,
+                                  split(row.values, ' ').front()));
+}
+
+// True if the table has the flag, and accepts it.
+Result<bool> is_accepted_by_table(RealProgram program, const GivenFlag& flag) {
+  const auto has_flag = [&](const auto& row) { return (row.programs & program) && is_listed_in(row.names, flag.name); };
+  const auto* tuning = std::ranges::find_if(real_flag_table::kTuning, has_flag);
+  const auto* fixed = std::ranges::find_if(real_flag_table::kFixed, has_flag);
+  const bool is_tuning = tuning != std::end(real_flag_table::kTuning);
+  if (!is_tuning && fixed == std::end(real_flag_table::kFixed)) return false;
+  if (flag.value == "") return true;
+  if (is_tuning) {
+    const auto missed = missed_type(tuning->type, flag);
+    if (missed.empty()) return true;
+    return refused_flag(fmt::format("--{} needs {}", flag.name, missed));
+  }
+  if (auto same = check_fixed_flag(*fixed, flag); !same) return failure(same.error());
+  return true;
+}
+
+// The value as our parsers want it, without the items that mean nothing to us.
+Result<std::string> own_flag_value(const std::string& name, const std::string& value) {
+  for (const auto& row : real_flag_table::kZeroValues) {
+    if (is_listed_in(row.names, name) && parse_go_duration(value) == 0s) return std::string(row.replacement);
+  }
+  auto items = split(value, ',');
+  for (const auto& row : real_flag_table::kForeignItems) {
+    if (row.flag != name) continue;
+    const auto is_foreign = [&row](std::string_view item) {
+      return item.starts_with(row.prefix) && is_listed_in(row.items, item.substr(row.prefix.size()));
+    };
+    const auto found = std::ranges::find_if(items, is_foreign);
+    if (found != items.end() && row.treatment == real_flag_table::Treatment::kNotSimulated) {
+      return refused_flag(fmt::format("--{}: {} is not simulated", name, *found));
+    }
+    std::erase_if(items, is_foreign);
+  }
+  return fmt::format("{}", fmt::join(items, ","));
+}
+
+void add_own_flag(GivenFlags& flags, GivenFlag flag) {
+  const auto earlier = std::ranges::find(flags, flag.name, &GivenFlag::name);
+  if (earlier == flags.end() || is_listed_in(real_flag_table::kRepeatable, flag.name)) {
+    flags.push_back(std::move(flag));
+  } else if (!is_listed_in(real_flag_table::kLists, flag.name) || !flag.value) {
+    *earlier = std::move(flag);
+  } else {
+    const std::string before = earlier->value.value_or("");
+    const bool has_both = !before.empty() && !flag.value->empty();
+    earlier->value = concatenated({before, has_both ? "," : "", *flag.value});
+  }
+}
+
+}  // namespace
+
+Result<GivenFlags> own_flags(RealProgram program, const CommandHelp& own, const GivenFlags& given) {
+  GivenFlags kept, unknown;
+  for (GivenFlag flag : given) {
+    const bool is_declared = std::ranges::any_of(
+        own.options, [word = "--" + flag.name](const auto& option) { return std::ranges::count(option.words, word); });
+    if (!is_declared) {
+      const auto is_accepted = is_accepted_by_table(program, flag);
+      if (!is_accepted) return failure(is_accepted.error());
+      if (!*is_accepted) unknown.push_back(std::move(flag));
+      continue;
+    }
+    if (flag.value) {
+      auto value = own_flag_value(flag.name, *flag.value);
+      if (!value) return failure(value.error());
+      flag.value = std::move(*value);
+    }
+    add_own_flag(kept, std::move(flag));
+  }
+  std::erase_if(kept, [](const GivenFlag& flag) { return flag.value == ""; });
+  // Before the others, so that the parser takes none of them for the value of a flag that lacks one.
+  kept.insert(kept.begin(), unknown.begin(), unknown.end());
+  return kept;
+}
+
+std::optional<int> parse_as(RealProgram program, CommandLine& line, int argc, char** argv) {
+  const auto flags = own_flags(program, line.describe(), split_flags(std::vector<std::string>(argv + 1, argv + argc)));
+  if (!flags) return line.refuse(flags.error().message);
+  auto words = flag_words(*flags);
+  std::vector<char*> pointers{argv[0]};
+  for (auto& word : words) pointers.push_back(word.data());
+  return line.parse(static_cast<int>(pointers.size()), pointers.data());
+}
+
+}  // namespace kubeloop::api
