@@ -17,17 +17,23 @@ namespace kubeloop::cli {
 std::string cluster_state(const simulator::ClusterRecord& record) {
   const std::size_t living = simulator::living_daemons(record).size();
   if (living == 0) return "stopped";
-  return living + record.off.size() >= std::size(simulator::kDaemons) ? "running" : "degraded";
+  return living + record.off.size() >= simulator::daemon_names(record).size() ? "running" : "degraded";
 }
 
 nlohmann::ordered_json cluster_json(const simulator::ClusterRecord& record) {
-  return {{"name", record.name},
-          {"state", cluster_state(record)},
-          {"nodes", record.nodes},
-          {"server", simulator::server_url(record)},
-          {"context", simulator::context_of(record.name)},
-          {"store", record.store},
-          {"data", record.data_dir}};
+  nlohmann::ordered_json cluster = {{"name", record.name},
+                                    {"state", cluster_state(record)},
+                                    {"nodes", record.nodes},
+                                    {"server", simulator::server_url(record)},
+                                    {"context", simulator::context_of(record.name)},
+                                    {"store", record.store},
+                                    {"data", record.data_dir}};
+  if (!record.plane.has_etcd) return cluster;
+  for (const auto& name : simulator::apiserver_names(record.plane)) {
+    cluster["apiservers"].push_back(simulator::apiserver_url(record, name));
+  }
+  cluster["etcdServers"] = record.etcd.servers;
+  return cluster;
 }
 
 int run_list(const ListCommand& command) {

@@ -8,10 +8,7 @@
 #include <vector>
 
 #include "scheduler/explain/question.hpp"
-
-namespace kubeloop::simulator {
-struct ClusterRecord;
-}
+#include "simulator/launcher/store_options.hpp"
 
 namespace kubeloop::cli {
 
@@ -21,7 +18,7 @@ struct UpCommand {
   std::string cluster_file;
   std::vector<std::string> without;  // components that are not started
   std::string data_dir;
-  std::optional<std::string> store;  // default sqlite
+  simulator::StoreOptions store;
   int port = -1;
   std::string kubeconfig;      // "": found by client-go's rules
   bool keeps_context = false;  // do not switch the current context
@@ -99,6 +96,7 @@ struct RunCommand {
   bool is_twice = false;             // run twice and compare the histories
   bool keeps_cluster = false;        // real time: do not stop the cluster after the run
   std::string on;                    // real time: the name of a running cluster to use instead of a new one
+  simulator::StoreOptions store;     // replaces what the scenarios say
   std::vector<std::string> reports;  // as given to --report
   std::string scheduler_config;      // a file that replaces the scenarios' own
   std::string output = "text";

@@ -26,6 +26,7 @@ std::vector<std::string> values_of(const OptionHelp& option, const std::vector<s
   if (option.name == "--name" || option.name == "--on") return clusters;
   if (option.name == "--report") return {"html=", "json=", "junit=", "mermaid=", "text"};
   if (option.name == "--explain") return code_names();
+  if (option.name == "COMPONENT") return simulator::component_names(simulator::ControlPlane());
   if (option.name == "ID") return lab_ids();
   if (option.name == "SCENARIO") return built_in_scenario_names();
   return option.choices;

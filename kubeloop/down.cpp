@@ -55,6 +55,7 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
   auto removed = cluster->directory.remove(record);
   if (!removed) co_return terminal.fail(removed.error());
   terminal.done();
+  if (record.plane.has_etcd && record.plane.etcd_members == 0) terminal.line("the keys in etcd are kept");
   if (!record.is_data_ours) terminal.line("the data in " + record.data_dir + " is kept");
   co_return 0;
 }

@@ -68,8 +68,15 @@ awaitable<int> follow(const Env& env, std::string path, std::streamoff at) {
 
 int run_logs(const LogsCommand& command) {
   Terminal terminal;
-  if (auto known = simulator::read_cluster(command.name); !known) return terminal.fail(known.error());
-  std::string path = ClusterDirectory::of(command.name)->file("logs/" + command.component + ".log");
+  const auto record = simulator::read_cluster(command.name);
+  if (!record) return terminal.fail(record.error());
+  const auto daemons = simulator::processes_of(record->plane, command.component);
+  if (daemons.empty()) {
+    terminal.error("cluster \"" + command.name + "\" has no " + command.component + "; see `kubeloop status`");
+    return 2;  // wrong usage
+  }
+  if (daemons.size() > 1) terminal.line("This is " + daemons.front() + "; name another one, up to " + daemons.back());
+  std::string path = ClusterDirectory::of(command.name)->file("logs/" + daemons.front() + ".log");
   std::ifstream file(path, std::ios::binary);
   if (!file) {
     terminal.error(path + " cannot be read: " + command.component + " has never been started");

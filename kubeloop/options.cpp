@@ -58,11 +58,31 @@ void add_asked_cluster(CommandLine& command, std::string& name, const std::strin
       .named("NAME");
 }
 
+void add_etcd_options(CommandLine& command, simulator::StoreOptions& store) {
+  const auto members =
+      command.add("--etcd-members", store.etcd_members, "how many members of etcd to start (default: 1)")
+          .in_range(1, simulator::kMaxEtcdMembers);
+  command.add("--apiservers", store.apiservers, "how many API servers to start (default: 1); several need etcd")
+      .in_range(1, simulator::kMaxApiservers);
+  const auto take_servers = [&store](const std::string& text) {
+    for (const auto server : split(text, ',')) store.etcd.servers.emplace_back(server);
+  };
+  command.add_reader("--etcd-servers", take_servers, "use this etcd instead of starting one")
+      .named("URL,...")
+      .excludes(members);
+  command.add("--etcd-cafile", store.etcd.ca_file, "with --etcd-servers: the authority of their certificates")
+      .named("FILE");
+  command.add("--etcd-certfile", store.etcd.certificate_file, "with --etcd-servers: a client certificate")
+      .named("FILE");
+  command.add("--etcd-keyfile", store.etcd.key_file, "with --etcd-servers: the key of that certificate").named("FILE");
+}
+
 void define_up(CommandLine& line, UpCommand& up) {
   auto command = line.add_command("up", "start a cluster, resume a stopped one, or start the daemons that have died");
   command.set_examples(
       "kubeloop up\n"
-      "kubeloop up --name two --nodes 5");
+      "kubeloop up --name two --nodes 5\n"
+      "kubeloop up --name three --store etcd --etcd-members 3 --apiservers 3");
   add_changed_cluster(command, up.name);
   auto nodes =
       command.add("--nodes", up.nodes, "how many nodes to simulate (default: 3); a cluster can grow").in_range(0, 5000);
@@ -72,8 +92,11 @@ void define_up(CommandLine& line, UpCommand& up) {
       .one_of({"scheduler", "controller-manager", "kubelet-sim"})
       .repeatable();
   command.add("--data,--data-dir", up.data_dir, "folder for the data; `down` does not delete it").named("DIR");
-  command.add("--store", up.store, "storage of the API server, instead of etcd (default: sqlite)")
-      .one_of({"sqlite", "memory"});
+  command.add("--store", up.store.store, "where the API server keeps the objects (default: sqlite)")
+      .one_of({"sqlite", "memory", "etcd"});
+  add_etcd_options(command, up.store);
+  command.add("--etcd-prefix", up.store.etcd.prefix, "with --etcd-servers: the prefix of all keys (default: /registry)")
+      .named("PREFIX");
   command.add("--port", up.port, "port of the API server on 127.0.0.1 (default: its previous one, 6443, or a free one)")
       .in_range(1, 65535)
       .named("PORT");
@@ -165,6 +188,8 @@ void define_run(CommandLine& line, RunCommand& run) {
            "real: separate processes; virtual: one process and a simulated clock, reproducible by the seed")
       .one_of({"real", "virtual"});
   define_virtual_time(command, run);
+  command.add("--store", run.store.store, "keep the objects in etcd").one_of({"etcd"});
+  add_etcd_options(command, run.store);
   auto keep = command.add("--keep", run.keeps_cluster, "real time: keep the cluster running after the run");
   auto on = command.add("--on,--name", run.on, "real time: use this running cluster instead of a new one")
                 .named("NAME")
@@ -312,12 +337,18 @@ void define_ssh(CommandLine& line, SshCommand& ssh) {
   add_asked_cluster(command, ssh.name);
 }
 
+std::string check_daemon(const std::string& text) {
+  const simulator::ControlPlane largest = {true, simulator::kMaxEtcdMembers, simulator::kMaxApiservers};
+  if (!simulator::processes_of(largest, text).empty()) return "";
+  return "\"" + text + "\" is not one of apiserver, scheduler, controller-manager, kubelet-sim, apiserver-N, etcd-N";
+}
+
 void define_logs(CommandLine& line, LogsCommand& logs) {
   auto command = line.add_command("logs", "show the log of one of a cluster's daemons");
   command.set_examples("kubeloop logs scheduler --tail 20");
-  command.add("COMPONENT", logs.component, "apiserver, scheduler, controller-manager or kubelet-sim")
+  command.add("COMPONENT", logs.component, "a daemon that `kubeloop status` shows: apiserver, scheduler, etcd-2, ...")
       .required()
-      .one_of(std::vector<std::string>(std::begin(simulator::kDaemons), std::end(simulator::kDaemons)));
+      .checked(check_daemon, "COMPONENT");
   add_asked_cluster(command, logs.name);
   command.add("-f,--follow", logs.is_following, "keep printing new lines");
   command.add("--tail", logs.tail, "only the last N lines").at_least(0);

@@ -15,6 +15,11 @@ int run_repair(const RepairCommand& command) {
   if (data.empty()) {
     auto record = simulator::read_cluster(command.name);
     if (!record) return terminal.fail(record.error());
+    if (record->plane.has_etcd) {
+      terminal.error("cluster \"" + command.name +
+                     "\" has --store etcd, and `repair` is for SQLite; see docs/high-availability.md");
+      return 1;
+    }
     data = record->data_dir;
   }
   terminal.begin("Reading " + data);

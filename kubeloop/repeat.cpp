@@ -3,6 +3,7 @@
 #include "kubeloop/run.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstring>
@@ -15,6 +16,20 @@ std::string fault_options(const RunCommand& command) {
   std::string areas;
   for (const auto& area : command.fault_areas) areas += (areas.empty() ? "" : ",") + area;
   return " --fault-areas " + areas;
+}
+
+std::string store_words(const simulator::StoreOptions& store) {
+  std::string text = store.store ? " --store " + *store.store : "";
+  if (store.etcd_members) text += fmt::format(" --etcd-members {}", *store.etcd_members);
+  if (store.apiservers) text += fmt::format(" --apiservers {}", *store.apiservers);
+  const auto add = [&text](const char* option, const std::string& value) {
+    if (!value.empty()) text += fmt::format(" {} {}", option, shell_word(value));
+  };
+  add("--etcd-servers", fmt::format("{}", fmt::join(store.etcd.servers, ",")));
+  add("--etcd-cafile", store.etcd.ca_file);
+  add("--etcd-certfile", store.etcd.certificate_file);
+  add("--etcd-keyfile", store.etcd.key_file);
+  return text;
 }
 
 }  // namespace
@@ -33,6 +48,7 @@ std::string fidelity_options(const RunCommand& command) {
   std::string text;
   if (command.is_wire) text += " --wire";
   if (command.has_sqlite) text += " --sqlite";
+  text += store_words(command.store);
   if (!command.scheduler_config.empty()) text += " --scheduler-config " + shell_word(command.scheduler_config);
   return text;
 }

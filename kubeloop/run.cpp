@@ -45,6 +45,7 @@ void report_ignored_settings(const RunCommand& command, const Scenario& scenario
   };
   add(!scenario.node_pools.empty(), "nodePools");
   add(!scenario.components.empty(), "components");
+  add(scenario.control_plane.has_etcd, "store and apiservers");
   add(!scenario.state.path.empty(), "imported objects");
   add(!scenario.behaviours.empty(), "behaviours");
   if (!ignored.empty()) {
@@ -64,6 +65,7 @@ RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Det
     RealRunOptions options;
     options.seed = command.seed.value_or(scenario.seed);
     options.on = command.on;
+    options.etcd = command.store.etcd;
     options.detail = detail;
     options.keeps_cluster = command.keeps_cluster;
     options.bin_dir = program_folder();

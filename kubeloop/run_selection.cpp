@@ -53,9 +53,26 @@ bool are_known(const Settings& settings, const std::vector<SelectedRun>& runs, T
 
 enum class Fit { kReal, kVirtual, kNotDeclared };
 
+bool needs_real_time(const RunCommand& command) {
+  return command.keeps_cluster || !command.on.empty() || command.time == "real" || !command.store.etcd.servers.empty();
+}
+
+// Gives the scenarios the store and the API servers that the command asks for.
+Result<void> replace_control_planes(const RunCommand& command, std::vector<SelectedRun>& runs) {
+  if (command.store.wants_etcd() && !command.on.empty()) {
+    return failure(400, "BadRequest", "--on uses a cluster with the store and the API servers that it has");
+  }
+  for (auto& run : runs) {
+    ClusterRecord record;
+    auto chosen = choose_store(with_control_plane(command.store, run.scenario.control_plane), record);
+    if (!chosen) return chosen;
+    run.scenario.control_plane = record.plane;
+  }
+  return {};
+}
+
 Fit fit(const RunCommand& command, bool needs_virtual, const Scenario& scenario) {
-  bool needs_real = command.keeps_cluster || !command.on.empty() || command.time == "real";
-  bool is_virtual = needs_virtual || (!needs_real && !scenario.runs_in_real_time);
+  bool is_virtual = needs_virtual || (!needs_real_time(command) && !scenario.runs_in_real_time);
   bool is_declared = is_virtual ? scenario.runs_in_virtual_time : scenario.runs_in_real_time;
   if (!is_declared) return Fit::kNotDeclared;
   return is_virtual ? Fit::kVirtual : Fit::kReal;
@@ -98,9 +115,10 @@ bool was_named(const std::vector<ScenarioFile>& files, const std::string& path) 
 
 std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal) {
   bool needs_virtual = needs_virtual_time(command);
-  if (needs_virtual && (command.keeps_cluster || !command.on.empty() || command.time == "real")) {
+  if (needs_virtual && needs_real_time(command)) {
     terminal.error(
-        "--twice, --shuffle, --seeds, --faults and --wire need virtual time, --keep and --on need real time");
+        "--twice, --shuffle, --seeds, --faults and --wire need virtual time, --keep and --on need real time, as "
+        "--etcd-servers does");
     return std::unexpected(kUsage);
   }
   auto selector = api::parse_label_selector(command.selector);
@@ -132,6 +150,10 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
     auto config = load_scheduler_config(command.scheduler_config);
     if (!config) return std::unexpected(terminal.fail(config.error()));
     for (auto& run : *runs) run.scenario.components["scheduler"].config = *config;
+  }
+  if (auto replaced = replace_control_planes(command, *runs); !replaced) {
+    terminal.error(replaced.error().message);
+    return std::unexpected(kUsage);
   }
   std::vector<SelectedRun> chosen;
   for (auto& run : *runs) {

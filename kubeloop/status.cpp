@@ -9,8 +9,10 @@
 
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "libs/base/printable.hpp"
 #include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/cluster_up.hpp"
+#include "simulator/launcher/etcd_members.hpp"
 
 namespace kubeloop::cli {
 
@@ -34,6 +36,7 @@ std::string reason_of_end(const std::string& log) {
   std::string_view line = log;
   while (line.ends_with('\n')) line.remove_suffix(1);
   line.remove_prefix(line.rfind('\n') + 1);  // npos + 1 is 0
+  if (line.starts_with('{')) return etcd_failure_in(std::string(line));
   auto level = line.find(' ');
   if (level == line.npos || !line.substr(level).starts_with(" E ")) return "";
   auto message = line.find(": ", level);
@@ -47,6 +50,7 @@ struct DaemonStatus {
   std::string state;    // running, frozen, dead, stopped or off
   std::string problem;  // "" = it does what it should
   int pid = 0, port = 0;
+  std::string detail;  // of a member of etcd
 
   bool has_process() const { return state == "running" || state == "frozen"; }
 };
@@ -63,7 +67,8 @@ awaitable<DaemonStatus> find_daemon_status(const Env& env, boost::asio::io_conte
     status.state = "off";
   } else if (state == ProcessState::kRunning) {
     status.state = "running";
-    const std::string reason = co_await ask_daemon(env, context, directory, record, name);
+    std::string reason;
+    if (!is_etcd_name(name)) reason = co_await ask_daemon(env, context, directory, record, name);
     if (!reason.empty()) status.problem = "not ready: " + reason;
   } else if (state == ProcessState::kFrozen) {
     status.state = "frozen";
@@ -71,7 +76,9 @@ awaitable<DaemonStatus> find_daemon_status(const Env& env, boost::asio::io_conte
   } else {
     const std::string log = directory.file(fmt::format("logs/{}.log", name));
     const std::string end = end_of_file(log), reason = reason_of_end(end);
-    status.state = end.ends_with(": stopped\n") ? "stopped" : "dead";
+    const auto last_line = std::string_view(end).substr(end.rfind('\n', end.size() - 2) + 1);
+    const bool is_stopped = last_line.ends_with(": stopped\n") || last_line.contains("closed etcd server");
+    status.state = is_stopped ? "stopped" : "dead";
     status.problem = fmt::format("{}see {}", reason.empty() ? "" : reason + "; ", log);
   }
   co_return status;
@@ -79,10 +86,47 @@ awaitable<DaemonStatus> find_daemon_status(const Env& env, boost::asio::io_conte
 
 std::string daemon_line(const DaemonStatus& daemon) {
   std::string detail = daemon.state == "off" ? "until a scenario starts it" : daemon.problem;
+  if (detail.empty()) detail = daemon.detail;
   if (daemon.has_process()) {
     detail = fmt::format("pid {:<8} port {}{}{}", daemon.pid, daemon.port, detail.empty() ? "" : "  ", detail);
   }
   return fmt::format("{:<20} {:<8} {}\n", daemon.name, daemon.state, detail);
+}
+
+awaitable<std::vector<etcd::MemberStatus>> ask_etcd_members(const Env& env, EtcdAccess access) {
+  constexpr Duration kLimit = std::chrono::seconds(4);
+  std::vector<etcd::MemberStatus> members;
+  if (access.servers.empty()) co_return members;
+  const auto client = connect_to_etcd(env, access);
+  if (client) {
+    members = co_await (*client)->member_statuses(env.clock.now() + kLimit);
+  } else {
+    for (const auto& server : access.servers) members.push_back({server, client.error().message});
+  }
+  for (auto& member : members) {
+    if (member.problem.empty() && member.leader_id == 0) member.problem = "it has no leader";
+  }
+  co_return members;
+}
+
+std::string member_detail(const etcd::MemberStatus& member) {
+  if (!member.problem.empty()) return "not ready: " + member.problem;
+  return fmt::format("{}, version {}, revision {}, {:.1f} MB",
+                     member.member_id == member.leader_id ? "leader" : "follower", printable_line(member.version),
+                     member.revision, static_cast<double>(member.database_bytes) / 1e6);
+}
+
+nlohmann::ordered_json member_json(const etcd::MemberStatus& member) {
+  nlohmann::ordered_json entry = {{"endpoint", member.endpoint}};
+  if (member.member_id != 0) {
+    entry.update({{"id", fmt::format("{:x}", member.member_id)},
+                  {"leader", member.member_id == member.leader_id},
+                  {"version", member.version},
+                  {"revision", member.revision},
+                  {"databaseBytes", member.database_bytes}});
+  }
+  if (!member.problem.empty()) entry["problem"] = member.problem;
+  return entry;
 }
 
 nlohmann::ordered_json status_json(const ClusterRecord& record, const std::vector<DaemonStatus>& daemons,
@@ -103,16 +147,30 @@ awaitable<int> status(const Env& env, boost::asio::io_context& context, StatusCo
   if (!record) co_return terminal.fail(record.error());
   const ClusterDirectory directory = *ClusterDirectory::of(command.name);
   std::vector<DaemonStatus> daemons;
-  for (const char* name : kDaemons) {
+  const auto members = co_await ask_etcd_members(env, record->etcd);
+  const bool is_etcd_foreign = record->plane.has_etcd && record->plane.etcd_members == 0;
+  const auto names = daemon_names(*record);
+  for (const auto& name : names) {
     auto daemon = co_await find_daemon_status(env, context, directory, *record, name);
+    if (is_etcd_name(name) && daemon.state == "running" && daemons.size() < members.size()) {
+      const auto& member = members[daemons.size()];  // they come first, in the same order
+      daemon.detail = member_detail(member);
+      if (!member.problem.empty()) daemon.problem = daemon.detail;
+    }
     daemons.push_back(std::move(daemon));
   }
-  const bool is_well = std::ranges::all_of(daemons, [](const auto& daemon) { return daemon.problem.empty(); });
+  const auto has_no_problem = [](const auto& part) { return part.problem.empty(); };
+  const bool is_well = std::ranges::all_of(daemons, has_no_problem) && std::ranges::all_of(members, has_no_problem);
   if (command.output == "json") {
-    print_json(status_json(*record, daemons, is_well));
+    auto result = status_json(*record, daemons, is_well);
+    for (const auto& member : members) result["etcdMembers"].push_back(member_json(member));
+    print_json(result);
   } else {
-    print_text(fmt::format("cluster {} ({}), {} nodes, {} in {}\n", record->name, server_url(*record), record->nodes,
-                           record->store, record->data_dir));
+    print_text(fmt::format("cluster {} ({}), {} nodes, {}{}\n", record->name, server_url(*record), record->nodes,
+                           record->store, is_etcd_foreign ? "" : " in " + record->data_dir));
+    for (const auto& member : members) {
+      if (is_etcd_foreign) print_text(fmt::format("etcd {}  {}\n", member.endpoint, member_detail(member)));
+    }
     for (const auto& daemon : daemons) print_text(daemon_line(daemon));
   }
   if (cluster_state(*record) != "running")

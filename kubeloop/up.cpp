@@ -45,10 +45,12 @@ void print_next_commands(const UpCommand& command, const ClusterDirectory& direc
 Result<UpOptions> describe_cluster(const UpCommand& command) {
   UpOptions options;
   options.nodes = command.nodes;
+  options.store = command.store;
   if (!command.cluster_file.empty()) {
     const auto scenario = load_cluster_file(command.cluster_file);
     if (!scenario) return failure(scenario.error());
     options = up_options_of(*scenario);
+    options.store = with_control_plane(command.store, scenario->control_plane);
   }
   options.apiserver_flags = command.apiserver_flags;
   for (const auto& name : command.without) options.components[name].is_off = true;
@@ -176,7 +178,6 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   auto current_context = files ? check_kubeconfig(*files) : Result<std::string>(std::unexpected(files.error()));
   if (!current_context) co_return terminal.fail(current_context.error());
   options.data_dir = command.data_dir;
-  options.store = command.store;
   options.port = command.port;
   options.is_insecure = command.is_insecure;
   options.bin_dir = program_folder();

@@ -179,6 +179,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   if (auto written = write_situation(attempt, *situation); !written) co_return written;
 
   simulator::UpOptions options = situation->cluster;
+  options.store = simulator::StoreOptions();  // the situation has been written into SQLite
   options.preferred_port = before ? before->port : simulator::find_free_port();
   options.bin_dir = host.bin_dir;
   for (const auto& flag : attempt.lab.apiserver_flags) options.apiserver_flags.push_back(flag.text);

@@ -46,7 +46,7 @@ class Cluster {
     return failure(501, "NotImplemented", "programs cannot reach a cluster in virtual time");
   }
 
-  // "SQLite" or "memory": the store that is used instead of etcd.
+  // "SQLite", "memory" or "etcd".
   virtual std::string store_name() const = 0;
 };
 

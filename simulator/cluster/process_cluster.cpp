@@ -6,6 +6,7 @@
 
 #include "libs/api/kubeconfig.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/etcd_members.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -72,12 +73,19 @@ awaitable<Result<void>> ProcessCluster::kill_component(std::string name, std::st
     if (!asked && !was_killed) killed_.erase(name);
     co_return asked;
   }
-  auto it = record_.daemons.find(name);
-  if (it == record_.daemons.end() || !send_signal(it->second.process, SIGKILL)) {
-    co_return failure(409, "Conflict", name + " is already dead");
+  auto victims = processes_of(record_.plane, name);
+  if (victims.empty()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
+  std::erase_if(victims, [this](const std::string& victim) { return !is_daemon_alive(record_, victim); });
+  if (victims.empty()) co_return failure(409, "Conflict", name + " is already dead");
+  for (const auto& victim : victims) {
+    send_signal(record_.daemons.at(victim).process, SIGKILL);
+    killed_.insert(victim);
   }
-  killed_.insert(name);
-  co_return co_await wait_until_dead(name);
+  for (const auto& victim : victims) {
+    auto dead = co_await wait_until_dead(victim);
+    if (!dead) co_return dead;
+  }
+  co_return Result<void>();
 }
 
 awaitable<Result<void>> ProcessCluster::wait_until_dead(std::string name) {
@@ -91,10 +99,23 @@ awaitable<Result<void>> ProcessCluster::wait_until_dead(std::string name) {
 }
 
 awaitable<Result<void>> ProcessCluster::start_component(std::string name) {
+  auto dead = processes_of(record_.plane, name);
+  if (dead.empty()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
+  std::erase_if(dead, [this](const std::string& process) {
+    return is_daemon_alive(record_, process) && !dying_.contains(process);
+  });
+  if (dead.empty()) co_return failure(409, "Conflict", name + " is alive");
+  for (const auto& process : dead) {
+    auto started = co_await start_process(process);
+    if (!started) co_return started;
+  }
+  co_return Result<void>();
+}
+
+awaitable<Result<void>> ProcessCluster::start_process(std::string name) {
   auto it = record_.daemons.find(name);
   if (it == record_.daemons.end()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
   if (state_of(it->second.process) != ProcessState::kGone) {
-    if (is_alive(it->second.process) && !dying_.contains(name)) co_return failure(409, "Conflict", name + " is alive");
     auto dead = co_await wait_until_dead(name);
     if (!dead) co_return dead;
   }
@@ -123,6 +144,10 @@ awaitable<void> ProcessCluster::stop() {
   co_await tasks_.stop_and_join();
   if (!owns_daemons_) co_return;
   co_await stop_daemons(env_, record_);
+  if (record_.plane.has_etcd && record_.plane.etcd_members == 0) {
+    const auto erased = co_await erase_etcd_keys(env_, record_.etcd);
+    if (!erased) env_.log.warning("etcd keeps the keys below {}: {}", record_.etcd.prefix, erased.error().message);
+  }
   auto removed = directory_.remove(record_);
   if (!removed) env_.log.warning("{}", removed.error().message);
 }

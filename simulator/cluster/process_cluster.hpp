@@ -34,10 +34,11 @@ class ProcessCluster final : public Cluster {
   std::string ended() const override;
   awaitable<void> stop() override;
   Result<std::string> kubeconfig() const override;
-  std::string store_name() const override { return record_.store == "sqlite" ? "SQLite" : "memory"; }
+  std::string store_name() const override { return record_.store == "sqlite" ? "SQLite" : record_.store; }
 
  private:
   awaitable<Result<void>> call_daemon(std::string daemon, std::string method, std::string target, std::string body);
+  awaitable<Result<void>> start_process(std::string name);
   awaitable<Result<void>> wait_until_dead(std::string name);
   awaitable<Result<void>> signal_daemon(std::string name, int signal);
   awaitable<void> restart_later(std::string name, Duration pause, std::uint64_t id);

@@ -2,6 +2,8 @@
 // part of ProcessCluster.
 #include <signal.h>
 
+#include <algorithm>
+
 #include "simulator/cluster/process_cluster.hpp"
 
 namespace kubeloop::simulator {
@@ -13,16 +15,20 @@ constexpr Duration kDefaultProcessPause = std::chrono::seconds(1);
 }  // namespace
 
 awaitable<Result<void>> ProcessCluster::signal_daemon(std::string name, int signal) {
-  auto it = record_.daemons.find(name);
-  if (it == record_.daemons.end()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
-  if (!send_signal(it->second.process, signal)) co_return failure(409, "Conflict", name + " is dead");
+  const auto processes = processes_of(record_.plane, name);
+  if (processes.empty()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
+  bool is_reached = false;
+  for (const auto& process : processes)
+    is_reached = send_signal(record_.daemons[process].process, signal) || is_reached;
+  if (!is_reached) co_return failure(409, "Conflict", name + " is dead");
   co_return Result<void>();
 }
 
 awaitable<void> ProcessCluster::restart_later(std::string name, Duration pause, std::uint64_t id) {
   co_await sleep_for(env_, pause);
   if (active_.erase(id) == 0) co_return;  // healed in the meantime
-  if (is_alive(record_.daemons.at(name).process)) co_return;
+  const auto is_alive = [this](const std::string& process) { return is_daemon_alive(record_, process); };
+  if (std::ranges::all_of(processes_of(record_.plane, name), is_alive)) co_return;
   auto started = co_await start_component(name);
   if (!started) env_.log.warning("{}", started.error().message);
 }

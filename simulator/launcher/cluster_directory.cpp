@@ -20,6 +20,8 @@ namespace fs = std::filesystem;
 using nlohmann::json;
 
 constexpr int kFormat = 1;
+// A kubeloop that knows only the first format would leave etcd and further API servers running.
+constexpr int kFormatWithEtcd = 2;
 
 bool is_dns_label(const std::string& name) {
   auto is_plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
@@ -40,22 +42,28 @@ json record_json(const ClusterRecord& record) {
                      {"argv", daemon.argv},
                      {"port", daemon.port}};
   }
-  return {{"format", kFormat},
-          {"name", record.name},
-          {"version", record.version},
-          {"store", record.store},
-          {"data", record.data_dir},
-          {"dataIsOurs", record.is_data_ours},
-          {"insecure", record.is_insecure},
-          {"port", record.port},
-          {"nodes", record.nodes},
-          {"hasMachines", record.has_machines},
-          {"flags", record.flags},
-          {"off", record.off},
-          {"kubeconfigFiles", record.kubeconfig_files},
-          {"previousContext", record.previous_contexts.empty() ? "" : record.previous_contexts.front()},
-          {"previousContexts", record.previous_contexts},
-          {"daemons", daemons}};
+  json value = {{"format", record.plane.has_etcd ? kFormatWithEtcd : kFormat},
+                {"name", record.name},
+                {"version", record.version},
+                {"store", record.store},
+                {"data", record.data_dir},
+                {"dataIsOurs", record.is_data_ours},
+                {"insecure", record.is_insecure},
+                {"port", record.port},
+                {"nodes", record.nodes},
+                {"hasMachines", record.has_machines},
+                {"flags", record.flags},
+                {"off", record.off},
+                {"kubeconfigFiles", record.kubeconfig_files},
+                {"previousContext", record.previous_contexts.empty() ? "" : record.previous_contexts.front()},
+                {"previousContexts", record.previous_contexts},
+                {"daemons", daemons}};
+  if (!record.plane.has_etcd) return value;
+  value["apiservers"] = record.plane.apiservers;
+  value["etcd"] = {{"members", record.plane.etcd_members}, {"servers", record.etcd.servers},
+                   {"caFile", record.etcd.ca_file},        {"certFile", record.etcd.certificate_file},
+                   {"keyFile", record.etcd.key_file},      {"prefix", record.etcd.prefix}};
+  return value;
 }
 
 ClusterRecord record_from(const json& value) {
@@ -63,6 +71,17 @@ ClusterRecord record_from(const json& value) {
   record.name = value.at("name");
   record.version = value.at("version");
   record.store = value.at("store");
+  if (record.store == "etcd") {
+    const json& etcd = value.at("etcd");
+    record.plane.has_etcd = true;
+    record.plane.apiservers = std::clamp(value.at("apiservers").get<int>(), 1, kMaxApiservers);
+    record.plane.etcd_members = std::clamp(etcd.at("members").get<int>(), 0, kMaxEtcdMembers);
+    etcd.at("servers").get_to(record.etcd.servers);
+    record.etcd.ca_file = etcd.at("caFile");
+    record.etcd.certificate_file = etcd.at("certFile");
+    record.etcd.key_file = etcd.at("keyFile");
+    record.etcd.prefix = etcd.at("prefix");
+  }
   record.data_dir = value.at("data");
   record.is_data_ours = value.at("dataIsOurs");
   record.is_insecure = value.at("insecure");
@@ -130,10 +149,10 @@ Result<ClusterRecord> ClusterDirectory::read() const {
   auto value = json::parse(*text, nullptr, false);
   std::string path = file("cluster.json");
   if (!value.is_object()) return failure(500, "InternalError", path + ": is damaged; remove the folder to start again");
-  if (value.value("format", 0) != kFormat) {
+  if (const int format = value.value("format", 0); format != kFormat && format != kFormatWithEtcd) {
     return failure(500, "InternalError",
                    path + " has format " + value.value("format", json()).dump() + "; this kubeloop reads " +
-                       std::to_string(kFormat));
+                       std::to_string(kFormat) + " and " + std::to_string(kFormatWithEtcd));
   }
   try {
     return record_from(value);

@@ -9,6 +9,7 @@
 
 #include "libs/base/result.hpp"
 #include "simulator/launcher/process.hpp"
+#include "simulator/scenario/control_plane.hpp"
 
 namespace kubeloop::simulator {
 
@@ -19,15 +20,28 @@ struct Daemon {
   int port = 0;  // of the API, or of the health endpoint
 };
 
+// How the API servers reach etcd: the values of their flags.
+struct EtcdAccess {
+  std::vector<std::string> servers;
+  std::string ca_file;
+  std::string certificate_file;
+  std::string key_file;
+  std::string prefix;  // "": /registry
+
+  bool operator==(const EtcdAccess&) const = default;
+};
+
 // The contents of cluster.json.
 struct ClusterRecord {
   std::string name;
   std::string version;
-  std::string store;  // sqlite or memory
+  std::string store;  // sqlite, memory or etcd
+  ControlPlane plane;
+  EtcdAccess etcd;
   std::string data_dir;
   bool is_data_ours = true;  // false: the user has given data_dir with --data, so it is never removed
   bool is_insecure = false;
-  int port = 0;
+  int port = 0;  // that the kubeconfigs name
   int nodes = 3;
   // True when machines.json in the directory defines the nodes, instead of `nodes`.
   bool has_machines = false;
@@ -37,7 +51,7 @@ struct ClusterRecord {
   // The contexts that were current before `up` switched to ours, the latest first. `down` restores the first that
   // exists.
   std::vector<std::string> previous_contexts;
-  std::map<std::string, Daemon> daemons;
+  std::map<std::string, Daemon> daemons;  // see daemon_names() in cluster_up.hpp
 };
 
 class ClusterDirectory {

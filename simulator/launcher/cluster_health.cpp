@@ -14,6 +14,7 @@
 #include "scheduler/scheduler.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/etcd_members.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -59,6 +60,16 @@ awaitable<bool> is_led(const Env& env, http::Transport& hub, client::LeaderElect
   co_return lease&& has_leader(lease->spec, election.identity, since, env.clock.wall());
 }
 
+// "" if every member answers and has a leader.
+awaitable<std::string> find_missing_member(const Env& env, etcd::Client& client) {
+  const auto members = co_await client.member_statuses(env.clock.now() + kAskLimit);
+  for (const auto& member : members) {
+    if (member.leader_id == 0)
+      co_return member.endpoint + ": " + (member.problem.empty() ? "no leader" : member.problem);
+  }
+  co_return "";
+}
+
 // Counts nodes that are Ready and have lost the not-ready taint that every new node has.
 int ready_nodes(const std::string& text) {
   auto list = json::parse(text, nullptr, false);
@@ -101,16 +112,44 @@ awaitable<std::string> ask_server(const Env& env, http::Transport& server) {
 
 awaitable<std::string> ask_daemon(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
                                   ClusterRecord record, std::string name) {
-  auto server = name == "apiserver" ? connect_to_hub(env, context, directory.file("credentials/admin.conf"))
-                                    : connect_to_daemon(env, context, record.daemons[name].port);
+  auto server = is_apiserver_name(name) ? connect_to_apiserver(env, context, directory, apiserver_url(record, name))
+                                        : connect_to_daemon(env, context, record.daemons[name].port);
   if (!server) co_return server.error().message;
   co_return co_await ask_server(env, **server);
 }
 
+awaitable<Result<void>> wait_for_etcd(const Env& env, ClusterDirectory directory, ClusterRecord record) {
+  constexpr Duration kOwnLimit = std::chrono::seconds(60);  // a member reads its whole database when it starts
+  constexpr Duration kForeignLimit = std::chrono::seconds(10);
+  constexpr Duration kAttempt = std::chrono::milliseconds(500);
+  const auto client = connect_to_etcd(env, record.etcd);
+  if (!client) co_return failure(client.error());
+  const auto names = etcd_member_names(record.plane);
+  const Instant deadline = env.clock.now() + (names.empty() ? kForeignLimit : kOwnLimit);
+  etcd::RangeRequest request;
+  request.keys = etcd::KeyRange::only("health");
+  for (;;) {
+    const Instant attempt_end = env.clock.now() + kAttempt;
+    const auto read = co_await (*client)->range(request, attempt_end);
+    for (const auto& name : names) {
+      auto running = co_await check_running(env, directory, record.daemons[name].process, name);
+      if (!running) co_return running;
+    }
+    std::string problem = read ? "" : read.error().message;
+    const bool is_refused = !read && env.clock.now() < attempt_end;
+    if (is_refused) co_return failure(503, "ServiceUnavailable", "etcd: " + problem);
+    if (read && !names.empty()) problem = co_await find_missing_member(env, **client);
+    if (problem.empty()) co_return Result<void>();
+    if (env.clock.now() >= deadline) co_return failure(504, "Timeout", "etcd is not ready: " + problem);
+    co_await sleep_for(env, std::chrono::milliseconds(50));
+  }
+}
+
 awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
                                      ClusterRecord record, http::Transport& hub, WallTime since) {
-  for (std::string name : kDaemons) {
-    if (record.off.contains(name)) continue;
+  const auto names = daemon_names(record);
+  for (const auto& name : names) {
+    if (record.off.contains(name) || is_etcd_name(name)) continue;
     std::string reason = co_await ask_daemon(env, context, directory, record, name);
     if (!reason.empty()) co_return name + " is not ready: " + reason;
     auto election = election_of(name, record.daemons[name]);

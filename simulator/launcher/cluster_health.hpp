@@ -21,6 +21,10 @@ awaitable<std::string> ask_server(const Env& env, http::Transport& server);
 // Finds the reason in the response of /readyz: that of the first failed check.
 std::string failed_check(const std::string& body);
 
+// Waits until etcd answers a linearizable read, and all members of ours have a leader. Errors: those of check_running()
+// for such a member, 503 if etcd refuses our certificate or we its, 504 with the reason of each member.
+awaitable<Result<void>> wait_for_etcd(const Env& env, ClusterDirectory directory, ClusterRecord record);
+
 // Returns "" when every daemon is ready, the scheduler and the controller manager have a leader, and all nodes are
 // Ready, otherwise what is missing. Ignores daemons that are off. `since` is when the caller began to ask.
 awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,

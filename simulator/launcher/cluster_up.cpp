@@ -1,9 +1,7 @@
-// Starts the daemons of a cluster and waits until its nodes are ready; stops them with the hub last, so that the others
-// can still write to it.
+// Starts the daemons of a cluster, each after those that it needs, and waits until its nodes are ready.
 #include "simulator/launcher/cluster_up.hpp"
 
 #include <fmt/format.h>
-#include <signal.h>
 
 #include <algorithm>
 #include <boost/asio/cancellation_state.hpp>
@@ -13,11 +11,11 @@
 #include <set>
 
 #include "libs/base/version.hpp"
-#include "libs/client/component_main.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/etcd_members.hpp"
 #include "simulator/launcher/running_cluster.hpp"
 
 namespace kubeloop::simulator {
@@ -26,27 +24,8 @@ namespace {
 constexpr Duration kStartLimit = std::chrono::seconds(30);   // until a new API server is ready
 constexpr Duration kRecoverLimit = std::chrono::seconds(5);  // until one that was running already is ready
 constexpr Duration kServeLimit = std::chrono::seconds(60);   // without progress of the others
-constexpr Duration kTermLimit = std::chrono::seconds(5);
-constexpr Duration kKillLimit = std::chrono::seconds(10);
 constexpr Duration kStartPoll = std::chrono::milliseconds(5);
-constexpr int kInUseCode = 7;  // the exit code of a daemon whose port or data is in use
 constexpr int kRounds = 3;     // how often `up` starts what has ended in the meantime
-// The reason of an error when it may help to start the daemon again.
-constexpr const char* kEnded = "Ended";
-
-std::string last_line(const std::string& path) {
-  auto text = read_file(path);
-  if (!text) return "";
-  constexpr std::string_view kAfterWrongFlag = "Run with --help for more information.\n";
-  if (text->ends_with(kAfterWrongFlag)) text->resize(text->size() - kAfterWrongFlag.size());
-  while (!text->empty() && text->back() == '\n') text->pop_back();
-  return text->substr(text->rfind('\n') == std::string::npos ? 0 : text->rfind('\n') + 1);
-}
-
-bool is_daemon_alive(const ClusterRecord& record, const std::string& name) {
-  auto it = record.daemons.find(name);
-  return it != record.daemons.end() && is_alive(it->second.process);
-}
 
 class ClusterStarter {
  public:
@@ -75,23 +54,24 @@ class ClusterStarter {
 
  private:
   bool is_off(const std::string& name) const { return record.off.contains(name); }
+  std::string first_hub() const { return apiserver_names(record.plane).front(); }
 
   // An existing cluster keeps its original settings: conflicting options are refused, never ignored.
   Result<void> check_options() const {
     auto refuse = [&](const std::string& option, const std::string& recorded) -> Result<void> {
       return failure(409, "Conflict",
-                     "cluster \"" + record.name + "\" has " + option + " " + recorded + "; run kubeloop down --name " +
-                         record.name + " first to create a different one");
+                     "cluster \"" + record.name + "\" has " + option + (recorded.empty() ? "" : " ") + recorded +
+                         "; run kubeloop down --name " + record.name + " first to create a different one");
     };
     const int nodes = options_.nodes.value_or(record.nodes);
     if (nodes < record.nodes) return refuse("--nodes", fmt::format("{}, and can only grow", record.nodes));
     if (nodes > record.nodes && record.has_machines) return refuse("the nodes of", "its --config");
-    if (options_.store && *options_.store != record.store) return refuse("--store", record.store);
+    if (const auto has = store_difference(options_.store, record); !has.empty()) return refuse(has, "");
     if (options_.is_insecure && !record.is_insecure) return refuse("no", "--insecure");
     if (!options_.data_dir.empty() && std::filesystem::absolute(options_.data_dir).string() != record.data_dir) {
       return refuse("its data in", record.data_dir);
     }
-    if (options_.port > 0 && options_.port != record.port && is_daemon_alive(record, "apiserver")) {
+    if (options_.port > 0 && options_.port != record.port && is_daemon_alive(record, first_hub())) {
       return failure(409, "Conflict",
                      fmt::format("cluster \"{0}\" has --port {1}; run kubeloop stop --name {0} first to move it",
                                  record.name, record.port));
@@ -112,7 +92,7 @@ class ClusterStarter {
     if (is_new_) {
       record.name = directory_.name();
       record.version = kKubernetesVersion;
-      record.store = options_.store.value_or("sqlite");
+      if (auto chosen = choose_store(options_.store, record); !chosen) return chosen;
       record.is_data_ours = options_.data_dir.empty();
       record.data_dir =
           record.is_data_ours ? directory_.file("data") : std::filesystem::absolute(options_.data_dir).string();
@@ -141,8 +121,11 @@ class ClusterStarter {
     if (is_new_ && !options_.state.path.empty()) {
       if (auto written = write_imported_objects(); !written) return written;
     }
+    if (is_new_ && !record.is_insecure) progress_("Creating certificates");
+    if (is_new_ && record.plane.etcd_members > 0) {
+      if (auto prepared = prepare_etcd_members(directory_, record, env_.clock.wall()); !prepared) return prepared;
+    }
     if (record.is_insecure) return {};
-    if (is_new_) progress_("Creating certificates");
     return make_credentials(directory_, env_.clock.wall());
   }
 
@@ -167,41 +150,52 @@ class ClusterStarter {
     const auto before = flags;
     if (auto changed = change_apiserver_flags(flags, options_); !changed) co_return changed;
     if (is_new_ || record.store == "memory") co_return Result<void>();
+    auto restarted = co_await start_etcd();
+    if (!restarted) co_return restarted;
     progress_("Restarting the API server");
-    co_await stop("apiserver");
-    auto restarted = co_await start_hub();
-    if (!restarted) {
-      co_await stop("apiserver");
+    co_await stop(first_hub());
+    restarted = co_await start_hub();
+    if (restarted) {
+      const auto hubs = apiserver_names(record.plane);
+      for (std::size_t i = 1; i < hubs.size(); ++i) co_await stop(hubs[i]);  // start_missing() starts them again
+    } else {
+      co_await stop(first_hub());
       flags = before;
       const auto restored = co_await start_hub();
       restarted.error().message += restored ? "\nThe API server runs with its previous flags."
                                             : "\nThe API server is down. Correct this, and repeat the command.";
     }
-    started.erase("apiserver");  // an error must not stop it
+    started.clear();  // an error must not stop them
     co_return restarted;
   }
 
   awaitable<void> stop(std::string name) {
     ClusterRecord outdated;
+    outdated.plane = record.plane;
     if (is_daemon_alive(record, name)) outdated.daemons[name] = record.daemons[name];
     co_await stop_daemons(env_, outdated);
   }
 
   awaitable<Result<void>> start_missing() {
-    if (is_daemon_alive(record, "apiserver")) {
-      auto connected = co_await connect_and_wait(kRecoverLimit);
-      if (!connected) co_return connected;
+    const bool is_hub_alive = is_daemon_alive(record, first_hub());
+    // A hub with an in-memory store starts as a new cluster, so its clients have to restart too; likewise if it moves.
+    const bool moves = options_.port > 0 && options_.port != record.port;
+    if (!is_hub_alive && (record.store == "memory" || moves)) co_await stop_daemons(env_, record);
+    auto up = co_await start_etcd();
+    if (!up) co_return up;
+    if (is_hub_alive) {
+      const Duration limit = record.plane.has_etcd ? kStartLimit : kRecoverLimit;
+      up = co_await connect_and_wait(first_hub(), limit);
     } else {
-      // A hub with an in-memory store starts as a new cluster, so its clients have to restart too; likewise if it
-      // moves.
-      const bool moves = options_.port > 0 && options_.port != record.port;
-      if (record.store == "memory" || moves) co_await stop_daemons(env_, record);
-      progress_("Starting the API server");
-      auto up = co_await start_hub();
-      if (!up) co_return up;
+      progress_(record.plane.apiservers == 1 ? "Starting the API server" : "Starting the first API server");
+      up = co_await start_hub();
     }
+    if (up) up = co_await start_further_hubs();
+    if (!up) co_return up;
     bool is_complete = true;
-    for (const char* name : kDaemons) is_complete = is_complete && (is_off(name) || is_daemon_alive(record, name));
+    for (const auto& name : daemon_names(record)) {
+      is_complete = is_complete && (is_off(name) || is_daemon_alive(record, name));
+    }
     const char* others = record.off.empty() ? "the scheduler, the controller manager and the kubelets" : "the rest";
     if (!is_complete) progress_(fmt::format("Starting {}", others));
     for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"}) {
@@ -209,6 +203,41 @@ class ClusterStarter {
       int port = find_free_port();
       auto begun = co_await start(name, component_argv(directory_, name, record, options_, port), port);
       if (!begun) co_return begun;
+    }
+    co_return Result<void>();
+  }
+
+  // Starts the members that are missing, and waits until etcd has a quorum.
+  awaitable<Result<void>> start_etcd() {
+    if (!record.plane.has_etcd) co_return Result<void>();
+    const auto names = etcd_member_names(record.plane);
+    const auto is_alive = [this](const std::string& name) { return is_daemon_alive(record, name); };
+    if (!std::ranges::all_of(names, is_alive)) progress_("Starting etcd");
+    for (int index = 0; index < record.plane.etcd_members; ++index) {
+      if (is_alive(names[index])) continue;
+      auto member = etcd_member_daemon(directory_, record, index);
+      if (!member) co_return failure(member.error());
+      auto begun = co_await start(names[index], member->argv, member->port);
+      if (!begun) co_return begun;
+    }
+    co_return co_await wait_for_etcd(env_, directory_, record);
+  }
+
+  // Each keeps its port, unless another program has taken it.
+  awaitable<Result<void>> start_further_hubs() {
+    auto names = apiserver_names(record.plane);
+    names.erase(names.begin());
+    std::erase_if(names, [this](const std::string& name) { return is_daemon_alive(record, name); });
+    if (!names.empty()) progress_("Starting the other API servers");
+    for (const auto& name : names) {
+      const int port = record.daemons[name].port > 0 ? record.daemons[name].port : find_free_port();
+      auto up = co_await start(name, apiserver_argv(directory_, record, options_, port), port);
+      if (up) up = co_await connect_and_wait(name, kStartLimit);
+      if (!up && up.error().reason == "AddressInUse") {
+        record.daemons[name].port = 0;
+        up.error().reason = kEnded;
+      }
+      if (!up) co_return up;
     }
     co_return Result<void>();
   }
@@ -223,7 +252,7 @@ class ClusterStarter {
         co_return failure(504, "Timeout",
                           fmt::format("{} (process {}) was killed, but does not end", name, daemon.process.pid));
       }
-      if (hub_ && name != "apiserver") co_await release_lease_of(env_, *hub_, name, daemon);
+      if (hub_) co_await release_lease_of(env_, *hub_, name, daemon);
     }
     daemon = Daemon();
     daemon.argv = std::move(argv);
@@ -239,7 +268,7 @@ class ClusterStarter {
   // know it already.
   std::vector<int> ports() const {
     if (options_.port > 0) return {options_.port};
-    if (record.port > 0 && !living_daemons(record).empty()) return {record.port};
+    if (record.port > 0 && !std::ranges::all_of(living_daemons(record), is_etcd_name)) return {record.port};
     if (options_.dies_with_parent) return {find_free_port(), find_free_port()};
     return {record.port > 0 ? record.port : options_.preferred_port, find_free_port(), find_free_port()};
   }
@@ -251,9 +280,9 @@ class ClusterStarter {
       record.port = port;
       auto written = write_component_configs(directory_, server_url(record), record.is_insecure);
       if (!written) co_return written;
-      auto begun = co_await start("apiserver", apiserver_argv(directory_, record, options_), port);
+      auto begun = co_await start(first_hub(), apiserver_argv(directory_, record, options_, port), port);
       if (!begun) co_return begun;
-      auto ready = co_await connect_and_wait(kStartLimit);
+      auto ready = co_await connect_and_wait(first_hub(), kStartLimit);
       if (ready && known_port > 0 && port != known_port) {
         progress_(fmt::format("Moving from port {} to {}", known_port, port));
         co_return publish_address(directory_, record);
@@ -273,55 +302,30 @@ class ClusterStarter {
     co_return failure(last);
   }
 
-  // Returns an error when the daemon does not run: kEnded if it was killed or stopped, or if the port that `up` has
-  // chosen was taken. When it has failed, the message is the last line of its log.
-  awaitable<Result<void>> check_running(std::string name) {
-    ProcessId process = record.daemons[name].process;
-    ProcessState state = state_of(process);
-    if (state == ProcessState::kRunning) co_return Result<void>();
-    if (state == ProcessState::kFrozen) {
-      co_return failure(500, "InternalError",
-                        fmt::format("{0} is frozen: SIGSTOP has stopped process {1}; `kill -CONT {1}` lets it continue",
-                                    name, process.pid));
-    }
-    co_await wait_until_gone(env_, process, kKillLimit);
-    int code = exit_code_of(process);  // -1 if another `up` has started it
-    if (code <= 0 || code == 128 + SIGKILL || code == 128 + SIGTERM) {
-      co_return failure(500, kEnded, name + " was killed or stopped while the cluster started");
-    }
-    std::string line = last_line(directory_.file("logs/" + name + ".log"));
-    // Skips the time and level of the log line.
-    if (auto start = line.find(name + ": "); start != std::string::npos) line = line.substr(start);
-    if (line.empty()) line = name + " ended";
-    bool is_taken = code == kInUseCode;
-    if (is_taken && name != "apiserver") co_return failure(500, kEnded, line);
-    co_return failure(is_taken ? 409 : 500, is_taken ? "AddressInUse" : "InternalError", line);
-  }
-
   // Names the folder of the logs, for the end of an error message. The logs of a new cluster are removed with it, so
   // their last lines are shown instead.
   std::string log_hint(const std::vector<std::string>& daemons) const {
     if (!is_new_) return "; see " + directory_.file("logs");
     std::string text;
     for (const auto& name : daemons) {
-      std::string line = last_line(directory_.file("logs/" + name + ".log"));
-      if (!line.empty()) text += "\n  " + name + ": " + line;
+      std::string line = last_log_line(directory_, name);
+      if (!line.empty() && !is_etcd_name(name)) text += "\n  " + name + ": " + line;
     }
     return text;
   }
 
-  awaitable<Result<void>> connect_and_wait(Duration limit) {
-    auto connected = connect_to_hub(env_, context_, directory_.file("credentials/admin.conf"));
+  awaitable<Result<void>> connect_and_wait(std::string name, Duration limit) {
+    auto connected = connect_to_apiserver(env_, context_, directory_, apiserver_url(record, name));
     if (!connected) co_return failure(connected.error());
-    hub_ = std::move(*connected);
+    hub_ = std::move(*connected);  // any of them will do
     Instant deadline = env_.clock.now() + limit;
     for (;;) {
-      auto running = co_await check_running("apiserver");
+      auto running = co_await check_running(env_, directory_, record.daemons[name].process, name);
       if (!running) co_return running;
       std::string reason = co_await ask_server(env_, *hub_);
       if (reason.empty()) co_return Result<void>();
       if (env_.clock.now() >= deadline) {
-        co_return failure(504, "Timeout", "the API server is not ready: " + reason + log_hint({"apiserver"}));
+        co_return failure(504, "Timeout", "the API server is not ready: " + reason + log_hint({name}));
       }
       co_await sleep_for(env_, kStartPoll);
     }
@@ -339,14 +343,15 @@ class ClusterStarter {
       const Duration took = env_.clock.now() - asked;
       if (seen.insert(obstacle).second) deadline = env_.clock.now() + kServeLimit;
       // Afterwards, because a daemon may have been killed since it answered.
-      for (const char* name : kDaemons) {
+      const auto names = daemon_names(record);
+      for (const auto& name : names) {
         if (is_off(name)) continue;
-        auto running = co_await check_running(name);
+        auto running = co_await check_running(env_, directory_, record.daemons[name].process, name);
         if (!running) co_return running;
       }
       if (obstacle.empty()) co_return Result<void>();
       if (env_.clock.now() >= deadline) {
-        std::string logs = log_hint({std::begin(kDaemons), std::end(kDaemons)});
+        std::string logs = log_hint(names);
         co_return failure(504, "Timeout",
                           "the cluster is not ready, and nothing has changed for 60 s: " + obstacle + logs);
       }
@@ -373,11 +378,8 @@ UpOptions up_options_of(const Scenario& scenario) {
   options.components = scenario.components;
   options.timings = scenario.real_timings;
   options.state = scenario.state;
+  options.store = with_control_plane(StoreOptions(), scenario.control_plane);
   return options;
-}
-
-std::string server_url(const ClusterRecord& record) {
-  return fmt::format("{}://127.0.0.1:{}", record.is_insecure ? "http" : "https", record.port);
 }
 
 awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_context& context,
@@ -402,49 +404,6 @@ awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_c
   }
   if (interruption) std::rethrow_exception(interruption);
   co_return failure(up.error());
-}
-
-std::vector<std::string> living_daemons(const ClusterRecord& record) {
-  std::vector<std::string> names;
-  for (const char* name : kDaemons) {
-    if (is_daemon_alive(record, name)) names.emplace_back(name);
-  }
-  return names;
-}
-
-awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record) {
-  // The hub goes last, so that the others can still write to it, for example to release their leases.
-  for (const char* name : {"kubelet-sim", "controller-manager", "scheduler", "apiserver"}) {
-    auto it = record.daemons.find(name);
-    if (it == record.daemons.end()) continue;
-    ProcessId process = it->second.process;
-    send_signal(process, SIGTERM);
-    send_signal(process, SIGCONT);  // a frozen process cannot stop
-    bool is_gone = co_await wait_until_gone(env, process, kTermLimit);
-    if (!is_gone) {
-      send_signal(process, SIGKILL);
-      co_await wait_until_gone(env, process, kKillLimit);
-    }
-    exit_code_of(process);
-  }
-}
-
-Result<ProcessId> restart_daemon(const ClusterDirectory& directory, ClusterRecord& record, const std::string& name,
-                                 bool dies_with_parent) {
-  auto it = record.daemons.find(name);
-  if (it == record.daemons.end()) return failure(404, "NotFound", "the cluster has no daemon " + name);
-  Daemon& daemon = it->second;
-  daemon.identity = client::new_identity();
-  record.off.erase(name);
-  DaemonStart start;
-  start.argv = daemon.argv;
-  start.environment[client::kIdentityVariable] = daemon.identity;
-  start.log_path = directory.file("logs/" + name + ".log");
-  start.dies_with_parent = dies_with_parent;
-  return spawn_daemon(start, [&](ProcessId process) {
-    daemon.process = process;
-    return directory.write(record);
-  });
 }
 
 }  // namespace kubeloop::simulator

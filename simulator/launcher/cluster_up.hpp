@@ -12,6 +12,7 @@
 
 #include "libs/base/env.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
+#include "simulator/launcher/store_options.hpp"
 #include "simulator/scenario/scenario.hpp"
 
 namespace kubeloop::simulator {
@@ -20,7 +21,7 @@ struct UpOptions {
   // Unset options mean 3 nodes, SQLite and HTTPS for a new cluster, and the recorded values for an existing one.
   std::optional<int> nodes;  // an existing cluster can only grow
   std::string data_dir;  // "" = data/ in the cluster's directory
-  std::optional<std::string> store;
+  StoreOptions store;
   int port = -1;  // -1: the recorded one, else the preferred one, else a free one
   int preferred_port = 6443;
   bool is_insecure = false;       // plain HTTP without authentication
@@ -47,6 +48,7 @@ using Progress = std::function<void(const std::string&)>;
 
 inline constexpr const char* kMachinesFile = "machines.json";  // in the directory of the cluster
 inline constexpr const char* kSchedulerFile = "scheduler-config.yaml";
+// Those of a cluster with one API server and without etcd.
 inline constexpr const char* kDaemons[] = {"apiserver", "scheduler", "controller-manager", "kubelet-sim"};
 
 // Starts the daemons that are not running, and waits until all of them serve and all nodes are Ready. Starts a daemon
@@ -57,10 +59,23 @@ inline constexpr const char* kDaemons[] = {"apiserver", "scheduler", "controller
 awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_context& context,
                                                ClusterDirectory directory, UpOptions options, Progress progress);
 
+// --- daemons.cpp
+
+inline constexpr Duration kKillLimit = std::chrono::seconds(10);  // until a process that was killed has ended
+inline constexpr const char* kEnded = "Ended";  // the reason of an error when it may help to start the daemon again
+
+// The names of all daemons, in the order in which they start: the members of etcd, the API servers, the others.
+std::vector<std::string> daemon_names(const ClusterRecord& record);
+bool is_daemon_alive(const ClusterRecord& record, const std::string& name);
 // The names of the daemons that run or are frozen.
 std::vector<std::string> living_daemons(const ClusterRecord& record);
 
-// Stops all daemons, the hub last: SIGTERM, then SIGKILL after 5 s. Returns when their ports and files are free.
+// Returns an error when the daemon does not run: kEnded if it was killed or stopped, or if the port that `up` has
+// chosen for a component was taken. When it has failed, the message is the last line of its log.
+awaitable<Result<void>> check_running(const Env& env, ClusterDirectory directory, ProcessId process, std::string name);
+std::string last_log_line(const ClusterDirectory& directory, const std::string& daemon);
+
+// Stops all daemons, from last to first: SIGTERM, then SIGKILL after 5 s. Returns when their ports and files are free.
 awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record);
 
 // Starts one daemon of an existing cluster again, with its recorded arguments and a new identity. Its process is in
@@ -72,13 +87,15 @@ Result<ProcessId> restart_daemon(const ClusterDirectory& directory, ClusterRecor
 std::string daemon_program(const std::string& bin_dir, const std::string& name);
 // The command lines of the daemons (daemon_arguments.cpp).
 std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
-                                        const UpOptions& options);
+                                        const UpOptions& options, int port);
 std::vector<std::string> component_argv(const ClusterDirectory& directory, const std::string& name,
                                         const ClusterRecord& record, const UpOptions& options, int port);
 // Applies UpOptions::apiserver_flags to the recorded `flags`. 400 for a flag that only `up` may set.
 Result<void> change_apiserver_flags(std::vector<std::string>& flags, const UpOptions& options);
 
-// The URL of the API server: "https://127.0.0.1:6443".
+// The URL that the kubeconfigs name: "https://127.0.0.1:6443".
 std::string server_url(const ClusterRecord& record);
+// The URL of one of the API servers itself.
+std::string apiserver_url(const ClusterRecord& record, const std::string& name);
 
 }  // namespace kubeloop::simulator

@@ -156,6 +156,14 @@ Result<std::unique_ptr<http::Transport>> connect_to_hub(const Env& env, boost::a
   return api::connect_hub(context, env.child("transport"), *config);
 }
 
+Result<std::unique_ptr<http::Transport>> connect_to_apiserver(const Env& env, boost::asio::io_context& context,
+                                                              const ClusterDirectory& directory, std::string url) {
+  auto config = api::load_kubeconfig(directory.file("credentials/admin.conf"));
+  if (!config) return std::unexpected(config.error());
+  config->server = std::move(url);
+  return api::connect_hub(context, env.child("transport"), *config);
+}
+
 Result<std::unique_ptr<http::Transport>> connect_to_cluster(const Env& env, boost::asio::io_context& context,
                                                             const std::string& name) {
   auto directory = ClusterDirectory::of(name);

@@ -28,6 +28,10 @@ Result<std::string> admin_kubeconfig(const ClusterDirectory& directory, const st
 Result<std::unique_ptr<http::Transport>> connect_to_hub(const Env& env, boost::asio::io_context& context,
                                                         const std::string& kubeconfig_path);
 
+// Connects to the API server at this URL, and to no other, as the cluster's administrator.
+Result<std::unique_ptr<http::Transport>> connect_to_apiserver(const Env& env, boost::asio::io_context& context,
+                                                              const ClusterDirectory& directory, std::string url);
+
 // Connects to the hub of the named cluster as its administrator. 404 when there is no such cluster.
 Result<std::unique_ptr<http::Transport>> connect_to_cluster(const Env& env, boost::asio::io_context& context,
                                                             const std::string& name);

@@ -1,6 +1,7 @@
 // Builds the command line of each daemon of a cluster: the files and ports that `up` has chosen, shortened timings,
 // and the user's own flags, which take precedence.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <filesystem>
 
@@ -64,6 +65,17 @@ void add_timing(std::vector<std::string>& argv, const ClusterRecord& record, con
   if (!value.empty() && !has_flag(record, name)) argv.push_back("--" + name + "=" + value);
 }
 
+void add_store_flags(std::vector<std::string>& argv, const ClusterRecord& record) {
+  if (!record.plane.has_etcd) argv.push_back("--store=" + record.store);
+  if (record.store == "sqlite") argv.push_back("--data-dir=" + record.data_dir);
+  const EtcdAccess& etcd = record.etcd;
+  if (!etcd.servers.empty()) argv.push_back(fmt::format("--etcd-servers={}", fmt::join(etcd.servers, ",")));
+  if (!etcd.ca_file.empty()) argv.push_back("--etcd-cafile=" + etcd.ca_file);
+  if (!etcd.certificate_file.empty()) argv.push_back("--etcd-certfile=" + etcd.certificate_file);
+  if (!etcd.key_file.empty()) argv.push_back("--etcd-keyfile=" + etcd.key_file);
+  if (!etcd.prefix.empty()) argv.push_back("--etcd-prefix=" + etcd.prefix);
+}
+
 // The API server accepts tolerations only in whole seconds.
 void add_seconds(std::vector<std::string>& argv, const ClusterRecord& record, const UpOptions& options,
                  const std::string& name) {
@@ -90,11 +102,11 @@ void add_front_proxy_flags(std::vector<std::string>& argv, const ClusterDirector
 }  // namespace
 
 std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
-                                        const UpOptions& options) {
+                                        const UpOptions& options, int port) {
   std::vector<std::string> argv = {daemon_program(options.bin_dir, "apiserver"),
-                                   fmt::format("--secure-port={}", record.port), "--store=" + record.store};
+                                   fmt::format("--secure-port={}", port)};
+  add_store_flags(argv, record);
   argv.push_back("--kubelet-key-file=" + directory.file("credentials/kubelet-sim.conf"));
-  if (record.store == "sqlite") argv.push_back("--data-dir=" + record.data_dir);
   if (record.is_insecure) {
     argv.push_back("--insecure");
   } else {
@@ -151,6 +163,11 @@ Result<void> change_apiserver_flags(std::vector<std::string>& flags, const UpOpt
     for (const char* own : {"--secure-port=", "--store=", "--data-dir=", "--insecure="}) {
       if (!wanted.back().starts_with(own)) continue;
       return failure(400, "BadRequest", flag + ": use --port, --store, --data or --insecure of `kubeloop up` instead");
+    }
+    for (const char* own :
+         {"--etcd-servers=", "--etcd-cafile=", "--etcd-certfile=", "--etcd-keyfile=", "--etcd-prefix="}) {
+      if (wanted.back().starts_with(own))
+        return failure(400, "BadRequest", flag + ": this is an option of `kubeloop up`");
     }
   }
   replace_flags(flags, wanted);

@@ -49,6 +49,11 @@ awaitable<Result<Started>> find_or_start_cluster(const Env& env, boost::asio::io
   }
   UpOptions up = up_options_of(scenario);
   up.components["apiserver"].flags.push_back({"call-webhook-urls", "false"});  // as in virtual time
+  up.store.etcd = options.etcd;
+  if (!options.etcd.servers.empty()) {
+    up.store.etcd_members.reset();
+    up.store.etcd.prefix = fmt::format("/kubeloop/{}-{}", name, env.clock.wall().time_since_epoch().count());
+  }
   up.dies_with_parent = !options.keeps_cluster;
   up.rejoins_elections = false;
   up.seed = options.seed;

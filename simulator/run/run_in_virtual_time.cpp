@@ -78,6 +78,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   report.shuffle_seed = options.shuffle_seed;
   const bool is_imported = !scenario.state.path.empty();
   auto start = is_imported ? load_start_state(scenario.state) : StartState();
+  if (scenario.control_plane.has_etcd) start = failure(400, "", "etcd and several API servers need --time real");
   if (!start) {
     report.verdict = Verdict::kError;
     report.message = start.error().message;

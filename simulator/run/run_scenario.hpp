@@ -9,6 +9,7 @@
 
 #include "simulator/cluster/virtual_options.hpp"
 #include "simulator/faults/fault.hpp"
+#include "simulator/launcher/cluster_directory.hpp"
 #include "simulator/report/run_report.hpp"
 #include "simulator/scenario/scenario.hpp"
 
@@ -108,6 +109,7 @@ struct RealRunOptions {
   std::uint64_t seed = 1;
   std::string on;  // name of a running cluster; "" = create a private one
   bool keeps_cluster = false;
+  EtcdAccess etcd;      // with servers: used instead of members of our own, below a prefix for this run
   std::string bin_dir;  // the directory of the program kubeloop
   Detail detail = Detail::kStory;
   std::function<void(const std::string&)> progress;       // called with each step that begins; may be null

@@ -34,6 +34,13 @@ void parse_pod_ports(Source& source, const nlohmann::json& list, const std::stri
 // The value of "nodePools". `scenario.nodes` must already be set.
 void parse_node_pools(Source& source, const nlohmann::json& list, const std::string& pointer, Scenario& scenario);
 
+// parse_control_plane.cpp: the keys "store", "etcdMembers" and "apiservers" of spec.cluster.
+ControlPlane parse_control_plane(Fields& cluster);
+// The same from the document, without reporting errors.
+ControlPlane control_plane_of(const Source& source);
+// Reports an error unless the scenario's cluster has this component.
+void check_component_name(Source& source, const std::string& name, const std::string& pointer);
+
 inline constexpr std::size_t kMaxLabels = 100;
 // Labels, with the syntax rules of Kubernetes; empty when the key is missing.
 std::map<std::string, std::string> parse_labels(Source& source, Fields& fields, const std::string& key);

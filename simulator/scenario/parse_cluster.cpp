@@ -195,6 +195,7 @@ void parse_state_file(Source& source, Fields& cluster, StateFile& state) {
 void parse_cluster(Source& source, const json& value, const std::string& pointer, Scenario& scenario) {
   Fields cluster(source, value, pointer, "cluster");
   scenario.starts_cold = cluster.boolean("coldStart");
+  scenario.control_plane = parse_control_plane(cluster);
   const json* pools = cluster.get("nodePools");
   parse_state_file(source, cluster, scenario.state);
   // With node pools or imported nodes the default is to have no plain nodes.

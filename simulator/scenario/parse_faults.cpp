@@ -45,7 +45,7 @@ std::optional<FaultArea> parse_target(Source& source, Fields& fields, const std:
 
 void check_component(Source& source, Fields& fields, FaultArea area, const Fault& fault) {
   std::vector<std::string> names = {"scheduler", "controller-manager", "kubelet-sim"};
-  if (area == FaultArea::kComponent) names.insert(names.begin(), "apiserver");
+  if (area == FaultArea::kComponent) names = component_names(control_plane_of(source));
   if (area == FaultArea::kComponent || area == FaultArea::kApi || area == FaultArea::kWatch) {
     fields.one_of(std::string(area_name(area)), names);
   }

@@ -118,12 +118,7 @@ Step parse_component(Source& source, const json& value, const std::string& point
   std::tie(component.is_start, component.name) = parse_start_or(source, fields, "kill", pointer);
   component.place = fields.text("at");
   fields.finish();
-  static const std::set<std::string> kComponents = {"apiserver", "scheduler", "controller-manager", "kubelet-sim"};
-  if (!kComponents.contains(component.name)) {
-    source.fail("KL106", fields.pointer(component.is_start ? "start" : "kill"),
-                "\"" + component.name + "\" is not a component (apiserver, scheduler, controller-manager, kubelet-sim)",
-                did_you_mean(component.name, kComponents));
-  }
+  check_component_name(source, component.name, fields.pointer(component.is_start ? "start" : "kill"));
   if (component.is_start && !component.place.empty())
     source.fail_key("KL107", fields.pointer("at"), "\"at\" goes with \"kill\"", "");
   static const std::map<std::string, std::set<std::string>> kPlaces = {
@@ -131,7 +126,8 @@ Step parse_component(Source& source, const json& value, const std::string& point
       {"controller-manager", {"before-eviction"}},
       {"kubelet-sim", {"before-status-patch", "before-pod-delete"}},
       {"apiserver", {}}};
-  auto places = kPlaces.find(component.name);
+  const bool has_no_places = is_apiserver_name(component.name) || is_etcd_name(component.name);
+  auto places = kPlaces.find(has_no_places ? "apiserver" : component.name);
   if (!component.place.empty() && places != kPlaces.end() && !places->second.contains(component.place)) {
     std::string known;
     for (const auto& place : places->second) known += (known.empty() ? "" : ", ") + place;

@@ -18,6 +18,7 @@
 #include "simulator/checks/check.hpp"
 #include "simulator/faults/fault.hpp"
 #include "simulator/scenario/cluster_spec.hpp"
+#include "simulator/scenario/control_plane.hpp"
 #include "simulator/scenario/object_template.hpp"
 
 namespace kubeloop::simulator {
@@ -56,7 +57,7 @@ struct NodeStep {
 };
 struct ComponentStep {
   bool is_start = false;
-  std::string name;   // scheduler, controller-manager, kubelet-sim, apiserver
+  std::string name;   // see processes_of() in control_plane.hpp
   std::string place;  // kill only: the named place at which it dies ("before-bind"); "" = immediately
 };
 struct SleepStep {
@@ -178,6 +179,7 @@ struct Scenario {
   int nodes = 3;                    // without those in pools; named node-1 to node-N
   std::vector<NodePool> node_pools;
   std::map<std::string, ComponentSetup> components;  // by name; components with default setup are missing
+  ControlPlane control_plane;
   kubelet_sim::ImageRules behaviours;
   StateFile state;
   bool starts_cold = false;  // the first step does not wait until the cluster is ready

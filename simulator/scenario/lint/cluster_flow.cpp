@@ -9,6 +9,7 @@
 
 #include "simulator/scenario/did_you_mean.hpp"
 #include "simulator/scenario/fields.hpp"
+#include "simulator/scenario/parse.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -84,18 +85,32 @@ class ClusterFlowLint {
                  fmt::format("{} is already stopped, since line {}", stop, known->second));
   }
 
+  // The parser reports a component that the cluster does not have.
+  std::vector<std::string> processes_named(const std::string& component) const {
+    auto processes = processes_of(control_plane_of(source_), component);
+    if (processes.empty()) processes.push_back(component);
+    return processes;
+  }
+
   void apply_component_step(const ListedStep& step) {
     std::string start = step.text("start"), kill = step.text("kill");
     bool is_known = is_certain_ && !is_under_faults_;
     if (!start.empty()) {
-      bool was_dead = dead_.erase(start) > 0;
+      bool was_dead = false;
+      for (const auto& process : processes_named(start)) was_dead = dead_.erase(process) > 0 || was_dead;
       if (!was_dead && is_known)
         source_.fail("KL302", step.pointer + "/start", start + " is already running: nothing has killed it");
     }
     if (kill.empty()) return;
-    auto [known, is_first] = dead_.emplace(kill, step.line);
-    if (is_first || !is_known) return;
-    std::string since = known->second == 0 ? "from the beginning" : fmt::format("since line {}", known->second);
+    bool was_alive = false;
+    int line = 0;
+    for (const auto& process : processes_named(kill)) {
+      auto [known, is_first] = dead_.emplace(process, step.line);
+      was_alive = was_alive || is_first;
+      line = std::max(line, known->second);
+    }
+    if (was_alive || !is_known) return;
+    std::string since = line == 0 ? "from the beginning" : fmt::format("since line {}", line);
     source_.fail("KL303", step.pointer + "/kill", fmt::format("{} is already dead, {}", kill, since));
   }
 
@@ -121,7 +136,7 @@ class ClusterFlowLint {
     }
     std::string component = step.text("component"), node = step.text("node");
     if (node.empty() || check_node(step.pointer + "/node", node)) is_under_faults_ = true;
-    if (!component.empty()) dead_.erase(component);
+    for (const auto& process : processes_named(component)) dead_.erase(process);
   }
 
   void check_node_object(const ListedStep& step) {
