@@ -1,49 +1,25 @@
-// Implements the background tasks of the hub: applying the store's changes, removing expired objects, compaction, and
-// creating the system namespaces and priority classes. The service `kubernetes` is in kubernetes_service.cpp.
+// Implements the background tasks of the hub: removing expired objects, compaction, repairs, and creating the system
+// namespaces and priority classes. See also store_changes.cpp and kubernetes_service.cpp.
 #include "apiserver/background.hpp"
 
 #include <algorithm>
 #include <chrono>
 
-#include "apiserver/admission/webhooks/webhooks.hpp"
-#include "apiserver/aggregation/remote_apis.hpp"
-#include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/custom/definitions.hpp"
-#include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/registry/commit.hpp"
+#include "apiserver/registry/stored_addresses.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/strategies/system_priority_classes.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/status.hpp"
-#include "libs/base/planted.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
-constexpr std::size_t kChangesPerRead = 256;
 constexpr Duration kRetryPause = std::chrono::seconds(1);
 constexpr Duration kExpiryInterval = std::chrono::seconds(10);
 constexpr std::size_t kExpiredPerRound = 500;
 constexpr Duration kLagInterval = std::chrono::seconds(1);
-
-void apply_change(HubState& hub, Change&& committed, bool is_live) {
-  auto entry = std::make_shared<WatchChange>();
-  const Change& change = entry->change = std::move(committed);
-  entry->before = hub.objects.apply(change);
-  hub.serving.authorizer->apply(change);
-  note_webhook_change(hub, change);
-  hub.serving.flow_control->note_change(change.key);
-  if (is_live || !is_planted("hub-forgets-addresses")) hub.addresses.apply(change);
-  if (is_live) hub.flow.record_commit(change);
-  if (is_live) hub.decoded.keep(change.object);
-  // Hardly anybody reads the replaced object again, and it is freed fastest now, while the processor has it cached.
-  if (entry->before && entry->before->object) entry->before->object->forget();
-  if (is_live && affects_conditions(change.key)) hub.conditions_due.notify();
-  hub.watches.publish(entry);
-  hub.definitions->apply(hub, change);
-  hub.remote_apis->apply(change);
-}
 
 }  // namespace
 
@@ -59,42 +35,6 @@ RequestPtr make_internal_request(std::string verb, std::string resource, std::st
   ctx->user.name = "system:apiserver";
   ctx->user.groups.push_back("system:masters");
   return ctx;
-}
-
-awaitable<Result<void>> load(HubPtr hub) {
-  auto base = co_await hub->store.base();
-  if (!base) co_return std::unexpected(base.error());
-  for (const auto& change : base->changes) {
-    hub->objects.apply(change);
-    hub->remote_apis->apply(change);
-    hub->addresses.apply(change);
-    hub->definitions->apply(*hub, change);
-    hub->serving.authorizer->apply(change);
-    note_webhook_change(*hub, change);
-    hub->serving.flow_control->note_change(change.key);
-  }
-  hub->objects.compact(base->revision);
-  hub->watches.set_oldest(base->revision);
-  while (hub->objects.revision() < hub->store.current()) {
-    auto changes = co_await hub->store.changes_after(hub->objects.revision(), kChangesPerRead);
-    if (!changes) co_return std::unexpected(changes.error());
-    for (auto& change : *changes) apply_change(*hub, std::move(change), false);
-  }
-  co_return Result<void>();
-}
-
-awaitable<void> follow_changes(HubPtr hub) {
-  for (;;) {
-    auto changes = co_await hub->store.changes_after(hub->objects.revision(), kChangesPerRead);
-    if (!changes) {
-      hub->env.log.error("the store's changes cannot be read: {}", changes.error().message);
-      co_await sleep_for(hub->env, kRetryPause);
-      continue;
-    }
-    for (auto& change : *changes) apply_change(*hub, std::move(change), true);
-    hub->applied.notify();
-    if (changes->size() == kChangesPerRead) co_await yield(hub->env);
-  }
 }
 
 awaitable<void> expire_objects(HubPtr hub) {
@@ -114,24 +54,38 @@ awaitable<void> expire_objects(HubPtr hub) {
 awaitable<void> compact_store(HubPtr hub) {
   // Clients expect that revision 1 is gone: it is in every cluster that is some minutes old.
   constexpr Revision kFirst = 2;
-  if (hub->objects.revision() > kFirst && hub->objects.compacted() < kFirst) {
-    hub->objects.compact(kFirst);
-    if (hub->watches.oldest() < kFirst) hub->watches.set_oldest(kFirst);
-  }
+  if (hub->objects.revision() > kFirst) forget_revisions_before(*hub, kFirst);
   Revision seen = hub->objects.revision();
   for (;;) {
     co_await sleep_for(hub->env, hub->options.compaction_interval);
     // Readers have had a whole interval to use the revisions dropped here.
     Revision target = seen;
     seen = hub->objects.revision();
-    if (target <= hub->objects.compacted()) continue;
+    // The revision of a shared store falls when it is restored from a backup.
+    if (target <= hub->objects.compacted() || target > seen) continue;
     auto done = co_await hub->store.compact(target);
     if (!done) {
       hub->env.log.warning("compaction to revision {} failed: {}", target, done.error().message);
       continue;
     }
-    hub->objects.compact(target);
-    if (hub->watches.oldest() < target) hub->watches.set_oldest(target);
+    // If it was another server's turn, follow_changes() learns how far that one has compacted.
+    if (hub->store.shared()) target = std::min(hub->store.compacted(), hub->objects.revision());
+    forget_revisions_before(*hub, target);
+  }
+}
+
+awaitable<void> repair_address_claims(HubPtr hub) {
+  constexpr Duration kInterval = std::chrono::minutes(3);
+  for (Revision settled = 0;;) {
+    const Revision seen = hub->objects.revision();
+    for (auto& repair : plan_claim_repairs(*hub, settled)) {
+      std::vector<Write> writes;
+      writes.push_back(std::move(repair.write));
+      const auto done = co_await hub->store.shared()->commit_together(std::move(writes), std::move(repair.guards));
+      if (!done && !is_conflict(done.error())) break;
+    }
+    settled = seen;
+    co_await sleep_for(hub->env, kInterval);
   }
 }
 

@@ -10,11 +10,16 @@ namespace kubeloop::apiserver {
 // Fills the object map and the watch window from the store. Call it before everything else. Returns the store's errors.
 awaitable<Result<void>> load(HubPtr hub);
 // Endless. Passes every change of the store to the object map, then the flow log, then the watches, in revision order.
+// When a shared store has lost changes, it begins again with the store's state, and all watches get a 410.
 awaitable<void> follow_changes(HubPtr hub);
+// Lists and watches at earlier revisions get a 410 from now on.
+void forget_revisions_before(HubState& hub, Revision revision);
 // Endless. Removes objects that have expired (events).
 awaitable<void> expire_objects(HubPtr hub);
 // Endless. At each interval, drops the revisions that were already outdated at the previous interval.
 awaitable<void> compact_store(HubPtr hub);
+// Endless, for a shared store. Makes the repairs of plan_claim_repairs(), at once and then every three minutes.
+awaitable<void> repair_address_claims(HubPtr hub);
 // Endless. After a disk error, tries every second to write again, and logs when the store fails and when it recovers.
 awaitable<void> recover_store(HubPtr hub);
 // Endless. Updates the metric kubeloop_hub_loop_lag_seconds: how late a timer runs.
@@ -64,6 +69,8 @@ Json available_condition(const std::string& why, const std::string& message, Wal
 awaitable<Result<void>> ensure_kubernetes_service(HubPtr hub);
 // Endless. Calls ensure_kubernetes_service() every ten seconds.
 awaitable<void> maintain_kubernetes_service(HubPtr hub);
+// On a shared store: takes this hub out of the endpoints, unless it is the last one.
+awaitable<Result<void>> leave_kubernetes_service(HubPtr hub);
 
 // What a hub creates when it starts, in this order, and the health checks of Kubernetes that then pass.
 struct SystemPart {

@@ -6,6 +6,7 @@
 
 #include "apiserver/answer_format.hpp"
 #include "apiserver/audit/auditor.hpp"
+#include "apiserver/catch_up.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
 #include "apiserver/responses.hpp"
@@ -32,9 +33,14 @@ constexpr Filter kFilters[] = {
     {"authorization", filters::authorize},
 };
 
+// These read no stored object, and never wait.
+constexpr std::size_t kFiltersBeforeCatchingUp = 4;
+static_assert(kFilters[kFiltersBeforeCatchingUp].run == filters::authenticate);
+
 // Runs the filters from the one with the number `next`, until one refuses or must wait.
-filters::Verdict run_filters(const HubPtr& hub, const RequestPtr& ctx, std::size_t& next) {
-  while (next < std::size(kFilters)) {
+filters::Verdict run_filters(const HubPtr& hub, const RequestPtr& ctx, std::size_t& next,
+                             std::size_t end = std::size(kFilters)) {
+  while (next < end) {
     const auto& filter = kFilters[next++];
     bool is_recorded = filter.run != filters::impersonate || ctx->request.headers.has("Impersonate-User");
     StageTimer timer(hub->flow, *ctx, is_recorded ? filter.stage : "");
@@ -58,6 +64,20 @@ awaitable<filters::Refusal> resume_filters(HubPtr hub, RequestPtr ctx, awaitable
   auto verdict = run_filters(hub, ctx, next);
   if (!verdict.must_wait()) co_return std::move(verdict.refusal);
   co_return co_await resume_filters(hub, ctx, std::move(verdict.later), next);
+}
+
+// All filters, on a shared store. What is wrong with the store is told only to those who may send the request.
+awaitable<filters::Refusal> catch_up_and_filter(HubPtr hub, RequestPtr ctx) {
+  std::size_t next = 0;
+  auto early = run_filters(hub, ctx, next, kFiltersBeforeCatchingUp);
+  if (early.refusal) co_return std::move(early.refusal);
+  const auto caught_up = co_await catch_up(hub, ctx);
+  auto verdict = run_filters(hub, ctx, next);
+  if (verdict.must_wait()) verdict.refusal = co_await resume_filters(hub, ctx, std::move(verdict.later), next);
+  if (verdict.refusal) co_return std::move(verdict.refusal);
+  if (!caught_up) co_return status_response(*ctx, caught_up.error());
+  if (const auto damage = find_needed_damage(*hub, *ctx)) co_return status_response(*ctx, *damage);
+  co_return std::nullopt;
 }
 
 // The answer when a handler has thrown. Rethrows the exception of a cancelled request.
@@ -171,7 +191,12 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
   InFlight in_flight(ctx);
   http::Response response;
   std::size_t next = 0;
-  auto verdict = run_filters(hub, ctx, next);
+  filters::Verdict verdict = std::nullopt;
+  if (hub->store.shared()) {
+    verdict.refusal = co_await catch_up_and_filter(hub, ctx);
+  } else {
+    verdict = run_filters(hub, ctx, next);
+  }
   if (verdict.must_wait()) verdict.refusal = co_await resume_filters(hub, ctx, std::move(verdict.later), next);
   if (verdict.refusal) {
     response = std::move(*verdict.refusal);

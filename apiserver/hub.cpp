@@ -6,8 +6,30 @@
 #include "apiserver/background.hpp"
 #include "apiserver/custom/controller.hpp"
 #include "apiserver/handler_chain.hpp"
+#include "libs/base/cancellable.hpp"
 
 namespace kubeloop::apiserver {
+
+namespace {
+
+constexpr Duration kPauseWhileStarting = std::chrono::seconds(1);
+constexpr Duration kLongestLeave = std::chrono::seconds(1);
+
+// A shared store may be away for a while. If it refuses for good, because it is full or has a value that cannot be
+// decoded, the hub starts all the same: somebody must be able to read and delete.
+awaitable<Result<void>> ensure_part(HubPtr hub, const SystemPart* part) {
+  for (bool is_first_attempt = true;; is_first_attempt = false) {
+    auto made = co_await part->ensure(hub);
+    if (made || !hub->store.shared() || hub->serving.is_stopping) co_return made;
+    const bool is_passing = made.error().code == 503 || made.error().code == 504;
+    if (is_first_attempt || !is_passing)
+      hub->env.log.error("a system object cannot be written: {}", made.error().message);
+    if (!is_passing) co_return Result<void>();
+    co_await sleep_for(hub->env, kPauseWhileStarting);
+  }
+}
+
+}  // namespace
 
 struct Hub::State {
   State(Env env, Store& store, HubOptions options)
@@ -33,7 +55,7 @@ awaitable<Result<void>> Hub::start() {
   hub->start_random_streams();
   hub->tasks.spawn("changes", follow_changes(hub));
   for (const auto& part : kSystemParts) {
-    auto made = co_await part.ensure(hub);
+    auto made = co_await ensure_part(hub, &part);
     if (!made) co_return made;
     for (const char* check : part.checks) hub->serving.finished_checks.emplace_back(check);
   }
@@ -45,6 +67,7 @@ awaitable<Result<void>> Hub::start() {
   hub->tasks.spawn("compaction", compact_store(hub));
   hub->tasks.spawn("loop-lag", measure_loop_lag(hub));
   hub->tasks.spawn("store-recovery", recover_store(hub));
+  if (hub->store.shared()) hub->tasks.spawn("address-claims", repair_address_claims(hub));
   hub->serving.is_started = true;
   co_return Result<void>();
 }
@@ -85,6 +108,10 @@ awaitable<void> Hub::until_stopped() {
 
 awaitable<void> Hub::stop() {
   auto hub = state_->hub;
+  if (hub->store.shared() && is_serving() && hub->store.write_error().empty()) {
+    auto leaving = leave_kubernetes_service(hub);
+    co_await with_deadline(hub->env, kLongestLeave, std::move(leaving));
+  }
   hub->serving.is_stopping = true;
   hub->watches.close();
   hub->flow.log().close();

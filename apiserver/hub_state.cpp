@@ -27,6 +27,7 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       names(env.rng.fork("name")),
       timeouts(env.rng.fork("watch-timeout")),
       tasks(env, TaskGroup::OnException::kEnd) {
+  addresses.counts_claims = store.shared() != nullptr;
   serving.flow_control = std::make_shared<FlowControl>(env, options, objects, metrics->registry);
   serving.authorizer = std::make_shared<Authorizer>(options, objects, env.clock);
   serving.authentication =
@@ -34,7 +35,13 @@ HubState::HubState(Env e, Store& s, HubOptions o)
 }
 
 void HubState::start_random_streams() {
-  auto life = env.rng.fork(std::to_string(objects.revision()));
+  std::string life_name = std::to_string(objects.revision());
+  if (store.shared()) {
+    // Another hub may start at the same revision with the same seed.
+    life_name += fmt::format(" {} {}:{}", env.clock.wall().time_since_epoch().count(), options.advertise_address,
+                             options.secure_port);
+  }
+  auto life = env.rng.fork(life_name);
   uids = life.fork("uid");
   names = life.fork("name");
   serving.audit_ids = life.fork("audit-id");

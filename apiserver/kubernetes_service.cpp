@@ -7,6 +7,7 @@
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/update.hpp"
 #include "apiserver/registry/verbs.hpp"
+#include "apiserver/server_leases.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/status.hpp"
 
@@ -17,6 +18,24 @@ constexpr Duration kInterval = std::chrono::seconds(10);
 constexpr const char* kNamespace = "default";
 constexpr const char* kName = "kubernetes";
 constexpr const char* kActor = "apiserver/kubernetes-service";
+
+// Where pods reach the API servers.
+struct Servers {
+  std::vector<std::string> addresses;
+  int port = 0;
+};
+
+// Endpoints have one port for all addresses. As in Kubernetes, the hub that has started last decides it.
+Servers find_servers(const HubState& hub) {
+  if (!hub.store.shared()) return {{hub.options.advertise_address}, hub.options.secure_port};
+  Servers servers{leased_addresses(hub), hub.options.secure_port};
+  const auto stored = hub.objects.get("/registry/services/endpoints/default/kubernetes");
+  if (!stored || !hub.serving.is_started) return servers;
+  for (const Json& subset : member(stored->object->document(), "subsets")) {
+    for (const Json& port : member(subset, "ports")) servers.port = static_cast<int>(number_at(port, "port"));
+  }
+  return servers;
+}
 
 Json named(const char* api_version, const char* kind) {
   auto out = Json::object();
@@ -51,27 +70,26 @@ Json make_service(const HubOptions& options) {
   return out;
 }
 
-Json make_endpoints(const HubOptions& options) {
+Json make_endpoints(const Servers& servers) {
   auto out = named("v1", "Endpoints");
   out["metadata"]["labels"]["endpointslice.kubernetes.io/skip-mirror"] = "true";
   auto subset = Json::object();
-  auto address = Json::object();
-  address["ip"] = options.advertise_address;
-  subset["addresses"] = Json::array({address});
-  subset["ports"] = Json::array({https_port(options.secure_port)});
+  for (const auto& address : servers.addresses) subset["addresses"].emplace_back()["ip"] = address;
+  subset["ports"] = Json::array({https_port(servers.port)});
   out["subsets"] = Json::array({subset});
   return out;
 }
 
-Json make_slice(const HubOptions& options) {
+Json make_slice(const Servers& servers) {
   auto out = named("discovery.k8s.io/v1", "EndpointSlice");
   out["metadata"]["labels"]["kubernetes.io/service-name"] = kName;
   out["addressType"] = "IPv4";
-  auto endpoint = Json::object();
-  endpoint["addresses"] = Json::array({options.advertise_address});
-  endpoint["conditions"]["ready"] = true;
-  out["endpoints"] = Json::array({endpoint});
-  out["ports"] = Json::array({https_port(options.secure_port)});
+  for (const auto& address : servers.addresses) {
+    Json& endpoint = out["endpoints"].emplace_back();
+    endpoint["addresses"] = Json::array({address});
+    endpoint["conditions"]["ready"] = true;
+  }
+  out["ports"] = Json::array({https_port(servers.port)});
   return out;
 }
 
@@ -93,7 +111,10 @@ awaitable<Result<void>> make(HubPtr hub, Endpoint endpoint, Json wanted) {
   co_return Result<void>();
 }
 
-awaitable<Result<void>> repair_or_create(HubPtr hub, Endpoint endpoint, Json wanted) {
+awaitable<Result<void>> repair_or_create(HubPtr hub, const char* group, const char* plural, Json wanted) {
+  const auto found = find_endpoint(api::Schema::builtin(), group, "v1", plural);
+  if (!found) co_return failure(api::internal_error(std::string("the schema has no ") + plural));
+  const Endpoint& endpoint = *found;
   auto current = hub->objects.get(endpoint.key(kNamespace, kName));
   if (!current) co_return co_await make(hub, endpoint, std::move(wanted));
   if (endpoint.kind->kind == "Service") co_return Result<void>();
@@ -119,32 +140,41 @@ awaitable<Result<void>> repair_or_create(HubPtr hub, Endpoint endpoint, Json wan
   co_return Result<void>();
 }
 
+// Never leaves the service without endpoints.
+awaitable<Result<void>> write_endpoints(HubPtr hub) {
+  const Servers servers = find_servers(*hub);
+  if (servers.addresses.empty()) co_return Result<void>();
+  Json endpoints = make_endpoints(servers), slice = make_slice(servers);
+  auto done = co_await repair_or_create(hub, "", "endpoints", std::move(endpoints));
+  if (done) done = co_await repair_or_create(hub, "discovery.k8s.io", "endpointslices", std::move(slice));
+  co_return done;
+}
+
 }  // namespace
 
 awaitable<Result<void>> ensure_kubernetes_service(HubPtr hub) {
-  struct Part {
-    const char *group, *plural;
-    Json (*make)(const HubOptions&);
-  };
-  static constexpr Part kParts[] = {{"", "services", make_service},
-                                    {"", "endpoints", make_endpoints},
-                                    {"discovery.k8s.io", "endpointslices", make_slice}};
-  for (const auto& part : kParts) {
-    if (hub->options.advertise_address.empty() && part.make != make_service) continue;  // no endpoint reconciler
-    auto endpoint = find_endpoint(api::Schema::builtin(), part.group, "v1", part.plural);
-    if (!endpoint) co_return failure(api::internal_error(std::string("the schema has no ") + part.plural));
-    auto wanted = part.make(hub->options);
-    auto done = co_await repair_or_create(hub, *endpoint, std::move(wanted));
-    if (!done) co_return done;
-  }
-  co_return Result<void>();
+  Json service = make_service(hub->options);
+  auto done = co_await repair_or_create(hub, "", "services", std::move(service));
+  if (hub->options.advertise_address.empty()) co_return done;  // no endpoint reconciler
+  if (done && hub->store.shared()) done = co_await renew_server_lease(hub);
+  if (done) done = co_await write_endpoints(hub);
+  co_return done;
+}
+
+awaitable<Result<void>> leave_kubernetes_service(HubPtr hub) {
+  if (hub->options.advertise_address.empty()) co_return Result<void>();
+  auto done = co_await remove_server_lease(hub);
+  if (done) done = co_await write_endpoints(hub);
+  co_return done;
 }
 
 awaitable<void> maintain_kubernetes_service(HubPtr hub) {
   for (;;) {
     co_await sleep_for(hub->env, kInterval);
     auto done = co_await ensure_kubernetes_service(hub);
-    if (!done) hub->env.log.warning("the service kubernetes cannot be repaired: {}", done.error().message);
+    const bool is_reported = hub->store.shared() && !hub->store.write_error().empty();  // by recover_store()
+    if (!done && !is_reported)
+      hub->env.log.warning("the service kubernetes cannot be repaired: {}", done.error().message);
   }
 }
 

@@ -17,11 +17,13 @@
 #include "apiserver/feature_gates.hpp"
 #include "apiserver/node_connections.hpp"
 #include "apiserver/storage/memory_store.hpp"
+#include "apiserver/storage/shared_store.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
 #include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/flags/real_flags.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/command_line.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/task_group.hpp"
@@ -67,8 +69,11 @@ void add_fairness_flags(CommandLine& line, FairnessOptions& fairness) {
 void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--bind-address", options.bind_address, "the address to listen on").shows_default();
   line.add("--secure-port", options.secure_port, "the port; 0 = any free one").in_range(0, 65535).shows_default();
-  line.add("--store", options.store, "where objects are kept").one_of({"sqlite", "memory"}).shows_default();
+  line.add("--store", options.store, "where objects are kept; --etcd-servers implies etcd")
+      .one_of({"sqlite", "memory", "etcd"})
+      .shows_default();
   line.add("--data-dir", options.data_dir, "the folder of the sqlite store");
+  options.etcd.add_to(line);
   line.add("--tls-cert-file", options.tls_cert_file, "PEM, the server's certificate");
   line.add("--tls-private-key-file", options.tls_private_key_file, "PEM, the key of that certificate");
   line.add("--tls-min-version", options.tls_min_version, "the oldest version of TLS")
@@ -110,7 +115,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   line.add("--feature-gates", options.feature_gates, "MaxUnavailableStatefulSet=true|false (false)")
       .checked(check_gates);
   line.add("--without-metrics-api", options.is_without_metrics_api, "behave like a cluster without metrics-server");
-  line.add("--encryption-provider-config", options.encryption_file, "an EncryptionConfiguration for the sqlite store");
+  line.add("--encryption-provider-config", options.encryption_file, "an EncryptionConfiguration for sqlite and etcd");
   options.audit.add_to(line);
   options.drop_in.add_to(line);
   add_fairness_flags(line, options.fairness);
@@ -123,6 +128,9 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
 
 // Checks combinations of flags. Returns an error message, or "".
 std::string check_combinations(const ServerProgramOptions& options) {
+  if ((options.store == "etcd") == options.etcd.servers.empty())
+    return "--store=etcd and --etcd-servers belong together";
+  if (auto problem = options.etcd.check(); !problem.empty()) return problem;
   if (options.store == "sqlite" && options.data_dir.empty()) return "--data-dir is required with --store=sqlite";
   if (options.tls_cert_file.empty() != options.tls_private_key_file.empty()) {
     return "--tls-cert-file and --tls-private-key-file must be used together";
@@ -146,12 +154,13 @@ ParsedOptions parse_server_options(int argc, char** argv) {
   add_flags(line, out.options);
   out.exit_code = api::parse_as(api::kRealApiserver, line, argc, argv);
   apply_drop_in_flags(line, out.options);
+  if (!out.options.etcd.servers.empty() && !line.has_option("--store")) out.options.store = "etcd";
   auto problem = out.exit_code ? "" : check_combinations(out.options);
   if (!problem.empty()) out.exit_code = line.refuse(problem);
   out.options.fairness.takes_turns = true;
   out.options.hub.fairness = std::make_shared<FairnessOptions>(out.options.fairness);
   out.options.hub.reports_process = true;
-  out.options.hub.store_name = out.options.store == "sqlite" ? "SQLite" : "memory";
+  out.options.hub.store_name = out.options.store == "sqlite" ? "SQLite" : out.options.store;
   return out;
 }
 
@@ -192,7 +201,7 @@ void restrict_anonymous(const ServerProgramOptions& options, AnonymousOptions& a
 }
 
 Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& env,
-                                          const ServerProgramOptions& options) {
+                                          const ServerProgramOptions& options, WorkerThread& worker) {
   if (options.store == "memory") return std::unique_ptr<Store>(std::make_unique<MemoryStore>(env));
   SqliteStoreOptions sqlite;
   sqlite.directory = options.data_dir;
@@ -204,6 +213,7 @@ Result<std::unique_ptr<Store>> open_store(asio::io_context& context, const Env& 
     if (!encryption) return std::unexpected(encryption.error());
     sqlite.encryption = std::move(*encryption);
   }
+  if (options.store == "etcd") return options.etcd.open(env, std::move(sqlite.encryption), &worker);
   auto store = SqliteStore::open(context.get_executor(), sqlite);
   if (!store) return std::unexpected(store.error());
   return std::unique_ptr<Store>(std::move(*store));
@@ -221,25 +231,32 @@ Result<void> configure_admission(asio::io_context& context, const Env& env, cons
 
 // The state that the program's coroutines share. Owned by run_server(), and outlives them.
 struct Program {
-  Program(Env e, Store& store, HubOptions options)
-      : env(std::move(e)), tasks(env), auditor(options.auditor), hub(env.child("hub"), store, std::move(options)) {}
+  Program(Env e, Store& s, HubOptions options)
+      : env(std::move(e)),
+        store(s),
+        tasks(env),
+        auditor(options.auditor),
+        hub(env.child("hub"), store, std::move(options)) {}
   // Requests that did not stop in time keep the auditor alive, but its backends must not outlive the clock.
   ~Program() {
     if (auditor) auditor->backends.clear();
   }
 
   Env env;
+  Store& store;
   TaskGroup tasks;
   std::shared_ptr<Auditor> auditor;  // may be null
   Hub hub;
   std::unique_ptr<http::HttpServer> server;
   Signal end;
+  bool is_stopping = false;
   int exit_code = 0;
 };
 
 awaitable<void> start(Program* program) {
   program->hub.set_secure_port(program->server->port());
   auto started = co_await program->hub.start();
+  if (program->is_stopping) co_return;
   if (!started) {
     program->env.log.error("the store cannot be read: {}", started.error().message);
     program->exit_code = kFailed;
@@ -264,9 +281,11 @@ awaitable<void> exit_on_hub_failure(Program* program) {
 }
 
 awaitable<bool> stop_all(Program* program) {
+  program->is_stopping = true;
   // Ends the watches first; their connections would not close otherwise.
   co_await program->hub.stop();
   co_await program->server->stop();
+  if (SharedStore* shared = program->store.shared()) co_await shared->stop();
   if (program->auditor) co_await program->auditor->stop();
   co_return true;
 }
@@ -345,17 +364,18 @@ int run_server(const ServerProgramOptions& options) {
   LogLevel level = options.verbosity >= 4 ? LogLevel::kDebug : LogLevel::kInfo;
   Log log("apiserver", make_spdlog_sink(options.log_file), level);
   std::uint64_t seed = options.seed ? *options.seed : random_seed();
+  note_seed(seed);
   Env env(context.get_executor(), clock, Rng(seed), log, faults);
 
-  auto store = open_store(context, env, options);
+  WorkerThread worker(context.get_executor());
+  auto store = open_store(context, env, options, worker);
   if (!store) return fail(options, log, store.error());
   auto authentication = read_authentication_flags(options.authentication,
-                                                  options.store == "sqlite" ? options.data_dir : "", context, env);
+                                                  options.store == "memory" ? "" : options.data_dir, context, env);
   if (!authentication) return fail(options, log, authentication.error());
   restrict_anonymous(options, (*authentication)->anonymous, log);
   int exit_code = 0;
   {
-    WorkerThread worker(context.get_executor());
     HubOptions hub_options = options.hub;
     hub_options.worker = &worker;
     hub_options.authentication = *authentication;

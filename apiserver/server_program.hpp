@@ -11,6 +11,7 @@
 #include "apiserver/authentication/flags.hpp"
 #include "apiserver/authorization/flags.hpp"
 #include "apiserver/drop_in_flags.hpp"
+#include "apiserver/etcd_flags.hpp"
 #include "apiserver/fairness/options.hpp"
 #include "apiserver/hub.hpp"
 
@@ -19,8 +20,9 @@ namespace kubeloop::apiserver {
 struct ServerProgramOptions {
   std::string bind_address = "127.0.0.1";
   int secure_port = 6443;        // 0: any free port
-  std::string store = "sqlite";  // or "memory"
+  std::string store = "sqlite";  // or "memory", or "etcd"
   std::string data_dir;
+  EtcdFlags etcd;
   AuthorizationFlags authorization;
   std::string kubelet_key_file;  // see NodeConnections
   bool calls_webhook_urls = true;

@@ -150,6 +150,13 @@ set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
 add_custom_target(test_authentication)
 add_dependencies(test_authentication apiserver)
 
+foreach(suite hubs faults)
+  add_test(NAME etcd-store/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/etcd-store/${suite}_test.py)
+  set_tests_properties(etcd-store/${suite} PROPERTIES LABELS e2e ENVIRONMENT "APISERVER=$<TARGET_FILE:apiserver>")
+endforeach()
+add_custom_target(test_etcd_store)
+add_dependencies(test_etcd_store apiserver)
+
 # A suite that could not run all of its tests ends with this code (support/skip.hpp).
 get_directory_property(suites TESTS)
 set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77)

@@ -101,7 +101,8 @@ awaitable<void> empty_definition(HubPtr hub, std::shared_ptr<const ServedDefinit
 }
 
 // The condition Terminating is written first. The store keeps the order of writes, so every creation that began before
-// the deletion is in the object map then, and check_open() refuses all later ones.
+// the deletion is in the object map then, and check_open() refuses all later ones. On a shared store, a
+// creation is guarded by the revision of its definition.
 awaitable<bool> finalize_definition(HubPtr hub, OutlinePtr outline) {
   Definitions& definitions = *hub->definitions;
   if (definitions.being_emptied.contains(outline->metadata.uid)) co_return true;
@@ -120,19 +121,47 @@ awaitable<bool> finalize_definition(HubPtr hub, OutlinePtr outline) {
   co_return co_await write_definition(hub, outline, status, true);
 }
 
+bool wants_names(const Outline& outline) {
+  return outline.spec.names != outline.status.acceptedNames;
+}
+
+DefinitionStatus planned_status(const Definitions& definitions, const Outline& outline) {
+  std::vector<const DefinedNames*> taken;
+  const bool needs_others = wants_names(outline);
+  for (const auto& [other_name, other] : definitions.all()) {
+    if (!needs_others) break;
+    if (other.outline->spec.group == outline.spec.group) taken.push_back(&other.outline->status.acceptedNames);
+  }
+  return plan_definition_status(outline, taken);
+}
+
+// Of the definitions of its group that would now get a name, the one with the lowest revision; else `outline` itself.
+// Whichever hub knows a definition knows the earlier ones too. So if all give out names in this order, no two give the
+// same one to different definitions.
+OutlinePtr first_in_line_for_names(const HubState& hub, const OutlinePtr& outline) {
+  const auto revision_of = [&](const Outline& definition) {
+    const auto key = "/registry/apiextensions.k8s.io/customresourcedefinitions/" + definition.metadata.name;
+    return hub.objects.get(key)->revision;
+  };
+  OutlinePtr first = outline;
+  for (const auto& [name, entry] : hub.definitions->all()) {
+    const Outline& other = *entry.outline;
+    if (other.spec.group != outline->spec.group || other.is_terminating() || !wants_names(other)) continue;
+    if (revision_of(other) >= revision_of(*first)) continue;
+    if (planned_status(*hub.definitions, other).acceptedNames != other.status.acceptedNames) first = entry.outline;
+  }
+  return first;
+}
+
 awaitable<bool> reconcile_definition(HubPtr hub, std::string name) {
-  const auto outline = hub->definitions->find(name);
+  auto outline = hub->definitions->find(name);
   if (!outline) co_return true;
   if (outline->is_terminating() && outline->has_cleanup_finalizer()) {
     co_return co_await finalize_definition(hub, outline);
   }
-  std::vector<const DefinedNames*> taken;
-  const bool wants_names = outline->spec.names != outline->status.acceptedNames;
-  for (const auto& [other_name, other] : hub->definitions->all()) {
-    if (!wants_names) break;
-    if (other.outline->spec.group == outline->spec.group) taken.push_back(&other.outline->status.acceptedNames);
-  }
-  auto status = std::make_shared<const DefinitionStatus>(plan_definition_status(*outline, taken));
+  if (hub->store.shared() && wants_names(*outline)) outline = first_in_line_for_names(*hub, outline);
+  if (outline->metadata.name != name) hub->definitions->due_definitions.insert(name);
+  auto status = std::make_shared<const DefinitionStatus>(planned_status(*hub->definitions, *outline));
   if (*status == outline->status) co_return true;
   co_return co_await write_definition(hub, outline, status, false);
 }

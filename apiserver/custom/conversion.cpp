@@ -36,15 +36,27 @@ void make_whole_numbers_integers(Json& value) {
   }
 }
 
-std::shared_ptr<const Header> make_custom_header(const CustomKind& kind, const Json& object, bool is_stored) {
-  auto header = std::make_shared<Header>(*make_header(kind.info(), object));
-  if (!is_stored) return header;
+std::shared_ptr<const Header> with_fingerprint(const CustomKind& kind, const Header& plain) {
+  auto header = std::make_shared<Header>(plain);
   const auto& paths = kind.info().selectable_fields;
   const PackedPairs known = header->fields;
   std::vector<PackedPairs::Pair> fields{{kWrittenBy, kind.fingerprint()}};
   for (const auto& path : paths) fields.emplace_back(path, known.find(path).value_or(""));
   header->fields = PackedPairs(std::move(fields));
   return header;
+}
+
+std::shared_ptr<const Header> make_custom_header(const CustomKind& kind, const Json& object, bool is_stored) {
+  auto header = make_header(kind.info(), object);
+  return is_stored ? with_fingerprint(kind, *header) : header;
+}
+
+// etcd keeps no headers, so nobody knows by which schema another server has written an object. If reading it has
+// changed nothing, this saves the next reader that work. The map's index of nodes is made from the first header.
+void note_if_unchanged(HubState& hub, const CustomKind& kind, const StoredObject& stored, const StoredObject& served) {
+  if (served.object->stored()->json != stored.object->stored()->json) return;
+  if (served.header->fields.find("spec.nodeName") != stored.header->fields.find("spec.nodeName")) return;
+  hub.objects.replace_header(stored, with_fingerprint(kind, *served.header));
 }
 
 // The object as the present schema of the version in which it was stored has it.
@@ -73,6 +85,11 @@ awaitable<Result<void>> convert_and_prune(HubPtr hub, const CustomKind* to, std:
 // Converts the objects at these places, which are at most kConvertedAtOnce.
 awaitable<Result<void>> convert_some_to_served(HubPtr hub, const CustomKind* kind,
                                                std::vector<StoredObjectPtr*> places) {
+  std::vector<StoredObjectPtr> originals;
+  const bool is_storage_version = kind == &kind->definition().storage();
+  for (const auto* place : places) {
+    if (hub->store.shared() && is_storage_version) originals.push_back(*place);
+  }
   std::vector<api::StoredTextPtr> texts;
   std::size_t bytes = 0;
   for (const auto* place : places) bytes += texts.emplace_back((*place)->object->stored())->json.size();
@@ -104,6 +121,7 @@ awaitable<Result<void>> convert_some_to_served(HubPtr hub, const CustomKind* kin
     return true;
   };
   co_await run_aside(hub->options.worker, bytes, replace);
+  for (std::size_t i = 0; i < originals.size(); ++i) note_if_unchanged(*hub, *kind, *originals[i], **places[i]);
   co_return Result<void>();
 }
 

@@ -4,12 +4,13 @@
 
 #include "apiserver/custom/conversion.hpp"
 #include "apiserver/metrics.hpp"
+#include "apiserver/registry/shared_commit.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
-awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Write write) {
+awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Write write, const Containers* containers) {
   if (hub->serving.is_stopping) co_return failure(api::service_unavailable("apiserver is shutting down", 1));
   StageTimer timer(hub->flow, *ctx, "storage");
   auto result = std::make_shared<StoredObject>();
@@ -21,15 +22,18 @@ awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Writ
   const char* operation = write.expected == 0 ? "create" : "update";
   if (write.kind == Change::Kind::kDelete) operation = "delete";
   const Instant began = hub->env.clock.now();
-  auto revision = co_await hub->store.commit(std::move(write));
+  auto commit =
+      hub->store.shared() ? commit_shared(hub, std::move(write), containers) : hub->store.commit(std::move(write));
+  auto revision = co_await std::move(commit);
   const bool has_failed = !revision && !is_conflict(revision.error());
   hub->metrics->count_write(result->header->resource, operation, hub->env.clock.now() - began, has_failed);
   if (!revision) co_return std::unexpected(revision.error());
   result->revision = *revision;
   // The write is durable, and the map will contain it soon unless the hub is stopping. So a timeout here is not an
   // error.
-  constexpr Duration kLongest = std::chrono::seconds(30);
-  if (hub->objects.revision() < *revision) co_await wait_until_applied(hub, *revision, kLongest);
+  // On a shared store, the next request waits for the write anyway, so a watch that lags need not hold the answer back.
+  const Duration longest = hub->store.shared() ? std::chrono::seconds(3) : std::chrono::seconds(30);
+  if (hub->objects.revision() < *revision) co_await wait_until_applied(hub, *revision, longest);
   co_return result;
 }
 

@@ -7,10 +7,13 @@
 
 namespace kubeloop::apiserver {
 
+struct Containers;  // shared_commit.hpp
+
 // Returns the object after the write; for a delete, its last state with the revision of the deletion. The error
 // is_conflict() means that the key was not at revision `write.expected`: read the object again and retry. Other errors
-// can be sent to the client.
-awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Write write);
+// can be sent to the client. `containers` are those of a new object.
+awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Write write,
+                                                const Containers* containers = nullptr);
 
 // Makes the write that replaces `current` with `object`. If `current` is null, the write succeeds only if the key does
 // not exist. `size` is the approximate size of the object: a large one gets its text at once and gives up its document,

@@ -10,6 +10,7 @@
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/registry/metadata.hpp"
+#include "apiserver/registry/shared_commit.hpp"
 #include "apiserver/responses.hpp"
 #include "apiserver/strategies/validation.hpp"
 #include "libs/base/planted.hpp"
@@ -101,21 +102,22 @@ Status name_taken(const Endpoint& endpoint, const StoredObject& existing) {
 }
 
 // Nothing may wait between the check of the definition and the commit: its deletion would miss the object.
-awaitable<Result<StoredObjectPtr>> commit_new_custom(HubPtr hub, RequestPtr ctx, const api::KindInfo* kind,
-                                                     Write write) {
+awaitable<Result<StoredObjectPtr>> commit_new_custom(HubPtr hub, RequestPtr ctx, const api::KindInfo* kind, Write write,
+                                                     const Containers* containers) {
   Result<StoredObjectPtr> stored;
   if (auto open = hub->definitions->check_open(custom_kind(*kind), write.header->name); !open) {
     stored = failure(open.error());
   } else if (ctx->is_dry_run()) {
     stored = dry_run_result(write, nullptr);
   } else {
-    stored = co_await commit_write(hub, ctx, std::move(write));
+    stored = co_await commit_write(hub, ctx, std::move(write), containers);
   }
   co_return co_await as_served(hub, kind, std::move(stored));
 }
 
 awaitable<Result<StoredObjectPtr>> commit_new_object(HubPtr hub, RequestPtr ctx, Endpoint endpoint, std::string name,
-                                                     Json* object, AddressReservation* addresses) {
+                                                     Json* object, AddressReservation* addresses,
+                                                     const Containers* containers) {
   const std::size_t size = ctx->request.body.size();
   const auto key = endpoint.key(ctx->info.namespace_, name);
   if (endpoint.kind->custom) {
@@ -126,11 +128,11 @@ awaitable<Result<StoredObjectPtr>> commit_new_object(HubPtr hub, RequestPtr ctx,
   auto write = co_await run_aside(hub->options.worker, size, make_write);
   if (ctx->is_dry_run() && !endpoint.kind->custom) co_return dry_run_result(write, nullptr);
   addresses->begin_write();
-  auto commit = endpoint.kind->custom ? commit_new_custom(hub, ctx, endpoint.kind, std::move(write))
-                                      : commit_write(hub, ctx, std::move(write));
+  auto commit = endpoint.kind->custom ? commit_new_custom(hub, ctx, endpoint.kind, std::move(write), containers)
+                                      : commit_write(hub, ctx, std::move(write), containers);
   auto committed = co_await std::move(commit);
   addresses->end_write();
-  if (committed || !is_conflict(committed.error())) co_return committed;
+  if (committed || !is_conflict(committed.error()) || is_outdated(committed.error())) co_return committed;
   co_await wait_for_competing_write(hub);
   if (const auto existing = hub->objects.get(key)) co_return failure(name_taken(endpoint, *existing));
   co_return failure(api::already_exists(endpoint.kind->group_resource(), name));
@@ -142,6 +144,7 @@ awaitable<Result<StoredObjectPtr>> create_decoded(HubPtr hub, RequestPtr ctx, En
   const std::size_t size = ctx->request.body.size();
   FreedAside holder(hub->options.worker, size, std::move(decoded));
   Json& object = holder.value;
+  const Containers containers = find_containers(*hub, endpoint, ctx->info.namespace_);
   if (hub->options.tracks_managers && !member(object, "metadata").contains("managedFields")) {
     // The manager owns what it has sent, with the defaults, but not what admission adds.
     auto record = [&, now = hub->env.clock.wall()] {
@@ -173,7 +176,7 @@ awaitable<Result<StoredObjectPtr>> create_decoded(HubPtr hub, RequestPtr ctx, En
     auto charged = co_await charge_quotas(hub, ctx, charge);
     if (!charged) co_return std::unexpected(charged.error());
   }
-  co_return co_await commit_new_object(hub, ctx, endpoint, std::move(name), &object, &addresses);
+  co_return co_await commit_new_object(hub, ctx, endpoint, std::move(name), &object, &addresses, &containers);
 }
 
 awaitable<http::Response> create(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
@@ -192,7 +195,9 @@ awaitable<http::Response> create(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
     if (created) co_return object_response(*ctx, endpoint, *output, 201, (*created)->object, hub->env.clock.wall());
     // Another creation that was under way has drawn the same name.
     const bool draws_again = is_name_generated && created.error().reason == "AlreadyExists";
-    if (!draws_again || attempt == kMaxNameAttempts) co_return status_response(*ctx, created.error());
+    const bool decides_again = is_outdated(created.error()) && attempt < kMaxUpdateAttempts;
+    if (!decides_again && (!draws_again || attempt >= kMaxNameAttempts))
+      co_return status_response(*ctx, created.error());
     ctx->warnings.resize(earlier_warnings);
   }
 }

@@ -103,7 +103,7 @@ namespace {
 // Returns the object with its header and content. For an older revision, reads them from the store.
 awaitable<Result<StoredObjectPtr>> load_content(HubPtr hub, StoredObjectPtr object) {
   if (object->object && object->header) co_return object;
-  auto change = co_await hub->store.change_at(object->revision);
+  auto change = co_await hub->store.change_at(object->revision, object->key);
   if (!change) co_return failure(change.error().code == 410 ? api::list_expired() : change.error());
   auto out = std::make_shared<StoredObject>(*object);
   out->header = change->header;

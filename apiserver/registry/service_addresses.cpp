@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "apiserver/registry/stored_addresses.hpp"
 #include "libs/api/views/service.hpp"
 
 namespace kubeloop::apiserver {
@@ -67,9 +68,13 @@ void ServiceAddresses::reseed(Rng ips, Rng ports) {
 }
 
 void ServiceAddresses::apply(const Change& change) {
-  if (!change.header || change.header->resource != "services") return;
+  if (!change.header) return;
+  const bool is_service = change.header->resource == "services";
+  if (!is_service && !(counts_claims && is_address_claim(change.key))) return;
   AddressSet now;
-  if (change.kind == Change::Kind::kPut && change.object) now = addresses_of(*change.object);
+  if (change.kind == Change::Kind::kPut && change.object) {
+    now = is_service ? addresses_of(*change.object) : claimed_addresses(*change.header, *change.object);
+  }
   auto before = stored_.extract(change.key);
   take(now);
   if (!before.empty()) release(before.mapped());

@@ -1,6 +1,7 @@
 // Keeps track of the cluster IPs and node ports in use: those of the stored services, read from the store's changes,
 // and those that are reserved for running requests (AddressReservation). Nothing else records them, so none can leak:
-// an address is free again once no stored service has it. Owned by the hub; single-threaded.
+// an address is free again once no stored service has it. On a shared store, the claims of stored_addresses.hpp count
+// too. Owned by the hub; single-threaded.
 #pragma once
 #include <deque>
 #include <expected>
@@ -11,6 +12,7 @@
 #include "apiserver/registry/service_ranges.hpp"
 #include "apiserver/storage/store.hpp"
 #include "libs/base/rng.hpp"
+#include "libs/base/signal.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::apiserver {
@@ -26,6 +28,11 @@ struct AddressSet {
 class ServiceAddresses {
  public:
   ServiceAddresses(ServiceRanges ranges, Rng ips, Rng ports);
+
+  bool counts_claims = false;  // set it before the first change
+  // On a shared store, one request at a time writes the node ports in use, since all would conflict with each other.
+  bool are_ports_locked = false;
+  Signal ports_unlocked;
 
   // Call it for every change of the store, in order. Changes of other kinds are ignored.
   void apply(const Change& change);

@@ -16,6 +16,7 @@
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/registry/metadata.hpp"
+#include "apiserver/registry/shared_commit.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/responses.hpp"
 #include "apiserver/strategies/validation.hpp"
@@ -277,6 +278,7 @@ awaitable<Result<Updated>> run_update(HubPtr hub, RequestPtr ctx, std::shared_pt
       wipe_system_fields(*wanted);
       if (!managers.empty()) metadata["managedFields"] = std::move(managers);
       auto created = co_await create_decoded(hub, ctx, endpoint, std::move(*wanted));
+      if (!created && is_outdated(created.error())) continue;
       if (!created) co_return std::unexpected(created.error());
       co_return Updated(*created, true);
     }

@@ -26,6 +26,15 @@ struct EncryptionConfiguration {
 
   // Never empty. The first one writes, all of them read. `resource` is plural[.group].
   std::vector<const EncryptionProvider*> providers_of(std::string_view resource) const;
+
+  // One value as kube-apiserver stores it under `key`. With aesgcm, it can be decrypted only with the same `key`.
+  Result<std::string> seal(std::string_view resource, std::string plain, std::string_view key) const;
+  struct Unsealed {
+    std::string plain;
+    bool is_stale = false;  // not written by the first provider
+  };
+  // The error says which provider is missing.
+  Result<Unsealed> unseal(std::string_view resource, std::string_view value, std::string_view key) const;
 };
 
 // Errors begin with `name` and the line, and never show a key.

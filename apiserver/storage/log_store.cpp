@@ -12,6 +12,7 @@
 
 #include "apiserver/storage/pending_answer.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/base/signal.hpp"
 
 namespace kubeloop::apiserver {
@@ -187,6 +188,7 @@ void LogStore::State::finish_compaction_step(Revision target, const Result<bool>
   is_compacting = false;
   if (!outcome) return fail(outcome.error());
   ++counts.compaction_steps;
+  must_hold(target <= committer.current(), "only durable revisions are compacted");
   compacted = std::max(compacted, target);
   bool has_more = *outcome;
   if (!has_more) {
@@ -322,7 +324,8 @@ awaitable<Result<std::vector<Change>>> LogStore::changes_after(Revision revision
   co_return changes;
 }
 
-awaitable<Result<Change>> LogStore::change_at(Revision revision) {
+// The key is not needed: a revision has only one.
+awaitable<Result<Change>> LogStore::change_at(Revision revision, std::string) {
   State& state = *state_;
   if (revision > state.committer.current()) {
     co_return failure(

@@ -40,7 +40,7 @@ class LogStore : public Store {
   awaitable<Result<Revision>> commit(Write write) override;
   awaitable<Result<Base>> base() override;
   awaitable<Result<std::vector<Change>>> changes_after(Revision revision, std::size_t limit) override;
-  awaitable<Result<Change>> change_at(Revision revision) override;
+  awaitable<Result<Change>> change_at(Revision revision, std::string key) override;
   awaitable<Result<void>> compact(Revision revision) override;
   Revision current() const override;
   Revision compacted() const override;

@@ -11,6 +11,8 @@
 #include <set>
 #include <unordered_map>
 
+#include "libs/base/invariant.hpp"
+
 namespace kubeloop::apiserver {
 namespace {
 
@@ -116,6 +118,7 @@ ObjectMap::~ObjectMap() = default;
 
 StoredObjectPtr ObjectMap::apply(const Change& change) {
   State& s = *state_;
+  advance(change.revision);
   StoredObjectPtr before;
   auto it = s.find(change.key);
   if (it != s.current.end()) {
@@ -148,8 +151,30 @@ StoredObjectPtr ObjectMap::apply(const Change& change) {
     }
     s.move_to_node(it->first, node_before, assigned_node(it->second));
   }
-  s.revision = std::max(s.revision, change.revision);
   return before;
+}
+
+void ObjectMap::advance(Revision revision) {
+  must_hold(revision >= state_->revision, "the revision of the object map only grows");
+  state_->revision = revision;
+}
+
+void ObjectMap::restart_at(Revision revision) {
+  State& s = *state_;
+  s.drops.clear();
+  s.past_index.clear();
+  s.past.clear();
+  s.revision = revision;
+  s.compacted = revision;
+}
+
+void ObjectMap::replace_header(const StoredObject& object, std::shared_ptr<const Header> header) {
+  auto it = state_->find(object.key);
+  if (it == state_->current.end() || it->second.get() != &object) return;
+  auto replacement = std::make_shared<StoredObject>(object);
+  replacement->header = std::move(header);
+  must_hold(assigned_node(replacement) == assigned_node(it->second), "a new header keeps the object on its node");
+  it->second = std::move(replacement);
 }
 
 Revision ObjectMap::revision() const {

@@ -18,7 +18,7 @@ struct StoredObject {
   Revision revision = 0;
   Revision create_revision = 0;
   std::shared_ptr<const Header> header;
-  // In a list at an older revision, `header` and `object` are null: read them with Store::change_at(revision).
+  // In a list at an older revision, `header` and `object` are null: read them with Store::change_at().
   api::ObjectPtr object;
   std::int64_t expires_at_ms = 0;
 };
@@ -33,6 +33,12 @@ class ObjectMap {
 
   // Call it for every change, in revision order. Returns the previous object of the key, or null.
   StoredObjectPtr apply(const Change& change);
+  // Moves on to a revision that has changed no object.
+  void advance(Revision revision);
+  // Keeps the objects, but forgets all their past states, and is then at `revision`, which may be lower than before.
+  void restart_at(Revision revision);
+  // Gives `object` another header, unless it has been replaced meanwhile. spec.nodeName must be the same in both.
+  void replace_header(const StoredObject& object, std::shared_ptr<const Header> header);
 
   Revision revision() const;                        // of the last change applied
   StoredObjectPtr get(std::string_view key) const;  // null when absent

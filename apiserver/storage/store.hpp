@@ -1,6 +1,7 @@
 // The interface of the store, an append-only log of changes. Each commit is a compare-and-set on one key and gets one
 // revision. The hub reads committed changes with changes_after(), in revision order, and only then updates the object
-// map and the watches. Implementations: memory_store.hpp (virtual time, tests), sqlite_store.hpp (on disk).
+// map and the watches. Implementations: memory_store.hpp (virtual time, tests), sqlite_store.hpp (on disk), and
+// etcd/etcd_store.hpp, which has several writers (shared_store.hpp says what differs then).
 #pragma once
 #include <cstdint>
 #include <memory>
@@ -37,7 +38,13 @@ struct Header {
 
 // One row of the log.
 struct Change {
-  enum class Kind : std::uint8_t { kPut, kDelete };
+  enum class Kind : std::uint8_t {
+    kPut,
+    kDelete,
+    // Only from a shared store. They change no object, and have neither header nor object.
+    kForeign,     // a revision that has changed only keys that we do not know
+    kUnreadable,  // `key` has got a value that cannot be decoded
+  };
   Revision revision = 0;
   std::string key;  // /registry/pods/default/web
   Kind kind = Kind::kPut;
@@ -68,9 +75,14 @@ struct Base {
   Base(Revision r, std::vector<Change> c) : revision(r), changes(std::move(c)) {}
 };
 
+class SharedStore;  // shared_store.hpp
+
 class Store {
  public:
   virtual ~Store() = default;
+
+  // Null unless other servers write to this store too.
+  virtual SharedStore* shared() { return nullptr; }
 
   // Returns the revision once the write is durable. 409 Conflict when the key is not at `expected`; 429 when too many
   // writes wait; 500 when the disk has failed. After a 500 the write is not visible while this store is open; it can
@@ -86,8 +98,8 @@ class Store {
   // `revision` is before the compacted one.
   virtual awaitable<Result<std::vector<Change>>> changes_after(Revision revision, std::size_t limit) = 0;
 
-  // The change with this revision, for lists at an older revision. 410 when it has been compacted.
-  virtual awaitable<Result<Change>> change_at(Revision revision) = 0;
+  // The put of `key` with this revision, for lists at an older revision. 410 when it has been compacted.
+  virtual awaitable<Result<Change>> change_at(Revision revision, std::string key) = 0;
 
   // Drops all changes that were superseded at or before `revision` (at most current()); the state at `revision` stays
   // readable. Returns when all are removed, but compacted() changes at the beginning.

@@ -10,6 +10,7 @@
 
 #include "apiserver/storage/flow_object.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/base/planted.hpp"
 
 namespace kubeloop::apiserver {
@@ -55,6 +56,7 @@ struct WatchHub::Subscription::State {
   std::string prefix;
   WatchGroup<State>* group = nullptr;  // valid while the hub exists
   std::size_t ends_at_join = 0;
+  std::uint64_t restarts_at_join = 0;
   Revision position = 0;  // all changes of the prefix up to here have been returned
   bool is_waiting = false;
   Signal wake;
@@ -68,6 +70,8 @@ struct WatchHub::State {
   std::size_t bytes = 0;
   Revision oldest = 0;
   Revision head = 0;
+  Revision lost_until = 0;  // the highest head before a restart
+  std::uint64_t restarts = 0;
   std::size_t subscriptions = 0;
   bool is_closed = false;
   // By prefix, to find the watches that a change must wake.
@@ -79,7 +83,9 @@ struct WatchHub::State {
     ++it->second.watches;
     watch.group = &it->second;
     watch.ends_at_join = watch.group->ends.size();
+    watch.restarts_at_join = restarts;
   }
+  bool has_missed(const Watch& watch) const { return watch.position < oldest || watch.restarts_at_join != restarts; }
   // A watch that has been ended still gets the changes up to then.
   static Revision last_revision(const Watch& watch) {
     const auto& ends = watch.group->ends;
@@ -105,8 +111,8 @@ struct WatchHub::State {
     std::erase(watch.group->waiting, &watch);
   }
 
-  // Wakes the watches of the key. They were waiting, so they have seen all earlier changes.
-  void wake_for(const std::string& key) {
+  // Wakes the watches of the key. They were waiting, so they have seen all changes of earlier revisions.
+  void wake_for(const std::string& key, Revision revision) {
     for (auto slash = key.find('/'); slash != key.npos; slash = key.find('/', slash + 1)) {
       auto found = groups.find(std::string_view(key).substr(0, slash + 1));
       if (found == groups.end()) continue;
@@ -116,10 +122,23 @@ struct WatchHub::State {
     }
     for (Watch* watch : woken) {
       watch->is_waiting = false;
-      watch->position = std::max(watch->position, head);
+      watch->position = std::max(watch->position, std::min(head, revision - 1));
       watch->wake.notify();
     }
     woken.clear();
+  }
+
+  // Sorted by prefix, so that every run wakes them in the same order.
+  void wake_all() {
+    std::map<std::string_view, WatchGroup<Watch>*> ordered;
+    for (auto& [prefix, group] : groups) ordered.emplace(prefix, &group);
+    for (auto& [prefix, group] : ordered) {
+      for (auto* watch : group->waiting) {
+        watch->is_waiting = false;
+        watch->wake.notify();
+      }
+      group->waiting.clear();
+    }
   }
 
   void trim() {
@@ -130,10 +149,13 @@ struct WatchHub::State {
     }
   }
 
-  // Searches only as many changes as there are newer revisions, which are few for a watch that keeps up.
+  // Searches only as many changes as there are newer revisions, which are few for a watch that keeps up; all
+  // of them if some revision had several.
   std::deque<WatchChangePtr>::const_iterator first_after(Revision revision) const {
     const auto newer = std::min<std::size_t>(head - std::min(revision, head), window.size());
-    return std::upper_bound(window.end() - static_cast<std::ptrdiff_t>(newer), window.end(), revision,
+    auto from = window.end() - static_cast<std::ptrdiff_t>(newer);
+    if (from != window.begin() && (*std::prev(from))->change.revision > revision) from = window.begin();
+    return std::upper_bound(from, window.end(), revision,
                             [](Revision r, const WatchChangePtr& entry) { return r < entry->change.revision; });
   }
 
@@ -144,8 +166,11 @@ struct WatchHub::State {
     auto it = first_after(watch.position);
     bool is_at_edge = oldest > 0 && it == window.begin() && it != window.end();
     if (is_planted("watch-drops-after-compaction") && is_at_edge) ++it;
-    for (; it != window.end() && out.size() < limit && !has_ended(watch); ++it) {
-      watch.position = (*it)->change.revision;
+    for (; it != window.end(); ++it) {
+      const Revision revision = (*it)->change.revision;
+      must_hold(revision >= watch.position, "a watch only moves forward");
+      if (revision > watch.position && (out.size() >= limit || has_ended(watch))) break;
+      watch.position = revision;
       if (watch.position > last_revision(watch)) break;
       if ((*it)->change.key.starts_with(watch.prefix)) out.push_back(*it);
     }
@@ -165,12 +190,28 @@ WatchHub::~WatchHub() {
 
 void WatchHub::publish(WatchChangePtr change) {
   State& s = *state_;
-  if (s.is_closed || change->change.revision <= s.head) return;
-  s.wake_for(change->change.key);
-  s.head = change->change.revision;
+  if (s.is_closed) return;
+  s.wake_for(change->change.key, change->change.revision);
+  advance(change->change.revision);
   s.bytes += buffered_bytes(*change);
   s.window.push_back(std::move(change));
   s.trim();
+}
+
+void WatchHub::advance(Revision revision) {
+  must_hold(revision >= state_->head, "watches get the changes in revision order");
+  state_->head = revision;
+}
+
+void WatchHub::restart_at(Revision revision) {
+  State& s = *state_;
+  s.window.clear();
+  s.bytes = 0;
+  s.lost_until = std::max(s.lost_until, s.head);
+  s.oldest = revision;
+  s.head = revision;
+  ++s.restarts;
+  s.wake_all();
 }
 
 void WatchHub::end(std::string_view prefix) {
@@ -192,20 +233,12 @@ void WatchHub::close() {
   State& s = *state_;
   if (s.is_closed) return;
   s.is_closed = true;
-  // Sorted by prefix, so that every run wakes them in the same order.
-  std::map<std::string_view, WatchGroup<State::Watch>*> ordered;
-  for (auto& [prefix, group] : s.groups) ordered.emplace(prefix, &group);
-  for (auto& [prefix, group] : ordered) {
-    for (auto* watch : group->waiting) {
-      watch->is_waiting = false;
-      watch->wake.notify();
-    }
-    group->waiting.clear();
-  }
+  s.wake_all();
 }
 
 Result<std::unique_ptr<WatchHub::Subscription>> WatchHub::subscribe(std::string prefix, Revision revision) {
-  if (revision < state_->oldest) return failure(state_->too_old(revision));
+  const bool is_lost = revision > state_->head && revision <= state_->lost_until;
+  if (revision < state_->oldest || is_lost) return failure(state_->too_old(revision));
   auto watch = std::make_unique<Subscription::State>();
   watch->hub = state_;
   watch->prefix = std::move(prefix);
@@ -250,7 +283,7 @@ bool WatchHub::Subscription::is_ready() const {
   auto hub = state_->hub.lock();
   if (!hub || hub->has_ended(*state_)) return true;
   if (state_->is_waiting) return false;
-  if (state_->position < hub->oldest) return true;
+  if (hub->has_missed(*state_)) return true;
   auto it = hub->first_after(state_->position);
   return std::any_of(it, hub->window.cend(),
                      [this](const WatchChangePtr& entry) { return entry->change.key.starts_with(state_->prefix); });
@@ -275,7 +308,7 @@ awaitable<Result<std::vector<WatchChangePtr>>> WatchHub::Subscription::next(cons
   for (;;) {
     auto hub = watch.hub.lock();
     if (!hub || hub->has_ended(watch)) co_return std::vector<WatchChangePtr>();
-    if (watch.position < hub->oldest) co_return failure(hub->too_old(watch.position));
+    if (hub->has_missed(watch)) co_return failure(hub->too_old(watch.position));
     auto found = hub->scan(watch, limit);
     if (!found.empty() || limit == 0 || hub->has_ended(watch)) co_return found;
     if (env.clock.now() >= deadline) co_return std::vector<WatchChangePtr>();

@@ -40,8 +40,14 @@ class WatchHub {
   explicit WatchHub(Limits limits);
   ~WatchHub();
 
-  // Call it for every change in revision order, after the object map has it.
+  // Call it for every change in revision order, after the object map has it. The changes of one revision must be
+  // published in one turn of the event loop.
   void publish(WatchChangePtr change);
+  // Moves on to a revision that has changed no object.
+  void advance(Revision revision);
+  // Call it when changes have been missed: all subscriptions get a 410, and new ones can begin at `revision`. If that
+  // is lower than before, so do those that begin at a revision that is lost.
+  void restart_at(Revision revision);
   // Ends the subscriptions whose prefix begins with `prefix`: is_closed() is true once they have all changes so far.
   void end(std::string_view prefix);
   // Ends every subscription (shutdown).
@@ -50,9 +56,9 @@ class WatchHub {
   class Subscription {
    public:
     ~Subscription();
-    // Returns the changes since the last call whose key begins with the prefix, at most `limit`. Waits for the first
-    // one until `deadline`, then returns none. 410 Expired when the window has moved past this watch. After
-    // WatchHub::close() it returns none, and is_closed() is true.
+    // Returns the changes since the last call whose key begins with the prefix, at most `limit`, but never a part of
+    // those of one revision. Waits for the first one until `deadline`, then returns none. 410 Expired when the window
+    // has moved past this watch. After WatchHub::close() it returns none, and is_closed() is true.
     awaitable<Result<std::vector<WatchChangePtr>>> next(const Env& env, std::size_t limit, Instant deadline);
     // The revision up to which next() has returned all changes of this prefix. A bookmark may contain it.
     Revision progress() const;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "libs/base/invariant.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/observe/observer.hpp"
@@ -88,6 +89,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   if (start->taken_at > loop.wall()) loop.begin_at(start->taken_at);
   if (options.begins_at) loop.begin_at(*options.begins_at);
   NoFaults no_faults;
+  note_seed(options.seed);
   Rng rng(options.seed);
   Env env(loop.executor(), loop, rng, Log(), no_faults);
   report.began = loop.wall();

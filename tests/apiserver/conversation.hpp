@@ -23,6 +23,7 @@ class Conversation {
   };
   // Sends the request of a step, which is a line of the file. Keeps what later steps refer to.
   Outcome play(const std::string& line);
+  HubFixture& hub() { return hub_; }
 
  private:
   Json answer_to(const Json& step, std::string body);

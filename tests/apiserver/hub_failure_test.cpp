@@ -24,7 +24,9 @@ class BrokenStore final : public Store {
     if (is_broken) throw std::runtime_error("the disk has failed");
     co_return changes;
   }
-  awaitable<Result<Change>> change_at(Revision revision) override { return inner_.change_at(revision); }
+  awaitable<Result<Change>> change_at(Revision revision, std::string key) override {
+    return inner_.change_at(revision, std::move(key));
+  }
   awaitable<Result<void>> compact(Revision revision) override { return inner_.compact(revision); }
   Revision current() const override { return inner_.current(); }
   Revision compacted() const override { return inner_.compacted(); }

@@ -16,7 +16,9 @@ class FailingStore final : public Store {
   awaitable<Result<std::vector<Change>>> changes_after(Revision revision, std::size_t limit) override {
     return inner_.changes_after(revision, limit);
   }
-  awaitable<Result<Change>> change_at(Revision revision) override { return inner_.change_at(revision); }
+  awaitable<Result<Change>> change_at(Revision revision, std::string key) override {
+    return inner_.change_at(revision, std::move(key));
+  }
   awaitable<Result<void>> compact(Revision revision) override { return inner_.compact(revision); }
   Revision current() const override { return inner_.current(); }
   Revision compacted() const override { return inner_.compacted(); }

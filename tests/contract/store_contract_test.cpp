@@ -1,169 +1,16 @@
-// Tests the Store interface: the same tests run against every implementation (in memory, SQLite in virtual time, and
-// SQLite on a disk with its own thread).
-#include <doctest/doctest.h>
-#include <unistd.h>
+// Tests the Store interface: the same tests run against every implementation (store_stages.hpp). Where they ask for
+// shared(), they test what shared_store.hpp says instead.
+#include <fmt/format.h>
 
-#include <boost/asio/io_context.hpp>
-#include <filesystem>
-#include <functional>
+#include <map>
 
-#include "apiserver/storage/disk_runners.hpp"
-#include "apiserver/storage/memory_store.hpp"
-#include "apiserver/storage/sqlite_store.hpp"
-#include "libs/base/real_clock.hpp"
-#include "simulator/faults/sqlite_power_loss_vfs.hpp"
-#include "tests/storage/sim_world.hpp"
+#include "tests/contract/store_stages.hpp"
+#include "tests/storage/sample_pods.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
 using Changes = std::vector<Change>;
-
-// Runs a store for a test. restart() closes and reopens it, as a restart of the process does.
-class StoreStage {
- public:
-  virtual ~StoreStage() = default;
-  virtual Store& store() = 0;
-  virtual void restart() = 0;
-  virtual void spawn(awaitable<void> task) = 0;
-  // Runs until everything that was spawned has ended.
-  virtual void finish() = 0;
-
-  template <class T>
-  T get(awaitable<T> task) {
-    auto value = std::make_shared<std::optional<T>>();
-    spawn(keep<T>(std::move(task), value));
-    finish();
-    REQUIRE(value->has_value());
-    return std::move(**value);
-  }
-  Revision put(const std::string& name, Revision expected, const std::string& text = "") {
-    auto result = get(store().commit(put_pod(name, expected, text)));
-    REQUIRE(result);
-    return *result;
-  }
-  Revision remove(const std::string& name, Revision expected) {
-    auto result = get(store().commit(delete_pod(name, expected)));
-    REQUIRE(result);
-    return *result;
-  }
-
- private:
-  template <class T>
-  static awaitable<void> keep(awaitable<T> task, std::shared_ptr<std::optional<T>> value) {
-    auto result = co_await std::move(task);
-    value->emplace(std::move(result));
-  }
-};
-
-class MemoryStage final : public StoreStage {
- public:
-  MemoryStage() : store_(world_.env) {}
-  Store& store() override { return store_; }
-  void restart() override {}
-  void spawn(awaitable<void> task) override { world_.spawn(std::move(task)); }
-  void finish() override {
-    world_.loop.run_until(world_.loop.now() + 1h, [&] { return world_.group.live() == 0; });
-    REQUIRE(world_.group.live() == 0);
-  }
-
- private:
-  SimWorld world_;
-  MemoryStore store_;
-};
-
-class VirtualSqliteStage final : public StoreStage {
- public:
-  VirtualSqliteStage() : vfs_("contract") { open(); }
-  Store& store() override { return *store_; }
-  void restart() override {
-    store_.reset();
-    open();
-  }
-  void spawn(awaitable<void> task) override { world_.spawn(std::move(task)); }
-  void finish() override {
-    world_.loop.run_until(world_.loop.now() + 1h, [&] { return world_.group.live() == 0; });
-    REQUIRE(world_.group.live() == 0);
-  }
-
- private:
-  void open() {
-    SqliteDiskOptions options;
-    options.vfs = vfs_.name();
-    options.checkpoint_pages = 20;
-    DiskContents contents;
-    auto disk = SqliteDisk::open("/data", options, contents);
-    REQUIRE_MESSAGE(disk, disk.error().message);
-    DiskTimes times;
-    times.append = 200us;
-    LogStoreLimits limits;
-    limits.recent_changes = 5;  // so that reads go to the disk, too
-    limits.compaction_rows = 4;
-    auto runner = std::make_unique<TimedRunner>(world_.loop, times);
-    store_ = std::make_unique<LogStore>(world_.env.executor, std::move(*disk), std::move(runner), contents, limits);
-  }
-  SimWorld world_;
-  simulator::PowerLossVfs vfs_;
-  std::unique_ptr<LogStore> store_;
-};
-
-class SqliteStage final : public StoreStage {
- public:
-  SqliteStage() : clock_(context_), env_(context_.get_executor(), clock_, Rng(1), Log(), faults_), group_(env_) {
-    char path[] = "/tmp/kubeloop-store-XXXXXX";
-    directory_ = mkdtemp(path);
-    open();
-  }
-  ~SqliteStage() override {
-    store_.reset();
-    context_.restart();
-    context_.run();
-    std::filesystem::remove_all(directory_);
-  }
-  Store& store() override { return *store_; }
-  void restart() override {
-    store_.reset();
-    open();
-  }
-  void spawn(awaitable<void> task) override { group_.spawn("test", std::move(task)); }
-  void finish() override {
-    context_.restart();
-    context_.run();
-    REQUIRE(group_.live() == 0);
-  }
-
- private:
-  void open() {
-    SqliteStoreOptions options;
-    options.directory = directory_;
-    options.limits.recent_changes = 5;
-    auto store = SqliteStore::open(context_.get_executor(), options);
-    REQUIRE_MESSAGE(store, store.error().message);
-    store_ = std::move(*store);
-  }
-  boost::asio::io_context context_;
-  RealClock clock_;
-  NoFaults faults_;
-  Env env_;
-  TaskGroup group_;
-  std::string directory_;
-  std::unique_ptr<SqliteStore> store_;
-};
-
-void with_each_store(const std::function<void(StoreStage&)>& test) {
-  SUBCASE("memory") {
-    MemoryStage stage;
-    test(stage);
-  }
-  SUBCASE("SQLite in virtual time") {
-    VirtualSqliteStage stage;
-    test(stage);
-  }
-  SUBCASE("SQLite on disk") {
-    SqliteStage stage;
-    test(stage);
-  }
-}
 
 Changes all_after(StoreStage& stage, Revision revision) {
   Changes out;
@@ -182,8 +29,8 @@ Changes all_after(StoreStage& stage, Revision revision) {
 }
 
 // The error code of change_at(); 0 if it returns a change.
-int read_error(StoreStage& stage, Revision revision) {
-  auto change = stage.get(stage.store().change_at(revision));
+int read_error(StoreStage& stage, Revision revision, const std::string& name) {
+  auto change = stage.get(stage.store().change_at(revision, map_key(name)));
   return change ? 0 : change.error().code;
 }
 
@@ -192,22 +39,22 @@ int read_error(StoreStage& stage, Revision revision) {
 TEST_CASE("a write succeeds only if the key has the revision that the writer expects") {
   with_each_store([](StoreStage& stage) {
     Store& store = stage.store();
-    CHECK(store.current() == 0);
+    CHECK(store.current() == (store.shared() ? 1 : 0));
     auto first = stage.put("web", 0);
     CHECK(first == store.current());
-    auto again = stage.get(store.commit(put_pod("web", 0)));
+    auto again = stage.get(store.commit(put_map("web", 0)));
     REQUIRE(!again);
     CHECK(again.error().code == 409);
     CHECK(again.error().reason == "Conflict");
     auto second = stage.put("web", first);
     CHECK(second == first + 1);
-    auto stale = stage.get(store.commit(put_pod("web", first)));
+    auto stale = stage.get(store.commit(put_map("web", first)));
     REQUIRE(!stale);
     CHECK(stale.error().code == 409);
-    auto stale_delete = stage.get(store.commit(delete_pod("web", first)));
+    auto stale_delete = stage.get(store.commit(delete_map("web", first)));
     CHECK(!stale_delete);
     auto third = stage.remove("web", second);
-    auto nothing = stage.get(store.commit(delete_pod("web", 0)));
+    auto nothing = stage.get(store.commit(delete_map("web", 0)));
     REQUIRE(!nothing);
     CHECK(nothing.error().code == 409);
     CHECK(store.current() == third);
@@ -222,9 +69,9 @@ TEST_CASE("changes are returned in order, with the revisions that they replace")
     auto r3 = stage.put("a", r1, "three");
     auto r4 = stage.remove("a", r3);
     auto r5 = stage.put("a", 0, "five");
-    auto changes = all_after(stage, 0);
+    auto changes = all_after(stage, r1 - 1);
     REQUIRE(changes.size() == 5);
-    CHECK(changes[0].key == pod_key("a"));
+    CHECK(changes[0].key == map_key("a"));
     CHECK(changes[0].previous == 0);
     CHECK(changes[0].create_revision == r1);
     CHECK(changes[1].revision == r2);
@@ -235,14 +82,14 @@ TEST_CASE("changes are returned in order, with the revisions that they replace")
     CHECK(changes[3].revision == r4);
     CHECK(changes[4].previous == 0);
     CHECK(changes[4].create_revision == r5);
-    Write same = put_pod("a", r1, "three");
+    Write same = put_map("a", r1, "three");
     CHECK(text_of(*changes[2].object) == text_of(*same.object));
     CHECK(is_same(*changes[2].header, *same.header));
     CHECK(all_after(stage, r3).size() == 2);
-    auto one = stage.get(stage.store().change_at(r3));
+    auto one = stage.get(stage.store().change_at(r3, map_key("a")));
     REQUIRE(one);
     CHECK(text_of(*one->object) == text_of(*same.object));
-    CHECK(read_error(stage, r5 + 1) == 504);
+    CHECK(read_error(stage, r5 + 1, "a") == 504);
   });
 }
 
@@ -262,7 +109,7 @@ awaitable<void> follow(Store* store, Revision from, std::size_t wanted, std::vec
 
 awaitable<void> write_some(Store* store, std::string prefix, int count) {
   for (int i = 0; i < count; ++i) {
-    auto revision = co_await store->commit(put_pod(fmt::format("{}-{}", prefix, i), 0));
+    auto revision = co_await store->commit(put_map(fmt::format("{}-{}", prefix, i), 0));
     CHECK(revision);
   }
 }
@@ -273,11 +120,11 @@ struct Counter {
 };
 using Counters = std::map<std::string, Counter>;
 
-// Increments the counter in a pod `times` times, each time based on its last known value.
-awaitable<void> count_up(Store* store, Counters* known, std::string name, int times, int* conflicts) {
+// Increments the counter in a ConfigMap `times` times, each time based on its last known value.
+awaitable<void> count_up(Store* store, Counters* known, std::string name, int times, int* conflicts, Revision origin) {
   while (times > 0) {
     Counter before = (*known)[name];
-    auto result = co_await store->commit(put_pod(name, before.revision, std::to_string(before.count + 1)));
+    auto result = co_await store->commit(put_map(name, before.revision, std::to_string(before.count + 1)));
     if (result) {
       Counter& now = (*known)[name];
       if (*result > now.revision) now = Counter{*result, before.count + 1};
@@ -287,13 +134,13 @@ awaitable<void> count_up(Store* store, Counters* known, std::string name, int ti
     REQUIRE(result.error().code == 409);
     ++*conflicts;
     // A conflict is reported only after the other write is durable, so the new value can be read now.
-    auto changes = co_await store->changes_after(before.revision, 1000);
+    auto changes = co_await store->changes_after(std::max(before.revision, origin), 1000);
     REQUIRE(changes);
     for (const Change& change : *changes) {
-      auto pod = nlohmann::json::parse(text_of(*change.object));
+      auto map = nlohmann::json::parse(text_of(*change.object));
       Counter& now = (*known)[change.header->name];
       if (change.revision > now.revision)
-        now = Counter{change.revision, std::stoi(pod["spec"]["text"].get<std::string>())};
+        now = Counter{change.revision, std::stoi(map["data"]["text"].get<std::string>())};
     }
   }
 }
@@ -315,11 +162,29 @@ std::map<std::string, Revision> state_of(StoreStage& stage) {
   for (const Change& change : all_after(stage, base->revision)) {
     if (change.kind == Change::Kind::kDelete) {
       state.erase(change.key);
-    } else {
+    } else if (change.kind == Change::Kind::kPut) {
       state[change.key] = change.revision;
     }
   }
   return state;
+}
+
+// In etcd, a compaction is noted in a key.
+Revision revisions_of_compaction(StoreStage& stage) {
+  return stage.store().shared() ? 1 : 0;
+}
+
+void check_expiry_by_store(StoreStage& stage) {
+  const std::int64_t soon = (stage.env().clock.wall() + 5s).time_since_epoch() / 1ms;
+  const auto kept = stage.get(stage.store().commit(put_map("kept", 0, "", soon)));
+  REQUIRE(kept);
+  stage.put("kept", *kept);
+  REQUIRE(stage.get(stage.store().commit(put_map("event", 0, "", soon))));
+  stage.restart();
+  while (state_of(stage).contains(map_key("event"))) {
+    REQUIRE(stage.get(stage.store().changes_after(stage.store().current(), 1)));
+  }
+  CHECK(state_of(stage).contains(map_key("kept")));
 }
 
 }  // namespace
@@ -327,14 +192,15 @@ std::map<std::string, Revision> state_of(StoreStage& stage) {
 TEST_CASE("changes_after waits for new changes and misses none") {
   with_each_store([](StoreStage& stage) {
     std::vector<Revision> seen, seen_late;
-    stage.spawn(follow(&stage.store(), 0, 40, &seen));
+    const Revision origin = stage.store().current();
+    stage.spawn(follow(&stage.store(), origin, 40, &seen));
     stage.spawn(write_some(&stage.store(), "a", 20));
     stage.spawn(write_some(&stage.store(), "b", 20));
     stage.finish();
-    stage.spawn(follow(&stage.store(), 0, 40, &seen_late));
+    stage.spawn(follow(&stage.store(), origin, 40, &seen_late));
     stage.finish();
     REQUIRE(seen.size() == 40);
-    for (std::size_t i = 0; i < seen.size(); ++i) CHECK(seen[i] == i + 1);
+    for (std::size_t i = 0; i < seen.size(); ++i) CHECK(seen[i] == origin + i + 1);
     CHECK(seen_late == seen);
   });
 }
@@ -343,12 +209,13 @@ TEST_CASE("fifty writers on five keys lose no update") {
   with_each_store([](StoreStage& stage) {
     Counters known;
     int conflicts = 0;
+    const Revision origin = stage.store().current();
     for (int i = 0; i < 50; ++i) {
-      stage.spawn(count_up(&stage.store(), &known, fmt::format("counter-{}", i % 5), 8, &conflicts));
+      stage.spawn(count_up(&stage.store(), &known, fmt::format("counter-{}", i % 5), 8, &conflicts, origin));
     }
     stage.finish();
     CHECK(conflicts > 0);
-    CHECK(stage.store().current() == 400);
+    CHECK(stage.store().current() == origin + 400);
     for (const auto& [name, counter] : known) CHECK(counter.count == 80);
     CHECK(known.size() == 5);
   });
@@ -368,17 +235,21 @@ TEST_CASE("compaction drops superseded changes and keeps the current state") {
     CHECK(stage.store().compacted() == target);
 
     auto early = stage.get(stage.store().changes_after(target - 1, 10));
-    REQUIRE(!early);
-    CHECK(early.error().code == 410);
-    CHECK(early.error().reason == "Expired");
-    CHECK(early.error().message == fmt::format("too old resource version: {} ({})", target - 1, target));
+    if (stage.store().shared()) {
+      CHECK(early);  // they have arrived before
+    } else {
+      REQUIRE(!early);
+      CHECK(early.error().code == 410);
+      CHECK(early.error().reason == "Expired");
+      CHECK(early.error().message == fmt::format("too old resource version: {} ({})", target - 1, target));
+    }
     auto later = all_after(stage, target);
-    REQUIRE(later.size() == 1);
+    REQUIRE(later.size() == 1 + revisions_of_compaction(stage));
     CHECK(later[0].previous == old_a);
-    CHECK(read_error(stage, gone) == 410);
-    CHECK(read_error(stage, removed) == 410);
-    CHECK(stage.get(stage.store().change_at(old_a)));  // the state at the compacted revision
-    CHECK(stage.get(stage.store().change_at(still)));
+    CHECK(read_error(stage, gone, "gone") == 410);
+    CHECK(read_error(stage, removed, "gone") == 410);
+    CHECK(read_error(stage, old_a, "a") == 0);  // the state at the compacted revision
+    CHECK(read_error(stage, still, "still") == 0);
     CHECK(state_of(stage) == before);
     CHECK(stage.get(stage.store().compact(target - 3)));  // backwards: nothing to do
     CHECK(stage.store().compacted() == target);
@@ -386,10 +257,10 @@ TEST_CASE("compaction drops superseded changes and keeps the current state") {
     stage.restart();
     CHECK(stage.store().compacted() == target);
     CHECK(state_of(stage) == before);
-    CHECK(read_error(stage, gone) == 410);
-    auto conflict = stage.get(stage.store().commit(put_pod("still", 0)));
+    CHECK(read_error(stage, gone, "gone") == 410);
+    auto conflict = stage.get(stage.store().commit(put_map("still", 0)));
     CHECK(!conflict);
-    CHECK(stage.put("still", still) == a + 1);
+    CHECK(stage.put("still", still) == a + 1 + revisions_of_compaction(stage));
   });
 }
 
@@ -400,8 +271,9 @@ TEST_CASE("revisions continue after a restart, even if the newest rows were comp
     CHECK(stage.get(stage.store().compact(last + 100)));  // it stops at the latest revision
     CHECK(stage.store().compacted() == last);
     stage.restart();
-    CHECK(stage.store().current() == last);
     CHECK(stage.store().compacted() == last);
+    last += revisions_of_compaction(stage);
+    CHECK(stage.store().current() == last);
     CHECK(state_of(stage).empty());
     CHECK(stage.put("web", 0) == last + 1);
     stage.restart();
@@ -412,7 +284,8 @@ TEST_CASE("revisions continue after a restart, even if the newest rows were comp
 
 TEST_CASE("a key keeps its expiry, even over a restart, until it is written without one") {
   with_each_store([](StoreStage& stage) {
-    auto first = stage.get(stage.store().commit(put_pod("event", 0, "", 1'767'225'600'000)));
+    if (stage.store().shared()) return check_expiry_by_store(stage);
+    auto first = stage.get(stage.store().commit(put_map("event", 0, "", 1'767'225'600'000)));
     REQUIRE(first);
     stage.restart();
     auto changes = all_after(stage, 0);
@@ -431,16 +304,19 @@ TEST_CASE("a key keeps its expiry, even over a restart, until it is written with
 
 TEST_CASE("compaction and writes run at the same time") {
   with_each_store([](StoreStage& stage) {
+    const Revision origin = stage.store().current();
     stage.spawn(write_some(&stage.store(), "first", 30));
     stage.finish();
     Revision revision = 1;
-    for (int i = 0; i < 30; ++i) revision = stage.remove(fmt::format("first-{}", i), static_cast<Revision>(i + 1));
+    for (int i = 0; i < 30; ++i)
+      revision = stage.remove(fmt::format("first-{}", i), origin + static_cast<Revision>(i + 1));
     auto compaction = [](Store* store, Revision target) -> awaitable<void> {
       auto done = co_await store->compact(target);
       CHECK(done);
       CHECK(store->compacted() >= target);
     };
     stage.spawn(compaction(&stage.store(), revision - 10));
+    if (stage.store().shared()) stage.finish();  // of two at the same time, only one would count
     stage.spawn(write_some(&stage.store(), "second", 25));
     stage.spawn(compaction(&stage.store(), revision));
     stage.finish();
@@ -448,7 +324,7 @@ TEST_CASE("compaction and writes run at the same time") {
     CHECK(state_of(stage).size() == 25);
     stage.restart();
     CHECK(state_of(stage).size() == 25);
-    CHECK(stage.store().current() == revision + 25);
+    CHECK(stage.store().current() == revision + 25 + 2 * revisions_of_compaction(stage));
   });
 }
 

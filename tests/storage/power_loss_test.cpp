@@ -94,7 +94,7 @@ awaitable<void> read_load(const Env* env, Store* store, StoreLedger* ledger, Rng
     Duration pause = std::chrono::microseconds(200 + rng.below(500));
     co_await sleep_for(*env, pause);
     if (store->current() == 0) continue;
-    auto change = co_await store->change_at(1 + rng.below(store->current()));
+    auto change = co_await store->change_at(1 + rng.below(store->current()), "");
     if (change) ledger->know(*change);
     if (!change && change.error().code != 410) co_return;
   }

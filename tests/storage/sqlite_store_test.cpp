@@ -169,7 +169,7 @@ TEST_CASE("a full disk makes the store read-only, and failed writes are never vi
   REQUIRE(!later);
   CHECK(later.error().code == 500);
   CHECK(fragile.store->current() == 1);
-  auto read = fragile.world.run(fragile.store->change_at(1));
+  auto read = fragile.world.run(fragile.store->change_at(1, ""));
   CHECK(read);  // reading still works
   auto compaction = fragile.world.run(fragile.store->compact(1));
   CHECK(!compaction);

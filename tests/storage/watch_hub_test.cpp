@@ -280,6 +280,44 @@ TEST_CASE("after a start, a watch cannot begin before the loaded revision") {
   CHECK(revisions(*world.run(subscription->next(world.env, 10, soon(world)))) == std::vector<Revision>{41});
 }
 
+TEST_CASE("the changes of one revision arrive together, also at a watch that only the last of them wakes") {
+  Feed feed;
+  SimWorld world;
+  auto pods = subscribe(feed.hub, "/registry/pods/", 0);
+  auto nodes = subscribe(feed.hub, "/registry/minions/", 0);
+  auto write_together = [](Feed* to) -> awaitable<void> {
+    for (const char* key : {"/registry/pods/a/x", "/registry/pods/a/y", "/registry/pods/a/z", "/registry/minions/n"}) {
+      to->revision = 0;
+      to->write(key);
+    }
+    to->hub.advance(2);
+    co_return;
+  };
+  Events woken;
+  auto wait = [](SimWorld* in, WatchHub::Subscription* watch, Events* out) -> awaitable<void> {
+    const auto events = co_await watch->next(in->env, 10, soon(*in));
+    *out = events.value();
+  };
+  world.spawn(wait(&world, nodes.get(), &woken));
+  world.spawn(write_together(&feed));
+  world.loop.run_until(soon(world, 1min), [&] { return world.group.live() == 0; });
+  CHECK(revisions(woken) == std::vector<Revision>{1});
+  CHECK(revisions(*world.run(pods->next(world.env, 1, soon(world)))) == std::vector<Revision>{1, 1, 1});
+  CHECK(pods->progress() == 2);
+}
+
+TEST_CASE("after a restart at a lower revision, watches end, and none can begin at a revision that is lost") {
+  Feed feed;
+  SimWorld world;
+  for (int i = 0; i < 5; ++i) feed.write(pod_key("web"));
+  auto subscription = subscribe(feed.hub, "/", 5);
+  feed.hub.restart_at(2);
+  CHECK(world.run(subscription->next(world.env, 10, soon(world))).error().code == 410);
+  for (Revision revision = 1; revision <= 6; ++revision) {
+    CHECK(feed.hub.subscribe("/", revision).has_value() == (revision == 2 || revision == 6));
+  }
+}
+
 TEST_CASE("a DELETED event has the last state of the object with the new revision, and is built only once") {
   Feed feed;
   auto created = feed.write(pod_key("web"), false, "one");
