@@ -27,6 +27,7 @@ spec:
       served: true
       storage: false
       additionalPrinterColumns: [{name: Color, type: string, jsonPath: .spec.color}]
+      selectableFields: [{jsonPath: .spec.color}]
       schema: *widget
 ---
 apiVersion: apiextensions.k8s.io/v1

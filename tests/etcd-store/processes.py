@@ -56,16 +56,17 @@ class Process:
     def connect(self):
         return http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
 
-    def send(self, method, path, body=None, content_type="application/json"):
+    def send(self, method, path, body=None):
         """Returns the code, and the answer as JSON if it is that."""
         with contextlib.closing(self.connect()) as connection:
-            connection.request(method, path, body and json.dumps(body), {"Content-Type": content_type})
+            text = body and json.dumps(body, separators=(",", ":"))
+            connection.request(method, path, text, {"Content-Type": "application/json"})
             response = connection.getresponse()
             text = response.read().decode()
         return response.status, json.loads(text) if text.startswith("{") else text
 
-    def must(self, method, path, body=None, content_type="application/json"):
-        code, answer = self.send(method, path, body, content_type)
+    def must(self, method, path, body=None):
+        code, answer = self.send(method, path, body)
         assert code < 300, f"{method} {path}: {code} {answer}"
         return answer
 

@@ -97,7 +97,8 @@ TEST_CASE("v1beta1 has in the spec what all versions of a definition have in com
   const auto v1 =
       nlohmann::json::parse(R"({"apiVersion":"apiextensions.k8s.io/v1","spec":{"preserveUnknownFields":false,
     "conversion":{"strategy":"Webhook","webhook":{"clientConfig":{"url":"u"},"conversionReviewVersions":["v1"]}},
-    "versions":[{"name":"a","schema":{"s":1},"additionalPrinterColumns":[{"jsonPath":".a"}]},{"name":"b","schema":{"s":1}}]}})");
+    "versions":[{"name":"a","schema":{"s":1},"additionalPrinterColumns":[{"jsonPath":".a"}]},
+                {"name":"b","schema":{"s":1}}]}})");
   const auto v1beta1 =
       nlohmann::json::parse(R"({"apiVersion":"apiextensions.k8s.io/v1beta1","spec":{"preserveUnknownFields":false,
     "conversion":{"strategy":"Webhook","webhookClientConfig":{"url":"u"},"conversionReviewVersions":["v1"]},

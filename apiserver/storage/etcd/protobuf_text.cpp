@@ -93,7 +93,11 @@ class Planner {
     if (paths.empty()) whole_.emplace(&type, &plan);
     auto defaults = nlohmann::json::object();
     api::apply_defaults(type, defaults);
+    // A default member is not one of an absent field, but of a struct without any.
     defaults.erase(type.default_member);
+    for (const api::Field& field : type.fields) {
+      if (field.is_inline) defaults.erase(field.type->default_member);
+    }
     for (const auto& [fingerprint, field] : type.by_name) {
       const auto below = paths_below(paths, field->name);
       const bool is_type_meta = field->number == 0;

@@ -121,9 +121,16 @@ Value value_of_document(const api::KindInfo& kind, Json object) {
   return value;
 }
 
+// As in Kubernetes, reading adds the defaults that depend on other fields: a Job gets the labels of its template only
+// then. Pods are too many for that, and have all of theirs from the beginning.
+bool has_defaults_on_reading(const api::KindInfo& kind) {
+  return kind.full_name != "pods" && find_strategy(kind).set_defaults != nullptr;
+}
+
 // `object` is of the kind `given`.
 Value value_in_version(const api::KindInfo& stored, const api::KindInfo& given, Json object) {
   if (&given != &stored) find_conversion(given)->to_stored(object);
+  if (has_defaults_on_reading(stored)) find_strategy(stored).set_defaults(object);
   return value_of_document(stored, std::move(object));
 }
 
@@ -188,7 +195,8 @@ Result<Value> decode_built_in(const api::KindInfo& kind, std::string_view value)
   const ProtobufText& reader = protobuf_text_of(**given);
   auto text = reader.whole(envelope->message);
   if (!text) return unreadable("its protobuf message is malformed");
-  if (*given != &kind) return value_in_version(kind, **given, document_without_revision(*text));
+  if (*given != &kind || has_defaults_on_reading(kind))
+    return value_in_version(kind, **given, document_without_revision(*text));
   return Value{make_header(kind, reader.for_header(envelope->message)),
                std::make_shared<const api::StoredText>(std::move(*text))};
 }
