@@ -9,6 +9,7 @@
 #include "simulator/checks/check_runner.hpp"
 #include "simulator/checks/parse_check.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/several_hubs.hpp"
 #include "simulator/scenario/engine.hpp"
 
 namespace kubeloop::cli {
@@ -76,13 +77,15 @@ awaitable<int> check(const Env& env, boost::asio::io_context& context, Session& 
     terminal.error(hub.error().message);
     co_return 1;
   }
+  auto hubs = connect_to_apiservers(env, context, session.command.name);
+  if (!hubs) co_return terminal.fail(hubs.error());
   client::ClientIdentity identity;
   identity.actor = "kubeloop";
   TaskGroup tasks(env);
   FlowRecord flow(env);
   // `true`: also judge what happened earlier, as far as the hub still has it.
   CheckRunner runner(env, **hub, client::ApiClient(**hub, identity), flow, tasks, true);
-  tasks.spawn("flow log", follow_flow(env, **hub, flow));
+  tasks.spawn("flow log", record_flow_of(env, std::move(*hubs), flow));
   Result<void> judged;
   std::exception_ptr error;
   try {

@@ -1,4 +1,4 @@
-// `kubeloop flow`: prints the hub's flow log.
+// `kubeloop flow`: prints the hub's flow log, or the merged logs of several.
 #include <fmt/format.h>
 
 #include <cstdio>
@@ -6,8 +6,8 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/time.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/story/flow_text.hpp"
+#include "simulator/launcher/several_hubs.hpp"
+#include "simulator/story/flow_merge.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -26,45 +26,71 @@ bool concerns(const FlowEvent& event, const std::string& pod) {
   return parts.resource == "events" && (parts.namespace_ + "/" + parts.name).starts_with(pod + ".");
 }
 
-awaitable<int> flow(const Env& env, boost::asio::io_context& context, FlowCommand command, Terminal& terminal) {
-  auto hub = connect_to_cluster(env, context, command.name);
-  if (!hub) {
-    terminal.error(hub.error().message);
-    co_return 1;
-  }
-  http::Request request("GET", std::string("/kubeloop/v1/flow?from=1") + (command.is_following ? "&follow=true" : ""));
-  auto response = co_await (*hub)->send(std::move(request));
-  if (!response || response->code != 200) {
-    terminal.error(response ? response->text() : response.error().message);
-    co_return 1;
-  }
-  std::string buffer;
-  auto print_lines = [&](std::string_view chunk) {
-    buffer += chunk;
-    std::size_t start = 0;
-    for (auto end = buffer.find('\n'); end != std::string::npos; end = buffer.find('\n', start)) {
-      std::string line = buffer.substr(start, end - start);
-      start = end + 1;
-      auto event = parse_flow_event(line);
-      if (!event || !concerns(*event, command.pod)) continue;
-      std::fputs(command.output == "json"
-                     ? (line + "\n").c_str()
-                     : fmt::format("{} {}\n", api::format_micro_time(event->time), flow_line(*event)).c_str(),
-                 stdout);
-    }
-    buffer.erase(0, start);
-    std::fflush(stdout);
+void print_flow(const FlowCommand& command, const std::string& line) {
+  std::fputs(line.c_str(), stdout);
+  if (command.is_following) std::fflush(stdout);
+}
+
+awaitable<int> flow_of_one(http::Transport& hub, FlowCommand command, Terminal& terminal) {
+  const TakeFlowLine print = [&command](std::string_view line) {
+    const auto event = parse_flow_event(line);
+    if (!event || !concerns(*event, command.pod)) return true;
+    print_flow(command, command.output == "json"
+                            ? std::string(line) + "\n"
+                            : fmt::format("{} {}\n", api::format_micro_time(event->time), flow_line(*event)));
+    return true;
   };
-  if (!response->is_stream()) {
-    print_lines(response->text());
+  const std::string query = command.is_following ? "from=1&follow=true" : "from=1";
+  const auto read = co_await read_flow_lines(hub, query, print);
+  if (!read) terminal.error(read.error().message);
+  co_return read ? 0 : 1;
+}
+
+// A column names the hub of each event. Commits are in the lane of etcd.
+std::string merged_flow_text(const FlowEvent& event) {
+  const std::string hub = hub_of(event);
+  const bool is_commit = event.kind == FlowKind::kCommit;
+  return fmt::format("{} {:<11} {}{}\n", api::format_micro_time(event.time), is_commit ? "etcd" : hub, flow_line(event),
+                     is_commit && !hub.empty() ? "  through " + hub : "");
+}
+
+std::string merged_flow_json(const FlowEvent& event) {
+  std::string line;
+  apiserver::FlowLines().append(line, event);
+  line.resize(line.rfind('}'));
+  apiserver::append_flow_text(line, R"(,"apiserver":)", hub_of(event));
+  return line + "}\n";
+}
+
+awaitable<int> flow_of_several(const Env& env, std::vector<NamedHub> hubs, ClusterRecord record, FlowCommand command,
+                               Terminal& terminal) {
+  const TakeFlowEvent print = [&command](const FlowEvent& event) {
+    if (!concerns(event, command.pod)) return true;
+    print_flow(command, command.output == "json" ? merged_flow_json(event) : merged_flow_text(event));
+    return true;
+  };
+  if (command.is_following) {
+    co_await follow_merged_flow(env, std::move(hubs), print);
     co_return 0;
   }
-  auto body = std::move(std::get<std::unique_ptr<http::BodyReader>>(response->body));
-  for (;;) {
-    auto chunk = co_await body->next();
-    if (!chunk || chunk->empty()) co_return chunk ? 0 : 1;
-    print_lines(std::move(*chunk).text());
-  }
+  std::erase_if(hubs, [&](const NamedHub& hub) {
+    const bool is_running = state_of(record.daemons[hub.name].process) == ProcessState::kRunning;
+    if (!is_running) terminal.error(hub.name + " does not run, so its events are missing");
+    return !is_running;
+  });
+  const std::size_t asked = hubs.size();
+  const auto problems = co_await read_merged_flow(env, std::move(hubs), print);
+  for (const auto& problem : problems) terminal.error(problem);
+  co_return problems.size() < asked ? 0 : 1;
+}
+
+awaitable<int> flow(const Env& env, boost::asio::io_context& context, FlowCommand command, Terminal& terminal) {
+  const auto record = read_cluster(command.name);
+  if (!record) co_return terminal.fail(record.error());
+  auto hubs = connect_to_apiservers(env, context, command.name);
+  if (!hubs) co_return terminal.fail(hubs.error());
+  if (hubs->size() == 1) co_return co_await flow_of_one(*hubs->front().transport, command, terminal);
+  co_return co_await flow_of_several(env, std::move(*hubs), *record, command, terminal);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
+#include "simulator/launcher/cluster_up.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -70,7 +70,8 @@ int run_logs(const LogsCommand& command) {
   Terminal terminal;
   const auto record = simulator::read_cluster(command.name);
   if (!record) return terminal.fail(record.error());
-  const auto daemons = simulator::processes_of(record->plane, command.component);
+  auto daemons = simulator::processes_of(record->plane, command.component);
+  if (command.component == simulator::kBalancer && has_balancer(*record)) daemons = {command.component};
   if (daemons.empty()) {
     terminal.error("cluster \"" + command.name + "\" has no " + command.component + "; see `kubeloop status`");
     return 2;  // wrong usage

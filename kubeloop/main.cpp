@@ -42,6 +42,7 @@ int main(int argc, char** argv) {
   if (line.has_command("logs")) return run_logs(asking(commands.logs));
   if (line.has_command("flow")) return run_flow(asking(commands.flow));
   if (line.has_command("lab") || line.has_command("exam")) return run_lab_command(line, commands.lab);
+  if (line.has_command("balance")) return run_balance(commands.balance);
   if (line.has_command("envtest")) return run_envtest(commands.envtest);
   if (line.has_command("run")) return run_run(commands.run);
   if (line.has_command("copy")) return run_copy(commands.copy);

@@ -339,8 +339,9 @@ void define_ssh(CommandLine& line, SshCommand& ssh) {
 
 std::string check_daemon(const std::string& text) {
   const simulator::ControlPlane largest = {true, simulator::kMaxEtcdMembers, simulator::kMaxApiservers};
-  if (!simulator::processes_of(largest, text).empty()) return "";
-  return "\"" + text + "\" is not one of apiserver, scheduler, controller-manager, kubelet-sim, apiserver-N, etcd-N";
+  if (text == simulator::kBalancer || !simulator::processes_of(largest, text).empty()) return "";
+  return "\"" + text +
+         "\" is not one of apiserver, scheduler, controller-manager, kubelet-sim, apiserver-N, etcd-N, balancer";
 }
 
 void define_logs(CommandLine& line, LogsCommand& logs) {
@@ -431,6 +432,7 @@ CommandLine define_commands(Commands& commands) {
   define_lint(line, commands.lint);
   line.begin_group("Run a cluster");
   define_cluster_commands(line, commands);
+  define_balance(line, commands.balance);
   line.begin_group("Ask a cluster");
   define_explain(line, commands.explain);
   define_why(line, commands.why);

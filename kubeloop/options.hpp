@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "kubeloop/balance.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/envtest.hpp"
 #include "libs/base/command_line.hpp"
@@ -19,6 +20,7 @@ struct Commands {
   StatusCommand status;
   KubeconfigCommand kubeconfig;
   RepairCommand repair;
+  BalanceCommand balance;
   EnvtestCommand envtest;
   LabCommand lab;
   RunCommand run;

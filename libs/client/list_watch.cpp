@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <utility>
 
 #include "libs/api/codec/view.hpp"
 #include "libs/base/planted.hpp"
@@ -22,8 +23,9 @@ constexpr Duration kFirstDelay = std::chrono::milliseconds(800);
 constexpr Duration kLongestDelay = std::chrono::seconds(30);
 constexpr int kShortestWatchSeconds = 300;
 constexpr int kLongestWatchSeconds = 600;
-// A watch that lasted this long counts as a success even without events.
-constexpr Duration kLongLived = std::chrono::seconds(10);
+// A watch that lasted this long counts as a success even without events, as in client-go. So the pause stays short when
+// several API servers die one after the other.
+constexpr Duration kLongLived = std::chrono::seconds(1);
 
 struct ListMeta {
   std::string resourceVersion, continue_;
@@ -56,6 +58,7 @@ ListWatch::ListWatch(Env env, ApiClient client, api::Resource resource, ListOpti
     : env_(std::move(env)), client_(std::move(client)), resource_(resource), options_(std::move(options)) {}
 
 awaitable<void> ListWatch::run(std::shared_ptr<ListWatch> self) {
+  bool was_expired = false;  // the failure before this one
   while (true) {
     bool was_listed = self->is_listed_;
     Result<void> result;
@@ -68,8 +71,13 @@ awaitable<void> ListWatch::run(std::shared_ptr<ListWatch> self) {
     const Status& status = result.error();
     if (is_expired(status)) self->is_listed_ = false;
     self->env_.log.info("{} of {} failed: {}", was_listed ? "watch" : "list", self->resource_.plural, status.message);
-    // An expired revision is normal: list again immediately, but not twice in a row.
-    if (was_listed && is_expired(status) && self->failures_++ == 0) continue;
+    // An expired revision is normal: list again immediately, but not twice in a row. It also follows a broken
+    // connection, if the next API server has started later than the watch's last event.
+    const bool is_repeated = std::exchange(was_expired, is_expired(status)) && self->failures_ > 0;
+    if (was_listed && is_expired(status)) {
+      ++self->failures_;
+      if (!is_repeated) continue;
+    }
     Duration delay = self->next_delay();
     co_await sleep_for(self->env_, delay);
   }

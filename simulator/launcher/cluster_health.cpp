@@ -112,8 +112,9 @@ awaitable<std::string> ask_server(const Env& env, http::Transport& server) {
 
 awaitable<std::string> ask_daemon(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
                                   ClusterRecord record, std::string name) {
-  auto server = is_apiserver_name(name) ? connect_to_apiserver(env, context, directory, apiserver_url(record, name))
-                                        : connect_to_daemon(env, context, record.daemons[name].port);
+  const bool serves_api = is_apiserver_name(name) || name == kBalancer;
+  auto server = serves_api ? connect_to_apiserver(env, context, directory, apiserver_url(record, name))
+                           : connect_to_daemon(env, context, record.daemons[name].port);
   if (!server) co_return server.error().message;
   co_return co_await ask_server(env, **server);
 }

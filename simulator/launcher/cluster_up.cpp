@@ -17,6 +17,7 @@
 #include "simulator/launcher/credentials.hpp"
 #include "simulator/launcher/etcd_members.hpp"
 #include "simulator/launcher/running_cluster.hpp"
+#include "simulator/launcher/several_hubs.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -55,6 +56,8 @@ class ClusterStarter {
  private:
   bool is_off(const std::string& name) const { return record.off.contains(name); }
   std::string first_hub() const { return apiserver_names(record.plane).front(); }
+  // The daemon at the port that the kubeconfigs name.
+  std::string front() const { return has_balancer(record) ? kBalancer : first_hub(); }
 
   // An existing cluster keeps its original settings: conflicting options are refused, never ignored.
   Result<void> check_options() const {
@@ -71,7 +74,7 @@ class ClusterStarter {
     if (!options_.data_dir.empty() && std::filesystem::absolute(options_.data_dir).string() != record.data_dir) {
       return refuse("its data in", record.data_dir);
     }
-    if (options_.port > 0 && options_.port != record.port && is_daemon_alive(record, first_hub())) {
+    if (options_.port > 0 && options_.port != record.port && is_daemon_alive(record, front())) {
       return failure(409, "Conflict",
                      fmt::format("cluster \"{0}\" has --port {1}; run kubeloop stop --name {0} first to move it",
                                  record.name, record.port));
@@ -154,14 +157,14 @@ class ClusterStarter {
     if (!restarted) co_return restarted;
     progress_("Restarting the API server");
     co_await stop(first_hub());
-    restarted = co_await start_hub();
+    restarted = co_await start_first_hub();
     if (restarted) {
       const auto hubs = apiserver_names(record.plane);
       for (std::size_t i = 1; i < hubs.size(); ++i) co_await stop(hubs[i]);  // start_missing() starts them again
     } else {
       co_await stop(first_hub());
       flags = before;
-      const auto restored = co_await start_hub();
+      const auto restored = co_await start_first_hub();
       restarted.error().message += restored ? "\nThe API server runs with its previous flags."
                                             : "\nThe API server is down. Correct this, and repeat the command.";
     }
@@ -177,20 +180,19 @@ class ClusterStarter {
   }
 
   awaitable<Result<void>> start_missing() {
-    const bool is_hub_alive = is_daemon_alive(record, first_hub());
     // A hub with an in-memory store starts as a new cluster, so its clients have to restart too; likewise if it moves.
     const bool moves = options_.port > 0 && options_.port != record.port;
-    if (!is_hub_alive && (record.store == "memory" || moves)) co_await stop_daemons(env_, record);
+    if (!is_daemon_alive(record, front()) && (record.store == "memory" || moves)) co_await stop_daemons(env_, record);
     auto up = co_await start_etcd();
+    if (up && has_balancer(record)) up = co_await start_balanced_hubs();
     if (!up) co_return up;
-    if (is_hub_alive) {
+    if (is_daemon_alive(record, front())) {
       const Duration limit = record.plane.has_etcd ? kStartLimit : kRecoverLimit;
-      up = co_await connect_and_wait(first_hub(), limit);
+      up = co_await connect_and_wait(front(), limit);
     } else {
-      progress_(record.plane.apiservers == 1 ? "Starting the API server" : "Starting the first API server");
-      up = co_await start_hub();
+      progress_(has_balancer(record) ? "Starting the balancer" : "Starting the API server");
+      up = co_await start_front();
     }
-    if (up) up = co_await start_further_hubs();
     if (!up) co_return up;
     bool is_complete = true;
     for (const auto& name : daemon_names(record)) {
@@ -223,23 +225,30 @@ class ClusterStarter {
     co_return co_await wait_for_etcd(env_, directory_, record);
   }
 
-  // Each keeps its port, unless another program has taken it.
-  awaitable<Result<void>> start_further_hubs() {
+  // Starts the API servers that are missing. Stops a balancer that does not know their ports.
+  awaitable<Result<void>> start_balanced_hubs() {
     auto names = apiserver_names(record.plane);
-    names.erase(names.begin());
     std::erase_if(names, [this](const std::string& name) { return is_daemon_alive(record, name); });
-    if (!names.empty()) progress_("Starting the other API servers");
+    if (!names.empty()) progress_("Starting the API servers");
+    Result<void> up;
+    if (record.port == 0) up = write_component_configs(directory_, server_url(record), record.is_insecure);
     for (const auto& name : names) {
-      const int port = record.daemons[name].port > 0 ? record.daemons[name].port : find_free_port();
-      auto up = co_await start(name, apiserver_argv(directory_, record, options_, port), port);
-      if (up) up = co_await connect_and_wait(name, kStartLimit);
-      if (!up && up.error().reason == "AddressInUse") {
-        record.daemons[name].port = 0;
-        up.error().reason = kEnded;
-      }
-      if (!up) co_return up;
+      if (up) up = co_await start_balanced(name);
     }
-    co_return Result<void>();
+    if (up && !knows_all_hubs(record)) co_await stop(kBalancer);
+    co_return up;
+  }
+
+  // It keeps its port, unless another program has taken it.
+  awaitable<Result<void>> start_balanced(std::string name) {
+    const int port = record.daemons[name].port > 0 ? record.daemons[name].port : find_free_port();
+    auto up = co_await start(name, apiserver_argv(directory_, record, options_, port), port);
+    if (up) up = co_await connect_and_wait(name, kStartLimit);
+    if (!up && up.error().reason == "AddressInUse") {
+      record.daemons[name].port = 0;
+      up.error().reason = kEnded;
+    }
+    co_return up;
   }
 
   // Starts the daemon, or only records how to start it if it is off. Its predecessor must be gone: it holds its port,
@@ -268,21 +277,28 @@ class ClusterStarter {
   // know it already.
   std::vector<int> ports() const {
     if (options_.port > 0) return {options_.port};
-    if (record.port > 0 && !std::ranges::all_of(living_daemons(record), is_etcd_name)) return {record.port};
+    const auto is_behind = [](const std::string& name) { return is_etcd_name(name) || name.starts_with("apiserver-"); };
+    if (record.port > 0 && !std::ranges::all_of(living_daemons(record), is_behind)) return {record.port};
     if (options_.dies_with_parent) return {find_free_port(), find_free_port()};
     return {record.port > 0 ? record.port : options_.preferred_port, find_free_port(), find_free_port()};
   }
 
-  awaitable<Result<void>> start_hub() {
+  awaitable<Result<void>> start_first_hub() {
+    return has_balancer(record) ? start_balanced(first_hub()) : start_front();
+  }
+
+  awaitable<Result<void>> start_front() {
     Status last(500, "InternalError", "no port");
     const int known_port = record.port;
     for (int port : ports()) {
       record.port = port;
       auto written = write_component_configs(directory_, server_url(record), record.is_insecure);
       if (!written) co_return written;
-      auto begun = co_await start(first_hub(), apiserver_argv(directory_, record, options_, port), port);
+      auto argv = has_balancer(record) ? balancer_argv(directory_, record, options_)
+                                       : apiserver_argv(directory_, record, options_, port);
+      auto begun = co_await start(front(), std::move(argv), port);
       if (!begun) co_return begun;
-      auto ready = co_await connect_and_wait(first_hub(), kStartLimit);
+      auto ready = co_await connect_and_wait(front(), kStartLimit);
       if (ready && known_port > 0 && port != known_port) {
         progress_(fmt::format("Moving from port {} to {}", known_port, port));
         co_return publish_address(directory_, record);

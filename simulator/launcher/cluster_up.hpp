@@ -47,6 +47,7 @@ UpOptions up_options_of(const Scenario& scenario);
 using Progress = std::function<void(const std::string&)>;
 
 inline constexpr const char* kMachinesFile = "machines.json";  // in the directory of the cluster
+inline constexpr const char* kBalancer = "balancer";           // the daemon in front of several API servers
 inline constexpr const char* kSchedulerFile = "scheduler-config.yaml";
 // Those of a cluster with one API server and without etcd.
 inline constexpr const char* kDaemons[] = {"apiserver", "scheduler", "controller-manager", "kubelet-sim"};
@@ -64,8 +65,12 @@ awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_c
 inline constexpr Duration kKillLimit = std::chrono::seconds(10);  // until a process that was killed has ended
 inline constexpr const char* kEnded = "Ended";  // the reason of an error when it may help to start the daemon again
 
-// The names of all daemons, in the order in which they start: the members of etcd, the API servers, the others.
+// The names of all daemons, in the order in which they start: the members of etcd, the API servers, the balancer if
+// there are several, the others.
 std::vector<std::string> daemon_names(const ClusterRecord& record);
+inline bool has_balancer(const ClusterRecord& record) {
+  return record.plane.apiservers > 1;
+}
 bool is_daemon_alive(const ClusterRecord& record, const std::string& name);
 // The names of the daemons that run or are frozen.
 std::vector<std::string> living_daemons(const ClusterRecord& record);
@@ -95,7 +100,7 @@ Result<void> change_apiserver_flags(std::vector<std::string>& flags, const UpOpt
 
 // The URL that the kubeconfigs name: "https://127.0.0.1:6443".
 std::string server_url(const ClusterRecord& record);
-// The URL of one of the API servers itself.
+// The URL of one of the API servers itself, or of the balancer.
 std::string apiserver_url(const ClusterRecord& record, const std::string& name);
 
 }  // namespace kubeloop::simulator

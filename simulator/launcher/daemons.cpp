@@ -31,6 +31,7 @@ std::string last_log_line(const ClusterDirectory& directory, const std::string& 
 std::vector<std::string> daemon_names(const ClusterRecord& record) {
   auto names = etcd_member_names(record.plane);
   for (auto& name : apiserver_names(record.plane)) names.push_back(std::move(name));
+  if (has_balancer(record)) names.emplace_back(kBalancer);
   names.insert(names.end(), {"scheduler", "controller-manager", "kubelet-sim"});
   return names;
 }
@@ -65,7 +66,7 @@ awaitable<Result<void>> check_running(const Env& env, ClusterDirectory directory
   if (auto start = line.find(program + ": "); start != std::string::npos) line = line.substr(start);
   if (line.empty()) line = name + " ended";
   bool is_taken = code == kInUseCode || (is_etcd_name(name) && line.contains("address already in use"));
-  const bool has_fixed_port = is_apiserver_name(name) || is_etcd_name(name);
+  const bool has_fixed_port = is_apiserver_name(name) || is_etcd_name(name) || name == kBalancer;
   if (is_taken && !has_fixed_port) co_return failure(500, kEnded, line);
   co_return failure(is_taken ? 409 : 500, is_taken ? "AddressInUse" : "InternalError", line);
 }

@@ -36,9 +36,7 @@ class LaneBuilder {
   Lanes build(const std::vector<StoryLine>& story) {
     for (const auto& line : story) add_actor(line.actor);
     add_lanes(users_, "user", limits_.users, "others");
-    out_.hub = out_.lanes.size();
-    out_.lanes.push_back({"hub", "", std::string(kHub)});
-    for (const auto& actor : hubs_.names) out_.lane_of_actor[actor] = out_.hub;
+    add_hub_lanes(story);
     add_lanes(schedulers_, "scheduler", 1, std::string(kScheduler));
     add_lanes(controllers_, "controller", limits_.controllers, "others");
     add_kubelet_lanes();
@@ -59,6 +57,22 @@ class LaneBuilder {
     } else {
       users_.add(actor);
     }
+  }
+
+  void add_hub_lanes(const std::vector<StoryLine>& story) {
+    out_.hub = out_.lanes.size();
+    for (const auto& actor : hubs_.names) out_.lane_of_actor[actor] = out_.hub;
+    for (const auto& line : story) {
+      if (!line.hub.empty()) out_.lane_of_hub[line.hub] = 0;
+    }
+    for (auto& [name, lane] : out_.lane_of_hub) {
+      lane = out_.lanes.size();
+      out_.lanes.push_back({"hub", "", name});
+    }
+    if (out_.lane_of_hub.empty()) out_.lanes.push_back({"hub", "", std::string(kHub)});
+    if (std::ranges::none_of(story, &StoryLine::reaches_etcd)) return;
+    out_.etcd = out_.lanes.size();
+    out_.lanes.push_back({"hub", "", "etcd"});
   }
 
   void add_lane(const std::string& actor, const std::string& family) {
@@ -110,6 +124,11 @@ class LaneBuilder {
 };
 
 }  // namespace
+
+std::size_t Lanes::hub_of(const StoryLine& line) const {
+  const auto found = lane_of_hub.find(line.hub);
+  return found == lane_of_hub.end() ? hub : found->second;
+}
 
 Lanes lanes_of(const std::vector<StoryLine>& story, LaneLimits limits) {
   return LaneBuilder(limits).build(story);

@@ -2,6 +2,7 @@
 // which actors share one when there are too many. Pure.
 #pragma once
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,9 +17,14 @@ struct Lane {
 };
 
 struct Lanes {
-  std::vector<Lane> lanes;                           // from left to right: users, the hub, then the components
+  std::vector<Lane> lanes;                           // from left to right: users, the hubs, etcd, the the components
   std::map<std::string, std::size_t> lane_of_actor;  // actor -> index of its lane
-  std::size_t hub = 0;
+  std::size_t hub = 0;                               // the first one
+  std::map<std::string, std::size_t> lane_of_hub;    // by StoryLine::hub, if there are several
+  std::optional<std::size_t> etcd;
+
+  // The lane of the hub that has served the line.
+  std::size_t hub_of(const StoryLine& line) const;
 };
 
 struct LaneLimits {

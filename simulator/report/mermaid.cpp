@@ -61,18 +61,22 @@ class Drawing {
 
   void draw_line(const StoryLine& line, double at) {
     auto lane = lanes_.lane_of_actor.at(line.actor);
+    const auto hub = lanes_.hub_of(line);
+    if (lane == lanes_.hub) lane = hub;
     std::string label = mermaid_label(fmt::format("{:.3f}s {}", at, message_of(line)), limits_.label);
     switch (direction_of(line)) {
       case Direction::kToHub:
-        out_ += fmt::format("  p{}{}p{}: {}\n", lane, line.code == 0 ? "->>" : "-x", lanes_.hub, label);
+        out_ += fmt::format("  p{}{}p{}: {}\n", lane, line.code == 0 ? "->>" : "-x", hub, label);
         break;
       case Direction::kFromHub:
-        out_ += fmt::format("  p{}-->>p{}: {}\n", lanes_.hub, lane, label);
+        out_ += fmt::format("  p{}-->>p{}: {}\n", hub, lane, label);
         break;
       case Direction::kWithin:
         out_ += fmt::format("  Note over p{}: {}\n", lane, label);
         break;
     }
+    if (line.reaches_etcd && lanes_.etcd)
+      out_ += fmt::format("  p{}->>p{}: rev {}\n", hub, *lanes_.etcd, line.revision);
   }
 
   const std::vector<RunReport>& reports_;

@@ -112,11 +112,13 @@ class RunPage {
   void add_story(ordered& out) {
     ordered lines = ordered::array(), lanes = ordered::array(), places = ordered::array();
     std::size_t bytes = 0, count = 0;
+    const Lanes found = lanes_of(report_.story);
     for (; count < std::min(report_.story.size(), limits_.lines) && bytes < limits_.line_bytes; ++count) {
-      lines.push_back(line_json(report_.story[count]));
+      const StoryLine& line = report_.story[count];
+      lines.push_back(line_json(line));
+      if (!line.hub.empty()) lines.back()["via"] = found.hub_of(line);
       bytes += bytes_of(lines.back());
     }
-    Lanes found = lanes_of(report_.story);
     for (const auto& lane : found.lanes) {
       lanes.push_back({{"family", lane.family}, {"group", lane.group}, {"name", lane.name}});
     }
@@ -126,6 +128,7 @@ class RunPage {
     out["lanes"] = std::move(lanes);
     out["places"] = std::move(places);  // actor -> lane
     out["hub"] = found.hub;
+    if (found.etcd) out["etcd"] = *found.etcd;
   }
 
   void add_pods(ordered& out) {

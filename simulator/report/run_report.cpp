@@ -41,6 +41,7 @@ std::string story_text(const RunReport& report, bool shows_requests) {
     const auto& line = report.story[i];
     double at = static_cast<double>((line.time - report.began).count()) / 1e9;
     std::string written = line.revision != 0 ? fmt::format("  -> rev {}", line.revision) : "";
+    if (!line.hub.empty()) written += "  at " + line.hub;
     out += fmt::format("{:>4} {:>9.3f}s  {:<{}}  {} {}{}{}\n", line.number, at, printable_line(line.actor), actor_width,
                        printable_line(line.action), printable_line(line.object), written,
                        printable_line(cause_text(line)));
@@ -109,6 +110,7 @@ ordered story_json(const std::vector<StoryLine>& story) {
                      {"action", line.action},
                      {"object", line.object}};
     if (line.revision != 0) entry["revision"] = line.revision;
+    if (!line.hub.empty()) entry["apiserver"] = line.hub;
     if (!line.cause.empty()) entry["cause"] = line.cause;
     if (line.code != 0) entry["code"] = line.code;
     if (!line.access.empty()) entry["access"] = line.access;

@@ -12,6 +12,7 @@
 #include "simulator/cluster/process_cluster.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/several_hubs.hpp"
 #include "simulator/perf/workload.hpp"
 #include "simulator/story/object_recorder.hpp"
 
@@ -104,7 +105,9 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
   FaultDriver faults(env, cluster);
   std::exception_ptr error;
   try {
-    readers.spawn("flow log", follow_flow(env, cluster.admin(), flow));
+    auto hubs = connect_to_apiservers(env, context, started->directory, started->record);
+    if (!hubs) throw std::runtime_error(hubs.error().message);
+    readers.spawn("flow log", record_flow_of(env, std::move(*hubs), flow));
     if (options.detail != Detail::kSteps) co_await recorder.start(readers, options.on.empty());
     std::function<void(const Step&)> on_step = [&](const Step& step) {
       note_begun_step(report.steps, step, env.clock.wall());

@@ -9,46 +9,50 @@ namespace {
 // The first line has the format of the others, and the number that the next event will have.
 constexpr std::string_view kFlowHeader = R"({"format":1,"next":)";
 
-// False when the log must be read from its beginning.
+constexpr const char* kFlowRefused = "FlowRefused";  // the reason of an error that the hub itself has sent
+
+// False when the log must be read from its beginning, or the record is full.
 bool take_flow_line(const Env& env, FlowRecord& record, std::string_view line) {
-  if (line.starts_with(kFlowHeader)) {
-    std::uint64_t end = 0;
-    std::from_chars(line.data() + kFlowHeader.size(), line.data() + line.size(), end);
-    return record.continues(end);
-  }
+  if (const auto end = flow_log_end(line)) return record.continues(*end);
   if (auto event = parse_flow_event(line)) {
     record.take(*event);
   } else {
     env.log.warning("flow log: {}", event.error().message);
   }
-  return true;
-}
-
-awaitable<void> read_flow(const Env& env, http::Transport& hub, FlowRecord& record) {
-  http::Request request("GET", "/kubeloop/v1/flow?follow=true&from=" + std::to_string(record.next()));
-  request.headers.add("Accept", "application/x-ndjson");
-  auto response = co_await hub.send(std::move(request));
-  if (!response) co_return;
-  if (!response->is_stream()) {
-    env.log.warning("flow log: code {}: {}", response->code, response->text());
-    co_return;
-  }
-  auto body = std::move(std::get<std::unique_ptr<http::BodyReader>>(response->body));
-  std::string buffer;
-  while (!record.is_full()) {
-    auto chunk = co_await body->next();
-    if (!chunk || chunk->empty()) co_return;
-    buffer += std::move(*chunk).text();
-    std::size_t start = 0;
-    for (auto end = buffer.find('\n'); end != std::string::npos; end = buffer.find('\n', start)) {
-      if (!take_flow_line(env, record, std::string_view(buffer).substr(start, end - start))) co_return;
-      start = end + 1;
-    }
-    buffer.erase(0, start);
-  }
+  return !record.is_full();
 }
 
 }  // namespace
+
+std::optional<std::uint64_t> flow_log_end(std::string_view line) {
+  if (!line.starts_with(kFlowHeader)) return std::nullopt;
+  std::uint64_t end = 0;
+  std::from_chars(line.data() + kFlowHeader.size(), line.data() + line.size(), end);
+  return end;
+}
+
+awaitable<Result<void>> read_flow_lines(http::Transport& hub, std::string query, const TakeFlowLine& take) {
+  http::Request request("GET", "/kubeloop/v1/flow?" + query);
+  request.headers.add("Accept", "application/x-ndjson");
+  auto response = co_await hub.send(std::move(request));
+  if (!response) co_return failure(response.error());
+  if (response->code != 200) co_return failure(response->code, kFlowRefused, response->text());
+  auto* body = std::get_if<std::unique_ptr<http::BodyReader>>(&response->body);
+  std::string buffer = response->text();
+  for (;;) {
+    std::size_t start = 0;
+    for (auto end = buffer.find('\n'); end != std::string::npos; end = buffer.find('\n', start)) {
+      if (!take(std::string_view(buffer).substr(start, end - start))) co_return Result<void>();
+      start = end + 1;
+    }
+    buffer.erase(0, start);
+    if (!body) co_return Result<void>();
+    auto chunk = co_await (*body)->next();
+    if (!chunk) co_return failure(chunk.error());
+    if (chunk->empty()) co_return Result<void>();
+    buffer += std::move(*chunk).text();
+  }
+}
 
 FlowRecord::FlowRecord(const Env& env, FlowInterest interest, std::size_t limit)
     : env_(env), interest_(interest), limit_(limit), last_activity_(env.clock.now()) {}
@@ -79,8 +83,12 @@ bool FlowRecord::continues(std::uint64_t end) {
 }
 
 awaitable<void> follow_flow(const Env& env, http::Transport& hub, FlowRecord& record) {
+  const TakeFlowLine take = [&](std::string_view line) { return take_flow_line(env, record, line); };
   while (!record.is_full()) {
-    co_await read_flow(env, hub, record);
+    const auto read = co_await read_flow_lines(hub, "follow=true&from=" + std::to_string(record.next()), take);
+    if (!read && read.error().reason == kFlowRefused) {
+      env.log.warning("flow log: code {}: {}", read.error().code, read.error().message);
+    }
     co_await sleep_for(env, kFlowRetry);
   }
 }

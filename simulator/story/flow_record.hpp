@@ -2,6 +2,7 @@
 // signals every commit. A reader fills it: VirtualCluster::follow_flow() within the process, follow_flow() over HTTP.
 #pragma once
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,13 @@ class FlowRecord {
 
 // How long a reader waits before it connects again.
 inline constexpr Duration kFlowRetry = std::chrono::milliseconds(50);
+
+// Gets each line of a flow log, without its newline; false ends the reading.
+using TakeFlowLine = std::function<bool(std::string_view)>;
+// One GET of the hub's log with this query: "from=1". Fails if the hub refuses, or the connection breaks.
+awaitable<Result<void>> read_flow_lines(http::Transport& hub, std::string query, const TakeFlowLine& take);
+// For the first line of an answer: the number that the hub's next event will have. Nothing for any other line.
+std::optional<std::uint64_t> flow_log_end(std::string_view line);
 
 // Fills the record from the hub behind `hub` until it is cancelled or the record is full: spawn it in a TaskGroup.
 // After a broken connection it continues where it was. All arguments must outlive it.

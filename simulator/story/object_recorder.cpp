@@ -13,6 +13,19 @@ namespace {
 
 using nlohmann::json;
 
+// The hub compacts revision 1 at once.
+constexpr std::string_view kFirstRevision = "2";
+
+// A hub that has joined others on etcd knows only what has happened since. Its refusal of the first revision says from
+// which one on; "" for any other line.
+std::string first_known_revision(std::string_view line) {
+  constexpr std::string_view kRefusal = "too old resource version: 2 (";
+  const auto at = line.starts_with(R"({"type":"ERROR")") ? line.find(kRefusal) : line.npos;
+  if (at == line.npos) return "";
+  line.remove_prefix(at + kRefusal.size());
+  return std::string(line.substr(0, line.find(')')));
+}
+
 bool can_be_watched(const json& resource) {
   for (const auto& verb : resource.value("verbs", json::array())) {
     if (verb == "watch") return true;
@@ -44,8 +57,7 @@ void add_watched_resources(std::vector<WatchedResource>& known, std::string_view
 }
 
 awaitable<void> ObjectRecorder::start(TaskGroup& tasks, bool is_new_cluster) {
-  // The hub compacts revision 1 at once. "0" begins with the objects as they are.
-  first_version_ = is_new_cluster ? "2" : "0";
+  first_version_ = is_new_cluster ? kFirstRevision : "0";  // "0" begins with the objects as they are
   tasks_ = &tasks;
   tasks.spawn("record objects", find_resources(&tasks));
   const Instant deadline = env_.clock.now() + std::chrono::seconds(10);
@@ -109,7 +121,9 @@ awaitable<void> ObjectRecorder::watch(std::string resource, std::string target, 
         buffer += std::move(*chunk).text();
         std::size_t start = 0;
         for (auto end = buffer.find('\n'); end != std::string::npos; end = buffer.find('\n', start)) {
-          record_.take_line(resource, std::string_view(buffer).substr(start, end - start), resource_version);
+          const auto line = std::string_view(buffer).substr(start, end - start);
+          record_.take_line(resource, line, resource_version);
+          if (resource_version.empty()) resource_version = first_known_revision(line);
           start = end + 1;
         }
         buffer.erase(0, start);

@@ -223,8 +223,9 @@ class Narrator {
       say(commit.time, kHubInWords, "admits the pod: the admission plugins check it, and none objects");
     }
     say(commit.time, kHubInWords,
-        fmt::format("stores the pod, {} (in {}, where Kubernetes uses etcd)",
-                    lead_.node.empty() ? "Pending and without a node" : "with its node " + lead_.node, frame_.store));
+        fmt::format("stores the pod, {} (in {}{})",
+                    lead_.node.empty() ? "Pending and without a node" : "with its node " + lead_.node, frame_.store,
+                    frame_.store.contains("etcd") ? "" : ", where Kubernetes uses etcd"));
   }
 
   // --- Writes.

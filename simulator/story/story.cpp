@@ -12,6 +12,7 @@
 #include "libs/api/time.hpp"
 #include "simulator/story/admission_words.hpp"
 #include "simulator/story/field_changes.hpp"
+#include "simulator/story/flow_merge.hpp"
 #include "simulator/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
@@ -49,6 +50,8 @@ class StoryBuilder {
   }
 
  private:
+  bool is_on_etcd() const { return store_.contains("etcd"); }
+
   // Finds the stages of each request, the first node, and the first write of the scenario.
   void index() {
     for (const auto& event : events_) {
@@ -108,6 +111,8 @@ class StoryBuilder {
     line.object = event.object_name();
     line.about = object_key(event.object_name(), &objects_);
     line.revision = event.kind == FlowKind::kCommit ? event.revision : 0;
+    line.hub = hub_of(event);
+    line.reaches_etcd = line.revision != 0 && is_on_etcd();
     if (event.actor() != kScenarioActor) line.cause = event.cause();  // the user's own actions have no recorded cause
     // The response to a watch precedes its deliveries.
     const auto* response = event.kind == FlowKind::kDelivery ? nullptr : response_to(event);
@@ -172,6 +177,7 @@ class StoryBuilder {
       line.about.clear();
       line.access.clear();
       line.revision = 0;
+      line.reaches_etcd = false;
       line.cause.clear();
       lines_.push_back(std::move(line));
     }
@@ -205,7 +211,7 @@ class StoryBuilder {
     for (const auto* stage : it->second) {
       std::string name = stage->stage;
       if (name == "response") continue;
-      if (name == "storage") name += " (" + store_ + ", instead of etcd)";
+      if (name == "storage") name += " (" + store_ + (is_on_etcd() ? ")" : ", instead of etcd)");
       line.stages.push_back({name, stage->duration_us});
     }
   }

@@ -32,12 +32,14 @@ struct StoryLine {
   int code = 0;                      // HTTP code with which the hub rejected the request; 0 = it did not
   std::vector<RequestStage> stages;  // only for the user's writes
   std::string access;                // for a request: who sent it, and which rule allowed or refused it
+  std::string hub;                   // which of several API servers it was; "" = the only one
+  bool reaches_etcd = false;         // the revision was written to etcd
 };
 
 // "authentication 2 us > authorization 2 us > ..."; "" when there are no stages.
 std::string stages_text(const StoryLine& line);
 
-// Builds the story from the flow log and the recorded objects. `store` names the store that is used instead of etcd.
+// Builds the story from the flow log and the recorded objects. `store` is "etcd", or what is used instead.
 std::vector<StoryLine> build_story(std::span<const FlowEvent> events, const ObjectRecord& objects,
                                    const std::string& store);
 

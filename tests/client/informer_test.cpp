@@ -162,6 +162,21 @@ TEST_CASE("a broken watch is resumed from the last revision, after a pause and w
   CHECK(world.changes == Strings{"+a@10", "~a@11"});
 }
 
+TEST_CASE("the pause does not grow when quiet watches break one after the other") {
+  InformerWorld world;
+  world.server.reply(200, list_json(9, {}));
+  auto stream = world.server.reply_stream();
+  world.start();
+  for (std::size_t requests = 3; requests < 7; ++requests) {
+    auto next = world.server.reply_stream();
+    world.run_for(2s);
+    stream->fail(Status(503, "ServiceUnavailable", "connection reset"));
+    world.run_for(1700ms);
+    REQUIRE(world.server.requests.size() == requests);
+    stream = next;
+  }
+}
+
 TEST_CASE("after 410, as an ERROR event or an HTTP code, it lists again at once and delivers the differences") {
   for (bool is_event : {true, false}) {
     CAPTURE(is_event);
@@ -185,6 +200,18 @@ TEST_CASE("after 410, as an ERROR event or an HTTP code, it lists again at once 
     CHECK(http::parse_url(world.server.requests[3].target).get("resourceVersion") == "30");
     CHECK(world.loop.now() == Instant());
   }
+}
+
+TEST_CASE("a 410 after a broken connection also leads to a new list at once") {
+  InformerWorld world;
+  world.server.reply(200, list_json(9, {}));
+  world.server.reply_unreachable();
+  world.server.reply(410, kGone);
+  world.server.reply(200, list_json(30, {map_json("a", 21)}));
+  world.server.reply_stream();
+  world.start();
+  world.run_for(1700ms);
+  CHECK(world.changes == Strings{"+a@21"});
 }
 
 TEST_CASE("repeated 410 responses are retried with backoff") {

@@ -256,7 +256,7 @@ class Flags(WithPlanes):
             with self.subTest(program):
                 flags = (REAL_FLAGS / f"kube-{program}.txt").read_text().split()
                 self.assertGreater(len(flags), 50)
-                self.check(program, [flag for flag in flags if not flag.startswith(PENDING)], "/missing")
+                self.check(program, flags, "/missing")
 
     def test_other_values_are_accepted_or_refused_with_a_reason(self):
         for program, flags, answer in self.ANSWERS:
@@ -295,15 +295,13 @@ class Flags(WithPlanes):
                              (403, 'forbidden: User "system:anonymous" cannot get path "/metrics"'))
             self.assertEqual(send(port, tls(), "GET", "/metrics", headers={"Authorization": "Bearer no"})[0], 401)
             self.assertEqual(send(port, tls(), "GET", "/metrics", headers=token)[0], 403)
-        self.assertEqual(send(manager, tls(user=FILES / "admin"), "GET", "/metrics")[0], 200)
-        self.assertEqual(send(manager, tls(user=FILES / "apiserver"), "GET", "/metrics")[0], 401)
+            self.assertEqual(send(port, tls(user=FILES / "admin"), "GET", "/metrics")[0], 200)
+            self.assertEqual(send(port, tls(user=FILES / "apiserver"), "GET", "/metrics")[0], 401)
         plane.must("POST", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", {
             "metadata": {"name": "scrape"}, "roleRef": {"kind": "ClusterRole", "name": "system:monitoring"},
             "subjects": [{"kind": "ServiceAccount", "namespace": "default", "name": "default"}]})
         self.assertIn("scheduler_", send(scheduler, tls(), "GET", "/metrics", headers=token)[1])
 
-
-PENDING = ("--etcd-servers=", "--etcd-cafile", "--etcd-certfile", "--etcd-keyfile", "--etcd-prefix")
 
 if __name__ == "__main__":
     unittest.main()

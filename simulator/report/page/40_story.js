@@ -17,7 +17,7 @@ class Story {
   // Computes the widths of the lanes from the width of the window. On a phone, the parts of a program share a lane.
   layOut() {
     const few = isNarrow() ? sharedLanes(this.run) : this.run;
-    Object.assign(this, {lanes: few.lanes, places: few.places, hub: few.hub});
+    Object.assign(this, {lanes: few.lanes, places: few.places, hub: few.hub, etcd: few.etcd, isShared: few !== this.run});
     const lanes = this.lanes.length;
     const room = this.element.clientWidth || 800;
     const most = isNarrow() ? 22 : 7 * rem(), least = isNarrow() ? 14 : 1.5 * rem();
@@ -120,10 +120,16 @@ class Story {
   drawing(line) {
     const width = this.laneWidth * this.lanes.length, height = this.heightOf({line}), y = height / 2;
     const middle = (place) => (place + 0.5) * this.laneWidth;
-    const from = middle(this.places[line.actor]), hub = middle(this.hub);
+    const hub = middle(this.isShared || line.via === undefined ? this.hub : line.via);
+    const from = line.lane.family === 'hub' ? hub : middle(this.places[line.actor]);
     const picture = s('svg', {class: 'lanes', width, height, 'aria-hidden': 'true', 'data-family': line.lane.family});
     this.lanes.forEach((lane, place) => picture.append(
         s('line', {class: 'life', 'data-family': lane.family, x1: middle(place), x2: middle(place), y1: 0, y2: height})));
+    if (line.rev && this.etcd !== undefined) {
+      const etcd = middle(this.etcd);
+      picture.append(s('line', {class: 'arrow to is-event', x1: hub, x2: etcd, y1: y, y2: y}),
+          s('rect', {class: 'point', x: etcd - 4, y: y - 4, width: 8, height: 8}));
+    }
     const way = directionOf(line);
     if (way === 'within') {
       const half = Math.min(9, this.laneWidth / 3);

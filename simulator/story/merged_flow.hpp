@@ -1,0 +1,30 @@
+// Reads the flow logs of several hubs over HTTP, and merges them (flow_merge.hpp).
+#pragma once
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "libs/base/env.hpp"
+#include "libs/http/transport.hpp"
+#include "simulator/story/flow_record.hpp"
+
+namespace kubeloop::simulator {
+
+struct NamedHub {
+  std::string name;
+  std::unique_ptr<http::Transport> transport;
+};
+
+// Gets each event of the merged log; false ends the reading.
+using TakeFlowEvent = std::function<bool(const FlowEvent&)>;
+
+// Reads what the hubs have now. Returns an error message for each hub that could not be read.
+awaitable<std::vector<std::string>> read_merged_flow(const Env& env, std::vector<NamedHub> hubs, TakeFlowEvent take);
+// Goes on until it is cancelled. A hub may be dead for a while, and then begin a new log.
+awaitable<void> follow_merged_flow(const Env& env, std::vector<NamedHub> hubs, TakeFlowEvent take);
+
+// Like follow_flow(), for any number of hubs. The log of an only one stays as it is.
+awaitable<void> record_flow_of(const Env& env, std::vector<NamedHub> hubs, FlowRecord& record);
+
+}  // namespace kubeloop::simulator
