@@ -55,14 +55,21 @@ awaitable<void> compact_store(HubPtr hub) {
   // Clients expect that revision 1 is gone: it is in every cluster that is some minutes old.
   constexpr Revision kFirst = 2;
   if (hub->objects.revision() > kFirst) forget_revisions_before(*hub, kFirst);
+  // With an interval of 0, only the hub's memory is compacted.
+  const bool compacts_store = hub->options.compaction_interval > Duration::zero();
+  const Duration interval = compacts_store ? hub->options.compaction_interval : HubOptions().compaction_interval;
   Revision seen = hub->objects.revision();
   for (;;) {
-    co_await sleep_for(hub->env, hub->options.compaction_interval);
+    co_await sleep_for(hub->env, interval);
     // Readers have had a whole interval to use the revisions dropped here.
     Revision target = seen;
     seen = hub->objects.revision();
     // The revision of a shared store falls when it is restored from a backup.
     if (target <= hub->objects.compacted() || target > seen) continue;
+    if (!compacts_store) {
+      forget_revisions_before(*hub, target);
+      continue;
+    }
     auto done = co_await hub->store.compact(target);
     if (!done) {
       hub->env.log.warning("compaction to revision {} failed: {}", target, done.error().message);

@@ -166,6 +166,10 @@ bool is_sender_refused(ServingState& serving, const http::Request& head) {
 }  // namespace
 
 std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Request& head) {
+  // Another hub may just have made the sender's account or role, and catching up would mean to wait.
+  const bool has_credentials =
+      head.headers.has("Authorization") || head.peer.certificate || !head.peer.common_name.empty();
+  if (hub->store.shared() && has_credentials) return std::nullopt;
   if (!is_sender_refused(hub->serving, head)) return std::nullopt;
   auto ctx = make_context(head);
   InFlight in_flight(ctx);

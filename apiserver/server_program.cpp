@@ -55,6 +55,16 @@ void add_range(CommandLine& line, const std::string& name, std::string (*parse)(
   });
 }
 
+// Unlike other durations, it may be 0.
+void add_compaction_interval(CommandLine& line, Duration& interval) {
+  auto take = [&interval](const std::string& text) { interval = parse_go_duration(text).value_or(interval); };
+  auto check = [](const std::string& text) {
+    return parse_go_duration(text) ? "" : text + " is not a duration such as 50s";
+  };
+  line.add_reader("--etcd-compaction-interval", take, "how often old revisions are dropped; 0: never (5m0s)")
+      .checked(check, "DURATION");
+}
+
 void add_fairness_flags(CommandLine& line, FairnessOptions& fairness) {
   constexpr int kMostInFlight = 1'000'000;
   line.add("--enable-priority-and-fairness", fairness.is_enabled, "=false: only the next two limits hold (true)");
@@ -89,7 +99,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
       .checked(check_pod_ports, "NAMESPACE:SELECTOR:PORT:LOCALPORT[:http];...");
   line.add("--event-ttl", options.hub.event_ttl, "how long events are kept (1h0m0s)");
   line.add("--request-timeout", options.hub.request_timeout, "the time limit for requests other than watches (1m0s)");
-  line.add("--etcd-compaction-interval", options.hub.compaction_interval, "how often old revisions are dropped (5m0s)");
+  add_compaction_interval(line, options.hub.compaction_interval);
   auto disable = [&options](const std::string& names) { return disable_admission_plugins(options.hub, names); };
   line.add_reader("--disable-admission-plugins", disable, "admission plugins that do not run, separated by commas")
       .checked(disable, "NAME,...");

@@ -58,6 +58,11 @@ awaitable<std::optional<Result<Removed>>> execute_deletion(HubPtr hub, RequestPt
   auto write = make_delete(*out.object);
   auto removed = co_await commit_write(hub, ctx, std::move(write));
   if (!removed && is_conflict(removed.error())) co_return std::nullopt;
+  // A 503 would say that nothing has been written.
+  if (!removed && is_marked && removed.error().code == 503) {
+    co_return failure(
+        api::timeout("the object is marked for deletion, but not removed yet: " + removed.error().message));
+  }
   if (!removed) co_return std::unexpected(removed.error());
   out.object = *removed;
   co_return out;

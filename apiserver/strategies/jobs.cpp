@@ -42,14 +42,6 @@ void set_job_defaults(Json& object) {
   }
 }
 
-// A job without labels gets the labels of its template.
-void take_template_labels(Json& object) {
-  const auto& labels = member(member(member(member(object, "spec"), "template"), "metadata"), "labels");
-  if (labels.empty() || !member(member(object, "metadata"), "labels").empty()) return;
-  Json copy = labels;
-  object["metadata"]["labels"] = std::move(copy);
-}
-
 void set_absent(Json& map, const std::string& key, const std::string& value) {
   if (!map.is_object()) map = Json::object();
   if (!map.contains(key)) map[key] = value;
@@ -89,6 +81,13 @@ Warnings warn_of_job(const Json& job) {
 }
 
 }  // namespace
+
+void take_template_labels(Json& object) {
+  const auto& labels = member(member(member(member(object, "spec"), "template"), "metadata"), "labels");
+  if (labels.empty() || !member(member(object, "metadata"), "labels").empty()) return;
+  Json copy = labels;
+  object["metadata"]["labels"] = std::move(copy);
+}
 
 Warnings warn_of_job_spec(const Json& spec, const std::string& path) {
   Warnings out;

@@ -15,6 +15,18 @@ ParsedOptions parse(std::vector<std::string> words) {
   return parse_server_options(static_cast<int>(argv.size()), argv.data());
 }
 
+TEST_CASE("--etcd-servers chooses the store, and contradicts any other") {
+  const auto parsed = parse({"--insecure", "--etcd-servers=http://a:1,http://b:1", "--etcd-compaction-interval=0"});
+  CHECK_FALSE(parsed.exit_code.has_value());
+  CHECK(parsed.options.store == "etcd");
+  CHECK(parsed.options.etcd.servers == "http://a:1,http://b:1");
+  CHECK(parsed.options.hub.compaction_interval == Duration::zero());
+  CHECK(parse({"--insecure", "--store=etcd"}).exit_code == 2);
+  CHECK(parse({"--insecure", "--store=memory", "--etcd-servers=http://a:1"}).exit_code == 2);
+  CHECK(parse({"--insecure", "--store=memory", "--etcd-cafile=ca"}).exit_code == 2);
+  CHECK(parse({"--insecure", "--etcd-servers=http://a:1", "--etcd-certfile=c"}).exit_code == 2);
+}
+
 TEST_CASE("the flags of a secure server") {
   auto parsed = parse({"--secure-port=7000", "--data-dir", "/d", "--tls-cert-file=c", "--tls-private-key-file=k",
                        "--client-ca-file=ca", "--event-ttl=30m", "-v", "4", "--seed", "9",

@@ -184,7 +184,7 @@ class SeveralHubs(EtcdTest):
 
     def test_compaction_by_one_hub_reaches_the_others(self):
         etcd = self.start_etcd()
-        [other] = self.start_hubs(etcd, 1)
+        [other] = self.start_hubs(etcd, 1, "--etcd-compaction-interval=0")
         old = revision_of(other.must("POST", MAPS, named("a")))
         self.start_hubs(etcd, 1, "--etcd-compaction-interval=300ms")
         eventually(lambda: next(other.watch(MAPS, old - 1))["type"] == "ERROR", "the revision has expired")

@@ -3,8 +3,9 @@
 
 usage: same_data.py BIN_FOLDER KUBE_APISERVER [MANIFEST.yaml...]      (default: tests/manifests and definitions.yaml)
 It runs in a network namespace with only loopback. Needs PyYAML, openssl, etcd, unshare and ip.
-For each direction and each encryption provider it checks that both servers list the same objects with the same
-revisions, and that an update without a change writes nothing. Kubernetes' server decides that by comparing bytes.
+For each direction and each encryption provider it checks that both servers serve the same objects with the same
+revisions, and accept them as updates. It also names those for which such an update is written. Kubernetes' server
+decides that by comparing bytes, so it shows values that differ from its own, but also defaults added on reading.
 """
 import argparse
 import http.client
@@ -118,9 +119,10 @@ def check(writer, reader, documents):
             problems += [f"{path}{line}" for line in differences(then, now)]
             again = reader.must("GET", path)
             code, answer = reader.send("PUT", path, again)
-            if code != 200 or (answer["metadata"] != again["metadata"] and not is_rewritten(reader, again)):
-                problems.append(f"{path}: an update without a change has the answer {code}: "
-                                f"{answer['message'] if code != 200 else differences(again, answer)}")
+            if code != 200:
+                problems.append(f"{path}: an update without a change is refused: {answer['message']}")
+            elif answer["metadata"] != again["metadata"] and not is_rewritten(reader, again):
+                print(f"  {reader.name} writes {path} at an update without a change")
         for line in reader.log().splitlines():
             if "cannot be decoded" in line or "repairing" in line or "failed to decode" in line:
                 problems.append(f"{reader.name} logs: {line[:300]}")
@@ -131,10 +133,11 @@ def prepare(folder, provider):
     subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=localhost",
                     "-keyout", "key", "-out", "certificate"], cwd=folder, check=True, capture_output=True)
     pathlib.Path(folder, "tokens").write_text("admin,admin,admin,system:masters\n")
+    resources = ["*.*"] if provider == "aescbc" else ["secrets", "deployments.apps", "*.example.com"]
     keys = {provider: {"keys": [{"name": "first", "secret": encoded("k" * 32)}]}}
     pathlib.Path(folder, "encryption").write_text(json.dumps({
         "apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
-        "resources": [{"resources": ["secrets", "deployments.apps", "*.example.com"], "providers": [keys]}]}))
+        "resources": [{"resources": resources, "providers": [keys]}]}))
 
 
 def main():

@@ -44,7 +44,7 @@ TEST_CASE("keys are those of kube-apiserver, and all others are passed over") {
   }
 }
 
-TEST_CASE("values in JSON and of older versions are read") {
+TEST_CASE("values in JSON and of older versions are read, and get their defaults") {
   const std::string map = R"({"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"n",)";
   CHECK(decoded_text("/registry/configmaps/n/a", map + R"("resourceVersion":"3"}})" + "\n") ==
         map + R"("resourceVersion":"7"}})");
@@ -52,6 +52,9 @@ TEST_CASE("values in JSON and of older versions are read") {
       protobuf_of(R"({"apiVersion":"autoscaling/v1","kind":"HorizontalPodAutoscaler",)"
                   R"("metadata":{"name":"a","namespace":"n"},"spec":{"targetCPUUtilizationPercentage":50}})");
   CHECK(decoded_text("/registry/horizontalpodautoscalers/n/a", autoscaler).contains(R"("averageUtilization":50)"));
+  const auto job = protobuf_of(R"({"apiVersion":"batch/v1","kind":"Job","metadata":{"name":"a","namespace":"n"},)"
+                               R"("spec":{"template":{"metadata":{"labels":{"app":"web"}}}}})");
+  CHECK(decoded_text("/registry/jobs/n/a", job).contains(R"("metadata":{"labels":{"app":"web"},"name":"a")"));
   const api::Object attributes(nlohmann::json::parse(
       R"({"apiVersion":"storage.k8s.io/v1","kind":"VolumeAttributesClass","metadata":{"name":"a"},"driverName":"d"})"));
   const auto value = Codec("/registry", {}).encode("/registry/volumeattributesclasses/a", *attributes.stored()).value();

@@ -26,7 +26,7 @@ constexpr Duration kPageLimit = std::chrono::seconds(30);
 
 constexpr std::size_t kDecodedBytesPerTurn = 256 * 1024;  // of the event loop
 constexpr std::size_t kBytesOfAnyKey = 1024;              // what a key costs whatever its value is
-constexpr Duration kPauseBeforeFollowing = std::chrono::milliseconds(200);
+constexpr Duration kPauseBeforeFollowing = std::chrono::milliseconds(100);
 constexpr Duration kWatchPoll = std::chrono::milliseconds(500);
 // How long a watch may deliver nothing although etcd is known to be further. It doubles while that goes on.
 constexpr Duration kLeastPatience = std::chrono::seconds(1);
@@ -69,6 +69,7 @@ class Follower {
   awaitable<void> run() {
     for (;;) {
       needs_list_ |= state_.is_restored;
+      has_watched_ = false;
       auto step = needs_list_ ? list() : watch();
       const auto outcome = co_await std::move(step);
       state_.is_following = false;
@@ -80,7 +81,8 @@ class Follower {
         needs_list_ = true;
         continue;
       }
-      report(outcome.error().message);
+      // A watch breaks whenever a member is restarted. That is a problem only if the next one fails too.
+      if (!has_watched_) report(outcome.error().message);
       co_await sleep_for(state_.env, kPauseBeforeFollowing);
     }
   }
@@ -225,12 +227,13 @@ class Follower {
         co_await state_.client->watch(std::move(keys), state_.mirror.position() + 1, state_.after(kReadLimit));
     if (!opened) co_return std::unexpected(opened.error());
     state_.is_following = !state_.is_restored;
-    state_.unfollowed.clear();
     state_.changed.notify();
     for (Duration stalled{}; !state_.is_restored;) {
       const bool was_behind = state_.heard > state_.mirror.position();
       const auto events = co_await (*opened)->next(state_.after(kWatchPoll));
       if (!events) co_return std::unexpected(events.error());
+      has_watched_ = true;
+      state_.unfollowed.clear();
       if (!events->empty()) patience_ = kLeastPatience;
       stalled = events->empty() && was_behind ? stalled + kWatchPoll : Duration::zero();
       if (stalled >= patience_) {
@@ -298,6 +301,7 @@ class Follower {
   DriverState& state_;
   Witness witness_;
   bool needs_list_ = true;
+  bool has_watched_ = false;  // the present watch has worked
   std::uint64_t most_page_keys_ = kMostPageKeys;
   Duration patience_ = kLeastPatience;
   std::size_t bytes_in_turn_ = 0;

@@ -13,7 +13,7 @@
 #include "apiserver/storage/etcd/protobuf_text.hpp"
 #include "apiserver/storage/etcd/stored_definitions.hpp"
 #include "apiserver/storage/object_header.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/strategies/jobs.hpp"
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -121,8 +121,8 @@ Value value_of_document(const api::KindInfo& kind, Json object) {
   return value;
 }
 
-// As in Kubernetes, reading adds the defaults that depend on other fields: a Job gets the labels of its template only
-// then. Pods are too many for that, and have all of theirs from the beginning.
+// As in Kubernetes, reading adds the defaults that depend on other fields: kube-apiserver stores a new Job without the
+// labels that it gets from its template. Pods are too many for that, and have all of theirs from the beginning.
 bool has_defaults_on_reading(const api::KindInfo& kind) {
   return kind.full_name != "pods" && find_strategy(kind).set_defaults != nullptr;
 }
@@ -131,6 +131,7 @@ bool has_defaults_on_reading(const api::KindInfo& kind) {
 Value value_in_version(const api::KindInfo& stored, const api::KindInfo& given, Json object) {
   if (&given != &stored) find_conversion(given)->to_stored(object);
   if (has_defaults_on_reading(stored)) find_strategy(stored).set_defaults(object);
+  if (stored.full_name == "jobs.batch") take_template_labels(object);
   return value_of_document(stored, std::move(object));
 }
 
