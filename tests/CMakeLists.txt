@@ -157,6 +157,10 @@ endforeach()
 add_custom_target(test_etcd_store)
 add_dependencies(test_etcd_store apiserver)
 
+add_test(NAME etcd/cluster COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/etcd/cluster_test.py)
+set_tests_properties(etcd/cluster PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+add_dependencies(test_etcd apiserver scheduler controller-manager kubelet-sim kubeloop)
+
 # A suite that could not run all of its tests ends with this code (support/skip.hpp).
 get_directory_property(suites TESTS)
 set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77)
