@@ -30,6 +30,8 @@ int main(int argc, char** argv) {
   if (line.has_command("up")) return run_up(changing(commands.up));
   if (line.has_command("stop")) return run_stop(changing(commands.stop));
   if (line.has_command("down")) return run_down(changing(commands.down));
+  if (line.has_command("snapshot save")) return run_snapshot_save(changing(commands.snapshot));
+  if (line.has_command("snapshot restore")) return run_snapshot_restore(changing(commands.snapshot));
   if (line.has_command("repair")) return run_repair(changing(commands.repair));
   if (line.has_command("list")) return run_list(commands.list);
   if (line.has_command("status")) return run_status(asking(commands.status));

@@ -392,6 +392,7 @@ void define_cluster_commands(CommandLine& line, Commands& commands) {
   kubeconfig.add("-o,--output", commands.kubeconfig.output, "the form of the result")
       .one_of({"yaml", "json"})
       .shows_default();
+  define_snapshot(line, commands.snapshot);
   auto repair = line.add_command("repair", "rebuild the damaged data of a stopped cluster, and list what is lost");
   repair.set_examples("kubeloop stop && kubeloop repair");
   add_changed_cluster(repair, commands.repair.name);

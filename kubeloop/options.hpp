@@ -8,6 +8,7 @@
 #include "kubeloop/balance.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/envtest.hpp"
+#include "kubeloop/snapshot.hpp"
 #include "libs/base/command_line.hpp"
 
 namespace kubeloop::cli {
@@ -19,6 +20,7 @@ struct Commands {
   ListCommand list;
   StatusCommand status;
   KubeconfigCommand kubeconfig;
+  SnapshotCommand snapshot;
   RepairCommand repair;
   BalanceCommand balance;
   EnvtestCommand envtest;

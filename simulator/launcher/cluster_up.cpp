@@ -14,6 +14,7 @@
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/launcher/cluster_health.hpp"
+#include "simulator/launcher/cluster_snapshot.hpp"
 #include "simulator/launcher/credentials.hpp"
 #include "simulator/launcher/etcd_members.hpp"
 #include "simulator/launcher/running_cluster.hpp"
@@ -40,7 +41,9 @@ class ClusterStarter {
 
   awaitable<Result<void>> run() {
     if (auto prepared = prepare(); !prepared) co_return prepared;
-    auto configured = co_await configure_scheduler();
+    if (options_.starts_only_etcd) co_return co_await start_etcd();
+    auto configured = co_await load_imported_objects_into_etcd();
+    if (configured) configured = co_await configure_scheduler();
     if (configured) configured = co_await configure_hub();
     if (configured && options_.nodes.value_or(0) > record.nodes) {
       configured = co_await grow_cluster(env_, context_, directory_, record, *options_.nodes);
@@ -84,10 +87,22 @@ class ClusterStarter {
 
   Result<void> write_imported_objects() {
     progress_("Loading " + options_.state.path);
-    if (record.store != "sqlite") return failure(400, "BadRequest", "an imported cluster needs --store sqlite");
+    if (record.store == "memory") return failure(400, "BadRequest", "an imported cluster needs --store sqlite or etcd");
     const auto start = load_start_state(options_.state);
     if (!start) return failure(start.error());
-    return write_database(start->objects, record.data_dir);
+    std::error_code ignored;  // writing will fail
+    std::filesystem::create_directories(import_folder(), ignored);
+    return write_database(start->objects, import_folder());
+  }
+
+  // etcd does not run yet when the objects are read, so they wait in a database of their own.
+  std::string import_folder() const { return record.data_dir + (record.plane.has_etcd ? "/imported" : ""); }
+
+  awaitable<Result<void>> load_imported_objects_into_etcd() {
+    if (!is_new_ || options_.state.path.empty() || !record.plane.has_etcd) co_return Result<void>();
+    const auto started = co_await start_etcd();
+    if (!started) co_return started;
+    co_return co_await move_into_etcd(env_, import_folder(), record);
   }
 
   Result<void> prepare() {

@@ -26,6 +26,7 @@ struct UpOptions {
   int preferred_port = 6443;
   bool is_insecure = false;       // plain HTTP without authentication
   bool dies_with_parent = false;  // for the private cluster of `kubeloop run`
+  bool starts_only_etcd = false;
   bool rejoins_elections = true;  // false: a component that loses its lease ends, as in virtual time
   std::vector<Timing> timings;    // timeouts and periods of Kubernetes that differ from their defaults
   // For a new cluster only: nodes and image behaviours in the format of kubelet-sim's --config; "" = plain nodes.

@@ -1,0 +1,70 @@
+// `kubeloop snapshot`: saves the objects of a cluster in a file, or replaces them by those of a file.
+#include "kubeloop/snapshot.hpp"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "kubeloop/command_runtime.hpp"
+#include "kubeloop/options.hpp"
+#include "simulator/launcher/cluster_snapshot.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using namespace simulator;
+
+awaitable<int> snapshot(const Env& env, boost::asio::io_context& context, SnapshotCommand command, bool is_restore,
+                        Terminal& terminal) {
+  const auto record = read_cluster(command.name);
+  if (!record) co_return terminal.fail(record.error());
+  const ClusterDirectory directory = *ClusterDirectory::of(command.name);
+  const auto lock = DirectoryLock::acquire(directory);
+  if (!lock) co_return terminal.fail(lock.error());
+  const Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
+  const SnapshotJob job = {env, context, directory, program_folder(), command.file, progress};
+  auto work = is_restore ? restore_cluster(job) : save_cluster(job);
+  const auto count = co_await std::move(work);
+  if (!count) co_return terminal.fail(count.error());
+  terminal.done();
+  if (command.output == "json") {
+    print_json({{"name", command.name}, {"file", command.file}, {"objects", *count}});
+  } else {
+    print_text(fmt::format("{} objects are {} {}\n", *count, is_restore ? "restored from" : "saved in", command.file));
+  }
+  const bool has_own_data = !record->plane.has_etcd || record->plane.etcd_members > 0;
+  if (is_restore && has_own_data) terminal.line("the previous data is in " + record->data_dir + "/" + kReplacedFolder);
+  co_return 0;
+}
+
+int run_snapshot(const SnapshotCommand& command, bool is_restore) {
+  Terminal terminal;
+  return run_real([&](const Env& env, boost::asio::io_context& context) {
+    return snapshot(env, context, command, is_restore, terminal);
+  });
+}
+
+}  // namespace
+
+void define_snapshot(CommandLine& line, SnapshotCommand& command) {
+  auto both = line.add_command("snapshot", "save all objects of a cluster in a file, or bring them back");
+  both.set_examples("kubeloop snapshot save monday.snapshot\nkubeloop snapshot restore monday.snapshot");
+  auto save = both.add_command("save", "save all objects of a cluster, which may go on running");
+  save.set_examples("kubeloop snapshot save monday.snapshot");
+  auto restore = both.add_command("restore", "replace all objects of a cluster; the file may come from another store");
+  restore.set_examples("kubeloop snapshot restore monday.snapshot --name two");
+  for (auto* verb : {&save, &restore}) {
+    verb->add("FILE", command.file, "the snapshot").required();
+    verb->add("--name", command.name, "name of the cluster (default: kubeloop)").named("NAME");
+    add_output_option(*verb, command.output);
+  }
+}
+
+int run_snapshot_save(const SnapshotCommand& command) {
+  return run_snapshot(command, false);
+}
+
+int run_snapshot_restore(const SnapshotCommand& command) {
+  return run_snapshot(command, true);
+}
+
+}  // namespace kubeloop::cli
