@@ -72,7 +72,7 @@ Result<std::unique_ptr<Client>> connect(const Env& env, const ConnectOptions& op
       return http::make_client_stream(executor, route, tls, route.host);
     };
   }
-  return make_grpc_client(env.child("etcd"), std::move(endpoints));
+  return make_grpc_client(Env(env.executor, env.clock, env.rng, env.log, env.faults), std::move(endpoints));
 }
 
 }  // namespace kubeloop::etcd

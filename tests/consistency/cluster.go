@@ -20,14 +20,16 @@ import (
 )
 
 type cluster struct {
-	members   []*machine
-	servers   []*machine
+	members []*machine
+	servers []*machine
+	// A server that starts again may answer 410 for what has happened before. So that the log is complete all the same,
+	// one watcher of each kind uses a further server, which no fault strikes and no other client asks.
+	witness   *machine
 	transport *http.Transport
 }
 
-func (c *cluster) machines() []*machine {
-	return append(append([]*machine{}, c.members...), c.servers...)
-}
+func (c *cluster) allServers() []*machine { return append([]*machine{c.witness}, c.servers...) }
+func (c *cluster) machines() []*machine   { return append(c.allServers(), c.members...) }
 
 func serverURL(m *machine) string { return "https://" + m.address + ":6443" }
 func memberURL(m *machine) string { return "https://" + m.address + ":2379" }
@@ -82,7 +84,7 @@ func (c *cluster) writeCommands(folder, certificate, key string) {
 			"--initial-cluster=" + strings.Join(peers, ","), "--pre-vote", "--client-cert-auth",
 			"--cert-file=" + certificate, "--key-file=" + key, "--trusted-ca-file=" + certificate}
 	}
-	for _, m := range c.servers {
+	for _, m := range c.allServers() {
 		// The ranges are small, so that the servers often want the same address and port.
 		m.command = []string{*apiserverProgram, "--bind-address=" + m.address, "--advertise-address=" + m.address,
 			"--secure-port=6443", "--tls-cert-file=" + certificate, "--tls-private-key-file=" + key,
@@ -95,7 +97,7 @@ func (c *cluster) writeCommands(folder, certificate, key string) {
 
 // startCluster returns a cluster to be stopped, even with an error.
 func startCluster(folder string) (*cluster, error) {
-	c := &cluster{}
+	c := &cluster{witness: &machine{name: "witness", address: "10.77.0.31"}}
 	for i := 1; i <= 3; i++ {
 		c.members = append(c.members, &machine{name: fmt.Sprint("etcd-", i), address: fmt.Sprint("10.77.0.1", i)})
 		c.servers = append(c.servers, &machine{name: fmt.Sprint("apiserver-", i), address: fmt.Sprint("10.77.0.2", i)})
@@ -148,7 +150,7 @@ func (c *cluster) fetch(url string) (string, error) {
 }
 
 func (c *cluster) waitUntilReady() error {
-	for _, server := range c.servers {
+	for _, server := range c.allServers() {
 		err := patiently(func() error {
 			_, err := c.fetch(serverURL(server) + "/readyz")
 			return err

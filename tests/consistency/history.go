@@ -131,19 +131,23 @@ func record(c *cluster, namespace string, length time.Duration, transport http.R
 		h.collections[resource] = &collection{firstSeen: map[uint64]int64{}}
 	}
 	for _, resource := range resources {
-		first, err := director.list(c.servers[0], resource)
+		first, err := director.list(c.witness, resource)
 		if err != nil {
 			return nil, err
 		}
-		for number := 0; number < clientCount; number++ {
+		for number := 0; number <= clientCount; number++ {
 			if resource == "services" && number%4 != 0 {
 				continue
+			}
+			watcher := newClient(number)
+			if number == clientCount {
+				watcher.servers = []*machine{c.witness}
 			}
 			watchers.Add(1)
 			go func(watcher *client, resource string) {
 				defer watchers.Done()
 				watcher.watch(watching, resource, first.revision)
-			}(newClient(number), resource)
+			}(watcher, resource)
 		}
 	}
 	working, stopWorking := context.WithTimeout(context.Background(), length)
