@@ -26,7 +26,7 @@ std::string percent_decoded(std::string_view text) {
 // Moves bytes from `source` until `target` has `size`.
 void fill_from(std::string_view& source, std::string& target, std::size_t size) {
   const std::size_t count = std::min(source.size(), size - target.size());
-  target.append(source.data(), count);
+  target += source.substr(0, count);
   source.remove_prefix(count);
 }
 

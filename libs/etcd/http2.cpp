@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstring>
 #include <new>
 #include <utility>
 #include <vector>
@@ -80,7 +79,7 @@ struct Http2Connection::Callbacks {
     if (!stream) return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
     const std::size_t size = std::min(room, stream->unsent_.size() - stream->offset_);
     if (size == 0 && stream->stays_open_) return NGHTTP2_ERR_DEFERRED;
-    std::memcpy(buffer, stream->unsent_.data() + stream->offset_, size);
+    stream->unsent_.copy(reinterpret_cast<char*>(buffer), size, stream->offset_);
     stream->offset_ += size;
     if (stream->offset_ == stream->unsent_.size()) {
       stream->unsent_.clear();

@@ -42,7 +42,7 @@ awaitable<bool> until_greeted(Http2Connection& connection) {
 }
 
 std::string explain_closing(const Member& member, bool was_greeted) {
-  const std::string problem = member.connection->problem().value_or("");
+  std::string problem = member.connection->problem().value_or("");
   if (was_greeted) return problem;
   if (!member.connection->has_tls_problem()) {
     const bool is_hang_up = problem.contains("closed the connection") || problem.contains("reset by peer");
