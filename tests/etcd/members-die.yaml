@@ -8,12 +8,12 @@ spec:
   times: [real]
   cluster: {nodes: 1, etcdMembers: 3, apiservers: 3}
   steps:
-  - component: {kill: apiserver-2}
+  - component: {kill: apiserver-1}
   - component: {kill: etcd-1}
   - sleep: 5s  # etcd may have to elect a leader
   - apply: {inline: {apiVersion: v1, kind: Pod, metadata: {name: first}, spec: {containers: [{name: app, image: nginx:1.27}]}}}
   - wait: {object: pod/default/first, condition: Ready, within: 60s}
-  - component: {start: apiserver-2}
+  - component: {start: apiserver-1}
   - component: {kill: etcd}
   - component: {start: etcd}
   - sleep: 5s
