@@ -7,6 +7,7 @@
 #include "apiserver/registry/endpoint.hpp"
 #include "apiserver/storage/shared_store.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/planted.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -60,6 +61,7 @@ awaitable<Result<void>> catch_up(HubPtr hub, RequestPtr ctx) {
   SharedStore& store = *hub->store.shared();
   const Freshness freshness = freshness_of(*ctx);
   if (freshness == Freshness::kUnneeded || !hub->serving.is_started) co_return Result<void>();
+  if (is_planted("hub-takes-its-map-for-latest")) co_return Result<void>();
   const bool is_required = freshness == Freshness::kRequired;
   if (!is_required && !store.write_error().empty()) co_return Result<void>();
   // A tenth is left, so that the client hears the cause before it gives up.

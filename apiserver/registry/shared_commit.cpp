@@ -5,6 +5,7 @@
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/stored_addresses.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/planted.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -77,7 +78,7 @@ Containers find_containers(const HubState& hub, const Endpoint& endpoint, const 
 
 awaitable<Result<Revision>> commit_shared(HubPtr hub, Write write, const Containers* containers) {
   SharedStore& store = *hub->store.shared();
-  const bool is_service = write.header->resource == "services";
+  const bool is_service = write.header->resource == "services" && !is_planted("hubs-claim-no-addresses");
   std::optional<PortsLock> lock;
   if (is_service && changes_node_ports(write, hub->objects.get(write.key).get())) {
     while (hub->addresses.are_ports_locked) co_await hub->addresses.ports_unlocked.wait();

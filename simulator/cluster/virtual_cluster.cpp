@@ -1,29 +1,23 @@
-// Starts, connects, kills and restarts the hub and the components of the virtual cluster. virtual_faults.cpp has its
-// faults.
+// Starts, connects, kills and restarts the components of the virtual cluster. virtual_hubs.cpp has its hubs, and
+// virtual_faults.cpp its faults.
 #include "simulator/cluster/virtual_cluster.hpp"
 
 #include <algorithm>
 
-#include "apiserver/flow_log.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "libs/base/crypto/encoding.hpp"
 #include "libs/http/wire_transport.hpp"
 #include "scheduler/scheduler.hpp"
 #include "simulator/cluster/component_options.hpp"
-#include "simulator/cluster/cost_table.hpp"
 #include "simulator/cluster/virtual_cluster_state.hpp"
 #include "simulator/faults/planted_decorators.hpp"
 #include "simulator/observe/observed_transport.hpp"
-#include "simulator/story/flow_record.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
 // How long start_component() waits for a component that is to die at a named place.
 constexpr Duration kVirtualDeathWait = std::chrono::minutes(2);
-
-constexpr std::size_t kDecodedObjects = 4096;
 
 http::Peer peer_of(const std::string& name) {
   static const std::map<std::string, std::string> kUsers = {{"scheduler", "system:kube-scheduler"},
@@ -37,11 +31,6 @@ http::Peer peer_of(const std::string& name) {
   return peer;
 }
 
-// Continues the hash of a history with what this log has recorded.
-std::string history_with(const std::string& history, const apiserver::FlowLog& log) {
-  return crypto::sha256_hex(history + log.digest());
-}
-
 }  // namespace
 
 VirtualCluster::State::State(SimLoop& l, Env e, VirtualClusterOptions o)
@@ -49,20 +38,50 @@ VirtualCluster::State::State(SimLoop& l, Env e, VirtualClusterOptions o)
       env(std::move(e)),
       options(std::move(o)),
       has_faults(options.has_faults || options.kill || options.hold_first_binding),
-      storage(env, options.medium, options.observer, [this] { on_power_cut(); }),
+      storage(env, options.medium, options.observer, [this] { on_power_cut(hubs.front()); }),
+      balancing(env.rng.fork("balancing")),
       tasks(env),
-      watching(env) {}
-
-awaitable<http::Response> VirtualCluster::State::handle(http::Request request) {
-  while (is_hub_frozen) co_await hub_thawed.wait();
-  if (!hub) co_return http::Response(503, "text/plain", "the API server is down");
-  co_return co_await hub->handle(std::move(request));
+      watching(env) {
+  const ControlPlane& plane = options.plane;
+  if (plane.has_etcd) etcd.emplace(env, std::max(plane.etcd_members, 1), has_faults, options.observer);
+  for (const auto& name : apiserver_names(plane)) {
+    auto& slot = hubs.emplace_back();
+    slot.name = name;
+    slot.number = hubs.size() - 1;
+  }
 }
 
-http::Handler VirtualCluster::State::handler() {
-  return [this](http::Request request) {
-    return hub && !is_hub_frozen ? hub->handle(std::move(request)) : handle(std::move(request));
-  };
+std::optional<std::size_t> VirtualCluster::State::find_member(std::string_view name) const {
+  const auto names = etcd_member_names(options.plane);
+  const auto found = std::ranges::find(names, name);
+  return found == names.end() ? std::nullopt : std::optional<std::size_t>(found - names.begin());
+}
+
+bool VirtualCluster::State::is_alive(const std::string& process) {
+  if (const auto* slot = find_hub(process)) return slot->hub != nullptr;
+  const auto member = find_member(process);
+  return member ? etcd->cluster.is_alive(*member) : instances.contains(process);
+}
+
+awaitable<void> VirtualCluster::State::kill_process(std::string name) {
+  if (auto* slot = find_hub(name)) {
+    if (slot->hub) co_await kill_hub(slot);
+  } else if (const auto member = find_member(name)) {
+    etcd->cluster.set_alive(*member, false);
+    component_died.notify();
+  } else {
+    co_await kill(name);
+  }
+}
+
+awaitable<Result<void>> VirtualCluster::State::start_process(std::string name) {
+  if (auto* slot = find_hub(name)) co_return co_await start_hub(slot);
+  if (const auto member = find_member(name)) {
+    etcd->cluster.set_alive(*member, true);
+  } else {
+    start_instance(name);
+  }
+  co_return Result<void>();
 }
 
 std::unique_ptr<http::CuttableTransport> VirtualCluster::State::connect(const std::string& name, const Env& network) {
@@ -87,86 +106,6 @@ awaitable<Result<http::Response>> KubeletLink::send(http::Request request) {
   auto response = co_await kubelets->send(std::move(request));
   if (!response) response.error().message.clear();  // the hub says it better: it knows the address
   co_return response;
-}
-
-awaitable<Result<void>> VirtualCluster::State::start_hub() {
-  while (is_hub_dying) co_await component_died.wait();
-  if (hub) co_return Result<void>();  // another caller has started it meanwhile
-  apiserver::HubOptions hub_options;
-  hub_options.tracks_managers = false;  // no step or check of a scenario is about them
-  hub_options.store_name = options.medium == Medium::kSqlite ? "SQLite" : "memory";
-  hub_options.stage_costs = stage_costs();
-  hub_options.decoded_objects = kDecodedObjects;
-  hub_options.nodes = &kubelet_link;
-  apply_flags(options.flags_of("apiserver"), hub_options);
-  std::string name = "apiserver" + std::to_string(++starts["apiserver"]);
-  auto opened = storage.open();
-  if (!opened) co_return failure(opened.error());
-  store = std::move(*opened);
-  if (starts["apiserver"] > 1 && options.observer) {
-    options.observer->hub_restarted(store->current(), env.clock.now());
-  }
-  hub = std::make_unique<apiserver::Hub>(env.child(name), *store, hub_options);
-  watching.spawn(name, watch_hub(hub->until_stopped()));
-  auto started = co_await hub->start();
-  co_return started;
-}
-
-awaitable<void> VirtualCluster::State::watch_hub(awaitable<void> running) {
-  try {
-    co_await std::move(running);
-  } catch (const std::exception& e) {
-    record_defect(std::string("apiserver failed: ") + e.what());
-  }
-}
-
-awaitable<void> VirtualCluster::State::kill_hub() {
-  is_hub_dying = true;
-  // All clients lose their connection.
-  for (auto& [name, instance] : instances) instance->links.transport->cut();
-  admin->cut();
-  is_hub_frozen = false;
-  hub_thawed.notify();
-  auto dying = std::move(hub);
-  co_await dying->stop();
-  auto log = dying->flow_log();
-  past_history = history_with(past_history, *log);
-  past_events += log->next_number() - 1;
-  log.reset();
-  dying.reset();
-  storage.crash();
-  store.reset();
-  is_hub_dying = false;
-  for (auto& [name, instance] : instances) instance->links.transport->restore();
-  admin->restore();
-  component_died.notify();
-}
-
-// Reads the log of the current hub until it is closed: by a hub that stops, or by a power cut.
-awaitable<void> VirtualCluster::State::read_flow(FlowRecord* record) {
-  while (is_hub_frozen) co_await hub_thawed.wait();
-  if (!hub || !hub->is_serving()) co_return;
-  auto log = hub->flow_log();
-  if (!record->continues(log->next_number())) co_return;
-  apiserver::FlowLog::Follower follower(*log, record->kinds());
-  auto take = [record](const FlowEvent& event) {
-    record->take(event);
-    return true;
-  };
-  while (!record->is_full()) {
-    co_await log->wait(record->next(), record->kinds());
-    if (log->is_closed()) co_return;
-    record->set_next(log->read(record->next(), record->kinds(), take));
-    log->drop_before(record->next());  // nobody else reads it
-  }
-}
-
-// The hub's machine is off at once: its clients get no more responses, and the hub is killed and restarted.
-void VirtualCluster::State::on_power_cut() {
-  for (auto& [name, instance] : instances) instance->links.transport->cut();
-  admin->cut();
-  if (hub) hub->flow_log()->close();
-  tasks.spawn("power cut", kill_and_restart("apiserver", pending_kills["apiserver"].pause));
 }
 
 awaitable<void> VirtualCluster::State::run_instance(std::string name, awaitable<void> running) {
@@ -256,9 +195,13 @@ VirtualCluster::VirtualCluster(SimLoop& loop, Env env, VirtualClusterOptions opt
 VirtualCluster::~VirtualCluster() = default;
 
 awaitable<Result<void>> VirtualCluster::start() {
-  if (auto filled = state_->storage.fill(std::move(state_->options.objects)); !filled) co_return filled;
-  auto started = co_await state_->start_hub();
-  if (!started) co_return started;
+  auto objects = std::move(state_->options.objects);
+  auto filled = state_->etcd ? state_->etcd->fill(objects) : state_->storage.fill(std::move(objects));
+  if (!filled) co_return filled;
+  for (auto& slot : state_->hubs) {
+    auto started = co_await state_->start_hub(&slot);
+    if (!started) co_return started;
+  }
   for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"}) {
     if (state_->options.is_off(name)) {
       state_->killed_by_scenario.insert(name);
@@ -271,22 +214,6 @@ awaitable<Result<void>> VirtualCluster::start() {
 
 http::Transport& VirtualCluster::admin() {
   return *state_->admin;
-}
-
-awaitable<void> VirtualCluster::follow_flow(FlowRecord* record) {
-  auto state = state_;
-  while (!record->is_full()) {
-    co_await state->read_flow(record);
-    co_await sleep_for(state->env, kFlowRetry);
-  }
-}
-
-std::uint64_t VirtualCluster::flow_events() const {
-  return state_->past_events + (state_->hub ? state_->hub->flow_log()->next_number() - 1 : 0);
-}
-
-std::string VirtualCluster::history_hash() const {
-  return state_->hub ? history_with(state_->past_history, *state_->hub->flow_log()) : state_->past_history;
 }
 
 awaitable<Result<std::string>> VirtualCluster::ask_scheduler(std::string target) {
@@ -319,46 +246,51 @@ awaitable<Result<void>> VirtualCluster::stop_node(std::string name) {
 }
 
 awaitable<Result<void>> VirtualCluster::kill_component(std::string name, std::string place) {
-  state_->killed_by_scenario.insert(name);
-  if (!state_->is_alive(name)) {
-    if (state_->options.restarts_dead) co_return Result<void>();  // a fault has already killed it
-    co_return failure(409, "Conflict", name + " is already dead");
+  auto victims = processes_of(state_->options.plane, name);
+  state_->killed_by_scenario.insert(victims.begin(), victims.end());
+  std::erase_if(victims, [this](const std::string& victim) { return !state_->is_alive(victim); });
+  // With `restarts_dead`, a fault has already killed it.
+  if (victims.empty() && !state_->options.restarts_dead) co_return failure(409, "Conflict", name + " is already dead");
+  for (const auto& victim : victims) {
+    if (!place.empty() && state_->instances.contains(victim)) {
+      state_->instances.at(victim)->faults.arm(place);
+    } else {
+      co_await state_->kill_process(victim);
+    }
   }
-  if (name == "apiserver") {
-    co_await state_->kill_hub();
-    co_return Result<void>();
-  }
-  if (!place.empty()) {
-    state_->instances.at(name)->faults.arm(place);
-    co_return Result<void>();
-  }
-  co_await state_->kill(name);
   co_return Result<void>();
 }
 
 awaitable<Result<void>> VirtualCluster::start_component(std::string name) {
   Instant deadline = state_->env.clock.now() + kVirtualDeathWait;
-  state_->killed_by_scenario.erase(name);
-  while (state_->is_alive(name)) {
-    bool is_armed = name != "apiserver" && state_->instances.at(name)->faults.is_armed();
+  const auto processes = processes_of(state_->options.plane, name);
+  for (const auto& process : processes) state_->killed_by_scenario.erase(process);
+  const auto is_alive = [this](const std::string& process) { return state_->is_alive(process); };
+  while (std::ranges::all_of(processes, is_alive)) {
+    bool is_armed = state_->instances.contains(name) && state_->instances.at(name)->faults.is_armed();
     if (!is_armed && state_->tasks.live() == 0) co_return failure(409, "Conflict", name + " is alive");
     bool is_in_time = co_await state_->component_died.wait_until(state_->env, deadline);
     if (!is_in_time) co_return failure(504, "Timeout", name + " did not reach the place at which it was to be killed");
   }
-  if (name == "apiserver") {
-    auto started = co_await state_->start_hub();
-    co_return started;
+  for (const auto& process : processes) {
+    if (is_alive(process)) continue;
+    if (state_->etcd) {  // a hub waits for a quorum, and a fault may kill it meanwhile
+      state_->tasks.spawn("start of " + process, state_->restart_if_dead(process));
+      continue;
+    }
+    auto started = co_await state_->start_process(process);
+    if (!started) co_return started;
   }
-  state_->start_instance(name);
+  co_await state_->wait_for_starting_hubs();
   co_return Result<void>();
 }
 
 awaitable<void> VirtualCluster::stop() {
   auto state = state_;
   state->is_stopping = true;
-  state->hub_thawed.notify();
+  for (auto& slot : state->hubs) slot.thawed.notify();
   for (const char* name : {"kubelet-sim", "scheduler", "controller-manager"}) co_await state->kill(name);
-  if (state->hub) co_await state->kill_hub();
+  for (auto& slot : state->hubs) co_await state->kill_process(slot.name);
   co_await state->tasks.join();  // waits for kills in progress
   co_await state->watching.join();
   for (auto& links : state->retired_links) links.transport.reset();  // the gates stay, because tasks may still be due
@@ -371,7 +303,7 @@ std::string VirtualCluster::ended() const {
 }
 
 std::string VirtualCluster::store_name() const {
-  return state_->options.medium == Medium::kSqlite ? "SQLite" : "memory";
+  return state_->store_name();
 }
 
 const std::string& VirtualCluster::defect() const {
@@ -389,7 +321,7 @@ kubelet_sim::KubeletSim* VirtualCluster::kubelet_sim() {
 }
 
 Result<void> VirtualCluster::read_store() {
-  auto objects = state_->storage.read_all();
+  auto objects = state_->etcd ? state_->etcd->read_all() : state_->storage.read_all();
   if (!objects) return failure(objects.error());
   state_->stored_objects = std::move(*objects);
   return {};

@@ -1,6 +1,6 @@
-// Implements Cluster with everything in this process, in virtual time: one hub on a simulated disk, and each component
-// connected to it by a transport of its own. Killing a component cuts its transport, cancels its tasks and destroys it.
-// Only the disk survives the death of the hub. virtual_faults.cpp implements the faults.
+// Implements Cluster with everything in this process, in virtual time: one hub on a simulated disk or several on a
+// simulated etcd, and each component connected by a transport of its own. Killing a component cuts its transport,
+// cancels its tasks and destroys it. Only the store survives the death of a hub. virtual_faults.cpp has the faults.
 #pragma once
 #include <map>
 #include <memory>
@@ -14,6 +14,7 @@
 #include "simulator/cluster/virtual_options.hpp"
 #include "simulator/observe/observer.hpp"
 #include "simulator/scenario/cluster_spec.hpp"
+#include "simulator/scenario/control_plane.hpp"
 
 namespace kubeloop::scheduler {
 class Scheduler;
@@ -26,6 +27,7 @@ class SimLoop;
 
 struct VirtualClusterOptions {
   int nodes = 3;
+  ControlPlane plane;  // with etcd, `medium` is not used
   // The nodes and image behaviours, instead of `nodes` plain nodes. They stay the same when kubelet-sim restarts.
   std::optional<kubelet_sim::Options> machines;
   std::map<std::string, ComponentSetup> components;

@@ -1,5 +1,6 @@
 // The internals of VirtualCluster. Included only by its .cpp files.
 #pragma once
+#include <deque>
 #include <map>
 #include <memory>
 #include <set>
@@ -9,6 +10,7 @@
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
 #include "simulator/cluster/component_instance.hpp"
+#include "simulator/cluster/etcd/observed_etcd.hpp"
 #include "simulator/cluster/sim_storage.hpp"
 #include "simulator/cluster/virtual_cluster.hpp"
 
@@ -24,16 +26,41 @@ class KubeletLink final : public http::Transport {
   std::function<http::Transport*()> find_;  // null while it is dead
 };
 
+// The place of one API server.
+struct VirtualHub {
+  std::string name;
+  std::size_t number = 0;
+  std::shared_ptr<SimEtcd::Connection> connection;  // with etcd
+  std::unique_ptr<apiserver::Store> store;
+  std::unique_ptr<apiserver::Hub> hub;  // null while it is dead
+  bool is_dying = false;                // the next hub starts only after this one has been destroyed
+  bool is_frozen = false;
+  Signal thawed;
+};
+
 struct VirtualCluster::State {
   State(SimLoop& l, Env e, VirtualClusterOptions o);
 
-  // --- The hub.
+  // --- Any process, as control_plane.hpp names them.
+  bool is_alive(const std::string& process);
+  awaitable<void> kill_process(std::string name);
+  awaitable<Result<void>> start_process(std::string name);
+  VirtualHub* find_hub(std::string_view name);
+  std::optional<std::size_t> find_member(std::string_view name) const;
+
+  // --- The hubs.
+  std::string store_name() const { return etcd ? "etcd" : options.medium == Medium::kSqlite ? "SQLite" : "memory"; }
+  VirtualHub& choose_hub();
   awaitable<http::Response> handle(http::Request request);
   http::Handler handler();
-  awaitable<Result<void>> start_hub();
+  Result<void> open_store(VirtualHub& slot, const std::string& life);
+  awaitable<Result<void>> start_hub(VirtualHub* slot);
+  // With etcd, hubs start in the background. Returns when they serve, or when they cannot.
+  awaitable<void> wait_for_starting_hubs();
   awaitable<void> watch_hub(awaitable<void> running);
-  awaitable<void> kill_hub();
-  void on_power_cut();
+  awaitable<void> kill_hub(VirtualHub* slot);
+  void cut_clients();
+  void on_power_cut(VirtualHub& slot);
   awaitable<void> read_flow(FlowRecord* record);
   std::unique_ptr<http::CuttableTransport> connect(const std::string& name, const Env& network);
 
@@ -44,9 +71,6 @@ struct VirtualCluster::State {
   // Kills the component as SIGKILL would: no request that it sends from now on reaches the hub.
   awaitable<void> kill(std::string name) { return end_instance(std::move(name), true); }
   awaitable<void> end_instance(std::string name, bool is_cut_off);
-  bool is_alive(const std::string& name) const {
-    return name == "apiserver" ? hub != nullptr : instances.contains(name);
-  }
   void record_defect(std::string text) {
     if (defect.empty()) defect = std::move(text);
   }
@@ -70,9 +94,10 @@ struct VirtualCluster::State {
   void set_skew(const std::string& component, Duration skew);
   void plan_kill(const Fault& fault);
   void plan_power_cut(const Fault& fault);
+  void cancel_power_cut();
+  void set_disk(const Fault& fault, bool is_on);
   Result<void> begin_node_fault(const Fault& fault, std::uint64_t id);
   Result<void> begin_component_fault(const Fault& fault, std::uint64_t id);
-  Result<void> begin_disk_fault(const Fault& fault);
   awaitable<void> flap(std::string node, Duration every, std::uint64_t id);
   void restart_node(const std::string& name);
 
@@ -81,15 +106,15 @@ struct VirtualCluster::State {
   VirtualClusterOptions options;
   bool has_faults;  // gates and faulty transports are in place
   SimStorage storage;
-  std::unique_ptr<apiserver::LogStore> store;  // of the current hub
+  std::optional<ObservedEtcd> etcd;  // then `storage` is not used
+  // Requests that a dead hub has not finished still ask its store, which fails.
+  std::vector<std::unique_ptr<apiserver::Store>> dead_stores;
   KubeletLink kubelet_link{[this] {
     auto it = instances.find("kubelet-sim");
     return it == instances.end() ? nullptr : it->second->kubelet_port.get();
   }};
-  std::unique_ptr<apiserver::Hub> hub;
-  bool is_hub_dying = false;  // the next hub starts only after this one has been destroyed
-  bool is_hub_frozen = false;
-  Signal hub_thawed;
+  std::deque<VirtualHub> hubs;
+  Rng balancing;
   std::unique_ptr<http::CuttableTransport> admin;
   std::uint64_t past_events = 0;             // in the flow logs of the dead hubs
   std::string past_history;                  // the hash of those logs
@@ -110,7 +135,7 @@ struct VirtualCluster::State {
   StoredObjects stored_objects;
   std::vector<InstanceLinks> retired_links;
   TaskGroup tasks;     // kills and restarts in progress
-  TaskGroup watching;  // runs the hub
+  TaskGroup watching;  // runs the hubs
   Signal component_died;
   std::map<std::string, std::string> exit_reasons;  // components that ended by themselves, and why
   std::string defect;

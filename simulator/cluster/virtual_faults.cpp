@@ -79,11 +79,7 @@ void VirtualCluster::State::count_steps(const std::string& name, ComponentInstan
 }
 
 awaitable<void> VirtualCluster::State::kill_and_restart(std::string name, Duration pause) {
-  if (name == "apiserver") {
-    if (hub) co_await kill_hub();
-  } else {
-    co_await kill(name);
-  }
+  co_await kill_process(name);
   co_await sleep_for(env, pause);
   co_await restart_if_dead(name);
 }
@@ -91,22 +87,20 @@ awaitable<void> VirtualCluster::State::kill_and_restart(std::string name, Durati
 awaitable<void> VirtualCluster::State::restart_if_dead(std::string name) {
   if (options.restarts_dead && exit_reasons.contains(name)) co_await sleep_for(env, kDefaultVirtualPause);
   if (is_stopping || killed_by_scenario.contains(name) || is_alive(name)) co_return;
-  if (name != "apiserver") {
-    start_instance(name);
-    co_return;
-  }
-  int number = starts["apiserver"] + 1;
-  auto started = co_await start_hub();
-  bool was_killed =
-      !hub || starts["apiserver"] != number;  // a hub that was killed while starting is restarted by its killer
-  if (!started && !was_killed) record_defect("apiserver could not start: " + started.error().message);
+  int number = starts[name] + 1;
+  auto started = co_await start_process(name);
+  // A hub that was killed while starting is restarted by its killer.
+  bool was_killed = !is_alive(name) || starts[name] != number;
+  if (!started && !was_killed) record_defect(name + " could not start: " + started.error().message);
 }
 
 void VirtualCluster::State::set_frozen(const std::string& component, bool is_frozen) {
-  if (component == "apiserver") {
-    is_hub_frozen = is_frozen;
-    if (!is_frozen) hub_thawed.notify();
-    return;
+  for (const auto& process : processes_of(options.plane, component)) {
+    if (const auto member = find_member(process)) etcd->cluster.set_frozen(*member, is_frozen);
+    auto* slot = find_hub(process);
+    if (!slot) continue;
+    slot->is_frozen = is_frozen;
+    if (!is_frozen) slot->thawed.notify();
   }
   auto instance = instances.find(component);
   if (instance == instances.end() || !instance->second->links.gate) return;
@@ -122,17 +116,20 @@ void VirtualCluster::State::set_skew(const std::string& component, Duration skew
 
 void VirtualCluster::State::plan_power_cut(const Fault& fault) {
   pending_kills["apiserver"].pause = fault.duration > Duration::zero() ? fault.duration : kDefaultVirtualPause;
-  storage.cut_power(std::max<std::uint64_t>(fault.count, 1), fault.is_committed);
+  const auto calls = std::max<std::uint64_t>(fault.count, 1);
+  etcd ? etcd->cluster.die_at(calls, fault.is_committed) : storage.cut_power(calls, fault.is_committed);
 }
 
 void VirtualCluster::State::plan_kill(const Fault& fault) {
   Duration pause = fault.duration > Duration::zero() ? fault.duration : kDefaultVirtualPause;
   bool is_at_once = fault.count == 0 && fault.step == 0;
-  if (is_at_once) {
-    if (is_alive(fault.target)) tasks.spawn("kill " + fault.target, kill_and_restart(fault.target, pause));
+  if (is_at_once || is_etcd_name(fault.target)) {
+    for (const auto& process : processes_of(options.plane, fault.target)) {
+      if (is_alive(process)) tasks.spawn("kill " + process, kill_and_restart(process, pause));
+    }
     return;
   }
-  if (fault.target == "apiserver") return plan_power_cut(fault);
+  if (is_apiserver_name(fault.target)) return plan_power_cut(fault);
   if (!instances.contains(fault.target)) return;
   PendingKill& pending = pending_kills[fault.target];
   pending.write = fault.count;
@@ -177,8 +174,7 @@ Result<void> VirtualCluster::State::begin_node_fault(const Fault& fault, std::ui
 }
 
 Result<void> VirtualCluster::State::begin_component_fault(const Fault& fault, std::uint64_t id) {
-  static const std::set<std::string> kNames = {"apiserver", "scheduler", "controller-manager", "kubelet-sim"};
-  if (!kNames.contains(fault.target)) return failure(not_found("component", fault.target));
+  if (processes_of(options.plane, fault.target).empty()) return failure(not_found("component", fault.target));
   switch (fault.kind) {
     case FaultKind::kKill:
       plan_kill(fault);
@@ -195,11 +191,15 @@ Result<void> VirtualCluster::State::begin_component_fault(const Fault& fault, st
   return {};
 }
 
-Result<void> VirtualCluster::State::begin_disk_fault(const Fault& fault) {
-  if (fault.kind == FaultKind::kDiskFull) storage.set_full(true);
-  if (fault.kind == FaultKind::kDiskSlow) storage.set_slow(fault.amount);
-  if (fault.kind == FaultKind::kPowerCut) plan_power_cut(fault);
-  return {};
+void VirtualCluster::State::set_disk(const Fault& fault, bool is_on) {
+  const Duration slowness = is_on ? fault.amount : Duration::zero();
+  if (fault.kind == FaultKind::kDiskFull) etcd ? etcd->cluster.set_full(is_on) : storage.set_full(is_on);
+  if (fault.kind == FaultKind::kDiskSlow) etcd ? etcd->cluster.set_slow(slowness) : storage.set_slow(slowness);
+  if (fault.kind == FaultKind::kPowerCut) is_on ? plan_power_cut(fault) : cancel_power_cut();
+}
+
+void VirtualCluster::State::cancel_power_cut() {
+  etcd ? etcd->cluster.die_at(0, false) : storage.cancel_power_cut();
 }
 
 awaitable<Result<std::uint64_t>> VirtualCluster::begin_fault(Fault fault) {
@@ -208,9 +208,12 @@ awaitable<Result<std::uint64_t>> VirtualCluster::begin_fault(Fault fault) {
   std::uint64_t id = ++state->last_fault;
   state->active[id] = fault;
   auto area = info_of(fault.kind).area;
-  Result<void> begun = area == FaultArea::kNode   ? state->begin_node_fault(fault, id)
-                       : area == FaultArea::kDisk ? state->begin_disk_fault(fault)
-                                                  : state->begin_component_fault(fault, id);
+  Result<void> begun;
+  if (area == FaultArea::kDisk) {
+    state->set_disk(fault, true);
+  } else {
+    begun = area == FaultArea::kNode ? state->begin_node_fault(fault, id) : state->begin_component_fault(fault, id);
+  }
   if (!begun) {
     state->active.erase(id);
     co_return failure(begun.error());
@@ -228,19 +231,20 @@ awaitable<void> VirtualCluster::end_fault(std::uint64_t id) {
   if (fault.kind == FaultKind::kNodeStop || fault.kind == FaultKind::kNodeFlap) state->restart_node(fault.target);
   if (fault.kind == FaultKind::kFreeze) state->set_frozen(fault.target, false);
   if (fault.kind == FaultKind::kClockSkew) state->set_skew(fault.target, Duration::zero());
-  if (fault.kind == FaultKind::kDiskSlow) state->storage.set_slow(Duration::zero());
-  if (fault.kind == FaultKind::kPowerCut) state->storage.cancel_power_cut();
-  if (fault.kind == FaultKind::kDiskFull) state->storage.set_full(false);
+  state->set_disk(fault, false);
 }
 
 awaitable<void> VirtualCluster::heal() {
   auto state = state_;
   state->pending_kills.clear();
-  state->storage.cancel_power_cut();
+  state->cancel_power_cut();
   while (!state->active.empty()) co_await end_fault(state->active.begin()->first);
   // Components that faults have killed restart by themselves. But a fault may also have begun while kubelet-sim was
   // dead.
-  for (const char* name : {"apiserver", "scheduler", "controller-manager", "kubelet-sim"}) {
+  auto names = etcd_member_names(state->options.plane);
+  for (const auto& slot : state->hubs) names.push_back(slot.name);
+  names.insert(names.end(), {"scheduler", "controller-manager", "kubelet-sim"});
+  for (const auto& name : names) {
     while (!state->is_alive(name) && !state->killed_by_scenario.contains(name) && state->tasks.live() > 0) {
       co_await state->component_died.wait_until(state->env, state->env.clock.now() + kDefaultVirtualPause);
     }

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "simulator/scenario/control_plane.hpp"
+
 namespace kubeloop::simulator {
 namespace {
 
@@ -19,7 +21,7 @@ class Planner {
     }
     for (const auto& name : options.components) {
       components_.push_back(name);
-      if (name != "apiserver") clients_.push_back(name);
+      if (!is_apiserver_name(name) && !is_etcd_name(name)) clients_.push_back(name);
     }
   }
 
@@ -101,6 +103,7 @@ class Planner {
   // The component dies at once, at a write, or between two steps of its coroutines, and restarts after `duration`.
   void set_kill_details(Fault& fault) {
     fault.duration = between(std::chrono::milliseconds(100), std::chrono::seconds(20));
+    if (is_etcd_name(fault.target) || fault.target.starts_with("apiserver-")) return;
     auto manner = rng_.below(4);
     if (manner == 1 || manner == 2) fault.count = 1 + rng_.below(kMaxKillWrite);
     if (manner == 2) fault.is_committed = true;

@@ -88,6 +88,8 @@ void AcknowledgedWrites::check_object(const Answered& answer, std::string_view u
   // Lease renewals are most of the answers; checking their revision is enough.
   if (answer.target.find("/kube-node-lease/") != std::string_view::npos) return;
   auto it = std::ranges::lower_bound(recent_, revision, {}, &Recent::revision);
+  // In etcd, one revision may have several objects.
+  while (it != recent_.end() && it + 1 != recent_.end() && it[1].revision == revision && it->header->uid != uid) ++it;
   if (uid.empty() || it == recent_.end() || it->revision != revision || it->header->uid == uid) return;
   report_violation(
       fmt::format("{} was answered {} with revision {} and uid {}, but that revision is of {} with uid {}",

@@ -52,8 +52,9 @@ class Checker : public Observer {
 };
 
 // The built-in checkers, in the order in which they run. make_NAME() is defined in NAME.cpp.
-std::unique_ptr<Checker> make_revisions_grow();
+std::unique_ptr<Checker> make_revisions_grow(bool has_etcd = false);
 std::unique_ptr<Checker> make_acknowledged_writes();
+std::unique_ptr<Checker> make_reads_are_fresh();
 std::unique_ptr<Checker> make_watch_guarantees();
 std::unique_ptr<Checker> make_bound_once();
 std::unique_ptr<Checker> make_node_capacity();

@@ -5,14 +5,15 @@
 
 namespace kubeloop::simulator {
 
-Checkers::Checkers(WallTime wall_at_start) : wall_at_start_(wall_at_start) {
+Checkers::Checkers(WallTime wall_at_start, bool has_etcd) : wall_at_start_(wall_at_start) {
   auto add = [this](std::unique_ptr<Checker> checker) {
     checker->connect([this](Violation violation) { add_violation(std::move(violation)); }, &ledger_);
     checkers_.push_back(std::move(checker));
     return checkers_.back().get();
   };
-  add(make_revisions_grow());
+  add(make_revisions_grow(has_etcd));
   add(make_acknowledged_writes());
+  if (has_etcd) add(make_reads_are_fresh());
   add(make_watch_guarantees());
   add(make_bound_once());
   add(make_node_capacity());
@@ -40,6 +41,10 @@ void Checkers::committed(const apiserver::Change& change, Instant at) {
   Commit commit(change, ledger_.find(change.key), at);
   for (auto& checker : checkers_) checker->check(commit);
   ledger_.apply(change);
+}
+
+void Checkers::skipped(apiserver::Revision revision) {
+  for (auto& checker : checkers_) checker->skipped(revision);
 }
 
 void Checkers::answered(const Answered& answer, Instant at) {

@@ -26,10 +26,12 @@ class Checkers final : public Observer {
   static constexpr std::size_t kKept = 20;
 
   // `wall_at_start` is the wall time at Instant{}, as in SimLoop.
-  explicit Checkers(WallTime wall_at_start = WallTime{std::chrono::sys_days(std::chrono::year(2026) / 1 / 1)});
+  explicit Checkers(WallTime wall_at_start = WallTime{std::chrono::sys_days(std::chrono::year(2026) / 1 / 1)},
+                    bool has_etcd = false);
   ~Checkers() override;
 
   void committed(const apiserver::Change& change, Instant at) override;
+  void skipped(apiserver::Revision revision) override;
   void answered(const Answered& answer, Instant at) override;
   void watch_opened(const WatchOpened& watch, Instant at) override;
   void watch_line(const WatchLine& line, Instant at) override;

@@ -145,6 +145,7 @@ awaitable<Result<http::Response>> ObservedTransport::send(http::Request request)
   std::string actor(request.headers.get("Kubeloop-Actor"));
   std::string method = request.method;
   std::string target = request.target;
+  const Instant asked_at = clock.now();
   auto response = co_await inner_.send(std::move(request));
   if (!response) co_return response;
   if (!is_watch || !response->is_stream()) {
@@ -153,12 +154,13 @@ awaitable<Result<http::Response>> ObservedTransport::send(http::Request request)
     answer.actor = actor;
     answer.method = method;
     answer.target = target;
+    answer.asked_at = asked_at;
     answer.code = response->code;
     std::string text;
-    if (body && method != "GET") {
+    if (body) {
       auto whole = std::dynamic_pointer_cast<const api::ObjectBody>(body->content());
       if (whole) answer.object = whole->object;
-      if (!whole) text = body->text();
+      if (!whole && method != "GET") text = body->text();
       answer.body = text;
     }
     if (body) observer.answered(answer, clock.now());

@@ -19,6 +19,7 @@ struct Answered {
   std::string_view actor;   // as the client names itself: "scheduler", "controller-manager/replicaset"
   std::string_view method;  // GET, POST, PUT, PATCH, DELETE
   std::string_view target;  // path and query
+  Instant asked_at{};
   int code = 0;
   std::string_view body;   // of the answer when it is text
   api::ObjectPtr object;   // the answer when it is an object of the hub; null otherwise
@@ -50,6 +51,8 @@ class Observer {
   virtual ~Observer() = default;
   // A change has become durable. Called in revision order, before any client gets the answer.
   virtual void committed(const apiserver::Change& change, Instant at) {}
+  // A revision of etcd has changed no object that the hubs serve.
+  virtual void skipped(apiserver::Revision revision) {}
   virtual void answered(const Answered& answer, Instant at) {}
   virtual void watch_opened(const WatchOpened& watch, Instant at) {}
   virtual void watch_line(const WatchLine& line, Instant at) {}
@@ -68,6 +71,9 @@ class Observers final : public Observer {
 
   void committed(const apiserver::Change& change, Instant at) override {
     for (auto* one : all_) one->committed(change, at);
+  }
+  void skipped(apiserver::Revision revision) override {
+    for (auto* one : all_) one->skipped(revision);
   }
   void answered(const Answered& answer, Instant at) override {
     for (auto* one : all_) one->answered(answer, at);

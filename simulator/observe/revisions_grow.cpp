@@ -1,4 +1,5 @@
 // Checker "revisions-grow": revisions have no gaps, and each commit names the correct revision that it replaces.
+// In etcd a revision may change several objects, or none.
 #include <fmt/core.h>
 
 #include "simulator/observe/checker.hpp"
@@ -8,6 +9,7 @@ namespace {
 
 class RevisionsGrow final : public Checker {
  public:
+  explicit RevisionsGrow(bool has_etcd) : has_etcd_(has_etcd) {}
   std::string_view name() const override { return "revisions-grow"; }
   std::string_view rule() const override {
     return "each commit has the next revision, names the revision of its key that it replaces, and keeps the revision "
@@ -16,6 +18,7 @@ class RevisionsGrow final : public Checker {
   void check(const Commit& commit) override;
 
  private:
+  bool has_etcd_;
   apiserver::Revision last_ = 0;
 };
 
@@ -23,11 +26,11 @@ void RevisionsGrow::check(const Commit& commit) {
   const auto& change = commit.change;
   auto last = last_;
   last_ = std::max(last_, change.revision);
-  if (change.revision <= last) {
+  if (change.revision < last || (change.revision == last && !has_etcd_)) {
     report_violation(
         fmt::format("{} was committed at revision {} after revision {}", commit.name(), change.revision, last),
         change.revision, commit.at);
-  } else if (last != 0 && change.revision != last + 1) {
+  } else if (!has_etcd_ && last != 0 && change.revision != last + 1) {
     report_violation(
         fmt::format("{} was committed at revision {}, the one before was {}", commit.name(), change.revision, last),
         change.revision, commit.at);
@@ -53,8 +56,8 @@ void RevisionsGrow::check(const Commit& commit) {
 
 }  // namespace
 
-std::unique_ptr<Checker> make_revisions_grow() {
-  return std::make_unique<RevisionsGrow>();
+std::unique_ptr<Checker> make_revisions_grow(bool has_etcd) {
+  return std::make_unique<RevisionsGrow>(has_etcd);
 }
 
 }  // namespace kubeloop::simulator

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <charconv>
+#include <nlohmann/json.hpp>
 
 namespace kubeloop::simulator {
 namespace {
@@ -118,7 +119,8 @@ void WatchGuarantees::take_bookmark(Stream& stream, const WatchLine& line, Insta
 
 void WatchGuarantees::take_change(Stream& stream, const WatchLine& line, Instant at) {
   auto revision = line.revision;
-  if (revision <= stream.position) {
+  const auto* due = revision == stream.position ? find_next(stream) : nullptr;  // etcd changes several keys at once
+  if (revision <= stream.position && !(due && due->revision == revision)) {
     const char* how = revision == stream.position ? "again, the last was" : "after revision";
     fail(stream, fmt::format("received {} of revision {} {} {}", line.type, revision, how, stream.position), revision,
          at);
@@ -147,8 +149,11 @@ void WatchGuarantees::take_change(Stream& stream, const WatchLine& line, Instant
          fmt::format("received {} for revision {} of {}, expected {}", line.type, revision, next->name(), type),
          revision, at);
   } else if (!is_state_at(*line.object, state_in_event(*next, type), revision)) {
+    const auto& committed = state_in_event(*next, type).object->document();
+    const auto changes = nlohmann::json::diff(committed, line.object->document());
     fail(stream,
-         fmt::format("received revision {} of {} in a different state than was committed", revision, next->name()),
+         fmt::format("received revision {} of {} in a different state than was committed: {:.300}", revision,
+                     next->name(), changes.dump()),
          revision, at);
   } else {
     ++stream.index;

@@ -17,6 +17,7 @@ class WatchGuarantees final : public Checker {
            "a resourceVersion begins with all objects as of the revision in its first bookmark";
   }
   void check(const Commit& commit) override;
+  void skipped(apiserver::Revision revision) override { head_ = revision; }
   void watch_opened(const WatchOpened& watch, Instant at) override;
   void watch_line(const WatchLine& line, Instant at) override;
   void watch_ended(std::uint64_t stream, Instant at) override;

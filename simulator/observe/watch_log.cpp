@@ -3,6 +3,7 @@
 #include "simulator/observe/watch_log.hpp"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "libs/api/schema/custom_groups.hpp"
 
@@ -35,7 +36,10 @@ bool is_state_at(const api::Object& object, const LoggedState& state, apiserver:
   if (&object == state.object.get()) return object.revision() == revision;
   const std::string sent = object.text();
   const std::string stored = api::Object(state.object->stored(), revision).text();
-  if (!state.header || !api::is_custom_resource(state.header->resource)) return sent == stored;
+  if (!state.header || !api::is_custom_resource(state.header->resource)) {
+    // From etcd, the hub that wrote it may have other bytes than those that have decoded it.
+    return sent == stored || nlohmann::json::parse(sent, nullptr, false) == nlohmann::json::parse(stored);
+  }
   // A custom object is converted, pruned and completed when it is read.
   const auto uid_in = [](std::string_view text) {
     return client::find_member(client::find_member(text, "metadata"), "uid");

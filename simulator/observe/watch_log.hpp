@@ -44,7 +44,7 @@ struct WatchSelection {
 // The state of the object in an event of this type.
 const LoggedState& state_in_event(const LoggedCommit& commit, std::string_view type);
 
-// True when `object` is `state` at that revision, byte for byte.
+// True when `object` is `state` at that revision.
 bool is_state_at(const api::Object& object, const LoggedState& state, apiserver::Revision revision);
 
 class WatchLog {

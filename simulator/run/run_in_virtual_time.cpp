@@ -29,6 +29,7 @@ VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRun
   VirtualClusterOptions out;
   out.machines = machines_of(scenario);
   out.components = scenario.components;
+  out.plane = scenario.control_plane;
   out.on_decision = options.on_decision;
   out.kill = options.kill;
   out.hold_first_binding = options.hold_first_binding;
@@ -79,7 +80,6 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   report.shuffle_seed = options.shuffle_seed;
   const bool is_imported = !scenario.state.path.empty();
   auto start = is_imported ? load_start_state(scenario.state) : StartState();
-  if (scenario.control_plane.has_etcd) start = failure(400, "", "etcd and several API servers need --time real");
   if (!start) {
     report.verdict = Verdict::kError;
     report.message = start.error().message;
@@ -93,7 +93,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   Rng rng(options.seed);
   Env env(loop.executor(), loop, rng, Log(), no_faults);
   report.began = loop.wall();
-  Checkers checkers(loop.wall());
+  Checkers checkers(loop.wall(), scenario.control_plane.has_etcd);
   Recording recording;
   SizeGuard size(kMaxRunPods, kMaxRunObjects);
   Observers observers;

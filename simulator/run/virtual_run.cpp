@@ -52,7 +52,7 @@ std::vector<PlannedFault> planned_faults(const Scenario& scenario, const Virtual
   if (!options.draws_faults) return plan;
   FaultPlanOptions wanted;
   wanted.areas = options.fault_areas;
-  wanted.components = {"apiserver", "scheduler", "controller-manager", "kubelet-sim"};
+  for (const auto& name : component_names(scenario.control_plane)) wanted.components.insert(name);
   for (const auto& node : machines_of(scenario).nodes) wanted.nodes.push_back(node.name);
   for (auto& planned : plan_faults(Rng(options.seed).fork("faults"), wanted)) plan.push_back(std::move(planned));
   return plan;

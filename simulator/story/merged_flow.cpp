@@ -9,14 +9,14 @@
 namespace kubeloop::simulator {
 namespace {
 
-FlowMerge merge_of(const Env& env, const std::vector<NamedHub>& hubs) {
+std::vector<std::string> names_of_hubs(const std::vector<NamedHub>& hubs) {
   std::vector<std::string> names;
   names.reserve(hubs.size());
   for (const auto& hub : hubs) names.push_back(hub.name);
-  return {names, env.clock.now()};
+  return names;
 }
 
-awaitable<void> feed_merge(const Env& env, http::Transport& hub, std::size_t index, FlowMerge& merge, Signal& fed) {
+awaitable<void> feed_merge(const Env& env, http::Transport& hub, TakeFlowEvent push) {
   std::uint64_t next = 1;
   const TakeFlowLine take = [&](std::string_view line) {
     if (const auto end = flow_log_end(line); end && *end < next) {
@@ -26,9 +26,7 @@ awaitable<void> feed_merge(const Env& env, http::Transport& hub, std::size_t ind
     auto event = parse_flow_event(line);
     if (!event) return true;
     next = event->seq + 1;
-    merge.push(index, std::move(*event), env.clock.now());
-    fed.notify();
-    return true;
+    return push(*event);
   };
   for (;;) {
     co_await read_flow_lines(hub, "follow=true&from=" + std::to_string(next), take);
@@ -52,7 +50,7 @@ awaitable<void> drain_merge(const Env& env, FlowMerge& merge, Signal& fed, const
 }  // namespace
 
 awaitable<std::vector<std::string>> read_merged_flow(const Env& env, std::vector<NamedHub> hubs, TakeFlowEvent take) {
-  FlowMerge merge = merge_of(env, hubs);
+  FlowMerge merge(names_of_hubs(hubs), env.clock.now());
   std::vector<std::string> problems;
   for (std::size_t i = 0; i < hubs.size(); ++i) {
     const TakeFlowLine push = [&](std::string_view line) {
@@ -68,12 +66,16 @@ awaitable<std::vector<std::string>> read_merged_flow(const Env& env, std::vector
   co_return problems;
 }
 
-awaitable<void> follow_merged_flow(const Env& env, std::vector<NamedHub> hubs, TakeFlowEvent take) {
-  FlowMerge merge = merge_of(env, hubs);
+awaitable<void> merge_flows(const Env& env, std::vector<std::string> names, FeedFlow feed, TakeFlowEvent take) {
+  FlowMerge merge(names, env.clock.now());
   Signal fed;
   TaskGroup readers(env);
-  for (std::size_t i = 0; i < hubs.size(); ++i) {
-    readers.spawn("flow log of " + hubs[i].name, feed_merge(env, *hubs[i].transport, i, merge, fed));
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    readers.spawn("flow log of " + names[i], feed(i, [&, i](const FlowEvent& event) {
+                    merge.push(i, event, env.clock.now());
+                    fed.notify();
+                    return true;
+                  }));
   }
   std::exception_ptr error;
   try {
@@ -86,13 +88,23 @@ awaitable<void> follow_merged_flow(const Env& env, std::vector<NamedHub> hubs, T
   if (error) std::rethrow_exception(error);
 }
 
-awaitable<void> record_flow_of(const Env& env, std::vector<NamedHub> hubs, FlowRecord& record) {
-  if (hubs.size() == 1) co_return co_await follow_flow(env, *hubs.front().transport, record);
-  TakeFlowEvent take = [&record](const FlowEvent& event) {
+awaitable<void> follow_merged_flow(const Env& env, std::vector<NamedHub> hubs, TakeFlowEvent take) {
+  FeedFlow feed = [&](std::size_t hub, TakeFlowEvent push) {
+    return feed_merge(env, *hubs[hub].transport, std::move(push));
+  };
+  co_await merge_flows(env, names_of_hubs(hubs), std::move(feed), std::move(take));
+}
+
+TakeFlowEvent into(FlowRecord& record) {
+  return [&record](const FlowEvent& event) {
     record.take(event);
     return !record.is_full();
   };
-  co_await follow_merged_flow(env, std::move(hubs), std::move(take));
+}
+
+awaitable<void> record_flow_of(const Env& env, std::vector<NamedHub> hubs, FlowRecord& record) {
+  if (hubs.size() == 1) co_return co_await follow_flow(env, *hubs.front().transport, record);
+  co_await follow_merged_flow(env, std::move(hubs), into(record));
 }
 
 }  // namespace kubeloop::simulator
