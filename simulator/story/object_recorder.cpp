@@ -13,16 +13,12 @@ namespace {
 
 using nlohmann::json;
 
-// The hub compacts revision 1 at once.
-constexpr std::string_view kFirstRevision = "2";
-
-// A hub that has joined others on etcd knows only what has happened since. Its refusal of the first revision says from
-// which one on; "" for any other line.
+// A hub that has joined others on etcd knows only what has happened since. Its refusal of a watch says from which
+// revision on: "too old resource version: 2 (231)". "" for any other error.
 std::string first_known_revision(std::string_view line) {
-  constexpr std::string_view kRefusal = "too old resource version: 2 (";
-  const auto at = line.starts_with(R"({"type":"ERROR")") ? line.find(kRefusal) : line.npos;
+  const auto at = line.find('(', line.find("too old resource version"));
   if (at == line.npos) return "";
-  line.remove_prefix(at + kRefusal.size());
+  line.remove_prefix(at + 1);
   return std::string(line.substr(0, line.find(')')));
 }
 
@@ -57,7 +53,8 @@ void add_watched_resources(std::vector<WatchedResource>& known, std::string_view
 }
 
 awaitable<void> ObjectRecorder::start(TaskGroup& tasks, bool is_new_cluster) {
-  first_version_ = is_new_cluster ? kFirstRevision : "0";  // "0" begins with the objects as they are
+  // The hub compacts revision 1 at once. "0" begins with the objects as they are.
+  first_version_ = is_new_cluster ? "2" : "0";
   tasks_ = &tasks;
   tasks.spawn("record objects", find_resources(&tasks));
   const Instant deadline = env_.clock.now() + std::chrono::seconds(10);
@@ -100,6 +97,7 @@ void ObjectRecorder::watch_custom_kinds() {
 awaitable<void> ObjectRecorder::watch(std::string resource, std::string target, std::string resource_version) {
   const bool is_custom = target.empty();
   bool was_asked = is_custom;
+  bool is_at_beginning = !is_custom;  // of the cluster's history: nothing but errors has come so far
   for (;;) {
     if (is_custom) target = record_.find_custom_kind(resource)->watched_path;
     if (target.empty()) {
@@ -123,7 +121,8 @@ awaitable<void> ObjectRecorder::watch(std::string resource, std::string target, 
         for (auto end = buffer.find('\n'); end != std::string::npos; end = buffer.find('\n', start)) {
           const auto line = std::string_view(buffer).substr(start, end - start);
           record_.take_line(resource, line, resource_version);
-          if (resource_version.empty()) resource_version = first_known_revision(line);
+          is_at_beginning = is_at_beginning && resource_version.empty();
+          if (is_at_beginning) resource_version = first_known_revision(line);
           start = end + 1;
         }
         buffer.erase(0, start);

@@ -103,6 +103,10 @@ class Failover(unittest.TestCase):
         self.assertRegex(story, r" as apiserver-\d\n  participant p\d as apiserver-\d\n(.*\n)?  participant p\d as etcd\n")
         self.assertEqual(story.count(" bind pods/"), 1)
 
+    def test_the_story_of_a_new_cluster_begins_with_its_first_node(self):
+        story = kubeloop("run", "pod-creation", "--time", "real", "--etcd-members", "1", "--apiservers", "3", "-v")
+        self.assertRegex(story, r"create nodes/\S+  -> rev \d+  at apiserver-\d")
+
 
 if __name__ == "__main__":
     unittest.main()
