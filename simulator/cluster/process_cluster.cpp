@@ -5,6 +5,7 @@
 #include <signal.h>
 
 #include "libs/api/kubeconfig.hpp"
+#include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/credentials.hpp"
 #include "simulator/launcher/etcd_members.hpp"
 
@@ -108,6 +109,11 @@ awaitable<Result<void>> ProcessCluster::start_component(std::string name) {
   for (const auto& process : dead) {
     auto started = co_await start_process(process);
     if (!started) co_return started;
+  }
+  // So that the next step can write. While another member is dead or frozen, it does not wait for that one.
+  if (is_etcd_name(name)) {
+    const auto ready = co_await wait_for_etcd(env_, directory_, record_);
+    if (!ready && ready.error().code == 504) co_return ready;
   }
   co_return Result<void>();
 }

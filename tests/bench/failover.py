@@ -64,7 +64,7 @@ def main():
     arguments = parser.parse_args()
     kubeloop = os.path.abspath(arguments.bin) + "/kubeloop"
     cases = [(f"apiserver-{number}", signal.SIGKILL) for number in (1, 2, 3)]
-    cases += [("etcd's leader", signal.SIGKILL), ("etcd's leader", signal.SIGSTOP)]
+    cases += [("apiserver-1", signal.SIGSTOP), ("etcd's leader", signal.SIGKILL), ("etcd's leader", signal.SIGSTOP)]
     with tempfile.TemporaryDirectory() as folder:
         os.environ.update(KUBELOOP_HOME=folder, KUBECONFIG=folder + "/config", KUBECACHEDIR=folder + "/cache")
         output_of(kubeloop, "up", "--store=etcd", "--etcd-members=3", "--apiservers=3")

@@ -16,7 +16,6 @@ spec:
   - component: {start: apiserver-1}
   - component: {kill: etcd}
   - component: {start: etcd}
-  - sleep: 5s
   - apply: {inline: {apiVersion: v1, kind: Pod, metadata: {name: second}, spec: {containers: [{name: app, image: nginx:1.27}]}}}
   - wait: {object: pod/default/second, condition: Ready, within: 60s}
   - assert: {object: pod/default/first, condition: Ready}
