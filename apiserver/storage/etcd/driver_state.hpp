@@ -57,6 +57,7 @@ struct DriverState {
   TaskGroup tasks;
   bool is_started = false;
   bool is_closed = false;
+  bool has_reader = false;  // base() has returned
 
   Mirror mirror;
   Signal changed;               // the mirror, one of the next three flags, or is_closed

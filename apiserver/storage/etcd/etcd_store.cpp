@@ -40,6 +40,7 @@ namespace {
 awaitable<Result<Base>> read_base(DriverPtr driver) {
   while (!driver->is_loaded && !driver->is_closed) co_await driver->changed.wait();
   if (driver->is_closed) co_return failure(store_closed());
+  driver->has_reader = true;
   if (std::exchange(driver->needs_new_base, false)) driver->changed.notify();
   co_return driver->mirror.base();
 }

@@ -200,7 +200,7 @@ class Follower {
     }
     state_.own_puts.clear();
     state_.is_restored = false;
-    state_.needs_new_base = state_.is_loaded;
+    state_.needs_new_base = state_.has_reader;
     state_.is_loaded = true;
     state_.changed.notify();
     needs_list_ = false;
