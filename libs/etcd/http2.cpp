@@ -18,6 +18,9 @@ constexpr std::uint32_t kMaxFrameBytes = 1 << 20;
 constexpr std::size_t kReadBytes = 64 << 10;
 constexpr std::size_t kGatheredBytes = 256 << 10;  // a write begins when it has this many
 constexpr std::size_t kMaxRequestHeaders = 8;
+// A server in Go measures the bandwidth with this ping, at the first request after each answer to it. Answered at once,
+// it costs every call a write and a wake-up.
+constexpr std::array<std::uint8_t, 8> kBandwidthPing{2, 4, 16, 16, 9, 14, 7, 7};
 
 std::string_view as_text(const std::uint8_t* bytes, std::size_t size) {
   return {reinterpret_cast<const char*>(bytes), size};
@@ -55,6 +58,11 @@ struct Http2Connection::Callbacks {
     if (frame->hd.type == NGHTTP2_SETTINGS && !self.has_settings_) {
       self.has_settings_ = true;
       self.settled_.notify();
+    }
+    if (frame->hd.type == NGHTTP2_PING && (frame->hd.flags & NGHTTP2_FLAG_ACK) == 0) {
+      const bool may_wait = std::ranges::equal(frame->ping.opaque_data, kBandwidthPing);
+      self.owes_bandwidth_ping_ |= may_wait;
+      if (!may_wait) nghttp2_submit_ping(session, NGHTTP2_FLAG_ACK, frame->ping.opaque_data);
     }
     const bool is_of_response = frame->hd.type == NGHTTP2_HEADERS || frame->hd.type == NGHTTP2_DATA;
     if (!is_of_response || (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) == 0) return 0;
@@ -100,6 +108,7 @@ Http2Connection::Http2Connection(std::unique_ptr<http::ByteStream> stream) : byt
     nghttp2_session_callbacks_set_on_frame_recv_callback(callbacks, Callbacks::on_frame);
     nghttp2_session_callbacks_set_on_stream_close_callback(callbacks, Callbacks::on_close);
     nghttp2_option_set_no_auto_window_update(options, 1);
+    nghttp2_option_set_no_auto_ping_ack(options, 1);
     nghttp2_session_client_new2(&session_, callbacks, this, options);
   }
   nghttp2_option_del(options);
@@ -169,6 +178,10 @@ bool Http2Connection::accepts_streams() const {
 }
 
 bool Http2Connection::take_sign_of_life() {
+  if (std::exchange(owes_bandwidth_ping_, false)) {
+    nghttp2_submit_ping(session_, NGHTTP2_FLAG_ACK, kBandwidthPing.data());
+    has_output_.notify();
+  }
   return std::exchange(has_received_, false);
 }
 

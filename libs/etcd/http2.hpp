@@ -62,7 +62,7 @@ class Http2Connection {
   const std::optional<std::string>& problem() const { return problem_; }
   // Whether TLS has refused one of the two certificates, or one side does not speak TLS.
   bool has_tls_problem() const { return has_tls_problem_; }
-  // Whether any byte has arrived since the last call.
+  // Whether any byte has arrived since the last call. Call it every second or so: it also answers a ping that can wait.
   bool take_sign_of_life();
 
   // Sends a request; with `stays_open`, its body is not ended. `stream` must live until on_end() or cancel().
@@ -96,6 +96,7 @@ class Http2Connection {
   bool is_connected_ = false;
   bool has_settings_ = false;
   bool has_received_ = false;
+  bool owes_bandwidth_ping_ = false;
   bool has_tls_problem_ = false;
 };
 
