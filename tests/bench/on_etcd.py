@@ -3,10 +3,12 @@
 getting a pod, and time and memory for loading many pods.
 
 usage: on_etcd.py BIN_FOLDER PEERS_FOLDER [--requests N] [--pods N]
-PEERS_FOLDER has the programs kube-apiserver and etcd. Needs openssl. 150,000 pods take kube-apiserver some 4 GB.
+PEERS_FOLDER has the programs kube-apiserver and etcd. Needs openssl. 150,000 pods need some 7 GB.
 """
 import argparse
 import base64
+import concurrent.futures
+import copy
 import http.client
 import json
 import pathlib
@@ -19,6 +21,7 @@ from servers import Server, free_port, shared_flags
 
 PODS = "/api/v1/namespaces/default/pods"
 PUTS_AT_ONCE = 128
+CLIENTS = 16
 
 
 class Etcd(Server):
@@ -71,15 +74,30 @@ def running(document):
                                    "startTime": now, "conditions": conditions, "containerStatuses": [container]}}
 
 
+def at_once(server, clients, numbers, action):
+    """Calls action(client, number) for all numbers, from so many connections."""
+    def work(first):
+        client = copy.copy(server)
+        client.connect()
+        for number in numbers[first::clients]:
+            action(client, number)
+
+    with concurrent.futures.ThreadPoolExecutor(clients) as pool:
+        list(pool.map(work, range(clients)))
+
+
 def measure_requests(server, etcd, count):
     """By name: the microseconds of CPU of the server, and of etcd."""
     server.must("POST", "/api/v1/namespaces/default/serviceaccounts", {"metadata": {"name": "default"}})
-    server.measure(count // 10, lambda number: server.must("POST", PODS, pod(count + number)))
+    actions = {"create a pod": lambda client, number: client.must("POST", PODS, pod(number)),
+               "get a pod": lambda client, number: client.must("GET", f"{PODS}/web-{number:07}")}
+    at_once(server, 1, range(2 * count, 2 * count + count // 10), actions["create a pod"])
     results = {}
-    for name, action in (("create a pod", lambda number: server.must("POST", PODS, pod(number))),
-                         ("get a pod", lambda number: server.must("GET", f"{PODS}/web-{number:07}"))):
-        before = etcd.cpu()
-        results[name] = server.measure(count, action), (etcd.cpu() - before) / count
+    for clients, numbers in ((1, range(count)), (CLIENTS, range(count, 2 * count))):
+        for name, action in actions.items():
+            before = server.cpu(), etcd.cpu()
+            at_once(server, clients, numbers, action)
+            results[f"{name}, {clients} at once"] = (server.cpu() - before[0]) / count, (etcd.cpu() - before[1]) / count
     path = f"{PODS}/web-0000000"
     server.must("PUT", f"{path}/status", running(json.loads(server.send("GET", path)[1])))
     return results
@@ -93,9 +111,9 @@ def add_pods(etcd, count):
 
     def put(number):
         name = b"web-%07d" % number
-        copy = value.replace(b"web-0000000", name).replace(b"node-00000", b"node-%05d" % (number // 30))
+        pod_value = value.replace(b"web-0000000", name).replace(b"node-00000", b"node-%05d" % (number // 30))
         return {"request_put": {"key": encoded(b"/many/pods/default/" + name),
-                                "value": encoded(copy.replace(uid, b"%08x" % number + uid[8:]))}}
+                                "value": encoded(pod_value.replace(uid, b"%08x" % number + uid[8:]))}}
 
     for first in range(0, count, PUTS_AT_ONCE):
         etcd.ask("txn", {"success": [put(number) for number in range(first, min(count, first + PUTS_AT_ONCE))]})

@@ -28,13 +28,15 @@ class Server:
         self.processes = [subprocess.Popen(one, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
                           for one in self.commands]
         while time.monotonic() < began + 120:
-            self.connection = http.client.HTTPSConnection("127.0.0.1", self.port,
-                                                          context=ssl._create_unverified_context())
+            self.connect()
             with contextlib.suppress(OSError):
                 if self.send("GET", "/readyz")[0] == 200:
                     return time.monotonic() - began
             time.sleep(0.01)
         raise SystemExit(f"{self.commands[-1][0]} does not start")
+
+    def connect(self):
+        self.connection = http.client.HTTPSConnection("127.0.0.1", self.port, context=ssl._create_unverified_context())
 
     def stop(self):
         for process in reversed(self.processes):
