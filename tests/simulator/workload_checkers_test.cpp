@@ -85,7 +85,7 @@ TEST_CASE("within-rights: a component is refused by the authorizer, not by admis
   CheckersWorld world;
   auto refuse = [&](const char* actor, const std::string& why) {
     const auto status = json{{"kind", "Status"}, {"message", "pods is forbidden: " + why}}.dump();
-    world.checkers.answered({actor, "POST", "/api/v1/pods", 403, status}, world.now);
+    world.checkers.answered({actor, "POST", "/api/v1/pods", world.now, 403, status}, world.now);
   };
   refuse("controller-manager/job", "exceeded quota");
   refuse("kubeloop", "User \"jane\" cannot");
