@@ -5,7 +5,6 @@
 #include <fmt/core.h>
 
 #include <charconv>
-#include <nlohmann/json.hpp>
 
 namespace kubeloop::simulator {
 namespace {
@@ -149,11 +148,8 @@ void WatchGuarantees::take_change(Stream& stream, const WatchLine& line, Instant
          fmt::format("received {} for revision {} of {}, expected {}", line.type, revision, next->name(), type),
          revision, at);
   } else if (!is_state_at(*line.object, state_in_event(*next, type), revision)) {
-    const auto& committed = state_in_event(*next, type).object->document();
-    const auto changes = nlohmann::json::diff(committed, line.object->document());
     fail(stream,
-         fmt::format("received revision {} of {} in a different state than was committed: {:.300}", revision,
-                     next->name(), changes.dump()),
+         fmt::format("received revision {} of {} in a different state than was committed", revision, next->name()),
          revision, at);
   } else {
     ++stream.index;

@@ -14,7 +14,7 @@ constexpr const char* kCartDefinition = R"({"metadata":{"name":"carts.shop.io"},
 
 // Its pod is simulated; the port of the one with the label app=shop is handed over.
 std::string aggregated_manifests(const std::string& name) {
-  return fmt::format(R"(
+  return fmt::format(R"(---
 {{apiVersion: v1, kind: Pod, metadata: {{name: {0}, labels: {{app: {0}}}}},
   spec: {{containers: [{{name: a, image: nginx}}]}}}}
 ---
@@ -48,7 +48,7 @@ TEST_CASE("kubectl creates, watches and lists the objects of another server") {
                          kCartDefinition),
                  "\"uid\""));
 
-  kubectl({"apply", "-f", "-"}, aggregated_manifests("shop") + "---" + aggregated_manifests("simulated"));
+  kubectl({"apply", "-f", "-"}, aggregated_manifests("shop") + aggregated_manifests("simulated"));
   REQUIRE(
       contains(kubectl({"wait", "--for=condition=Available", "apiservice/v1.shop.io", "apiservice/v1.simulated.io"}),
                "shop.io condition met\n.*simulated.io condition met"));
@@ -56,7 +56,7 @@ TEST_CASE("kubectl creates, watches and lists the objects of another server") {
   RunningCommand watch({"kubectl", "--kubeconfig", cluster.home.file("config"), "get", "carts", "-w"},
                        cluster.home.environment());
   for (const std::string name : {"first", "second"}) {
-    CHECK(kubectl({"apply", "-f", "-"}, "{apiVersion: shop.io/v1, kind: Cart, metadata: {name: " + name + "}}") ==
+    CHECK(kubectl({"apply", "-f", "-"}, "apiVersion: shop.io/v1\nkind: Cart\nmetadata:\n  name: " + name) ==
           "cart.shop.io/" + name + " created\n");
     CHECK_MESSAGE(watch.wait_for_output(name), watch.output());
   }
