@@ -97,10 +97,11 @@ class Failover(unittest.TestCase):
             self.assertEqual([kind for kind in kinds if kind != "stage"], ["request", "commit"])
         self.assertRegex(kubeloop("flow"), r"Z etcd .* wrote configmaps/default/apiserver-2 .* through apiserver-2\n")
 
-    def test_the_story_has_a_lane_for_each_server_and_for_etcd(self):
+    def test_the_story_has_lanes_for_its_servers_and_for_etcd(self):
         kubeloop("run", "pod-creation", "--on", "kubeloop", "--report", f"mermaid={HOME}/story.mmd")
         story = (HOME / "story.mmd").read_text()
-        self.assertRegex(story, r" as apiserver-\d\n  participant p\d as apiserver-\d\n(.*\n)?  participant p\d as etcd\n")
+        # Only servers that take part have a lane, and after the kills all clients may be at the same one.
+        self.assertRegex(story, r" as apiserver-\d\n  participant p\d as etcd\n")
         self.assertEqual(story.count(" bind pods/"), 1)
 
     def test_the_story_of_a_new_cluster_begins_with_its_first_node(self):
