@@ -127,6 +127,7 @@ Json aggregated_resources(const Json& list) {
 
 const SchemaDocuments::Discovery& merged_aggregated_discovery(HubState& hub, const SchemaDocuments::Discovery& own) {
   RemoteApis& remote = *hub.remote_apis;
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): the hub keeps `own` too
   if (remote.all().empty()) return own;
   if (remote.made_from == own.etag) return remote.merged;
   Json document = Json::parse(own.text);

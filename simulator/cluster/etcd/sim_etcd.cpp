@@ -85,7 +85,8 @@ class SimEtcd::Client final : public SimEtcd::Connection {
     const Instant durable = env_.clock.now() + std::max(cluster_.slow_commit_, kEtcdCommit);
     const Instant end = std::min(durable, deadline);
     co_await sleep_until(env_, end);
-    const bool is_fatal = cluster_.transactions_to_death_ > 0 && --cluster_.transactions_to_death_ == 0;
+    const bool is_fatal = cluster_.transactions_to_death_ == 1;
+    if (cluster_.transactions_to_death_ > 0) --cluster_.transactions_to_death_;
     if (is_fatal || is_cut_ || durable > deadline || before != std::pair(cluster_.term_, member.outages)) {
       if (is_fatal ? cluster_.is_applied_before_death_ : cluster_.rng_.below(2) == 0) cluster_.apply(transaction);
       if (is_fatal && !std::exchange(is_cut_, true)) on_death_();
