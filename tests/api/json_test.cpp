@@ -115,6 +115,7 @@ TEST_CASE("a value of the wrong type gives Kubernetes' message") {
   CHECK(pod_why(R"({"metadata":{"creationTimestamp":5}})") ==
         "json: cannot unmarshal number into Go struct field ObjectMeta.metadata.creationTimestamp of type string");
   CHECK(pod_why(R"({"metadata":{"creationTimestamp":"soon"}})").starts_with("parsing time \"soon\" as "));
+  CHECK(pod_why(R"({"metadata":{"creationTimestamp":")" + std::string(100'000, 'x') + "\"}}").size() < 3000);
   const std::string why = pod_why(R"({"spec":{"containers":[{"resources":{"limits":{"cpu":"two"}}}]}})");
   CHECK(why.find("quantities must match the regular expression") != std::string::npos);
   auto bytes = decode_object(Schema::builtin(), kind("ConfigMap"), R"({"binaryData":{"a":"???"}})");

@@ -428,6 +428,10 @@ class StructDecoder {
   }
 
   void bad_time(std::string_view text, bool is_micro, std::string_view rest, std::string_view wanted) {
+    // Quoting makes a text up to four times as long, and the message has it twice.
+    constexpr std::size_t kMaxQuoted = 1024;
+    text = text.substr(0, kMaxQuoted);
+    rest = rest.substr(0, kMaxQuoted);
     fail(fmt::format("parsing time {} as \"2006-01-02T15:04:05{}Z07:00\": cannot parse {} as \"{}\"",
                      ascii_quoted(text), is_micro ? ".000000" : "", ascii_quoted(rest), wanted));
   }
