@@ -3,6 +3,7 @@
 #include "apiserver/flow_recorder.hpp"
 
 #include <iterator>
+#include <ranges>
 
 #include "apiserver/storage/flow_object.hpp"
 
@@ -25,14 +26,20 @@ bool is_named_by(const RequestInfo& info, const Header& header) {
   return info.namespace_ == header.namespace_ || info.resource == "namespaces";
 }
 
-std::shared_ptr<const std::string> access_data(const RequestContext& ctx) {
-  constexpr std::size_t kMaxBytes = 512, kPunctuation = 24;
+std::shared_ptr<const std::string> access_data(const RequestContext& ctx, int code) {
+  constexpr std::size_t kMaxBytes = 512, kPunctuation = 24, kMaxGroups = 32;
   const auto user = std::string_view(ctx.user.name).substr(0, kMaxBytes);
   const auto rule = std::string_view(ctx.rule).substr(0, kMaxBytes);
   auto data = std::make_shared<std::string>();
   data->reserve(user.size() + rule.size() + kPunctuation);
   append_flow_text(*data, R"({"rule":)", rule);
   append_flow_text(*data, R"(,"user":)", user);
+  if (code == 403) {
+    data->append(R"(,"groups":[)");
+    for (const auto& group : ctx.user.groups | std::views::take(kMaxGroups))
+      append_flow_text(*data, data->ends_with('[') ? "" : ",", std::string_view(group).substr(0, kMaxBytes));
+    data->push_back(']');
+  }
   data->push_back('}');
   return data;
 }
@@ -55,7 +62,7 @@ void FlowRecorder::record_response(const RequestContext& ctx, int code) {
   event.stage = "response";
   event.duration_us = microseconds(clock_.now() - ctx.started + ctx.configured_costs);
   event.code = code;
-  if (!ctx.rule.empty()) event.data = access_data(ctx);
+  if (!ctx.rule.empty()) event.data = access_data(ctx, code);
   add(std::move(event));
 }
 

@@ -75,6 +75,12 @@ struct RepairCommand {
 // Prints what is lost. Returns 0 when the data can be used again.
 int run_repair(const RepairCommand& command);
 
+// How the page of `ui` and of `run --ui` is served.
+struct PageOptions {
+  int port = 0;  // 0: a free one
+  bool opens_nothing = false;
+};
+
 struct RunCommand {
   std::vector<std::string> files;     // files, directories, or the names of built-in scenarios
   std::string selector;               // selects scenarios by their labels
@@ -102,6 +108,8 @@ struct RunCommand {
   std::string output = "text";
   int verbosity = 0;
   bool lists_built_in = false;
+  bool shows_page = false;  // --ui
+  PageOptions page;
 };
 int run_run(const RunCommand& command);
 int list_scenarios(bool is_json);

@@ -292,10 +292,8 @@ awaitable<Result<int>> lab_task(LabCall& call, Attempt& attempt) {
 
 awaitable<Result<int>> lab_hint(LabCall& /*call*/, Attempt& attempt) {
   const auto& hints = attempt.lab.hints;
-  int& taken = attempt.progress.hints;
-  taken = std::clamp(taken + 1, 1, static_cast<int>(hints.size()));
-  if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
-  for (int number = 1; number <= taken; ++number) {
+  if (auto saved = attempt.take_hint(); !saved) co_return failure(saved.error());
+  for (int number = 1; number <= attempt.progress.hints; ++number) {
     const auto& hint = hints[static_cast<std::size_t>(number - 1)];
     print_text(fmt::format("Hint {} of {}: {} ({})\n{}\n", number, hints.size(), hint.title, points_text(hint.cost),
                            paragraph(hint.text)));

@@ -47,6 +47,7 @@ int main(int argc, char** argv) {
   if (line.has_command("balance")) return run_balance(commands.balance);
   if (line.has_command("envtest")) return run_envtest(commands.envtest);
   if (line.has_command("run")) return run_run(commands.run);
+  if (line.has_command("ui")) return run_ui(asking(commands.ui));
   if (line.has_command("copy")) return run_copy(commands.copy);
   if (line.has_command("lint")) return run_lint(commands.lint);
   if (line.has_command("import")) return run_import(commands.import);

@@ -176,6 +176,7 @@ void define_run(CommandLine& line, RunCommand& run) {
   auto command = line.add_command("run", "run scenarios, each on a cluster of its own, and tell what happened");
   command.set_examples(
       "kubeloop run pod-creation\n"
+      "kubeloop run preemption --ui\n"
       "kubeloop run deployment-rollout --time virtual -v --report text --report html=rollout.html\n"
       "kubeloop run lessons --seeds 5 --shuffle");
   auto files = define_selection(command, run);
@@ -203,6 +204,8 @@ void define_run(CommandLine& line, RunCommand& run) {
            "Markdown when FILE ends in .md), junit=FILE; may be repeated (default: text)")
       .named("FORMAT=FILE")
       .repeatable();
+  command.add("--ui", run.shows_page, "play the run in a browser; takes virtual time if the scenario allows that");
+  add_page_options(command, run.page);
 }
 
 void define_import(CommandLine& line, ImportCommand& import) {
@@ -429,6 +432,7 @@ CommandLine define_commands(Commands& commands) {
   line.set_guess([](const auto& word, const auto& known) { return simulator::did_you_mean(word, known); });
   line.begin_group("See what happens");
   define_run(line, commands.run);
+  define_ui(line, commands.ui);
   define_copy(line, commands.copy);
   define_lint(line, commands.lint);
   line.begin_group("Run a cluster");

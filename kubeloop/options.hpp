@@ -9,6 +9,7 @@
 #include "kubeloop/commands.hpp"
 #include "kubeloop/envtest.hpp"
 #include "kubeloop/snapshot.hpp"
+#include "kubeloop/ui.hpp"
 #include "libs/base/command_line.hpp"
 
 namespace kubeloop::cli {
@@ -26,6 +27,7 @@ struct Commands {
   EnvtestCommand envtest;
   LabCommand lab;
   RunCommand run;
+  UiCommand ui;
   CopyCommand copy;
   ImportCommand import;
   SchedCommand sched;

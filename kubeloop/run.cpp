@@ -10,8 +10,10 @@
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/play.hpp"
 #include "kubeloop/run.hpp"
+#include "kubeloop/ui.hpp"
 #include "libs/base/real_clock.hpp"
 #include "simulator/perf/workload.hpp"
+#include "simulator/report/formats.hpp"
 #include "simulator/run/run_scenario.hpp"
 
 namespace kubeloop::cli {
@@ -136,8 +138,8 @@ bool run_each(const RunCommand& command, const std::vector<SelectedRun>& runs, c
                                 scenario.name));
     }
     // A benchmark would spend most of its time on the story.
-    const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty();
-    const Detail detail = is_benchmark ? Detail::kSteps : wanted.detail();
+    const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty() && !command.shows_page;
+    const Detail detail = command.shows_page ? Detail::kObjects : is_benchmark ? Detail::kSteps : wanted.detail();
     bool is_interrupted = false;
     reports.push_back(is_virtual ? run_virtual(command, scenario, detail, terminal)
                                  : run_real_time(command, scenario, detail, terminal, is_interrupted));
@@ -162,6 +164,10 @@ int run_run(const RunCommand& command) {
   Terminal terminal;
   if (command.files.empty()) {
     terminal.error("name a scenario, as in `kubeloop run pod-creation`; `kubeloop run --list` shows the built-in ones");
+    return static_cast<int>(Verdict::kUsage);
+  }
+  if (command.shows_page && command.seeds > 0) {
+    terminal.error("--ui plays single runs; take one of the seeds with --seed");
     return static_cast<int>(Verdict::kUsage);
   }
   auto wanted = ReportFiles::parse(command.reports, command.output == "json");
@@ -193,6 +199,7 @@ int run_run(const RunCommand& command) {
   auto written = wanted->write(reports);
   if (!written) terminal.error(written.error().message);
   if (!is_complete) return kInterrupted;
+  if (const int code = command.shows_page ? serve_recording(to_html(reports), command.page) : 0; code != 0) return code;
   return static_cast<int>(worse(verdict, written ? Verdict::kPassed : Verdict::kError));
 }
 

@@ -72,7 +72,9 @@ Result<void> replace_control_planes(const RunCommand& command, std::vector<Selec
 }
 
 Fit fit(const RunCommand& command, bool needs_virtual, const Scenario& scenario) {
-  bool is_virtual = needs_virtual || (!needs_real_time(command) && !scenario.runs_in_real_time);
+  // The page keeps its own time, so nobody should wait for the run.
+  const bool prefers_virtual = !scenario.runs_in_real_time || (command.shows_page && scenario.runs_in_virtual_time);
+  bool is_virtual = needs_virtual || (!needs_real_time(command) && prefers_virtual);
   bool is_declared = is_virtual ? scenario.runs_in_virtual_time : scenario.runs_in_real_time;
   if (!is_declared) return Fit::kNotDeclared;
   return is_virtual ? Fit::kVirtual : Fit::kReal;

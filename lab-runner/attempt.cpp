@@ -106,6 +106,11 @@ Result<void> Attempt::save() const {
   return simulator::write_file(directory.file("attempt.json"), file.dump(2) + "\n");
 }
 
+Result<void> Attempt::take_hint() {
+  progress.hints = std::min(progress.hints + 1, static_cast<int>(lab.hints.size()));
+  return save();
+}
+
 Result<Attempt> plan_attempt(const std::string& cluster, const std::string& folder, std::uint64_t seed,
                              const Tracks* tracks) {
   auto lab = load_lab(folder, seed, tracks);

@@ -48,6 +48,7 @@ struct Attempt {
   std::string work_folder() const { return directory.file("work"); }
   bool has_begun() const;  // false after a start that was interrupted
   Result<void> save() const;
+  Result<void> take_hint();  // the next one, if there is one; saves
 };
 
 // An attempt that has not begun. Errors: those of load_lab.

@@ -120,6 +120,13 @@ Result<Play> run_play(const Lab& lab, std::uint64_t seed) {
   return Play{summary, std::move(report)};
 }
 
+Result<simulator::RunReport> replay_setup(const Lab& lab, std::uint64_t seed) {
+  const auto scenario = simulator::parse_scenario(lab.folder + "/setup.yaml", lab.setup);
+  if (!scenario) return failure(scenario.error());
+  return simulator::run_in_virtual_time(*scenario,
+                                        {.seed = seed, .has_checkers = false, .detail = simulator::Detail::kObjects});
+}
+
 Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
   const std::string path = lab.folder + "/setup.yaml";
   auto scenario = simulator::parse_scenario(path, lab.setup);

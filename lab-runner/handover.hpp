@@ -36,6 +36,9 @@ struct Play {
 };
 Result<Play> run_play(const Lab& lab, std::uint64_t seed);
 
+// The setup once more, with all that a page needs to show how the cluster came to be as the learner has found it.
+Result<simulator::RunReport> replay_setup(const Lab& lab, std::uint64_t seed);
+
 // The objects as text, which the checks later compare with the cluster.
 std::string start_text(const Situation& situation);
 // 500 when the text is damaged, 400 when it has a newer format.

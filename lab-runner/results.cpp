@@ -59,10 +59,6 @@ std::string html_text(std::string_view text) {
   return out;
 }
 
-std::string check_line(const CheckResult& check) {
-  return (check.is_constraint ? "Constraint: " : "") + (check.holds ? check.name : check.sentence);
-}
-
 std::string points_line(const TaskResult& task) {
   std::string line = fmt::format("{:g} of {} points", task.points, task.max_points);
   if (task.checks.empty()) return line + ": the task was not opened";
@@ -120,6 +116,10 @@ bool Outcome::is_passed() const {
 
 bool Outcome::saw_solution() const {
   return std::ranges::any_of(tasks, &TaskResult::saw_solution);
+}
+
+std::string check_line(const CheckResult& check) {
+  return (check.is_constraint ? "Constraint: " : "") + (check.holds ? check.name : check.sentence);
 }
 
 std::string to_text(const TaskResult& task, bool has_color) {

@@ -40,6 +40,8 @@ struct Outcome {
   bool saw_solution() const;
 };
 
+// The name of a check that holds, else what is wrong.
+std::string check_line(const CheckResult& check);
 // A line for each check, and one with the points.
 std::string to_text(const TaskResult& task, bool has_color);
 std::string to_text(const Outcome& outcome, bool has_color);

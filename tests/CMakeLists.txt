@@ -161,6 +161,15 @@ add_test(NAME etcd/cluster COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e
 set_tests_properties(etcd/cluster PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 add_dependencies(test_etcd apiserver scheduler controller-manager kubelet-sim kubeloop)
 
+add_test(NAME stage/model COMMAND node --test ${CMAKE_CURRENT_SOURCE_DIR}/stage/model_test.mjs)
+foreach(suite recording live)
+  add_test(NAME stage/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/stage/${suite}_test.py)
+  set_tests_properties(stage/${suite} PROPERTIES LABELS e2e COST 100 ENVIRONMENT
+                       "KUBELOOP=$<TARGET_FILE:kubeloop>;SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots")
+endforeach()
+add_custom_target(test_stage)
+add_dependencies(test_stage apiserver scheduler controller-manager kubelet-sim kubeloop)
+
 # A suite that could not run all of its tests ends with this code (support/skip.hpp).
 get_directory_property(suites TESTS)
 set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77)

@@ -69,6 +69,7 @@ bool is_killed(int pid) {
   dup2(null, 0);
   dup2(log, 1);
   dup2(log, 2);
+  close_range(3, ~0U, CLOSE_RANGE_CLOEXEC);  // or it would keep our sockets open after our end
   for (const auto& [name, value] : start.environment) setenv(name.c_str(), value.c_str(), 1);
   std::vector<char*> words;
   for (const auto& word : start.argv) words.push_back(const_cast<char*>(word.c_str()));

@@ -9,10 +9,13 @@
 
 namespace kubeloop::simulator {
 
-// A single HTML page that needs no network and no other file: the steps, the story, the phases of the pods and the
-// states of the objects. Names from the cluster cannot inject scripts: they are always shown as text, and the page's
-// Content-Security-Policy allows only the page's own script.
+// A single HTML page that needs no network and no other file: the stage, the steps, the story, the phases of the
+// pods and the states of the objects. Names from the cluster cannot inject scripts: they are always shown as text, and
+// the page's Content-Security-Policy allows only the page's own script.
 std::string to_html(const std::vector<RunReport>& reports);
+
+// The same page without a recording, which gets its steps from the server of `kubeloop ui`.
+std::string live_page(const std::string& title);
 
 // JUnit XML for build servers: one test suite per run, one test case per step. A failed assertion or a timeout is a
 // failure, any other problem an error; a step that was not reached is skipped. A run that failed without a failed step

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 #include "simulator/report/page_data.hpp"
 
 namespace kubeloop::simulator {
@@ -16,12 +17,13 @@ std::string hash_of(std::string_view text) {
   return "'sha256-" + crypto::base64_encode(crypto::sha256(text)) + "'";
 }
 
-// The page's Content-Security-Policy: allows no network, no frames and no forms, and only this style and this script.
-std::string policy(std::string_view css, std::string_view js) {
+// The page's Content-Security-Policy: allows no frames and no forms, only this style and this script, and no
+// network but the server of a live page.
+std::string policy(std::string_view css, std::string_view js, bool is_live) {
   return fmt::format(
-      "default-src 'none'; style-src {}; script-src {}; base-uri 'none'; form-action 'none'; "
+      "default-src 'none'; style-src {}; script-src {}; {}base-uri 'none'; form-action 'none'; "
       "require-trusted-types-for 'script'; trusted-types 'none'",
-      hash_of(css), hash_of(js));
+      hash_of(css), hash_of(js), is_live ? "connect-src 'self'; " : "");
 }
 
 std::string shown_seconds(Duration d) {
@@ -135,19 +137,29 @@ std::string fill(std::string_view frame, const std::vector<std::pair<std::string
   return out.append(frame);
 }
 
+// `runs` and `data` are empty for a live page.
+std::string whole_page(const std::string& title, const std::string& script, std::string runs, std::string data) {
+  const std::string css = concatenated({page_css(), stage_css()});
+  const std::string js = "(() => {\n'use strict';\n" + script + "})();\n";
+  return fill(page_html(), {{"title", escape_markup(title)},
+                            {"policy", policy(css, js, data.empty())},
+                            {"css", css},
+                            {"runs", std::move(runs)},
+                            {"data", std::move(data)},
+                            {"js", js}});
+}
+
 }  // namespace
 
 std::string to_html(const std::vector<RunReport>& reports) {
   std::string title = reports.size() == 1 ? reports[0].scenario : fmt::format("{} scenarios", reports.size());
   std::string runs;
   for (std::size_t i = 0; i < reports.size(); ++i) runs += run_section(reports[i], i);
-  std::string js = "(() => {\n'use strict';\n" + std::string(page_js()) + "})();\n";
-  return fill(page_html(), {{"title", escape_markup(title)},
-                            {"policy", policy(page_css(), js)},
-                            {"css", std::string(page_css())},
-                            {"runs", runs},
-                            {"data", page_data(reports)},
-                            {"js", js}});
+  return whole_page(title, concatenated({recording_js(), page_js()}), std::move(runs), page_data(reports));
+}
+
+std::string live_page(const std::string& title) {
+  return whole_page(title, std::string(live_js()), "", "");
 }
 
 }  // namespace kubeloop::simulator

@@ -41,6 +41,7 @@ class RunPage {
     add_story(out);
     add_pods(out);
     add_objects(out);
+    out["stage"] = stage();
     out["actors"] = actors_.all();
     out["accesses"] = accesses_.all();
     out["keys"] = keys_.all();
@@ -70,6 +71,17 @@ class RunPage {
                       {"to", at(step.ended)}});
     }
     return list;
+  }
+
+  ordered stage() const {
+    ordered logs = ordered::object();
+    for (const auto& log : report_.stage.logs) {
+      if (!log.text.empty()) logs[fmt::format("pods/{}/{}", log.namespace_, log.pod)][log.container] = log.text;
+    }
+    return {{"began", report_.began.time_since_epoch() / 1us},
+            {"store", report_.stage.store},
+            {"logs", std::move(logs)},
+            {"steps", ordered::parse(report_.stage.steps)}};
   }
 
   // Keeps the first details and the last one, which says how it ended.
@@ -145,8 +157,9 @@ class RunPage {
                       {"ready", at(pod.ready)},
                       {"terminating", at(pod.terminating)},
                       {"deleted", at(pod.deleted)}});
-      // The first entry is the time of `ready`.
-      for (std::size_t j = 1; j < pod.readiness.size(); ++j) pods.back()["readiness"].push_back(at(pod.readiness[j]));
+      const auto known = report_.stage.stretches.find(pod.uid);
+      if (known == report_.stage.stretches.end()) continue;
+      for (const auto& stretch : known->second) pods.back()["phases"].push_back({stretch.phase, at(stretch.from)});
     }
     out["pods"] = std::move(pods);
     out["podsLeftOut"] = report_.pods.size() - count;

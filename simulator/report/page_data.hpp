@@ -26,7 +26,11 @@ std::string page_data(const std::vector<RunReport>& reports, PageLimits limits =
 // The frame of the page, with {{names}} as placeholders.
 std::string_view page_html();
 std::string_view page_css();
-// All scripts, joined in the order of their file names.
+// All scripts of the tables and diagrams, joined in the order of their file names.
 std::string_view page_js();
+// The stage (simulator/stage/page/): its style, and its modules joined for a recording and for a running cluster.
+std::string_view stage_css();
+std::string_view recording_js();
+std::string_view live_js();
 
 }  // namespace kubeloop::simulator

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "simulator/scenario/engine.hpp"
+#include "simulator/stage/recording.hpp"
 #include "simulator/story/object_history.hpp"
 #include "simulator/story/plain_story.hpp"
 #include "simulator/story/pod_phases.hpp"
@@ -55,6 +56,7 @@ struct RunReport {
   std::vector<Timing> shortened;  // timings that are shorter in real time than Kubernetes' defaults
   std::string history;            // hash of the whole flow log; virtual time only
   ObjectHistories objects;        // only when a report needs them
+  StageRecording stage;           // likewise
   std::size_t flow_events = 0;
   bool is_truncated = false;  // limits were exceeded, so the story has gaps
   WallTime began{};           // times are shown relative to this

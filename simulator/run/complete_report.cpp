@@ -30,6 +30,17 @@ std::optional<Sentence> sentence_about(const Step& step, const StepOutcome& outc
   return Sentence{started, "the scenario", "says: " + step.text};
 }
 
+std::optional<ToldSwitch> switch_by(const Step& step, const StepOutcome& outcome) {
+  if (outcome.verdict != Verdict::kPassed) return std::nullopt;
+  const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
+  const std::string said = step.name.empty() ? "says: " + step.text : "";
+  if (const auto* node = std::get_if<NodeStep>(&step.action))
+    return ToldSwitch{started, "nodes/" + node->name, node->is_start, said};
+  const auto* component = std::get_if<ComponentStep>(&step.action);
+  if (!component || !component->place.empty()) return std::nullopt;
+  return ToldSwitch{started, component->name, component->is_start, said};
+}
+
 }  // namespace
 
 StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scenario, const std::string& store) {
@@ -42,6 +53,7 @@ StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scena
     if (step == scenario.steps.end()) continue;
     next = step + 1;
     if (auto sentence = sentence_about(*step, outcome)) frame.outside.push_back(std::move(*sentence));
+    if (auto switched = switch_by(*step, outcome)) frame.switches.push_back(std::move(*switched));
     if (step->refusal && outcome.verdict == Verdict::kPassed) {
       const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
       frame.refusals.push_back({started, outcome.ended, step->refusal->code, outcome.refusal});
@@ -61,7 +73,12 @@ void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecor
     report.plain_story = tell_story(events, objects, frame);
     report.pods = pod_phases(events, objects);
   }
-  if (detail == Detail::kObjects) report.objects = object_histories(events, objects);
+  if (detail == Detail::kObjects) {
+    report.objects = object_histories(events, objects);
+    std::vector<Sentence> faults;
+    for (const auto& fault : report.faults) faults.push_back({fault.time, "a fault", "begins: " + fault.text});
+    report.stage = record_stage(events, objects, frame, faults);
+  }
   report.flow_events = events.size();
   report.is_truncated = flow.is_full() || objects.is_full();
   if (!events.empty()) report.began = events.front().time;

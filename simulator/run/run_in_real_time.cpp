@@ -8,6 +8,7 @@
 #include <boost/asio/this_coro.hpp>
 #include <exception>
 
+#include "libs/base/cancellable.hpp"
 #include "libs/base/task_group.hpp"
 #include "simulator/cluster/process_cluster.hpp"
 #include "simulator/launcher/cluster_up.hpp"
@@ -15,6 +16,7 @@
 #include "simulator/launcher/several_hubs.hpp"
 #include "simulator/perf/workload.hpp"
 #include "simulator/story/object_recorder.hpp"
+#include "simulator/ui/answers.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -69,6 +71,16 @@ awaitable<Result<Started>> find_or_start_cluster(const Env& env, boost::asio::io
   }
   started.record = std::move(*record);
   co_return started;
+}
+
+// A log that does not come at once is left out, with all that follow.
+awaitable<void> fetch_logs(const Env& env, http::Transport& hub, std::vector<RecordedLog>& logs) {
+  for (auto& log : logs) {
+    auto fetching = fetch_shown_log(hub, log.namespace_, log.pod, log.container);
+    const auto text = co_await with_deadline(env, 1s, std::move(fetching));
+    if (!text) co_return;
+    log.text = text->value_or("");
+  }
 }
 
 }  // namespace
@@ -134,6 +146,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
   if (error && options.on_interruption) options.on_interruption(report);
   // Cleans up even when the run is interrupted, so that no process or file of a private cluster remains.
   co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());
+  if (!error) co_await fetch_logs(env, cluster.admin(), report.stage.logs);
   readers.stop();
   co_await readers.join();
   co_await faults.stop();

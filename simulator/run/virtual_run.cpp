@@ -44,6 +44,17 @@ FlowInterest interest_of(const Scenario& scenario, const VirtualRunOptions& opti
   return is_short ? FlowInterest::kCommits : FlowInterest::kEverything;
 }
 
+// Past the hub, so that the run is the same with and without them.
+void read_logs(const kubelet_sim::KubeletSim* kubelets, std::vector<RecordedLog>& logs) {
+  if (!kubelets) return;
+  for (auto& log : logs) {
+    const auto target =
+        fmt::format("/containerLogs/{}/{}/{}?{}", log.namespace_, log.pod, log.container, kShownLogLines);
+    const auto response = kubelet_sim::serve_log(*kubelets, http::Request("GET", target), false);
+    if (response.code == 200) log.text = response.text();
+  }
+}
+
 }  // namespace
 
 std::vector<PlannedFault> planned_faults(const Scenario& scenario, const VirtualRunOptions& options) {
@@ -184,6 +195,7 @@ void VirtualRun::fill_report() {
   complete_report(report_,
                   frame_of(report_.steps.empty() ? begun_steps_ : report_.steps, scenario_, cluster_.store_name()),
                   flow_, objects_, options_.detail);
+  read_logs(cluster_.kubelet_sim(), report_.stage.logs);
   report_.history = cluster_.history_hash();
   if (options_.detail == Detail::kSteps) report_.flow_events = cluster_.flow_events();  // `flow_` has only the commits
   if (has_quit || (report_.verdict == Verdict::kPassed && !checkers_.first())) return;

@@ -72,6 +72,20 @@ void SecretMask::hide(const std::string& key, nlohmann::json& secret) {
   if (applied != annotations->end()) *applied = "(hidden)";
 }
 
+void SecretMask::forget(const std::string& key) {
+  numbers_.erase(numbers_.lower_bound(key + " "), numbers_.lower_bound(key + "!"));
+}
+
+void ObjectRecord::forget_up_to(std::uint64_t revision) {
+  for (auto at = changes_.begin(); at != changes_.end() && at->first <= revision; at = changes_.erase(at)) {
+    const RecordedChange& change = at->second;
+    bytes_ -= change.object.size();
+    if (change.type != "DELETED" || latest_[change.key] != at->first) continue;
+    latest_.erase(change.key);
+    secrets_.forget(change.key);
+  }
+}
+
 const RecordedChange* ObjectRecord::find(std::uint64_t revision) const {
   auto it = changes_.find(revision);
   return it == changes_.end() ? nullptr : &it->second;
@@ -99,6 +113,7 @@ void ObjectRecord::take_line(const std::string& resource, std::string_view line,
   if (!event || event->object.text.empty()) return;
   if (event->type == "ERROR") {
     resource_version.clear();
+    note_gap();
     return;
   }
   auto object = api::decode_view<NamedObject>(event->object.text);
@@ -138,8 +153,9 @@ void ObjectRecord::record(std::string type, std::string key, std::uint64_t revis
     change.object = secret.is_object() ? secret.dump() : "{}";
   }
   if (change.key.starts_with("customresourcedefinitions/")) record_definition(change, revision);
-  bytes_ += change.object.size();
-  changes_.emplace(revision, std::move(change));
+  const std::size_t size = change.object.size();
+  if (changes_.emplace(revision, std::move(change)).second) bytes_ += size;
+  if (listener_) listener_();
 }
 
 }  // namespace kubeloop::simulator

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 
@@ -21,6 +22,7 @@ class SecretMask {
   // values of a field get the same number, counted from 1. Also hides the annotation in which `kubectl apply` stores
   // the manifest.
   void hide(const std::string& key, nlohmann::json& secret);
+  void forget(const std::string& key);
 
  private:
   std::string mask_value(const std::string& field, const nlohmann::json& value, bool is_base64);
@@ -64,6 +66,14 @@ class ObjectRecord {
   // Records a change that has become durable.
   void take_change(const apiserver::Change& change);
 
+  // --- For a reader that follows a cluster for any length of time.
+  // Called after each change that is recorded.
+  void set_listener(std::function<void()> listener) { listener_ = std::move(listener); }
+  void forget_up_to(std::uint64_t revision);
+  // Whether a watch has had to begin anew, so that changes may be missing.
+  bool has_gap() const { return has_gap_; }
+  void note_gap() { has_gap_ = true; }
+
  private:
   void record(std::string type, std::string key, std::uint64_t revision, std::string object);
   void record_definition(const RecordedChange& change, std::uint64_t revision);
@@ -74,6 +84,8 @@ class ObjectRecord {
   std::map<std::string, std::uint64_t> latest_;  // key -> revision
   std::map<std::string, RecordedKind, std::less<>> custom_kinds_;
   SecretMask secrets_;
+  std::function<void()> listener_;
+  bool has_gap_ = false;
 };
 
 }  // namespace kubeloop::simulator

@@ -130,6 +130,7 @@ awaitable<void> ObjectRecorder::watch(std::string resource, std::string target, 
       }
     } else if (response && response->code == 410) {
       resource_version.clear();
+      record_.note_gap();
     }
     co_await sleep_for(env_, std::chrono::milliseconds(50));
   }

@@ -33,12 +33,21 @@ struct ToldRefusal {
   std::string message;
 };
 
+// A node or a component that a step has stopped or started.
+struct ToldSwitch {
+  WallTime time{};
+  std::string name;  // "nodes/node-1", "scheduler"
+  bool is_on = false;
+  std::string predicate;  // of the sentence in StoryFrame::outside that says no more than this; "" if there is none
+};
+
 // What the flow log does not know.
 struct StoryFrame {
   std::string store;              // what stands in for etcd: "SQLite" or "memory"
   WallTime first_step{};          // all that is earlier belongs to the start of the cluster
   std::vector<Sentence> outside;  // what the scenario does past the API server, and what its named steps find
   std::vector<ToldRefusal> refusals;  // in order
+  std::vector<ToldSwitch> switches;   // in order
 };
 
 PlainStory tell_story(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame);

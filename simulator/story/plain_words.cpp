@@ -44,24 +44,6 @@ bool is_usual_wait(const std::string& reason) {
   return reason == "ContainerCreating" || reason == "PodInitializing";
 }
 
-// What keeps the first container that has any trouble from running; "" if none has.
-std::string container_trouble(const json& status) {
-  for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
-    for (const auto& container : member_of(status, list)) {
-      const std::string name = word_at(container, "name");
-      const json& state = member_of(container, "state");
-      const std::string waits = word_at(member_of(state, "waiting"), "reason");
-      if (!waits.empty() && !is_usual_wait(waits)) return fmt::format("{}: {}", name, waits);
-      const json& end = member_of(state, "terminated");
-      const bool should_run = std::string_view(list) == "containerStatuses" && word_at(status, "phase") == "Running";
-      if (end.is_object() && integer_at(end, "exitCode") == 0 && should_run) return name + " has ended";
-      if (integer_at(end, "exitCode") == 0) continue;
-      return fmt::format("{}: {}, exit code {}", name, word_at(end, "reason"), integer_at(end, "exitCode"));
-    }
-  }
-  return "";
-}
-
 std::string running_init_container(const json& status) {
   for (const auto& container : member_of(status, "initContainerStatuses")) {
     if (member_of(member_of(container, "state"), "running").is_object()) return word_at(container, "name");
@@ -238,6 +220,23 @@ std::string object_in_words(const ObjectParts& object) {
   std::string kind = kind_of_resource(object.resource);
   if (kind == "Pod" || kind == "Node" || kind == "Namespace") kind[0] = static_cast<char>(std::tolower(kind[0]));
   return fmt::format("the {} {}", kind.empty() ? object.resource : kind, short_name(object));
+}
+
+std::string container_trouble(const json& status) {
+  for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
+    for (const auto& container : member_of(status, list)) {
+      const std::string name = word_at(container, "name");
+      const json& state = member_of(container, "state");
+      const std::string waits = word_at(member_of(state, "waiting"), "reason");
+      if (!waits.empty() && !is_usual_wait(waits)) return fmt::format("{}: {}", name, waits);
+      const json& end = member_of(state, "terminated");
+      const bool should_run = std::string_view(list) == "containerStatuses" && word_at(status, "phase") == "Running";
+      if (end.is_object() && integer_at(end, "exitCode") == 0 && should_run) return name + " has ended";
+      if (integer_at(end, "exitCode") == 0) continue;
+      return fmt::format("{}: {}, exit code {}", name, word_at(end, "reason"), integer_at(end, "exitCode"));
+    }
+  }
+  return "";
 }
 
 std::string pod_state_in_words(const json& pod) {

@@ -26,6 +26,8 @@ std::string object_in_words(const ObjectParts& object);
 
 // "Running and Ready", "Pending (nginx: ImagePullBackOff)"
 std::string pod_state_in_words(const nlohmann::json& pod);
+// What keeps the first container that has any trouble from running; "" if none has. `status` is that of a pod.
+std::string container_trouble(const nlohmann::json& status);
 // Whether nothing but the usual start of its containers is under way.
 bool is_just_starting(const nlohmann::json& pod);
 

@@ -1,4 +1,4 @@
-"""Controls a headless Chromium through its debugging pipe, for html_page.py. Needs only Python's standard library."""
+"""Controls a headless Chromium through its debugging pipe, for the tests of the pages. Needs only Python's standard library."""
 import base64
 import json
 import os
@@ -26,7 +26,7 @@ class BrowserError(Exception):
 class Browser:
     """One tab. Collects console messages, exceptions, network requests and failed requests."""
 
-    def __init__(self, path, width=1280, height=900, is_dark=False):
+    def __init__(self, path, width=1280, height=900, is_dark=False, is_offline=True):
         self.profile = tempfile.mkdtemp(prefix="kubeloop-browser-")
         theirs_in, self.out = os.pipe()
         self.inp, theirs_out = os.pipe()
@@ -52,7 +52,7 @@ class Browser:
         self.session = self.call("Target.attachToTarget", targetId=page["targetId"], flatten=True)["sessionId"]
         for domain in ("Page", "Runtime", "Network", "Log"):
             self.call(domain + ".enable")
-        self.call("Network.emulateNetworkConditions", offline=True, latency=0, downloadThroughput=-1,
+        self.call("Network.emulateNetworkConditions", offline=is_offline, latency=0, downloadThroughput=-1,
                   uploadThroughput=-1)
         self.set_viewport(width, height, is_dark)
 

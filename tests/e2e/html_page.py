@@ -38,6 +38,8 @@ LINES = "[...document.querySelectorAll('.rows .row')]"
 def use_page(browser, page, check):
     """Uses the page with the mouse and the keyboard, and checks what it shows."""
     browser.open(page)
+    browser.click(".parts [data-tab=story]")
+    browser.wait("document.querySelector('#story.is-shown')")
     count = browser.run(f"{LINES}.length")
     check.that(count > 10, f"only {count} lines in the story")
     check.that(browser.run("document.querySelector('h1').textContent") == "pod-creation", "no title")
@@ -81,6 +83,8 @@ def check_filters(browser, check, count):
 
 
 def check_objects(browser, check):
+    browser.click(".parts [data-tab=pods]")
+    browser.wait("document.querySelector('#pods.is-shown')")
     check.that(browser.run("document.querySelectorAll('.pods .phase').length") >= 4, "the pod has no phases")
     browser.click(".pods .pod-name")
     browser.wait("document.querySelectorAll('.object-card[open] .revision').length >= 3")
@@ -109,9 +113,15 @@ def open_all_runs(browser, page, check):
             check.fits(browser, name)
             lanes = browser.run("document.querySelectorAll('.lane-head').length")
             check.that(3 <= lanes <= (5 if size == "phone" else 20), f"{name}: {lanes} lanes")
+            for tab in ("stage", "steps", "pods", "objects"):
+                browser.run(f"location.hash = '#run-{number}/{tab}'")
+                browser.wait(f"document.documentElement.dataset.tab === '{tab}'")
+                check.fits(browser, f"{name}, {tab}")
             browser.run(UNFOLD)
             browser.wait("document.querySelector('.object-card[open] .revision')")
             check.fits(browser, name + ", unfolded")
+            browser.run(f"location.hash = '#run-{number}/story'")
+            browser.wait("document.querySelector('#story.is-shown')")
             browser.run(f"{LINES}[7].querySelector('.hit').click()")
             browser.wait("document.querySelector('.inspector.is-open')")
             check.fits(browser, name + ", a line chosen")
@@ -125,6 +135,8 @@ def take_screenshots(browser, page, folder, check):
         for theme in ("light", "dark"):
             browser.set_viewport(width, height, theme == "dark")
             browser.open(page)
+            browser.run("location.hash = '#story'")
+            browser.wait("document.querySelector('#story.is-shown')")
             check.fits(browser, f"{size}, {theme}")
             browser.screenshot(folder / f"{size}-{theme}.png", is_whole=True)
             browser.click("#line-9 .hit")

@@ -23,10 +23,12 @@ class Language(enum.Enum):
     PYTHON = enum.auto()
     SHELL = enum.auto()
     GO = enum.auto()
+    JAVASCRIPT = enum.auto()
 
 
 SUFFIXES = {".cpp": Language.CPP, ".cc": Language.CPP, ".cxx": Language.CPP, ".hpp": Language.CPP, ".h": Language.CPP,
-            ".py": Language.PYTHON, ".sh": Language.SHELL, ".bash": Language.SHELL, ".go": Language.GO}
+            ".py": Language.PYTHON, ".sh": Language.SHELL, ".bash": Language.SHELL, ".go": Language.GO,
+            ".js": Language.JAVASCRIPT, ".mjs": Language.JAVASCRIPT}
 
 
 def language_of(file: pathlib.Path) -> Language | None:

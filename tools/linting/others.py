@@ -1,11 +1,12 @@
-"""The linters of Python, shell and Go. They are fast or have a cache of their own."""
+"""The linters of Python, JavaScript, shell and Go. They are fast or have a cache of their own."""
 import collections
+import json
 import os
 import pathlib
 import re
 import subprocess
 
-from linting.programs import CHECKOUT, Job, Result, breakdown, run
+from linting.programs import CHECKOUT, PINNED_PROGRAMS, Job, Result, breakdown, find_program, run
 
 LAB_PLACEHOLDER = re.compile(r"\{\{[^{}\n]*\}\}")
 GO_CONSTRAINT = re.compile(r"^//go:build (.*)", re.M)
@@ -45,6 +46,26 @@ def mypy(job: Job) -> Result:
     for paths in by_folder(job.files).values():
         findings += findings_of(run(command + paths, job.root))
     return Result(findings)
+
+
+def eslint(job: Job) -> Result:
+    command = ["env", f"NODE_PATH={PINNED_PROGRAMS.parent / 'lib' / 'node_modules'}", find_program("eslint"),
+               "--config", str(CHECKOUT / "tools" / "linting" / "eslint.config.mjs"), "--format=json", "--", *job.files]
+    ended = run(command, job.root)
+    if ended.returncode not in (0, 1) or not ended.stdout:
+        raise breakdown(ended)
+    return Result([f"{os.path.relpath(file['filePath'], job.root)}:{found.get('line', 1)}: {found['message']} "
+                   f"[{found['ruleId']}]" for file in json.loads(ended.stdout) for found in file["messages"]])
+
+
+def tsc(job: Job) -> Result:
+    """Checks the types in the JSDoc comments, as code for a browser."""
+    command = ["tsc", "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2023", "--module", "es2022",
+               "--moduleResolution", "bundler", "--lib", "es2023,dom,dom.iterable", "--pretty", "false", *job.files]
+    ended = run(command, job.root)
+    if ended.returncode != 0 and not ended.stdout:
+        raise breakdown(ended)
+    return Result([re.sub(r"\((\d+),\d+\):", r":\1:", line, count=1) for line in ended.stdout.splitlines()])
 
 
 def shellcheck(job: Job) -> Result:

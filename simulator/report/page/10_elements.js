@@ -69,10 +69,6 @@ function isNarrow() {
   return matchMedia('(max-width: 759px)').matches;
 }
 
-function prefersReducedMotion() {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches;
-}
-
 // Creates a list that shows the first `step` entries, and a button that shows more.
 function growing(entries, step, render, noun) {
   const list = h('div', {class: 'growing'});

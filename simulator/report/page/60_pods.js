@@ -1,13 +1,14 @@
 // The pods' phases as bars over time.
 
 const PHASES = [
-  ['created', 'waiting for a node'], ['scheduled', 'scheduled, pulling images'], ['pulled', 'images pulled'],
-  ['started', 'started, not ready'], ['ready', 'ready'], ['terminating', 'terminating'],
+  ['waiting', 'waiting for a node'], ['preparing', 'being set up'], ['pulling', 'pulling images'],
+  ['init', 'init containers'], ['blocked', 'cannot run'], ['started', 'started, not ready'], ['ready', 'ready'],
+  ['done', 'completed'], ['failed', 'failed'], ['terminating', 'terminating'],
 ];
 
 function podsTable(page, pods) {
   const run = page.run;
-  const times = pods.flatMap((pod) => [...PHASES.map(([name]) => pod[name]), pod.deleted]).filter((time) => time !== null);
+  const times = pods.flatMap((pod) => [pod.created, ...(pod.phases || []).map(([, time]) => time), pod.deleted]).filter((time) => time !== null);
   const first = Math.min(...times);
   const last = Math.max(first + 1, ...times);
   const end = last + (last - first) * 0.04 + 1;
@@ -54,13 +55,7 @@ function axis(first, end, share) {
 
 function podRow(page, pod, share, end) {
   const track = h('div', {class: 'track'});
-  const present = PHASES.map(([name, text]) => [name, text, pod[name]]).filter(([, , time]) => time !== null);
-  // The times at which the pod stopped being ready and became ready again, until its deletion begins.
-  (pod.readiness || []).forEach((time, index) => {
-    const [name, text] = PHASES[index % 2 ? 4 : 3];
-    if (pod.terminating === null || time < pod.terminating) present.push([name, text, time]);
-  });
-  present.sort((a, b) => a[2] - b[2]);
+  const present = (pod.phases || []).map(([name, time]) => [name, new Map(PHASES).get(name), time]);
   const over = pod.deleted === null ? end : pod.deleted;
   present.forEach(([name, text, time], index) => {
     const until = index + 1 < present.length ? present[index + 1][2] : over;

@@ -1,5 +1,7 @@
 // Builds the page from its parts, and handles navigation: keys, and links such as #line-12 or #object/pods/default/web.
 
+const TABS = [['stage', 'Stage'], ['steps', 'Steps'], ['story', 'Story'], ['pods', 'Pods'], ['objects', 'Objects']];
+
 class Page {
   constructor(run, element, isOnly) {
     Object.assign(this, {run, isOnly});
@@ -13,15 +15,32 @@ class Page {
         ' of the story are not on it; --report json=FILE has them.') : null;
     const part = (id, title, ...children) => h('section', {class: 'panel', id, 'aria-label': title}, h('h2', null, title), ...children);
     element.replaceChildren(
-        part('story', 'Story', this.filter.element, h('div', {class: 'story-bar'}, this.filter.tally, hints()),
+        h('section', {class: 'panel', id: 'filter'}, this.filter.element),
+        part('story', 'Story', h('div', {class: 'story-bar'}, this.filter.tally, hints()),
             left, this.frame),
         run.pods.length ? part('pods', 'Pods', this.pods) : '',
         part('objects', 'Objects', h('p', {class: 'lead'}, 'Every state of every object, as the difference from the one before. Leases, resource versions and managed fields are left out; the values of Secrets are hidden.'), this.objects.element));
     const steps = element.parentElement.querySelector('[data-part=steps]');
     steps.id = 'steps';
+    steps.querySelector('details').open = true;
     for (const row of steps.querySelectorAll('tbody tr')) this.linkStep(row);
     this.story.layOut();
     this.apply();
+  }
+
+  // Shows one of TABS. The filter belongs to all but the first two.
+  showTab(name) {
+    if (this.tab === name) return;
+    this.tab = document.documentElement.dataset.tab = name;
+    for (const panel of document.querySelectorAll('.panel')) {
+      panel.classList.toggle('is-shown', panel.id === name || (panel.id === 'filter' && name !== 'steps'));
+    }
+    for (const link of document.querySelectorAll('.parts a')) {
+      if (link.dataset.tab === name) link.setAttribute('aria-current', 'page');
+      else link.removeAttribute('aria-current');
+    }
+    if (name === 'story') this.story.layOut();
+    scrollTo(0, 0);
   }
 
   linkStep(row) {
@@ -102,6 +121,7 @@ class Page {
   goTo(place, isAsked) {
     const [, kind, rest] = place.match(/^(line|rev|step)-(\d+)$/) || place.match(/^(object)\/(.+)$/) || [];
     if (isAsked) history.replaceState(null, '', this.link(place));
+    this.showTab(kind === 'line' || kind === 'step' ? 'story' : kind ? 'objects' : new Map(TABS).has(place) ? place : 'stage');
     if (kind === 'line' && this.run.byNumber.has(Number(rest))) return this.showLine(this.run.byNumber.get(Number(rest)));
     if (kind === 'step') return this.story.revealStep(Number(rest));
     if (kind === 'rev' && this.run.revisions.has(Number(rest))) {
@@ -109,8 +129,6 @@ class Page {
       return this.openObject(object, revision);
     }
     if (kind === 'object' && this.run.objectOf.has(rest)) return this.openObject(this.run.objectOf.get(rest));
-    const part = document.getElementById(place);
-    if (part) part.scrollIntoView({behavior: prefersReducedMotion() || !isAsked ? 'instant' : 'smooth'});
   }
 
   openObject(object, revision) {
@@ -130,7 +148,7 @@ class Page {
 function start() {
   const data = JSON.parse(document.getElementById('data').textContent);
   const articles = [...document.querySelectorAll('article.run')];
-  let page = null;
+  let page = null, stage = null;
   function open(place) {
     articles.forEach((article, index) => {
       article.hidden = index !== place;
@@ -138,22 +156,26 @@ function start() {
       if (index !== place) article.querySelector('[data-part=steps]').removeAttribute('id');
     });
     page = new Page(makeRun(data.runs[place], place), articles[place].querySelector('.drawn'), articles.length === 1);
-    replace(document.querySelector('.parts'), [['steps', 'Steps'], ['story', 'Story'], ['pods', 'Pods'], ['objects', 'Objects']]
-        .filter(([id]) => document.getElementById(id)).map(([id, name]) => h('li', null, h('a', {href: page.link(id)}, name))));
+    replace(document.querySelector('.parts'), TABS.filter(([id]) => id === 'stage' || document.getElementById(id))
+        .map(([id, name]) => h('li', null, h('a', {href: page.link(id), 'data-tab': id}, name))));
+    if (stage) stage.close();
+    stage = recording_js.showRecording(document.querySelector('.s-page'), page.run.stage, page.run.scenario,
+        articles[place].querySelector('.head .lead')?.textContent || '');
     const select = document.querySelector('.runs select');
     if (select) select.value = String(place);
   }
   if (articles.length > 1) {
     document.querySelector('.runs').append(h('label', null, h('span', {class: 'out-of-sight'}, 'Scenario'),
         h('select', {onchange: (event) => {
-          location.hash = '#run-' + (Number(event.target.value) + 1) + '/story';
+          location.hash = '#run-' + (Number(event.target.value) + 1) + '/' + page.tab;
         }}, data.runs.map((run, index) => h('option', {value: index}, run.scenario + ': ' + run.verdict)))));
   }
   function visit() {
     const [, run, place] = decodeURIComponent(location.hash).match(/^#(?:run-(\d+)\/)?(.*)$/) || [];
     const wanted = Math.min(articles.length - 1, Math.max(0, Number(run || 1) - 1));
     if (!page || (run && wanted !== page.run.place)) open(wanted);
-    if (place) page.goTo(place);
+    // Whoever opens a run that has failed wants to know where.
+    page.goTo(place || (page.run.verdict === 'passed' ? 'stage' : 'steps'));
   }
   addEventListener('hashchange', visit);
   addEventListener('keydown', (event) => onKey(event, page));
@@ -161,7 +183,7 @@ function start() {
 }
 
 function onKey(event, page) {
-  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || page.tab !== 'story') return;
   const isTyping = event.target.closest('input, select, textarea');
   if (event.key === 'Escape') {
     if (isTyping) event.target.blur();

@@ -1,0 +1,83 @@
+// Grades the attempt for each request, and gives away no more than `kubeloop lab check` does.
+#include "lab-runner/lab_panel.hpp"
+
+#include <algorithm>
+
+#include "lab-runner/handover.hpp"
+#include "libs/http/url.hpp"
+#include "simulator/report/formats.hpp"
+#include "simulator/ui/page_server.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+bool may_see_debrief(const Attempt& attempt, const Result<TaskResult>& result) {
+  return !attempt.is_in_exam() && (attempt.progress.saw_play || (result && result->is_solved()));
+}
+
+nlohmann::json task_json(const Attempt& attempt) {
+  const Lab& lab = attempt.lab;
+  nlohmann::json out = {{"title", lab.title}, {"task", lab.task}, {"maxPoints", lab.points}};
+  for (const auto* question : lab.questions()) {
+    const auto given = attempt.progress.answers.find(std::to_string(question->number));
+    out["questions"].push_back({{"number", question->number},
+                                {"ask", question->ask},
+                                {"choices", question->choices},
+                                {"answer", given == attempt.progress.answers.end() ? "" : given->second}});
+  }
+  return out;
+}
+
+// A lab that asks for a prediction has its story in play.yaml.
+Result<simulator::RunReport> replay_of(const Attempt& attempt) {
+  if (attempt.lab.play.empty()) return replay_setup(attempt.lab, attempt.progress.seed);
+  auto play = run_play(attempt.lab, attempt.progress.seed);
+  if (!play) return failure(play.error());
+  return std::move(play->report);
+}
+
+}  // namespace
+
+nlohmann::json panel_json(const Attempt& attempt, const Result<TaskResult>& result) {
+  nlohmann::json out = task_json(attempt);
+  if (attempt.is_in_exam()) return out;
+  const auto& hints = attempt.lab.hints;
+  const auto taken = static_cast<std::size_t>(std::max(attempt.progress.hints, 0));
+  for (std::size_t i = 0; i < std::min(taken, hints.size()); ++i)
+    out["hints"].push_back({{"title", hints[i].title}, {"text", hints[i].text}});
+  if (taken < hints.size()) out["nextHintCost"] = hints[taken].cost;
+  if (may_see_debrief(attempt, result)) out["debrief"] = attempt.lab.debrief;
+  if (!result) {
+    out["problem"] = result.error().message;
+    return out;
+  }
+  out["points"] = result->points;
+  out["solved"] = result->is_solved();
+  for (const auto& check : result->checks)
+    out["checks"].push_back({{"holds", check.holds}, {"text", check_line(check)}, {"detail", check.detail}});
+  return out;
+}
+
+awaitable<http::Response> serve_lab_panel(Host host, std::string cluster, http::Request request) {
+  const std::string route = request.method + " " + http::parse_url(request.target).path;
+  auto attempt = load_attempt(cluster);
+  if (!attempt) co_return simulator::text_answer(failure(attempt.error()));
+  const bool is_exam = attempt->is_in_exam();
+  if (route == "POST /lab/hint" && !is_exam) {
+    if (const auto taken = attempt->take_hint(); !taken) co_return simulator::text_answer(failure(taken.error()));
+    co_return simulator::text_answer(std::string());
+  }
+  if (route != "GET /lab" && route != "GET /lab/replay") co_return simulator::no_such_page();
+  Result<TaskResult> result;
+  if (!is_exam) result = co_await grade(host, *attempt);
+  if (route == "GET /lab") {
+    const auto panel = panel_json(*attempt, result);
+    co_return simulator::json_answer(panel.dump(-1, ' ', true, nlohmann::json::error_handler_t::replace));
+  }
+  if (!may_see_debrief(*attempt, result)) co_return http::Response(403, "text/plain", "first solve the lab\n");
+  const auto report = replay_of(*attempt);
+  if (!report) co_return http::Response(500, "text/plain", report.error().message + "\n");
+  co_return simulator::html_answer(simulator::to_html({*report}));
+}
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,20 @@
+// The card of an object: the little that the stage shows of it. A card has no field of a Secret. Pure.
+#pragma once
+#include <nlohmann/json_fwd.hpp>
+#include <string_view>
+
+#include "simulator/stage/printed_row.hpp"
+
+namespace kubeloop::simulator {
+
+// `phase`: of a pod (pod_progress.hpp).
+nlohmann::json card_of(const ObjectParts& name, const nlohmann::json& object, const PrintedRow& row,
+                       std::string_view phase);
+
+// Whether every cluster has the object, or keeps it for itself.
+bool is_system_object(const ObjectParts& name, const nlohmann::json& object);
+
+// Whether the pod gets a Secret as a variable or a file. Its log could then have the value, and is not for the page.
+bool reads_secret(const nlohmann::json& pod);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,134 @@
+// Tells the scheduler's decisions and a kubelet's deeds, from their notes in the flow log. Declared in director.hpp.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/time.hpp"
+#include "simulator/checks/object_state.hpp"
+#include "simulator/stage/director.hpp"
+#include "simulator/story/plain_words.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kMaxDecisionBytes = 64'000;  // anybody who may post notes can send more
+
+// The part of a pod's life to which a step of a kubelet's note belongs: that of the first words that it has.
+constexpr std::pair<std::string_view, const char*> kPodParts[] = {
+    {"the node ", "admit"}, {"its volumes", "volumes"}, {"sandbox ", "sandbox"}, {" probe of ", "probe"},
+    {"postStart", "hook"},  {"preStop", "stop"},        {" SIGTERM", "stop"},    {" has ended", "stop"},
+    {"image ", "pull"},     {"container ", "start"}};
+
+const char* part_of_deed(std::string_view step) {
+  const auto* found = std::ranges::find_if(kPodParts, [step](const auto& part) { return step.contains(part.first); });
+  return found == std::end(kPodParts) ? "" : found->second;
+}
+
+bool is_failed_deed(std::string_view step) {
+  return step.contains("refuses") || step.contains("cannot be") || step.contains("does not start") ||
+         step.ends_with(" fails") || step.ends_with("has failed");
+}
+
+}  // namespace
+
+void Director::take_decision(const FlowEvent& event, const json& note) {
+  const std::string key = "pods/" + word_at(note, "pod");
+  const auto known = known_.find(key);
+  if (known == known_.end() || event.data->size() > kMaxDecisionBytes) return;
+  const std::string pod = short_name(object_parts(key)), verdict = word_at(note, "verdict");
+  const std::string who = actor_in_words(event.actor());
+  StageStep step = step_of(event, "watch", key);
+  if (const json& revision = api::member_of(note, "revision"); revision.is_number_unsigned()) step.cause = revision;
+  const std::string earlier = std::exchange(known->second.last_verdict, verdict);
+  step.is_quiet = !verdict.empty() && verdict == earlier;
+  if (earlier.empty()) {
+    StageStep sees = step;
+    sees.text = full_sentence(who, fmt::format("watches the API server, sees that {} has no node, and queues it", pod));
+    sees.details["label"] = "watch: pod";
+    emit(std::move(sees));
+  }
+  const auto predicates = decision_in_words(note);
+  step.kind = "filter";
+  step.text =
+      full_sentence(earlier.empty() ? who : fmt::format("{} tries {} again. It", who, pod),
+                    verdict.empty() ? predicates.front() : fmt::format("finds no node for {}: {}", pod, verdict));
+  StageStep filter = step;
+  filter.details["decision"] = note;
+  emit(std::move(filter));
+  if (!verdict.empty() || predicates.size() < 2) return;
+  step.kind = "score";
+  step.text = full_sentence(who, "scores the nodes that are left" + predicates[1].substr(predicates[1].find(':')));
+  emit(std::move(step));
+}
+
+void Director::follow_pod(const Write& write, Known& pod) {
+  auto has_gained = [&write](std::initializer_list<std::string_view> path) {
+    return text_at(write.before, path).empty() && !text_at(write.after, path).empty();
+  };
+  const bool is_bound = has_gained({"spec", "nodeName"});
+  if (!is_bound && !has_gained({"metadata", "deletionTimestamp"})) return;
+  pod.asked_at = write.event.time;
+  pod.asked_by = write.event.revision;
+  if (is_bound) pod.is_accepted = false;
+}
+
+// All kubelets share one watch, so only a deed of this kubelet shows that it has seen the pod.
+void Director::tell_that_kubelet_sees(const FlowEvent& event, const std::string& key, bool accepts) {
+  Known& pod = known_.at(key);
+  const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
+  const bool is_leaving = pod.progress.phase() == "terminating";
+  StageStep step{.time = pod.asked_at, .kind = "watch", .actor = event.actor(), .about = key};
+  step.cause = std::exchange(pod.asked_by, 0);
+  if (step.cause != 0) {
+    StageStep sees = step;
+    sees.text = full_sentence(who, fmt::format("watches the API server, and sees that {} {}", name,
+                                               is_leaving ? "is to be deleted" : "is bound to its node"));
+    sees.details["label"] = "watch: pod";
+    emit(std::move(sees));
+  }
+  // Its first status shows that it has accepted the pod, long before its note says so.
+  if (!accepts || is_leaving || std::exchange(pod.is_accepted, true)) return;
+  step.kind = "deed";
+  step.text = full_sentence(who, kubelet_step_in_words("the node admits the pod:", name).predicate);
+  step.details["part"] = "admit";
+  emit(std::move(step));
+}
+
+void Director::take_deeds(const FlowEvent& event, const json& note) {
+  const std::string key = "pods/" + word_at(note, "pod");
+  const auto known = known_.find(key);
+  if (known == known_.end()) return;
+  Known& pod = known->second;
+  const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
+  tell_that_kubelet_sees(event, key, false);
+  for (const auto& entry : note["steps"]) {
+    const std::string said = word_at(entry, "step");
+    const std::string_view part = part_of_deed(said);
+    if (part == "admit" && std::exchange(pod.is_accepted, true)) continue;
+    StageStep step = step_of(event, "deed", key);
+    // The kubelet's clock may be wrong.
+    step.time =
+        std::min(std::max(api::parse_time(word_at(entry, "at")).value_or(event.time), pod.asked_at), event.time);
+    const std::string predicate = kubelet_step_in_words(said, name).predicate;
+    const bool names_pod =
+        predicate.contains(" " + name) && part != "pull" && (part != "start" || is_failed_deed(said));
+    step.text = full_sentence(names_pod ? who : fmt::format("For {}, {}", name, who), predicate);
+    step.details["part"] = part;
+    if (is_failed_deed(said)) step.details["failed"] = true;
+    release_events(pod, step.time);
+    emit(std::move(step));
+  }
+  release_events(pod, WallTime::max());
+}
+
+void Director::release_events(Known& pod, WallTime until) {
+  auto& held = pod.held_events;
+  const auto later = std::ranges::find_if(held, [until](const StageStep& step) { return step.time >= until; });
+  for (auto& step : std::ranges::subrange(held.begin(), later)) emit(std::move(step));
+  held.erase(held.begin(), later);
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,83 @@
+// What the buttons and keys of the stage do.
+/** @import {Stage} from './stage.js' */
+import {partsOf} from '../model/picture.js';
+import {SPEEDS} from '../model/player.js';
+
+/** @type {Record<string, [string, string?]>} the action and its argument */
+export const KEY_ACTIONS = {
+  ' ': ['play'],
+  'ArrowLeft': ['back'],
+  'ArrowRight': ['forward'],
+  'PageUp': ['skip', '-10'],
+  'PageDown': ['skip', '10'],
+  'Home': ['first'],
+  'End': ['last'],
+  '+': ['faster', '1'],
+  '=': ['faster', '1'],
+  '-': ['faster', '-1'],
+  'c': ['cause'],
+  'f': ['follow'],
+  'h': ['quiet'],
+  'o': ['select'],
+  '/': ['find'],
+  '?': ['tab', 'keys'],
+  'Escape': ['close'],
+};
+
+/**
+ * @param {Stage} stage
+ * @returns {Record<string, (argument: string) => void>}
+ */
+export function actionsOf(stage) {
+  const {player, panel} = stage;
+  const select = (/** @type {string} */ key) => {
+    stage.selected = key;
+    Object.assign(panel, {tab: 'object', searched: ''});
+  };
+  const act = (/** @type {string} */ route, /** @type {Record<string, string>} */ query) => {
+    if (player.mode === 'paused') player.goLive();
+    void stage.source.act?.(route, query).then((answer) => {
+      panel.problem = answer.problem ?? '';
+      stage.update();
+    });
+  };
+  return {
+    'play': () => player.togglePlay(performance.now()),
+    'back': () => player.pauseAt(player.index - 1),
+    'forward': () => player.pauseAt(player.index + 1),
+    'skip': (count) => player.pauseAt(player.index + Number(count)),
+    'go': (index) => player.pauseAt(Number(index)),
+    'first': () => player.pauseAt(-1),
+    'last': () => player.goLive(),
+    'cause': () => player.pauseAt(player.causeIndex < 0 ? player.index : player.causeIndex),
+    'speed': () => {
+      player.speed = SPEEDS[(SPEEDS.indexOf(player.speed) + 1) % SPEEDS.length];
+      if (player.mode === 'live') player.mode = 'playing';
+    },
+    'faster': (by) => {
+      player.speed = SPEEDS[SPEEDS.indexOf(player.speed) + Number(by)] ?? player.speed;
+      if (player.mode === 'live') player.mode = 'playing';
+    },
+    'quiet': () => player.choose({showsQuiet: !player.choice.showsQuiet}),
+    'follow': (key) => {
+      const {followed} = player.choice;
+      const pod = key || followed || [stage.selected, player.step?.about].find((one) => one?.startsWith('pods/'));
+      player.choose({followed: pod === followed ? '' : (pod ?? '')});
+    },
+    'select': (key) => select(key || (player.step?.about ?? '')),
+    'find': () => {
+      select(stage.selected);
+      stage.draw();
+      stage.root.querySelector('input[type=search]')?.closest('input')?.focus();
+    },
+    'tab': (tab) => Object.assign(panel, {tab}),
+    'close': () => {
+      stage.selected = '';
+      Object.assign(panel, {tab: 'step', searched: ''});
+    },
+    'ask-again': (id) => stage.answers.expire(id),
+    'stop': (name) => act('stop', {name}),
+    'start': (name) => act('start', {name}),
+    'delete': (key) => act('delete', {namespace: partsOf(key).namespace, pod: partsOf(key).name}),
+  };
+}

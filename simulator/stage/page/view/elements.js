@@ -1,0 +1,105 @@
+// Makes elements, and changes those on the page until they equal new ones. Elements are made from text and attributes
+// only, never from markup, so nothing from the cluster can inject anything.
+import {printable} from '../model/words.js';
+
+/** @typedef {Node | string | number | false | null | undefined} Piece */
+/** @typedef {Piece | Piece[]} Content */
+/** @typedef {Record<string, string | number | boolean | undefined>} Attributes */
+
+/**
+ * h('p.s-note', {title: 'x', '--share': 0.5}, 'text', child). What is false or undefined is left out.
+ * @param {string} selector the name and the classes
+ * @param {Attributes | null} attributes those that begin with "--" are variables of the style
+ * @param {Content[]} content
+ */
+export function h(selector, attributes, ...content) {
+  const [name, ...classes] = selector.split('.');
+  const element = document.createElement(name);
+  if (classes.length) element.className = classes.join(' ');
+  if (name === 'button') element.setAttribute('type', 'button');
+  for (const [key, value] of Object.entries(attributes ?? {})) {
+    if (value === false || value === undefined) continue;
+    if (key.startsWith('--')) element.style.setProperty(key, String(value));
+    else element.setAttribute(key, value === true ? '' : String(value));
+  }
+  for (const piece of content.flat()) {
+    if (piece || piece === 0) element.append(piece instanceof Node ? piece : printable(String(piece)));
+  }
+  return element;
+}
+
+/**
+ * A button whose click the stage handles (actions.js).
+ * @param {string} action
+ * @param {string | number} argument
+ * @param {string} text
+ * @param {Attributes} [attributes]
+ */
+export function button(action, argument, text, attributes) {
+  return h('button.s-button', {'data-do': action, 'data-with': argument, ...attributes}, text);
+}
+
+/**
+ * The attributes of a button that opens an object in the panel.
+ * @param {string} key
+ * @returns {Attributes}
+ */
+export function selects(key) {
+  return {'data-do': 'select', 'data-with': key, 'data-key': key};
+}
+
+/**
+ * @param {string} title
+ * @param {Content[]} content
+ */
+export function section(title, ...content) {
+  return h('section.s-section', null, h('h3', null, title), ...content);
+}
+
+/** @param {Node} node */
+function keyOf(node) {
+  return node.nodeName + (node instanceof HTMLElement ? ' ' + (node.dataset.key ?? node.className) : '');
+}
+
+/**
+ * @param {HTMLElement} old
+ * @param {HTMLElement} fresh
+ */
+function copyAttributes(old, fresh) {
+  for (const name of old.getAttributeNames()) {
+    if (!fresh.hasAttribute(name)) old.removeAttribute(name);
+  }
+  for (const {name, value} of fresh.attributes) {
+    if (old.getAttribute(name) === value) continue;
+    if (name === 'style')
+      old.style.cssText = fresh.style.cssText; // the page's policy forbids the attribute
+    else old.setAttribute(name, value);
+  }
+}
+
+/**
+ * Gives `old` the content of `fresh`. Elements that stay keep their focus, their scrolling and their animation; they
+ * are known by data-key, or else by their class.
+ * @param {HTMLElement} old
+ * @param {HTMLElement} fresh
+ */
+export function morph(old, fresh) {
+  /** @type {Map<string, ChildNode[]>} */
+  const unused = new Map();
+  for (const node of [...old.childNodes].reverse())
+    unused.get(keyOf(node))?.push(node) ?? unused.set(keyOf(node), [node]);
+  const pairs = [...fresh.childNodes].map((node) => [unused.get(keyOf(node))?.pop() ?? node, node]);
+  for (const node of [...unused.values()].flat()) node.remove();
+  let next = old.firstChild;
+  for (const [kept, node] of pairs) {
+    if (kept === next) next = kept.nextSibling;
+    else old.insertBefore(kept, next);
+    if (kept.isEqualNode(node)) continue;
+    if (kept instanceof HTMLElement && node instanceof HTMLElement) {
+      copyAttributes(kept, node);
+      morph(kept, node);
+    } else {
+      kept.nodeValue = node.nodeValue;
+    }
+  }
+}

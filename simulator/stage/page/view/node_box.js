@@ -1,0 +1,105 @@
+// One node as a box: its kubelet and its container runtime, its pods by their requests, and the scheduler's verdict.
+/** @import {NodeBox} from '../model/layout.js' */
+/** @import {NodeVerdict} from '../model/pod_life.js' */
+/** @import {Moment} from './moment.js' */
+import {byKey, shareOf} from '../model/layout.js';
+import {cpuText, memoryText, shortened} from '../model/words.js';
+import {h, selects} from './elements.js';
+import {podTile} from './pod_tile.js';
+import {wire} from './wire.js';
+
+const MAX_NAMED_PODS = 4;
+const MAX_DRAWN_PODS = 120;
+const RUNTIME_PARTS = ['sandbox', 'pull', 'start', 'stop', 'hook'];
+
+/** @param {NodeVerdict} verdict */
+function verdictLine({reason, points, share, wins}) {
+  if (reason) return h('p.s-verdict', {'data-key': 'refused', 'title': reason}, '✕ ' + shortened(reason, 56));
+  if (points === undefined)
+    return h('p.s-verdict', {'data-key': 'fits'}, wins ? '★ the only one that fits' : '✓ the pod fits');
+  return h(
+    'div.s-verdict',
+    {'data-key': 'scored', 'data-wins': wins},
+    h('span', null, `${points} points`, wins && ' ★ chosen'),
+    h('span.s-score', {'--share': share}),
+  );
+}
+
+/**
+ * @param {Moment} moment
+ * @param {NodeBox} node
+ * @param {boolean} isActing
+ */
+function machinery(moment, node, isActing) {
+  const usesRuntime = isActing && RUNTIME_PARTS.includes(moment.step?.part ?? '');
+  return h(
+    'div.s-machinery',
+    {'data-side': 'kubelet'},
+    h('span.s-chip', {'data-active': isActing, 'data-off': node.isSilent}, node.isSilent ? 'kubelet ✕' : 'kubelet'),
+    h('span.s-call', {'data-active': usesRuntime, 'aria-hidden': 'true'}, usesRuntime ? '➜' : '–'),
+    h('span.s-chip', {'data-active': usesRuntime}, 'runtime'),
+  );
+}
+
+/**
+ * @param {Moment} moment
+ * @param {NodeBox} node
+ * @param {number} room for a name, in characters
+ */
+function tank(moment, node, room) {
+  const pods = node.pods.toSorted(byKey).slice(0, MAX_DRAWN_PODS);
+  const density = pods.length <= MAX_NAMED_PODS ? 'named' : pods.length <= 30 ? 'signs' : 'dots';
+  const isNamed = density === 'named';
+  return h(
+    'div.s-tank',
+    {'data-density': density, '--share': shareOf(node, node.card)},
+    pods.map((entry) =>
+      podTile(moment, entry, isNamed ? room : 0, isNamed ? shareOf(entry.card, node.card) : undefined),
+    ),
+  );
+}
+
+/** @param {NodeBox} node */
+export function isHealthy(node) {
+  return node.status === 'Ready' && !node.isSilent;
+}
+
+/**
+ * @param {Moment} moment
+ * @param {NodeBox} node
+ * @param {number} room for a name, in characters
+ */
+export function nodeBox(moment, node, room) {
+  const {card, name} = node;
+  const isActing = moment.route.side === 'kubelet' && moment.route.name === name;
+  const verdict = moment.verdicts?.get(name);
+  const status = node.status.replace('Ready,SchedulingDisabled', 'cordoned').replace('Notcordoned', 'NotReady');
+  const taints = card?.taints ?? [];
+  return h(
+    'section.s-node',
+    {
+      'data-key': node.key,
+      'data-side': 'kubelet',
+      'data-active': isActing || moment.about === node.key,
+      'data-refused': Boolean(verdict?.reason),
+      'data-silent': node.isSilent,
+    },
+    wire(moment, 'below', isActing),
+    h(
+      'h2.s-title',
+      null,
+      h('button', {...selects(node.key), title: name}, shortened(name, room - 8)),
+      h(status === 'Ready' ? 'span.s-faint' : 'span.s-alarm', null, status),
+    ),
+    verdict ? verdictLine(verdict) : machinery(moment, node, isActing),
+    tank(moment, node, room),
+    h(
+      'p.s-meter',
+      null,
+      h('span', null, `CPU ${cpuText(node.cpu)} of ${cpuText(card?.cpu ?? 0)}`),
+      taints.length > 0
+        ? h('span.s-alarm', {title: taints.join('\n')}, taints.length > 1 ? taints.length + ' taints' : 'tainted')
+        : room > 18 && h('span', null, `${memoryText(node.memory)} of ${memoryText(card?.memory ?? 0)}`),
+    ),
+  );
+}

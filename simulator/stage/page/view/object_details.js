@@ -1,0 +1,240 @@
+// The panel for what the viewer has clicked on or searched for: an object, a node or a component, with its buttons.
+/** @import {Card} from '../model/types.js' */
+/** @import {Moment} from './moment.js' */
+import {byKey} from '../model/layout.js';
+import {OFF, partsOf, shortName} from '../model/picture.js';
+import {cpuText, memoryText} from '../model/words.js';
+import {button, h, section, selects} from './elements.js';
+import {podDetails} from './pod_details.js';
+import {phaseSign} from './pod_tile.js';
+
+const SHOWN_LINKS = 30;
+const SHOWN_PORTS = 3;
+/** @type {Record<string, [string, string]>} */
+const COMPONENTS = {
+  '@apiserver': [
+    'API server',
+    'The only door to the cluster. It checks each request, stores the objects, and tells those who watch. No ' +
+      'other part talks to the store, or to another part.',
+  ],
+  '@etcd': [
+    'Store',
+    'It holds every object, and gives each write the next revision. Only the API server reads and writes it.',
+  ],
+  '@scheduler': [
+    'Scheduler',
+    'It watches for pods without a node, filters and scores the nodes, and writes the name of the best one into ' +
+      'the pod. It starts nothing.',
+  ],
+  '@controller-manager': [
+    'Controllers',
+    'Each watches some kinds of objects, compares what is wanted with what exists, and writes the difference. ' +
+      'None calls another.',
+  ],
+};
+
+/**
+ * @param {Moment} moment
+ * @param {string} name of a daemon, or the key of a node
+ * @param {string} words
+ */
+function switchButton({source, picture, isPresent}, name, words) {
+  if (!source.act) return undefined;
+  // The past may show it otherwise than it is now.
+  const actions = !isPresent ? ['stop', 'start'] : picture.has(OFF + name) ? ['start'] : ['stop'];
+  return h(
+    'span.s-buttons',
+    null,
+    actions.map((action) => button(action, name, (action === 'stop' ? 'Stop ' : 'Start ') + words)),
+  );
+}
+
+/**
+ * @param {Moment} moment
+ * @param {string[]} keys
+ */
+function links({picture}, keys) {
+  return h(
+    'ul.s-links',
+    null,
+    keys.slice(0, SHOWN_LINKS).map((key) => {
+      const card = picture.get(key);
+      return h(
+        'li',
+        null,
+        h(
+          'button',
+          selects(key),
+          card?.phase ? phaseSign(card) : h('span.s-faint', null, card?.kind),
+          ' ' + shortName(key),
+        ),
+      );
+    }),
+    keys.length > SHOWN_LINKS && h('li.s-faint', null, `and ${(keys.length - SHOWN_LINKS).toLocaleString('en')} more`),
+  );
+}
+
+/**
+ * @param {Moment} moment
+ * @param {string} key
+ * @param {Card} card
+ */
+function nodeDetails(moment, key, card) {
+  const node = moment.layout.nodes.find((one) => one.key === key);
+  if (!node) return [];
+  return [
+    section(
+      'Requested by its pods',
+      h(
+        'p',
+        null,
+        `CPU ${cpuText(node.cpu)} of ${cpuText(card.cpu ?? 0)}, memory ` +
+          `${memoryText(node.memory)} of ${memoryText(card.memory ?? 0)}, ${node.pods.length} of ${card.pods} pods`,
+      ),
+    ),
+    card.taints &&
+      section(
+        'Taints',
+        h(
+          'ul.s-list',
+          null,
+          card.taints.map((taint) => h('li', null, taint)),
+        ),
+      ),
+    node.pods.length > 0 &&
+      section(
+        'Pods',
+        links(
+          moment,
+          node.pods.toSorted(byKey).map((pod) => pod.key),
+        ),
+      ),
+  ];
+}
+
+/**
+ * @param {Moment} moment
+ * @param {string} key
+ * @param {Card} service
+ */
+function serviceDetails({picture, source, answers}, key, service) {
+  const {namespace, name} = partsOf(key);
+  const endpoints = [...picture.values()]
+    .filter((card) => card.service === key)
+    .flatMap((card) => card.endpoints ?? []);
+  const version = JSON.stringify([service.uid, endpoints]);
+  return [
+    section(
+      'Endpoints',
+      endpoints.length === 0 && h('p', null, 'None: no pod with an address has the labels of its selector.'),
+      h(
+        'ul.s-links',
+        null,
+        endpoints
+          .slice(0, SHOWN_LINKS)
+          .map(({address, pod, ready}) =>
+            h(
+              'li',
+              null,
+              h(
+                'button',
+                pod ? selects(`pods/${namespace}/${pod}`) : {disabled: true},
+                `${ready ? '✓' : '✕'} ${address} ${pod}${ready ? '' : ', not ready'}`,
+              ),
+            ),
+          ),
+      ),
+    ),
+    ...(source.ask ? (service.ports ?? []) : [])
+      .slice(0, SHOWN_PORTS)
+      .map((port) =>
+        section(
+          `kubeloop reach - ${name}:${port}, now`,
+          answers.show('reach', {namespace, pod: '-', target: `${name}:${port}`}, version),
+        ),
+      ),
+  ];
+}
+
+/**
+ * @param {Moment} moment
+ * @param {string} key
+ */
+function componentDetails(moment, key) {
+  const [title, words] = COMPONENTS[key];
+  const daemons = moment.source.daemons.filter((name) => name.startsWith(key.slice(1)));
+  return [
+    h('h2', null, title),
+    h('p', null, words),
+    h(
+      'p.s-buttons',
+      null,
+      daemons.map((name) => switchButton(moment, name, name)),
+    ),
+  ];
+}
+
+/** @param {Moment} moment */
+function selectedDetails(moment) {
+  const key = moment.selected;
+  if (key in COMPONENTS) return componentDetails(moment, key);
+  const card = moment.picture.get(key);
+  if (!card)
+    return [
+      h(
+        'p.s-faint',
+        null,
+        key ? `At this step there is no ${key}.` : 'Click on anything on the stage, or type a name.',
+      ),
+    ];
+  const {resource} = partsOf(key);
+  const isFollowed = moment.player.choice.followed === key;
+  const columns = card.columns
+    .map((column, place) => [column, card.cells[place]])
+    .filter(([column]) => !['NAME', 'AGE'].includes(column));
+  const relatives = moment.layout.objects.filter(
+    (other) => other.card.owner === card.uid || other.card.uid === card.owner,
+  );
+  return [
+    h('h2', null, h('span.s-faint', null, card.kind + ' '), shortName(key)),
+    h(
+      'p.s-buttons',
+      null,
+      resource === 'pods' && button('follow', key, isFollowed ? 'Show all again' : 'Follow this pod'),
+      resource === 'pods' && moment.source.act && button('delete', key, 'Delete it'),
+      resource === 'nodes' && switchButton(moment, key, 'its kubelet'),
+    ),
+    h(
+      'dl.s-cells',
+      null,
+      columns.map(([column, cell]) => h('div', null, h('dt', null, column), h('dd', null, cell))),
+    ),
+    ...(resource === 'pods' ? podDetails(moment, key, card) : []),
+    ...(resource === 'nodes' ? nodeDetails(moment, key, card) : []),
+    ...(resource === 'services' ? serviceDetails(moment, key, card) : []),
+    relatives.length > 0 &&
+      section(
+        'Its owner, and what it owns',
+        links(
+          moment,
+          relatives.sort(byKey).map((other) => other.key),
+        ),
+      ),
+  ];
+}
+
+/**
+ * @param {Moment} moment
+ * @param {string} searched
+ */
+export function objectDetails(moment, searched) {
+  const field = h('input.s-find', {
+    'type': 'search',
+    'placeholder': 'Find by name (/)',
+    'aria-label': 'Find an object by name',
+    'spellcheck': 'false',
+  });
+  if (!searched) return [field, ...selectedDetails(moment)];
+  const found = [...moment.picture.keys()].filter((key) => key.includes(searched) && !key.startsWith(OFF));
+  return [field, found.length ? links(moment, found.sort()) : h('p.s-faint', null, 'No object has such a name.')];
+}

@@ -1,0 +1,111 @@
+// The panel for the present step: what it has changed, and what lies behind it.
+/** @import {Step} from '../model/types.js' */
+/** @import {Moment} from './moment.js' */
+import {lifeOf} from '../model/pod_life.js';
+import {isTooLong} from './caption.js';
+import {decisionDetails} from './decision.js';
+import {button, h, section} from './elements.js';
+import {insidePod} from './pod_details.js';
+
+/** @type {Record<string, [string, string]>} by the gate, or else by the kind of the step */
+const BACKGROUND = {
+  ask: [
+    'A request',
+    'A client never talks to a node, a controller or the store. It sends an HTTPS request to the API server, ' +
+      'where three gates stand before the store.',
+  ],
+  authentication: [
+    'The first gate',
+    'A certificate or a token says who has sent the request. If it is not valid, the answer is 401.',
+  ],
+  authorization: [
+    'The second gate',
+    'Roles say which verbs a user may use on which resources. What nothing allows is refused with 403.',
+  ],
+  admission: [
+    'The third gate',
+    'Plugins, policies and webhooks see the object itself. First they may change it, then they may refuse it.',
+  ],
+  watch: [
+    'A watch event',
+    'Nobody is given an order. Each part keeps a request open, on which the API server tells it of every ' +
+      'change, and decides by itself what to do.',
+  ],
+};
+
+/** @param {string} diff */
+function diffLines(diff) {
+  return h(
+    'pre.s-diff',
+    null,
+    diff
+      .trimEnd()
+      .split('\n')
+      .map((line) => {
+        const name = line.startsWith('+') ? 'ins' : line.startsWith('-') ? 'del' : 'span';
+        return h(
+          name,
+          {'--indent': line.slice(1).search(/[^ -]|$/) + 3},
+          line[0] === '.' ? '  …' : line[0] + ' ' + line.slice(1),
+        );
+      }),
+  );
+}
+
+/**
+ * @param {Moment} moment
+ * @param {Step} step
+ */
+function change(moment, step) {
+  if (step.kind !== 'write')
+    return step.kind !== 'remark' && h('p.s-faint', null, 'This step changes nothing in the store.');
+  if (step.diff) return section(`What is stored, as revision ${step.rev}`, diffLines(step.diff));
+  const isGone = step.sets?.[moment.about] === null;
+  return section(
+    `Revision ${step.rev}`,
+    h(
+      'p',
+      null,
+      isGone
+        ? 'The object is gone from the store.'
+        : step.event
+          ? 'An Event is an object of its own, for people to read. It expires after an hour.'
+          : 'Nothing that the picture shows has changed.',
+    ),
+  );
+}
+
+/** @param {Moment} moment */
+export function stepDetails(moment) {
+  const {step, about, player} = moment;
+  if (!step) return [];
+  const card = moment.picture.get(about);
+  const background = BACKGROUND[step.gate ?? step.kind];
+  const decides = step.kind === 'filter' || step.kind === 'score';
+  const decision = decides && lifeOf(player.timeline.past(), about, card?.uid ?? '').decision;
+  return [
+    isTooLong(step.text) && h('p', null, step.text),
+    step.why && section('kubeloop why', h('pre.s-output', {'tabindex': 0, 'data-route': 'why'}, step.why)),
+    background && !step.why && section(background[0], h('p', null, background[1])),
+    ...(decision ? decisionDetails(decision, step.kind === 'score') : []),
+    ...(step.kind === 'deed' && card ? insidePod(moment, about, card) : []),
+    step.kind === 'write' && change(moment, step),
+    Boolean(step.facts?.length) &&
+      section(
+        step.code ? `Refused with code ${step.code}` : 'At the gates',
+        h(
+          'ul.s-list',
+          null,
+          step.facts?.map((fact) => h('li', null, fact)),
+        ),
+      ),
+    step.kind !== 'write' && change(moment, step),
+    step.timer && h('p.s-faint', null, 'A timer has caused this, not a write.'),
+    h(
+      'p.s-buttons',
+      null,
+      player.causeIndex >= 0 && button('cause', '', 'To its cause', {title: 'C'}),
+      card?.phase && player.choice.followed !== about && button('follow', about, 'Follow this pod', {title: 'F'}),
+    ),
+  ];
+}

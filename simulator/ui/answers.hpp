@@ -1,0 +1,22 @@
+// Questions that the page, and some commands, ask a running cluster through its hub.
+#pragma once
+#include <nlohmann/json.hpp>
+#include <string>
+
+#include "libs/http/transport.hpp"
+
+namespace kubeloop::simulator {
+
+// The body of a successful answer; of any other, the message of its Status is the error.
+awaitable<Result<std::string>> fetch_text(http::Transport& hub, http::Request request);
+
+// Whether the pod can reach the target, as kubelet-sim answers it. The pod "-" is an imaginary one without labels.
+awaitable<Result<nlohmann::json>> ask_kubelet_for_reach(http::Transport& hub, std::string namespace_, std::string pod,
+                                                        std::string target);
+std::string reach_text(const nlohmann::json& answer);
+
+// The end of the log. 403 for a pod that reads a Secret, which it might have printed.
+awaitable<Result<std::string>> fetch_shown_log(http::Transport& hub, std::string namespace_, std::string pod,
+                                               std::string container);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+"""Measures the page of `kubeloop ui` in a headless Chromium.
+
+usage: stage.py delay             from a write until the page has drawn it
+       stage.py large             one step with 1,000 nodes and 10,000 pods
+       stage.py churn [MINUTES]   the memory of the tab and of `kubeloop ui` while pods come and go (default: 60)
+"""
+import json
+import pathlib
+import statistics
+import sys
+import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "stage"))
+from stage_page import Home  # noqa: E402
+
+# Resolves with the time of the first frame that has the object.
+DRAWN = """window.drawn = new Promise((done) => { const look = () => document.querySelector("[data-key='%s']") ?
+    setTimeout(() => done(Date.now())) : requestAnimationFrame(look); look(); }); 0"""
+# From the key to the end of the frame.
+STEP = """new Promise((done) => requestAnimationFrame(() => { const began = performance.now();
+    dispatchEvent(new KeyboardEvent('keydown', {key: '%s'})); setTimeout(() => done(performance.now() - began)); }))"""
+
+
+def summary(times):
+    return f"median {statistics.median(times):.0f} ms, at most {max(times):.0f} ms, of {len(times)}"
+
+
+def delay(home):
+    home.up()
+    url = home.serve("ui")
+    tab = home.tab(url)
+    tab.wait_for(".s-node")
+    times = []
+    for number in range(30):
+        key = f"deployments/default/web-{number}"
+        tab.run(DRAWN % key)
+        home.kubectl("create", "deployment", f"web-{number}", "--image=nginx")
+        drawn = tab.run("window.drawn")
+        flow = map(json.loads, home.kubeloop("flow", "-o", "json").splitlines())
+        stored = next(event["time"] for event in flow if event["kind"] == "commit" and event.get("object") == key)
+        times.append(drawn - tab.run(f"Date.parse('{stored}')"))
+    print("from the commit to the frame:", summary(times))
+
+
+def large(home):
+    pools = [{"name": zone, "count": 250, "labels": {"topology.kubernetes.io/zone": zone}} for zone in "abcd"]
+    (home.folder / "cluster.json").write_text(json.dumps({"nodePools": pools}))
+    home.up("--config", home.folder / "cluster.json", "--store", "memory")
+    home.kubectl("create", "deployment", "many", "--image=nginx", "--replicas=10000")
+    home.kubectl("rollout", "status", "deployment", "many", seconds=1200)
+    tab = home.tab(home.serve("ui"))
+    tab.wait_for(".s-tree", "10000/10000", 50)
+    home.kubectl("create", "deployment", "few", "--image=nginx", "--replicas=10")
+    tab.wait_for(".s-tree", "10/10", 50)
+    assert tab.run("document.querySelectorAll('.s-tile').length") == 1000
+    print("one step:", summary([tab.run(STEP % key) for key in ["ArrowLeft"] * 60 + ["ArrowRight"] * 60]))
+    print("layout:", tab.layout_faults() or "nothing overlaps", "; memory of `kubeloop ui`:", resident(home.servers[0]))
+    return tab
+
+
+def resident(process):
+    status = pathlib.Path(f"/proc/{process.pid}/status").read_text()
+    return f"{int(status.split('VmRSS:')[1].split()[0]) // 1024} MiB"
+
+
+def churn(home, minutes=60):
+    home.up()
+    home.kubectl("create", "deployment", "web", "--image=nginx", "--replicas=12")
+    tab = home.tab(home.serve("ui"))
+    began = time.monotonic()
+    for tenth in range(1, 11):
+        while time.monotonic() < began + tenth * float(minutes) * 6:
+            home.kubectl("delete", "pods", "--all", "--wait=false")
+            time.sleep(6)
+        tab.call("HeapProfiler.collectGarbage")
+        heap = tab.call("Runtime.getHeapUsage")["usedSize"] / 2**20
+        print(f"{(time.monotonic() - began) / 60:5.1f} min: heap {heap:.1f} MiB, "
+              f"{tab.call('Memory.getDOMCounters')['nodes']} nodes of the document; `kubeloop ui` {resident(home.servers[0])}",
+              flush=True)
+        tab.requests.clear()
+    assert tab.console == [], tab.console
+
+
+if __name__ == "__main__":
+    measure = {"delay": delay, "large": large, "churn": churn}.get(sys.argv[1] if sys.argv[1:] else "")
+    if not measure:
+        sys.exit(__doc__)
+    own_home = Home()
+    try:
+        measure(own_home, *sys.argv[2:])
+    finally:
+        own_home.close()

@@ -1,0 +1,208 @@
+// Tests the model of the stage without a browser: node --test tests/stage/model_test.mjs
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+
+import {layOut, treeOf} from '../../simulator/stage/page/model/layout.js';
+import {pictureAfter} from '../../simulator/stage/page/model/picture.js';
+import {Player} from '../../simulator/stage/page/model/player.js';
+import {backOffLeft, lifeOf, verdictsOf} from '../../simulator/stage/page/model/pod_life.js';
+import {routeOf} from '../../simulator/stage/page/model/route.js';
+import {stopsOf} from '../../simulator/stage/page/model/stops.js';
+import {Timeline} from '../../simulator/stage/page/model/timeline.js';
+import {printable, shortened} from '../../simulator/stage/page/model/words.js';
+
+const card = (uid, more) => ({kind: 'X', uid, columns: ['STATUS'], cells: ['Ready'], ...more});
+const write = (actor, about, rev, cause, more) => ({
+  t: rev,
+  kind: 'write',
+  text: 'x',
+  actor,
+  about,
+  rev,
+  cause,
+  ...more,
+});
+const byController = (count) =>
+  Array.from({length: count}, (_, n) => write('controller-manager/job', 'jobs/a/b', n + 1));
+
+function randomSteps(count) {
+  let seed = 1;
+  const below = (limit) => (seed = (seed * 48271) % 2147483647) % limit;
+  const key = () => (below(9) ? 'pods/a/' : '@off/') + below(12);
+  return Array.from({length: count}, (_, n) => ({
+    t: n,
+    kind: 'state',
+    clears: below(40) === 0,
+    sets: {[key()]: below(3) ? card('u' + n) : null, [key()]: card('v' + n)},
+  }));
+}
+
+test('the picture at a step is the same by whichever way the viewer has come', () => {
+  const steps = randomSteps(400);
+  const timeline = new Timeline();
+  timeline.append(steps);
+  for (let turn = 0; turn < 300; ++turn) {
+    const place = (turn * turn * 37) % 401;
+    timeline.seek(place);
+    assert.deepEqual(timeline.picture, pictureAfter(steps.slice(0, place)));
+  }
+});
+
+test('a timeline keeps a bounded number of steps, and moves a viewer who falls out of them', () => {
+  const steps = randomSteps(1000);
+  const timeline = new Timeline(50);
+  for (let at = 0; at < steps.length; at += 40) timeline.append(steps.slice(at, at + 40));
+  assert.equal(timeline.steps.length, 50);
+  assert.equal(timeline.place, 950);
+  assert.deepEqual(timeline.picture, pictureAfter(steps.slice(0, 950)));
+  timeline.seek(Infinity);
+  assert.deepEqual(timeline.picture, pictureAfter(steps));
+  assert.equal(timeline.undos.length, 50);
+});
+
+test('clearing removes the objects, but not what is switched off', () => {
+  const picture = pictureAfter([{sets: {'pods/a/b': card('1'), '@off/scheduler': {}}}, {clears: true}]);
+  assert.deepEqual([...picture.keys()], ['@off/scheduler']);
+});
+
+test('quiet steps are stops only on demand, and following a pod keeps what has led to it', () => {
+  const steps = [
+    write('kubectl', 'deployments/a/web', 1),
+    write('kubectl', 'configmaps/a/other', 2),
+    write('controller-manager/deployment', 'replicasets/a/web', 3, 1),
+    write('controller-manager/replicaset', 'pods/a/one', 4, 3),
+    write('controller-manager/replicaset', 'pods/a/two', 5, 3),
+    {t: 6, kind: 'state'},
+    write('scheduler', 'pods/a/two', 7, 5, {quiet: true}),
+    write('scheduler', 'pods/a/two', 8, 5),
+  ];
+  assert.deepEqual(stopsOf(steps, {showsQuiet: false, followed: ''}), [0, 1, 2, 3, 4, 7]);
+  assert.deepEqual(stopsOf(steps, {showsQuiet: true, followed: ''}), [0, 1, 2, 3, 4, 6, 7]);
+  assert.deepEqual(stopsOf(steps, {showsQuiet: false, followed: 'pods/a/two'}), [0, 2, 4, 7]);
+});
+
+test('a recording plays step by step, twice as long in slow motion, and ends with all that was quiet', () => {
+  const player = new Player(new Timeline(), false);
+  player.take([...byController(3), {t: 9, kind: 'state', sets: {'pods/a/late': card('1')}}], 0);
+  assert.equal(player.step, undefined);
+  player.togglePlay(0);
+  const dwell = player.tick(0);
+  assert.equal(player.tick(dwell - 1), dwell);
+  assert.equal(player.index, 0);
+  player.speed = 0.5;
+  assert.equal(player.tick(dwell), 2 * dwell);
+  player.tick(2 * dwell);
+  assert.equal(player.timeline.picture.size, 0);
+  assert.equal(player.tick(4 * dwell), Infinity);
+  assert.deepEqual([player.index, player.mode, player.timeline.picture.size], [2, 'paused', 1]);
+});
+
+test("live, a client's write shows at once, and its consequences within four seconds", () => {
+  const player = new Player(new Timeline(), true);
+  player.take(byController(5), 0);
+  player.tick(0);
+  assert.equal(player.index, 0);
+  player.take([write('kubectl', 'pods/a/b', 10), ...byController(900)], 100);
+  assert.equal(player.step.actor, 'kubectl');
+  let now = 100;
+  for (let next = player.tick(now); next < Infinity; next = player.tick(now)) now = next;
+  assert.ok(player.isAtEnd);
+  assert.ok(now > 3000 && now < 4200, String(now));
+});
+
+test('a paused viewer stays at their step while the cluster goes on', () => {
+  const player = new Player(new Timeline(), true);
+  player.take(byController(5), 0);
+  player.pauseAt(2);
+  player.take([write('kubectl', 'pods/a/b', 10, 0, {sets: {'pods/a/b': card('1')}})], 1);
+  assert.equal(player.tick(9999), Infinity);
+  assert.deepEqual([player.step.rev, player.timeline.picture.size], [3, 0]);
+});
+
+test('a write passes all gates, a refusal stops at one, and a watch event comes from the store', () => {
+  assert.deepEqual(routeOf(write('kubelet-sim/node-1', '', 1)), {
+    side: 'kubelet',
+    name: 'node-1',
+    way: 'to',
+    storeWay: 'to',
+    gates: ['passed', 'passed', 'passed'],
+  });
+  assert.deepEqual(routeOf({kind: 'refusal', actor: 'helm', gate: 'authorization'}), {
+    side: 'client',
+    name: 'helm',
+    way: 'to',
+    storeWay: '',
+    gates: ['passed', 'refuses', ''],
+  });
+  assert.equal(routeOf({kind: 'watch', actor: 'scheduler'}).way, 'from');
+  assert.equal(routeOf({kind: 'write', actor: 'constructor'}).side, 'client');
+});
+
+test('nodes are in natural order, and fill with the requests of pods that have not ended', () => {
+  const layout = layOut(
+    new Map([
+      ['nodes/node-10', card('a')],
+      ['nodes/node-2', card('b')],
+      ['pods/a/runs', card('c', {phase: 'ready', node: 'node-2', cpu: 250})],
+      ['pods/a/done', card('d', {phase: 'done', node: 'node-2', cpu: 900})],
+      ['pods/a/waits', card('e', {phase: 'waiting'})],
+      ['roles/a/own', card('f', {system: true})],
+      ['@off/nodes/node-10', {}],
+    ]),
+  );
+  assert.deepEqual(
+    layout.nodes.map(({name, cpu, isSilent}) => [name, cpu, isSilent]),
+    [
+      ['node-2', 250, false],
+      ['node-10', 0, true],
+    ],
+  );
+  assert.deepEqual([layout.queue.map(({key}) => key), layout.ownObjects], [['pods/a/waits'], 1]);
+});
+
+test('a large tree keeps the wanted object, and counts the others', () => {
+  const pods = Array.from({length: 500}, (_, n) => ({key: 'pods/a/' + (1000 + n), card: card('p' + n, {owner: 'r'})}));
+  const rows = treeOf([...pods, {key: 'replicasets/a/r', card: card('r')}], 'pods/a/1400');
+  assert.deepEqual(
+    rows.map(({entry, more}) => entry?.key.split('/')[2] ?? more),
+    ['r', '1000', '1001', '1002', '1003', '1400', 495],
+  );
+});
+
+test("a pod's life ends at an earlier pod with its name", () => {
+  const at = (t, uid, phase) => ({t, about: 'pods/a/b', sets: {'pods/a/b': uid && card(uid, {phase})}});
+  const steps = [
+    at(1, 'old', 'ready'),
+    at(2, null),
+    at(3, 'new', 'waiting'),
+    at(4, 'new', 'pulling'),
+    at(5, 'new', 'pulling'),
+  ];
+  assert.deepEqual(lifeOf(steps.toReversed(), 'pods/a/b', 'new').stretches, [
+    {phase: 'waiting', from: 3},
+    {phase: 'pulling', from: 4},
+  ]);
+});
+
+test('scores show only after the filters, and a back-off counts down to zero', () => {
+  const decision = {
+    filtered: [{node: 'a', reason: 'full'}],
+    scores: [
+      {node: 'b', total: 400},
+      {node: 'c', total: 100},
+    ],
+    selected: 'b',
+  };
+  assert.deepEqual([...verdictsOf(decision, false).values()], [{reason: 'full'}, {}, {}]);
+  assert.deepEqual(verdictsOf(decision, true).get('c'), {points: 100, share: 0.25, wins: false});
+  const pod = {containers: [{backOff: [5e6, 25e6]}]};
+  assert.deepEqual(
+    [0, 10.5e6, 99e6].map((now) => backOffLeft(pod, now)),
+    [20, 15, 0],
+  );
+});
+
+test('escapes become visible, and a long name keeps its end', () => {
+  assert.equal(printable('\x1b[31mred\u202e\r\n\t'), '\\x1b[31mred\\u202e\\x0d\n\t');
+  assert.equal(shortened('web-59884c654b-bftcj', 14), 'web-598…-bftcj');
+});

@@ -1,0 +1,113 @@
+"""Tests the stage of recorded runs in a headless Chromium. Screenshots go to the folder that SCREENSHOTS names."""
+import os
+import pathlib
+import unittest
+
+from stage_page import SIZES, Home, needs_browser
+
+import suite
+
+# The scenarios that teachers show first, each with the step of its screenshot.
+SCENES = {"pod-creation": "scores the nodes", "deployment-rollout": "scales the ReplicaSet", "preemption": "as a victim",
+          "node-failure": "misses the heartbeats", "policy-refuses-pod": "does not let"}
+
+
+@needs_browser
+class Recording(unittest.TestCase):
+    def setUp(self):
+        self.home = Home()
+        self.addCleanup(self.home.close)
+
+    def tearDown(self):
+        for tab in self.home.tabs:
+            self.assertEqual(tab.console, [])
+
+    def play(self, scenario):
+        return self.home.tab(self.home.recording(scenario))
+
+    def test_the_creation_of_a_pod_is_told_in_the_order_of_its_causes(self):
+        tab = self.play("pod-creation")
+        self.assertLess((self.home.folder / "report.html").stat().st_size, 500_000)
+        told = ["asks the API server to create", "Authentication", "Authorization", "Admission", "stores the pod",
+                "has no node", "filters", "scores", "binds web to big-1", "is bound to its node", "accepts it",
+                "mounts the volumes", "sandbox", "pull the image", "start the container", "Running and Ready"]
+        sentences = list(tab.steps())
+        places = [next(at for at, sentence in enumerate(sentences) if words in sentence) for words in told]
+        self.assertEqual(places, sorted(places), sentences)
+        self.assertEqual(tab.places(), {"pods/default/web": "big-1"})
+        self.assertRegex(tab.text(".s-terminal"), r"web +1/1 +Running")
+        self.assertEqual([url for url in tab.requests if not url.startswith("file:")], [])
+
+    def test_a_step_looks_the_same_forwards_and_backwards(self):
+        tab = self.play("preemption")
+        seen = [tab.text(".s-page") for _ in tab.steps()]
+        for text in reversed(seen):
+            self.assertEqual(tab.text(".s-page"), text)
+            tab.key("ArrowLeft")
+
+    def test_a_kubelets_deeds_stand_before_the_events_that_they_cause(self):
+        tab = self.play("pod-creation")
+        self.assertFalse(any("heartbeat" in sentence or "node small-1" in sentence for sentence in tab.steps()))
+        tab.key("h")
+        told = "\n".join(tab.steps())
+        self.assertIn("creates the node small-1", told)
+        self.assertRegex(told, r"(?s)sandbox.*Event Pulling.*pull the image.*Event Pulled.*start the container.*Event Started")
+
+    def test_the_scheduler_decides_visibly(self):
+        tab = self.play("pod-creation")
+        tab.go_to("filters")
+        self.assertIn("Insufficient cpu", tab.text("[data-key='nodes/small-1'][data-refused] .s-verdict"))
+        tab.key("ArrowRight")
+        self.assertIn("chosen", tab.text("[data-key='nodes/big-1'] .s-verdict"))
+        self.assertIn("NodeResourcesFit", tab.text(".s-points"))
+        tab.key("ArrowRight")
+        self.assertIn("nodeName: big-1", tab.text(".s-diff"))
+        tab.key("c")
+        self.assertIn("stores the pod web", tab.sentence)
+
+    def test_victims_are_marked_and_following_hides_the_rest(self):
+        tab = self.play("preemption")
+        tab.go_to("as a victim")
+        self.assertIn("victim", tab.text(".s-node .s-pod[data-victim]"))
+        tab.click(".s-queue .s-pod")
+        tab.click("[data-do=follow]")
+        sentences = list(tab.steps())
+        self.assertIn("guest", sentences[0])
+        self.assertFalse([sentence for sentence in sentences if "crowd" in sentence])
+
+    def test_a_back_off_counts_down_beside_the_log(self):
+        tab = self.play("crash-loop")
+        tab.go_to("CrashLoopBackOff")
+        tab.key("o")
+        self.assertRegex(tab.text(".s-countdown"), r"back-off of \d+ s ends in \d+ s")
+        self.assertIn("back-off", tab.text(".s-node .s-pod"))
+
+    def test_a_bar_has_true_phases(self):
+        for scenario, phase in (("init-containers-run-in-order", "init"), ("missing-configmap-heals", "blocked")):
+            tab = self.play(scenario)
+            tab.click(".parts [data-tab=pods]")
+            tab.wait_for(f"#pods.is-shown .phase[data-phase={phase}]")
+
+    def test_run_ui_plays_by_itself(self):
+        tab = self.home.tab(self.home.serve("run", "pod-creation", "--ui"))
+        tab.wait_for(".s-sentence", "Authentication")
+        tab.key(" ")
+        tab.wait_for(".s-controls[data-mode=paused]")
+
+    def test_nothing_overlaps_or_is_cut_off(self):
+        folder = os.environ.get("SCREENSHOTS")
+        for scenario, words in SCENES.items():
+            tab = self.play(scenario)
+            for size in SIZES:
+                tab.set_viewport(*size, False)
+                for sentence in tab.steps():
+                    self.assertEqual(tab.layout_faults(), [], f"{scenario}, {size}: {sentence}")
+                tab.go_to(words)
+                for theme in ("light", "dark") if folder else ():
+                    pathlib.Path(folder).mkdir(exist_ok=True)
+                    tab.set_viewport(*size, theme == "dark")
+                    tab.screenshot(f"{folder}/{scenario}-{size[0]}-{theme}.png")
+
+
+if __name__ == "__main__":
+    suite.main()
