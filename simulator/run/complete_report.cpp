@@ -24,10 +24,10 @@ std::optional<Sentence> sentence_about(const Step& step, const StepOutcome& outc
     if (step.name.empty() || outcome.verdict != Verdict::kPassed) return std::nullopt;
     return Sentence{outcome.ended, "the scenario", "confirms: " + step.name};
   }
-  if (!step.name.empty()) return Sentence{started, "the scenario", "says: " + step.name};
+  if (!step.name.empty()) return Sentence{started, "the scenario", "says: " + step.name, outcome.next_event};
   if (!is_step_of_kind<NodeStep, ComponentStep, FaultStep, HealStep, ExecStep, DrainStep, UndoStep>(step))
     return std::nullopt;
-  return Sentence{started, "the scenario", "says: " + step.text};
+  return Sentence{started, "the scenario", "says: " + step.text, outcome.next_event};
 }
 
 std::optional<ToldSwitch> switch_by(const Step& step, const StepOutcome& outcome) {
@@ -35,10 +35,10 @@ std::optional<ToldSwitch> switch_by(const Step& step, const StepOutcome& outcome
   const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
   const std::string said = step.name.empty() ? "says: " + step.text : "";
   if (const auto* node = std::get_if<NodeStep>(&step.action))
-    return ToldSwitch{started, "nodes/" + node->name, node->is_start, said};
+    return ToldSwitch{started, "nodes/" + node->name, node->is_start, outcome.next_event, said};
   const auto* component = std::get_if<ComponentStep>(&step.action);
   if (!component || !component->place.empty()) return std::nullopt;
-  return ToldSwitch{started, component->name, component->is_start, said};
+  return ToldSwitch{started, component->name, component->is_start, outcome.next_event, said};
 }
 
 }  // namespace
@@ -76,7 +76,7 @@ void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecor
   if (detail == Detail::kObjects) {
     report.objects = object_histories(events, objects);
     std::vector<Sentence> faults;
-    for (const auto& fault : report.faults) faults.push_back({fault.time, "a fault", "begins: " + fault.text});
+    for (const auto& fault : report.faults) faults.push_back({fault.time, "a fault", "begins: " + fault.text, 0});
     report.stage = record_stage(events, objects, frame, faults);
   }
   report.flow_events = events.size();

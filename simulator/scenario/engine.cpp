@@ -376,6 +376,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     result.text = step.text;
     result.line = step.line;
     result.started = env.clock.wall();
+    result.next_event = context.flow.next();
     auto ran =
         co_await runner.checks().run_unless_violated(run_with_retries(runner, context, step, outcome.steps.size()));
     if (runner.checks().record_violation(outcome)) co_return;

@@ -37,6 +37,7 @@ struct StepOutcome {
   std::string message;  // why the step failed, or the answer to `explain`
   WallTime started{}, ended{};
   std::string refusal{};  // the server's message, if it has refused the step as it had to
+  std::uint64_t next_event = 0;  // of the flow log, when it began; in virtual time, many steps begin at one instant
 };
 
 struct ScenarioOutcome {

@@ -124,6 +124,7 @@ bool is_system_object(const ObjectParts& name, const json& object) {
   if (name.name.starts_with("system:") || name.name == "kube-root-ca.crt") return true;
   if (resource == "namespaces") return name.name == "default" || name.name.starts_with("kube-");
   if (resource == "serviceaccounts") return name.name == "default";
+  if (resource == "storageclasses") return name.name == "standard";
   if (resource == "priorityclasses") return name.name.starts_with("system-");
   if (name.namespace_ == "default" && name.name == "kubernetes") return true;
   return at(object, {"metadata", "labels", "kubernetes.io/bootstrapping"}) != nullptr ||

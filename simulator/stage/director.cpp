@@ -143,7 +143,9 @@ void Director::take_commit(const Happening& commit) {
                     is_gone ? json() : change.parsed()};
   const bool is_by_client = is_client(event.actor());
   const bool lacks_past = event.previous != 0 && write.before.is_null();
-  if (lacks_past || event.actor() == "apiserver") return absorb(event.revision, change, event.time);
+  // Such as the use of a quota, or the address of a Service.
+  const bool is_side_effect = commit.request && commit.request->resource != write.name.resource;
+  if (lacks_past || is_side_effect || event.actor() == "apiserver") return absorb(event.revision, change, event.time);
   if (is_by_client) start_ends_ = std::min(start_ends_, event.time);
 
   StageStep step = step_of(event, "write", write.key);
@@ -161,7 +163,7 @@ void Director::take_commit(const Happening& commit) {
   if (!step.is_quiet && event.actor().starts_with("controller-manager")) tell_watch(step);
   if (const auto pod = known_.find(write.key); pod != known_.end() && write.name.resource == "pods") {
     if (event.actor().starts_with("kubelet-sim/"))
-      tell_that_kubelet_sees(event, write.key, text_at(write.after, {"status", "phase"}) != "Failed");
+      tell_that_kubelet_sees(step, text_at(write.after, {"status", "phase"}) != "Failed");
     if (is_gone || !step.is_quiet) release_events(pod->second, WallTime::max());
   }
 
@@ -229,7 +231,7 @@ void Director::take_event(const FlowEvent& commit, const json& event) {
   if (!step.about.starts_with("pods/") || pod == known_.end() || !step.actor.starts_with("kubelet-sim/"))
     return emit(std::move(step));
   Known& known = pod->second;
-  tell_that_kubelet_sees(commit, step.about, false);
+  tell_that_kubelet_sees(step, false);
   const std::string_view phase = known.progress.phase();
   known.progress.take_event(event);
   if (known.progress.phase() != phase)

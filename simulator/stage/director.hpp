@@ -41,8 +41,8 @@ class Director {
     // Of a pod:
     std::string last_verdict;  // why the scheduler has found no node
     PodProgress progress;
-    WallTime asked_at{};         // when it was bound, or its deletion began
-    std::uint64_t asked_by = 0;  // that revision; 0 once its kubelet has seen it
+    std::uint64_t asked_by = 0;  // the revision that has bound or deleted it; 0 once its kubelet has seen that
+    WallTime seen_at{};          // no deed is told as earlier
     bool is_accepted = true;     // its kubelet's decision is told, or lies before the record
     std::vector<StageStep> held_events;
   };
@@ -75,7 +75,7 @@ class Director {
   // director_pods.cpp
   void take_decision(const FlowEvent& event, const nlohmann::json& note);
   void take_deeds(const FlowEvent& event, const nlohmann::json& note);
-  void tell_that_kubelet_sees(const FlowEvent& event, const std::string& key, bool accepts);
+  void tell_that_kubelet_sees(const StageStep& deed, bool accepts);
   void follow_pod(const Write& write, Known& pod);
   void release_events(Known& pod, WallTime until);
 

@@ -70,19 +70,20 @@ void Director::follow_pod(const Write& write, Known& pod) {
   };
   const bool is_bound = has_gained({"spec", "nodeName"});
   if (!is_bound && !has_gained({"metadata", "deletionTimestamp"})) return;
-  pod.asked_at = write.event.time;
+  pod.seen_at = write.event.time;
   pod.asked_by = write.event.revision;
   if (is_bound) pod.is_accepted = false;
 }
 
 // All kubelets share one watch, so only a deed of this kubelet shows that it has seen the pod.
-void Director::tell_that_kubelet_sees(const FlowEvent& event, const std::string& key, bool accepts) {
-  Known& pod = known_.at(key);
-  const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
+void Director::tell_that_kubelet_sees(const StageStep& deed, bool accepts) {
+  Known& pod = known_.at(deed.about);
+  const std::string name = short_name(object_parts(deed.about)), who = actor_in_words(deed.actor);
   const bool is_leaving = pod.progress.phase() == "terminating";
-  StageStep step{.time = pod.asked_at, .kind = "watch", .actor = event.actor(), .about = key};
+  StageStep step{.time = deed.time, .kind = "watch", .actor = deed.actor, .about = deed.about};
   step.cause = std::exchange(pod.asked_by, 0);
   if (step.cause != 0) {
+    pod.seen_at = deed.time;
     StageStep sees = step;
     sees.text = full_sentence(who, fmt::format("watches the API server, and sees that {} {}", name,
                                                is_leaving ? "is to be deleted" : "is bound to its node"));
@@ -103,21 +104,20 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
   if (known == known_.end()) return;
   Known& pod = known->second;
   const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
-  tell_that_kubelet_sees(event, key, false);
   for (const auto& entry : note["steps"]) {
     const std::string said = word_at(entry, "step");
     const std::string_view part = part_of_deed(said);
     if (part == "admit" && std::exchange(pod.is_accepted, true)) continue;
     StageStep step = step_of(event, "deed", key);
     // The kubelet's clock may be wrong.
-    step.time =
-        std::min(std::max(api::parse_time(word_at(entry, "at")).value_or(event.time), pod.asked_at), event.time);
+    step.time = std::min(std::max(api::parse_time(word_at(entry, "at")).value_or(event.time), pod.seen_at), event.time);
     const std::string predicate = kubelet_step_in_words(said, name).predicate;
     const bool names_pod =
         predicate.contains(" " + name) && part != "pull" && (part != "start" || is_failed_deed(said));
     step.text = full_sentence(names_pod ? who : fmt::format("For {}, {}", name, who), predicate);
     step.details["part"] = part;
     if (is_failed_deed(said)) step.details["failed"] = true;
+    tell_that_kubelet_sees(step, false);
     release_events(pod, step.time);
     emit(std::move(step));
   }

@@ -6,6 +6,7 @@
 
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/request_context.hpp"
+#include "libs/base/text.hpp"
 #include "simulator/stage/director.hpp"
 #include "simulator/stage/printed_row.hpp"
 #include "simulator/stage/write_words.hpp"
@@ -18,6 +19,11 @@ namespace {
 constexpr Duration kBetweenGates = 1s;
 // A refusal that is repeated sooner is not told again: controllers and scripts try many times.
 constexpr Duration kBetweenRefusals = 1s;
+
+bool leads_to_pods(std::string_view resource) {
+  return std::ranges::count(split("pods deployments replicasets statefulsets daemonsets jobs cronjobs", ' '),
+                            resource) > 0;
+}
 
 const AdmissionNote* refusing_note(const RequestFacts& request) {
   const auto found = std::ranges::find(request.notes, AdmissionNote::Kind::kRefused, &AdmissionNote::kind);
@@ -35,6 +41,8 @@ std::string refusing_gate(const RequestFacts& request) {
 // "create the pod web"
 std::string wish_in_words(const std::string& verb, const ObjectParts& name) {
   if (name.subresource == "eviction") return "evict " + object_in_words(name);
+  if (verb == "create" && name.name.empty())
+    return fmt::format("create a new {}{}", short_kind(name), name.namespace_.empty() ? "" : " in " + name.namespace_);
   const std::string part = name.subresource.empty() ? "" : "the " + name.subresource + " of ";
   return fmt::format("{} {}{}", verb == "deletecollection" ? "delete" : verb, part, object_in_words(name));
 }
@@ -57,7 +65,11 @@ bool Director::tell_gates(const Happening& happening, const StageStep& outcome, 
   const ObjectParts name = object_parts(happening.event.object_name(), &objects_);
   const bool has_own_rules = std::ranges::any_of(
       request.notes, [](const AdmissionNote& note) { return !note.who.starts_with("the admission plugin"); });
-  if (outcome.time < last_gates_at_ + kBetweenGates && last_gate.empty() && !has_own_rules) return false;
+  // A scenario writes all the time, and what it is about begins with its first pod.
+  const bool is_due = outcome.actor == kScenarioActor
+                          ? last_gates_at_ == WallTime{} && request.verb == "create" && leads_to_pods(name.resource)
+                          : outcome.time >= last_gates_at_ + kBetweenGates;
+  if (!is_due && last_gate.empty() && !has_own_rules) return false;
   last_gates_at_ = outcome.time;
   auto tell = [&](const char* kind, const char* gate, std::string text, const std::vector<std::string>& facts) {
     StageStep step = outcome;

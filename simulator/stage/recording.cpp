@@ -36,7 +36,7 @@ class StageRecorder {
       StageStep last =
           remark_step(now_, "To keep this page small, the recording ends here. This is how the run has ended.");
       last.sets = std::move(rest_);
-      lines_.push_back({now_, 0, step_text(last)});
+      lines_.push_back({now_, rank_, step_text(last)});
     }
     recording_.steps = "[";
     for (const auto& line : lines_) recording_.steps += (&line == lines_.data() ? "" : ",") + line.text;
@@ -49,7 +49,7 @@ class StageRecorder {
  private:
   struct Line {
     WallTime time;
-    int rank;  // within one instant
+    std::uint64_t rank;  // within one instant: twice the number of an event, less one for a remark before it
     std::string text;
   };
 
@@ -58,11 +58,10 @@ class StageRecorder {
   void direct(WallTime now) {
     while (const auto happening = sequencer_.pop(now)) {
       const FlowEvent& event = happening->event;
+      rank_ = std::max(rank_, 2 * event.seq);
       if (event.kind == FlowKind::kGap) take(remark_step(now_, "More has happened than the API server could keep."));
       if (event.kind == FlowKind::kCommit) absorb_before(event.revision, event.time);
       director_.take(*happening);
-      if (happening->change && next_change_ != objects_.changes().end() && &next_change_->second == happening->change)
-        ++next_change_;
     }
   }
 
@@ -86,7 +85,7 @@ class StageRecorder {
       step = {.time = step.time, .sets = std::move(step.sets)};
     }
     if (step.kind == "refusal" && step.actor == kScenarioActor) add_expected_message(step);
-    lines_.push_back({step.time, 0, step_text(step)});
+    lines_.push_back({step.time, rank_, step_text(step)});
     bytes_ += lines_.back().text.size();
     if (step.is_quiet) quiet_bytes_ += lines_.back().text.size();
   }
@@ -108,20 +107,19 @@ class StageRecorder {
     }
   }
 
-  // A scenario says what it will do, and confirms what has happened.
   void add_remarks(const std::vector<Sentence>& faults) {
-    auto add = [this](const StageStep& step, int rank) {
+    auto add = [this](const StageStep& step, std::uint64_t next_event) {
+      const std::uint64_t rank = 2 * std::clamp<std::uint64_t>(next_event, 1, UINT32_MAX) - 1;
       if (step.time <= cut_at_) lines_.push_back({step.time, rank, step_text(step)});
       if (is_cut()) std::ranges::for_each(step.sets, [this](const auto& set) { rest_[set.first] = set.second; });
     };
     for (const auto* sentences : {&frame_.outside, &faults}) {
       for (const auto& sentence : *sentences) {
         if (std::ranges::count(frame_.switches, sentence.predicate, &ToldSwitch::predicate) > 0) continue;
-        const int rank = sentence.predicate.starts_with("confirms") ? 1 : -1;
-        add(remark_step(sentence.time, full_sentence(sentence.subject, sentence.predicate)), rank);
+        add(remark_step(sentence.time, full_sentence(sentence.subject, sentence.predicate)), sentence.next_event);
       }
     }
-    for (const auto& one : frame_.switches) add(switch_step(one.time, one.name, one.is_on), -1);
+    for (const auto& one : frame_.switches) add(switch_step(one.time, one.name, one.is_on), one.next_event);
   }
 
   void choose_logs() {
@@ -141,8 +139,9 @@ class StageRecorder {
   RecordingLimits limits_;
   Director director_;
   Sequencer sequencer_;
-  std::map<std::uint64_t, RecordedChange>::const_iterator next_change_;  // the first that the director has not got
+  ObjectRecord::Changes::const_iterator next_change_;  // the first that the director has not got
   WallTime now_{}, cut_at_ = WallTime::max();
+  std::uint64_t rank_ = 0;
   std::vector<Line> lines_;
   std::size_t bytes_ = 0, quiet_bytes_ = 0;
   std::map<std::string, nlohmann::json> rest_;  // what has changed after the cut

@@ -10,14 +10,14 @@ namespace {
 // Requests without a response and decisions without a write are forgotten when there are so many.
 constexpr std::size_t kMaxUnfinished = 10'000;
 constexpr std::size_t kMaxNotesOfRequest = 20;
-constexpr std::uint64_t kFirstWatchedRevision = 3;  // no watch has the earlier ones
 
 }  // namespace
 
 void Sequencer::push(const FlowEvent& event, WallTime now) {
   if (event.kind == FlowKind::kRequest && !event.object_name().starts_with("leases/")) {
     if (open_.size() >= kMaxUnfinished) open_.clear();
-    open_[event.id()] = std::make_shared<RequestFacts>(RequestFacts{.verb = event.verb()});
+    open_[event.id()] = std::make_shared<RequestFacts>(
+        RequestFacts{.verb = event.verb(), .resource = object_parts(event.object_name()).resource});
   }
   if (event.kind == FlowKind::kStage) push_stage(event, now);
   if (event.kind == FlowKind::kCommit) push_commit(event, now);
@@ -78,10 +78,8 @@ std::optional<Happening> Sequencer::pop(WallTime now) {
   Happening& happening = first.happening;
   const FlowEvent& event = happening.event;
   if (event.kind == FlowKind::kCommit && !event.object_name().starts_with("leases/")) {
-    const RecordedChange* change = objects_.find(event.revision);
-    // One revision of etcd may change several objects.
-    if (change && event.object_name().starts_with(change->key)) happening.change = change;
-    const bool lacks_state = !change && event.revision >= kFirstWatchedRevision;
+    happening.change = objects_.find(event.revision, event.object_name());
+    const bool lacks_state = !happening.change && event.revision >= kFirstWatchedRevision;
     const bool lacks_reason = !first.undecided.empty() || (happening.request && happening.request->code == 0);
     if (lacks_state && now < first.arrived + kLongPatience) return std::nullopt;
     if (lacks_reason && now < first.arrived + kShortPatience) return std::nullopt;

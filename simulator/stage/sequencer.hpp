@@ -13,8 +13,10 @@
 
 namespace kubeloop::simulator {
 
+inline constexpr std::uint64_t kFirstWatchedRevision = 3;  // no watch has the earlier ones
+
 struct RequestFacts {
-  std::string verb;
+  std::string verb, resource;
   bool was_admitted = false;  // it has reached a stage of admission
   std::vector<AdmissionNote> notes;
   int code = 0;  // 0: the response is not known

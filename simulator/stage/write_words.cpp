@@ -70,6 +70,9 @@ std::string write_in_words(const ObjectParts& name, const json& before, const js
     return is_terminating(before) ? "removes " + object + " for good" : deletion_in_words(name, before);
   if (is_terminating(after) && !is_terminating(before))
     return deletion_in_words(name, after) + ", which is now Terminating";
+  // A further deletion only shortens the grace period.
+  if (text_at(before, {"metadata", "deletionTimestamp"}) != text_at(after, {"metadata", "deletionTimestamp"}))
+    return "";
   if (name.resource == "endpointslices") {
     const std::string listed = slice_in_words(after);
     return !before.is_null() && listed == slice_in_words(before) ? "" : listed;

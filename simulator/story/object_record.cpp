@@ -86,9 +86,11 @@ void ObjectRecord::forget_up_to(std::uint64_t revision) {
   }
 }
 
-const RecordedChange* ObjectRecord::find(std::uint64_t revision) const {
-  auto it = changes_.find(revision);
-  return it == changes_.end() ? nullptr : &it->second;
+const RecordedChange* ObjectRecord::find(std::uint64_t revision, std::string_view object) const {
+  for (auto [it, end] = changes_.equal_range(revision); it != end; ++it) {
+    if (object.empty() || object.starts_with(it->second.key)) return &it->second;
+  }
+  return nullptr;
 }
 
 const RecordedKind* ObjectRecord::find_custom_kind(std::string_view resource) const {
@@ -153,8 +155,8 @@ void ObjectRecord::record(std::string type, std::string key, std::uint64_t revis
     change.object = secret.is_object() ? secret.dump() : "{}";
   }
   if (change.key.starts_with("customresourcedefinitions/")) record_definition(change, revision);
-  const std::size_t size = change.object.size();
-  if (changes_.emplace(revision, std::move(change)).second) bytes_ += size;
+  bytes_ += change.object.size();
+  changes_.emplace(revision, std::move(change));
   if (listener_) listener_();
 }
 

@@ -53,9 +53,11 @@ class ObjectRecord {
   // Keeps at most about `limit` bytes of objects; then it stops recording and is_full() is true.
   explicit ObjectRecord(std::size_t limit = 256u << 20) : limit_(limit) {}
 
-  const std::map<std::uint64_t, RecordedChange>& changes() const { return changes_; }
-  // Returns the change that made this revision, or null.
-  const RecordedChange* find(std::uint64_t revision) const;
+  // One revision of etcd may change several objects.
+  using Changes = std::multimap<std::uint64_t, RecordedChange>;
+  const Changes& changes() const { return changes_; }
+  // Returns the change that made this revision, or null. `object` is as in the flow log; "" takes the first.
+  const RecordedChange* find(std::uint64_t revision, std::string_view object = "") const;
   // By "plural.group". Those of deleted definitions stay.
   const std::map<std::string, RecordedKind, std::less<>>& custom_kinds() const { return custom_kinds_; }
   const RecordedKind* find_custom_kind(std::string_view resource) const;
@@ -80,7 +82,7 @@ class ObjectRecord {
 
   std::size_t limit_;
   std::size_t bytes_ = 0;
-  std::map<std::uint64_t, RecordedChange> changes_;
+  Changes changes_;
   std::map<std::string, std::uint64_t> latest_;  // key -> revision
   std::map<std::string, RecordedKind, std::less<>> custom_kinds_;
   SecretMask secrets_;

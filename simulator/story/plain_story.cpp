@@ -232,7 +232,7 @@ class Narrator {
 
   void take_commit(const FlowEvent& event) {
     const ObjectParts object = object_parts(event.object_name(), &objects_);
-    const RecordedChange* change = objects_.find(event.revision);
+    const RecordedChange* change = objects_.find(event.revision, event.object_name());
     if (!change || is_housekeeping(event.actor(), object)) return;
     const json after = change->parsed();
     if (object.resource == "events") {

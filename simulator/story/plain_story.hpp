@@ -19,6 +19,7 @@ struct Sentence {
   WallTime time{};
   std::string subject;    // "the scheduler"
   std::string predicate;  // "binds web to node-1", without a full stop
+  std::uint64_t next_event = UINT64_MAX;  // for one from outside the flow log: its place there, within the instant
 };
 
 struct PlainStory {
@@ -38,6 +39,7 @@ struct ToldSwitch {
   WallTime time{};
   std::string name;  // "nodes/node-1", "scheduler"
   bool is_on = false;
+  std::uint64_t next_event = 0;  // as in Sentence
   std::string predicate;  // of the sentence in StoryFrame::outside that says no more than this; "" if there is none
 };
 

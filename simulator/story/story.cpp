@@ -121,7 +121,7 @@ class StoryBuilder {
   }
 
   std::vector<std::string> phrases_of(const FlowEvent& event) const {
-    const auto* change = objects_.find(event.revision);
+    const auto* change = objects_.find(event.revision, event.object_name());
     if (!change) return {};
     if (change->type == "DELETED") return {"the object is removed"};
     const auto* before = objects_.find(change->previous);
@@ -195,7 +195,7 @@ class StoryBuilder {
     auto phrases = phrases_of(event);
     if (event.actor() == kScenarioActor && event.verb() == "create")
       user_objects_.insert(object_key(event.object_name(), &objects_));
-    bool is_recorded = objects_.find(event.revision) != nullptr;
+    bool is_recorded = objects_.find(event.revision, event.object_name()) != nullptr;
     if (is_recorded && phrases.empty() && event.verb() != "create") return;  // a heartbeat, or nothing worth mentioning
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.details = std::move(phrases);
@@ -230,7 +230,7 @@ class StoryBuilder {
   }
 
   void add_event(const FlowEvent& event) {
-    const auto* change = objects_.find(event.revision);
+    const auto* change = objects_.find(event.revision, event.object_name());
     if (!change || change->type == "DELETED") return;
     auto object = change->parsed();
     const json about = object.value("involvedObject", json::object());

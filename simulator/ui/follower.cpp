@@ -27,6 +27,10 @@ constexpr int kHappeningsInOneTurn = 50;
 
 enum class Break : std::uint8_t { kUnreachable, kEnded, kMissedSomething };
 
+std::uint64_t resource_version_of(const nlohmann::json& object) {
+  return std::strtoull(text_at(object, {"metadata", "resourceVersion"}).c_str(), nullptr, 10);
+}
+
 class ClusterConnection {
  public:
   ClusterConnection(const Env& env, std::unique_ptr<http::Transport> admin, std::vector<NamedHub> hubs, Feed& feed)
@@ -47,7 +51,8 @@ class ClusterConnection {
     const WallTime began = env_.clock.wall();
     if (tells_past) {
       next_event_ = 1;
-      told_revision_ = 0;
+      told_revision_ = kFirstWatchedRevision - 1;
+      record_first_namespaces();
     }
     objects_.set_listener([this] {
       last_change_ = env_.clock.now();
@@ -77,11 +82,11 @@ class ClusterConnection {
  private:
   // The revision first: a write in between is then shown without a step, instead of being waited for.
   awaitable<bool> find_present() {
-    http::Request request("GET", "/api/v1/namespaces?limit=1");
+    http::Request request("GET", "/api/v1/namespaces?limit=100");
     const auto list = co_await fetch_text(*admin_, std::move(request));
     if (!list) co_return false;
-    const std::string revision = text_at(nlohmann::json::parse(*list, nullptr, false), {"metadata", "resourceVersion"});
-    told_revision_ = std::strtoull(revision.c_str(), nullptr, 10);
+    namespaces_ = nlohmann::json::parse(*list, nullptr, false);
+    told_revision_ = resource_version_of(namespaces_);
     if (hubs_.size() > 1) co_return true;
     const TakeFlowLine take_header = [this](std::string_view line) {
       next_event_ = flow_log_end(line).value_or(1);
@@ -89,6 +94,16 @@ class ClusterConnection {
     };
     const auto read = co_await read_flow_lines(*hubs_.front().transport, "kinds=gap", take_header);
     co_return read.has_value();
+  }
+
+  // They are the first objects of a cluster, and older than what a watch can tell.
+  void record_first_namespaces() {
+    for (nlohmann::json& one : namespaces_["items"]) {
+      if (resource_version_of(one) >= kFirstWatchedRevision) continue;
+      one["kind"] = "Namespace";
+      std::string unused;
+      objects_.take_line("namespaces", nlohmann::json{{"type", "ADDED"}, {"object", one}}.dump(), unused);
+    }
   }
 
   awaitable<void> read_flow() {
@@ -139,15 +154,12 @@ class ClusterConnection {
 
   void tell(const Happening& happening) {
     const FlowEvent& event = happening.event;
-    const bool is_commit = event.kind == FlowKind::kCommit;
-    if (is_commit && event.revision <= told_revision_) return;
-    if (is_commit) {
-      told_revision_ = event.revision - 1;
+    if (event.kind == FlowKind::kCommit) {
+      if (event.revision <= told_revision_) return;
+      told_revision_ = event.revision - 1;  // another commit may have the same revision
       absorb_told(event.time);
     }
     director_.take(happening);
-    if (is_commit) told_revision_ = event.revision;
-    if (happening.change) objects_.forget_up_to(told_revision_);
   }
 
   // The states whose commits have passed without them, or lie before the flow log.
@@ -175,6 +187,7 @@ class ClusterConnection {
   ObjectRecorder recorder_;
   Sequencer sequencer_;
   Director director_;
+  nlohmann::json namespaces_;  // a list
   std::optional<StageStep> opening_;
   std::uint64_t next_event_ = 0, told_revision_ = 0;
   Instant last_change_{};

@@ -165,7 +165,7 @@ class Home:
             starts = [at for at in range(len(heading)) if heading[at] != " " and heading[max(0, at - 2):at] in ("", "  ")]
             for text in lines:
                 cells = {heading[a:b].strip(): text[a:b].strip() for a, b in zip(starts, [*starts[1:], None])}
-                rows[(cells.pop("NAMESPACE", ""), cells.pop("NAME"))] = cells
+                rows[(cells.pop("NAMESPACE", ""), cells.pop("NAME").removesuffix(" (default)"))] = cells
         plurals = {}
         for line in self.kubectl("api-resources", "--no-headers").splitlines():
             plural, *_, version, _, kind = line.split()

@@ -38,12 +38,14 @@ FAULTS = {
     "tools/untyped": ("#!/usr/bin/env python3\ndef twice(n):\n    return 2 * n\n", "[no-untyped-def]"),
     "tools/unquoted": ("#!/usr/bin/env bash\nls $1\n", "SC2086"),
     "labs/a/solution.sh": ("cd {{folder}}\n", "SC2164"),
+    "page/loose.js": ("export const same = 1 == 2;\n", "eqeqeq"),
+    "page/untyped.js": ("export function same(a) {\n  return a;\n}\n", "TS7006"),
     "client/print.go": ('package client\n\nimport "fmt"\n\nfunc Print() { fmt.Printf("%d\\n", "x") }\n', "Printf"),
     "client/tagged.go": ("//go:build slow\n\npackage client\n\nfunc Same(n int) { n = n }\n", "self-assignment"),
     "loose/loose.go": ("package loose\n\nfunc Same(n int) int {\n\tn = n\n\treturn n\n}\n", "self-assignment"),
 }
 FAULTY = {path: text for path, (text, _) in FAULTS.items()}
-LINTERS = ["clang-tidy-19", "clang-scan-deps-19", "ruff", "mypy", "shellcheck", "go"]
+LINTERS = ["clang-tidy-19", "clang-scan-deps-19", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"]
 
 
 class Repository:
@@ -207,7 +209,7 @@ class ChoiceOfFilesTest(RepositoryTest):
         nothing = str(repository.folder / "nothing")
         run = repository.lint(environment={**os.environ, "PATH": nothing, "XDG_CACHE_HOME": nothing})
         self.assertEqual(run.returncode, 1)
-        for name in ("clang-tidy-19", "ruff", "mypy", "shellcheck", "go"):
+        for name in ("clang-tidy-19", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"):
             self.assertIn(f"{name} is not installed", run.stdout)
 
     def test_units_are_bounded_and_even(self):

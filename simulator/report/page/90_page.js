@@ -1,6 +1,6 @@
 // Builds the page from its parts, and handles navigation: keys, and links such as #line-12 or #object/pods/default/web.
 
-const TABS = [['stage', 'Stage'], ['steps', 'Steps'], ['story', 'Story'], ['pods', 'Pods'], ['objects', 'Objects']];
+const TABS = [['stage', 'Stage'], ['steps', 'Scenario'], ['story', 'Story'], ['pods', 'Pods'], ['objects', 'Objects']];
 
 class Page {
   constructor(run, element, isOnly) {
@@ -164,6 +164,7 @@ function start() {
     const select = document.querySelector('.runs select');
     if (select) select.value = String(place);
   }
+  if (articles.length === 1) document.querySelector('.runs').append(h('span', {class: 's-cluster'}, data.runs[0].scenario));
   if (articles.length > 1) {
     document.querySelector('.runs').append(h('label', null, h('span', {class: 'out-of-sight'}, 'Scenario'),
         h('select', {onchange: (event) => {

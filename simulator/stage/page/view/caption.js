@@ -3,6 +3,7 @@
 import {spanText} from '../model/words.js';
 import {h} from './elements.js';
 
+const WIDEST_TABLE = 92; // characters
 const LONGEST_SENTENCE = 330; // the panel has the rest
 
 /** @param {Moment} moment */
@@ -32,6 +33,7 @@ export function caption(moment) {
   const text = isTooLong(whole) ? whole.slice(0, LONGEST_SENTENCE) + ' …' : whole;
   const [command, ...output] = step?.get?.split('\n') ?? [];
   const width = Math.max(command?.length ?? 0, ...output.map((line) => line.length));
+  const wraps = output.length === 1 || width > WIDEST_TABLE;
   return h(
     'div.s-caption',
     null,
@@ -56,7 +58,12 @@ export function caption(moment) {
     command &&
       h(
         'pre.s-terminal',
-        {'--width': width + 2, 'tabindex': 0, 'aria-label': 'What kubectl would print'},
+        {
+          '--width': wraps ? width / 1.8 : width + 2,
+          'data-wraps': wraps,
+          'tabindex': 0,
+          'aria-label': 'What kubectl would print',
+        },
         h('span', null, '$ ' + command + '\n'),
         output.join('\n'),
       ),

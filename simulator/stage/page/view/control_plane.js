@@ -88,11 +88,9 @@ function client(moment) {
 
 /** @param {Moment} moment */
 function scheduler(moment) {
-  const {
-    layout: {queue},
-    step,
-    about,
-  } = moment;
+  const {step, about} = moment;
+  // The scheduler learns of a new pod only in the next step.
+  const queue = moment.layout.queue.filter(({key}) => key !== about || step?.label !== 'create pod');
   const busy = step?.label === 'bind pod' ? 'bind' : step?.kind === 'watch' ? 'queue' : step?.kind;
   const first = [
     ...queue.filter(({key}) => key === about),
@@ -117,7 +115,7 @@ function scheduler(moment) {
     h(
       'div.s-queue',
       null,
-      first.slice(0, SHOWN_QUEUE).map((entry) => podTile(moment, entry, entry.card.nominated ? 10 : 14)),
+      first.slice(0, SHOWN_QUEUE).map((entry) => podTile(moment, entry, entry.card.nominated ? 12 : 30)),
       queue.length === 0 && h('p.s-faint', null, 'No pod waits for a node.'),
     ),
   );

@@ -23,7 +23,7 @@ function phaseBar({stretches}, now) {
   const sums = new Map();
   for (const {phase, took} of spans) sums.set(phase, (sums.get(phase) ?? 0) + took);
   // The present phase may have lasted for hours, and must not squeeze the others.
-  const longest = Math.max(1, ...spans.slice(0, -1).map(({took}) => took));
+  const longest = 5 * Math.max(1, ...spans.slice(0, -1).map(({took}) => took));
   return [
     h(
       'div.s-phases',

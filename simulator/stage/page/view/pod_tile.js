@@ -49,6 +49,9 @@ export function podTile(moment, {key, card}, room, share) {
       '--share': share,
     },
     phaseSign(card),
-    room > 0 && [h('span.s-pod-name', null, shortened(name, room)), h('span.s-pod-state', null, words)],
+    room > 0 && [
+      h('span.s-pod-name', null, shortened(name, room)),
+      (card.node || card.nominated) && h('span.s-pod-state', null, words),
+    ],
   );
 }

@@ -25,7 +25,7 @@ function storeRow(moment, {depth, entry, more}) {
   const indent = Math.min(depth, 3);
   if (!entry) return h('li.s-faint.s-row', {'--depth': indent}, `and ${more?.toLocaleString('en')} more`);
   const {key, card} = entry;
-  const name = h('span.s-name', null, shortened(shortName(key), card.phase ? 22 - indent : 44));
+  const name = h('span.s-name', null, shortened(shortName(key), card.phase ? 24 - indent : 44));
   const {followed} = moment.player.choice;
   const attributes = {...selects(key), 'data-active': key === moment.about, 'title': `${card.kind} ${shortName(key)}`};
   const isAside = Boolean(card.phase) && followed !== '' && key !== followed;
