@@ -112,12 +112,13 @@ void Stepper::event(std::string type, std::string reason, std::string message, c
 }
 
 // Notes what was done, for the story of the run.
-void Stepper::note(std::string step) {
+void Stepper::note(std::string step, std::optional<WorkStep::Wait> back_off) {
   constexpr std::size_t kMaxSteps = 100;
   if (state_.steps.size() >= kMaxSteps) return;
   WorkStep one;
   one.at = observed_.wall;
   one.text = std::move(step);
+  one.back_off = std::move(back_off);
   state_.steps.push_back(std::move(one));
 }
 

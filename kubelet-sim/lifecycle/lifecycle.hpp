@@ -66,8 +66,14 @@ struct PatchStatus {
 };
 // What the worker has done since its last report, for people who want to see it.
 struct WorkStep {
+  // Why a container does not start now.
+  struct Wait {
+    std::string container;
+    Duration delay{}, left{};
+  };
   WallTime at{};
   std::string text;
+  std::optional<Wait> back_off;
 };
 struct ReportSteps {
   std::vector<WorkStep> steps;

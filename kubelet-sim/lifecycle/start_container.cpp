@@ -27,12 +27,13 @@ void Stepper::start(const api::Container& container) {
 }
 
 // Gives up on the container for now, and remembers why. An init container that cannot start blocks all others.
-void Stepper::fail_start(const api::Container& container, std::string reason, std::string message) {
+void Stepper::fail_start(const api::Container& container, std::string reason, std::string message,
+                         std::optional<WorkStep::Wait> back_off) {
   auto& known = state_.reasons[container.name];
   known.reason = std::move(reason);
   known.message = std::move(message);
   if (!state_.requeue_after) requeue(timings_.backoff_first);
-  note(fmt::format("container {} does not start: {}", container.name, known.reason));
+  note(fmt::format("container {} does not start: {}", container.name, known.reason), std::move(back_off));
   finish_piece();
   auto is_this = [&](const api::Container& one) { return one.name == container.name; };
   if (std::ranges::any_of(pod_.spec.initContainers, is_this)) state_.queue.clear();
@@ -57,7 +58,8 @@ bool Stepper::is_in_crash_backoff(const api::Container& container) {
   requeue(left);
   fail_start(container, "CrashLoopBackOff",
              fmt::format("back-off {} restarting failed container={} pod={}", format_go_duration(delay), container.name,
-                         where));
+                         where),
+             WorkStep::Wait{container.name, delay, left});
   return true;
 }
 
@@ -117,11 +119,12 @@ void Stepper::ensure_image(const api::Container& container) {
   }
   auto last_failure = state_.pulls.find(image);
   Instant since = last_failure == state_.pulls.end() ? observed_.now : last_failure->second.updated;
-  if (remaining_backoff(state_.pulls, image, since, observed_.now, timings_) > Duration(0)) {
+  if (const auto left = remaining_backoff(state_.pulls, image, since, observed_.now, timings_); left > Duration(0)) {
     auto text = fmt::format("Back-off pulling image \"{}\"", image);
     event("Normal", "BackOff", text, container.name);
     event("Warning", "Failed", "Error: ImagePullBackOff", container.name);
-    fail_start(container, "ImagePullBackOff", fmt::format("{}: ErrImagePull: {}", text, state_.pull_errors[image]));
+    fail_start(container, "ImagePullBackOff", fmt::format("{}: ErrImagePull: {}", text, state_.pull_errors[image]),
+               WorkStep::Wait{container.name, current_delay(state_.pulls, image), left});
     return;
   }
   event("Normal", "Pulling", fmt::format("Pulling image \"{}\"", image), container.name);

@@ -22,7 +22,7 @@ class Stepper {
   void emit(Action action) { turn_.actions.push_back(std::move(action)); }
   void emit_op(RuntimeOp op) { emit(Action(std::move(op))); }
   void event(std::string type, std::string reason, std::string message, const std::string& container = "");
-  void note(std::string step);
+  void note(std::string step, std::optional<WorkStep::Wait> back_off = std::nullopt);
   void report(api::PodStatus status);
   void publish();
 
@@ -68,7 +68,8 @@ class Stepper {
 
   // start_container.cpp
   void start(const api::Container& container);
-  void fail_start(const api::Container& container, std::string reason, std::string message);
+  void fail_start(const api::Container& container, std::string reason, std::string message,
+                  std::optional<WorkStep::Wait> back_off = std::nullopt);
   bool is_in_crash_backoff(const api::Container& container);
   void resume_backoffs();
   void ensure_image(const api::Container& container);

@@ -180,6 +180,10 @@ void PodWorker::post_steps(const ReportSteps& report, client::Cause cause) {
     nlohmann::ordered_json one = nlohmann::ordered_json::object();
     one["at"] = api::format_micro_time(step.at);
     one["step"] = step.text;
+    if (const auto& wait = step.back_off) {
+      one["back_off"] = {
+          {"container", wait->container}, {"delay_us", wait->delay / 1us}, {"left_us", wait->left / 1us}};
+    }
     note["steps"].push_back(std::move(one));
   }
   context_.tasks.spawn("steps", post_note(context_.client, note.dump(), cause));

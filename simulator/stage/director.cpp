@@ -102,7 +102,19 @@ json Director::card_for(const std::string& key, const json& object, WallTime now
   if (known == known_.end()) return nullptr;
   const ObjectParts name = object_parts(key, &objects_);
   const json definition = state_of("customresourcedefinitions/" + name.resource);
-  return card_of(name, object, printed_row(name, object, definition, now), known->second.progress.phase());
+  json card = card_of(name, object, printed_row(name, object, definition, now), known->second.progress.phase());
+  // The status tells of a back-off late, or never.
+  for (const auto& [container, span] : known->second.back_offs) {
+    for (json& one : card["containers"]) {
+      if (one["name"] == container && now < span.second)
+        one["backOff"] = {stage_time(span.first), stage_time(span.second)};
+    }
+  }
+  return card;
+}
+
+void Director::tell_new_card(const std::string& key, WallTime now) {
+  emit({.time = now, .about = key, .sets = {{key, card_for(key, state_of(key), now)}}});
 }
 
 // Null if the object is gone, or one too many.
@@ -234,10 +246,7 @@ void Director::take_event(const FlowEvent& commit, const json& event) {
   tell_that_kubelet_sees(step, false);
   const std::string_view phase = known.progress.phase();
   known.progress.take_event(event);
-  if (known.progress.phase() != phase)
-    emit({.time = step.time,
-          .about = step.about,
-          .sets = {{step.about, card_for(step.about, state_of(step.about), step.time)}}});
+  if (known.progress.phase() != phase) tell_new_card(step.about, step.time);
   // A kubelet notes its deeds when it has finished them all, so the Events that they cause wait for that note.
   if (is_news || known.held_events.size() >= kMaxHeldEvents) return emit(std::move(step));
   known.held_events.push_back(std::move(step));

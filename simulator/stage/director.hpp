@@ -41,6 +41,7 @@ class Director {
     // Of a pod:
     std::string last_verdict;  // why the scheduler has found no node
     PodProgress progress;
+    std::map<std::string, std::pair<WallTime, WallTime>> back_offs;  // by container: the latest, from and until
     std::uint64_t asked_by = 0;  // the revision that has bound or deleted it; 0 once its kubelet has seen that
     WallTime seen_at{};          // no deed is told as earlier
     bool is_accepted = true;     // its kubelet's decision is told, or lies before the record
@@ -64,6 +65,7 @@ class Director {
   Known* keep(std::uint64_t revision, const RecordedChange& change, const nlohmann::json& object, WallTime now);
   nlohmann::json card_for(const std::string& key, const nlohmann::json& object, WallTime now) const;
   nlohmann::json state_of(const std::string& key) const;
+  void tell_new_card(const std::string& key, WallTime now);
   void take_commit(const Happening& commit);
   void take_lease(const FlowEvent& commit);
   void take_event(const FlowEvent& commit, const nlohmann::json& event);
@@ -71,7 +73,7 @@ class Director {
   // director_requests.cpp
   bool tell_gates(const Happening& happening, const StageStep& outcome, const std::string& last_gate);
   void take_refusal(const Happening& refusal);
-  std::string why_forbidden(const RequestFacts& request, const ObjectParts& name) const;
+  std::string why_forbidden(const ToldRequest& request, const ObjectParts& name) const;
   // director_pods.cpp
   void take_decision(const FlowEvent& event, const nlohmann::json& note);
   void take_deeds(const FlowEvent& event, const nlohmann::json& note);

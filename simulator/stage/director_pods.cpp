@@ -15,6 +15,7 @@ namespace {
 using nlohmann::json;
 
 constexpr std::size_t kMaxDecisionBytes = 64'000;  // anybody who may post notes can send more
+constexpr std::size_t kMaxBackOffs = 50;           // of one pod
 
 // The part of a pod's life to which a step of a kubelet's note belongs: that of the first words that it has.
 constexpr std::pair<std::string_view, const char*> kPodParts[] = {
@@ -25,6 +26,11 @@ constexpr std::pair<std::string_view, const char*> kPodParts[] = {
 const char* part_of_deed(std::string_view step) {
   const auto* found = std::ranges::find_if(kPodParts, [step](const auto& part) { return step.contains(part.first); });
   return found == std::end(kPodParts) ? "" : found->second;
+}
+
+Duration span_at(const json& object, std::string_view name) {
+  const json& value = api::member_of(object, name);
+  return value.is_number_unsigned() ? 1us * value.get<std::uint32_t>() : Duration(0);
 }
 
 bool is_failed_deed(std::string_view step) {
@@ -117,6 +123,11 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
     step.text = full_sentence(names_pod ? who : fmt::format("For {}, {}", name, who), predicate);
     step.details["part"] = part;
     if (is_failed_deed(said)) step.details["failed"] = true;
+    if (const json& wait = api::member_of(entry, "back_off"); wait.is_object() && pod.back_offs.size() < kMaxBackOffs) {
+      const WallTime until = step.time + span_at(wait, "left_us");
+      pod.back_offs[word_at(wait, "container")] = {until - span_at(wait, "delay_us"), until};
+      tell_new_card(key, event.time);
+    }
     tell_that_kubelet_sees(step, false);
     release_events(pod, step.time);
     emit(std::move(step));

@@ -25,13 +25,13 @@ bool leads_to_pods(std::string_view resource) {
                             resource) > 0;
 }
 
-const AdmissionNote* refusing_note(const RequestFacts& request) {
+const AdmissionNote* refusing_note(const ToldRequest& request) {
   const auto found = std::ranges::find(request.notes, AdmissionNote::Kind::kRefused, &AdmissionNote::kind);
   return found == request.notes.end() ? nullptr : &*found;
 }
 
 // "" if the request has passed all three, or failed between them.
-std::string refusing_gate(const RequestFacts& request) {
+std::string refusing_gate(const ToldRequest& request) {
   if (request.code == 401) return "authentication";
   if (refusing_note(request)) return "admission";
   if (request.code != 403) return "";
@@ -47,7 +47,7 @@ std::string wish_in_words(const std::string& verb, const ObjectParts& name) {
   return fmt::format("{} {}{}", verb == "deletecollection" ? "delete" : verb, part, object_in_words(name));
 }
 
-std::string admission_sentence(const RequestFacts& request, const std::string& object) {
+std::string admission_sentence(const ToldRequest& request, const std::string& object) {
   for (const auto& note : request.notes) {
     if (note.who.starts_with("the admission plugin")) continue;
     return full_sentence("Admission: " + note.who, admission_in_words(note, object));
@@ -61,7 +61,7 @@ std::string admission_sentence(const RequestFacts& request, const std::string& o
 // Tells the request, and the gates before `last_gate`; all of them if that is "". Returns whether it did.
 bool Director::tell_gates(const Happening& happening, const StageStep& outcome, const std::string& last_gate) {
   if (!happening.request || !is_client(outcome.actor) || happening.request->code == 0) return false;
-  const RequestFacts& request = *happening.request;
+  const ToldRequest& request = *happening.request;
   const ObjectParts name = object_parts(happening.event.object_name(), &objects_);
   const bool has_own_rules = std::ranges::any_of(
       request.notes, [](const AdmissionNote& note) { return !note.who.starts_with("the admission plugin"); });
@@ -94,7 +94,7 @@ bool Director::tell_gates(const Happening& happening, const StageStep& outcome, 
 
 void Director::take_refusal(const Happening& refusal) {
   const FlowEvent& event = refusal.event;
-  const RequestFacts& request = *refusal.request;
+  const ToldRequest& request = *refusal.request;
   const std::string gate = refusing_gate(request);
   const bool is_read = request.verb == "get" || request.verb == "list" || request.verb == "watch";
   const bool is_by_client = is_client(event.actor());
@@ -131,7 +131,7 @@ void Director::take_refusal(const Happening& refusal) {
 }
 
 // What `kubeloop why` would have said, with the roles of that moment.
-std::string Director::why_forbidden(const RequestFacts& request, const ObjectParts& name) const {
+std::string Director::why_forbidden(const ToldRequest& request, const ObjectParts& name) const {
   nlohmann::json roles;
   for (const std::string plural : {"roles", "clusterroles", "rolebindings", "clusterrolebindings"}) {
     nlohmann::json& list = roles[plural] = nlohmann::json::array();

@@ -16,8 +16,8 @@ constexpr std::size_t kMaxNotesOfRequest = 20;
 void Sequencer::push(const FlowEvent& event, WallTime now) {
   if (event.kind == FlowKind::kRequest && !event.object_name().starts_with("leases/")) {
     if (open_.size() >= kMaxUnfinished) open_.clear();
-    open_[event.id()] = std::make_shared<RequestFacts>(
-        RequestFacts{.verb = event.verb(), .resource = object_parts(event.object_name()).resource});
+    open_[event.id()] = std::make_shared<ToldRequest>(
+        ToldRequest{.verb = event.verb(), .resource = object_parts(event.object_name()).resource});
   }
   if (event.kind == FlowKind::kStage) push_stage(event, now);
   if (event.kind == FlowKind::kCommit) push_commit(event, now);
@@ -28,7 +28,7 @@ void Sequencer::push(const FlowEvent& event, WallTime now) {
 void Sequencer::push_stage(const FlowEvent& event, WallTime now) {
   const auto open = open_.find(event.id());
   if (open == open_.end()) return;
-  RequestFacts& request = *open->second;
+  ToldRequest& request = *open->second;
   request.was_admitted |= std::string_view(event.stage).contains("admission");
   if (is_admission_note(event) && request.notes.size() < kMaxNotesOfRequest)
     request.notes.push_back(read_admission_note(event));

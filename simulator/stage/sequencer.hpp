@@ -15,7 +15,7 @@ namespace kubeloop::simulator {
 
 inline constexpr std::uint64_t kFirstWatchedRevision = 3;  // no watch has the earlier ones
 
-struct RequestFacts {
+struct ToldRequest {
   std::string verb, resource;
   bool was_admitted = false;  // it has reached a stage of admission
   std::vector<AdmissionNote> notes;
@@ -27,8 +27,8 @@ struct RequestFacts {
 // A commit, a refusal, a note or a gap.
 struct Happening {
   FlowEvent event;
-  std::shared_ptr<const RequestFacts> request;  // null for a note, a gap, and a write of the hub itself
-  const RecordedChange* change = nullptr;       // of a commit, if it is recorded
+  std::shared_ptr<const ToldRequest> request;  // null for a note, a gap, and a write of the hub itself
+  const RecordedChange* change = nullptr;      // of a commit, if it is recorded
 };
 
 class Sequencer {
@@ -57,7 +57,7 @@ class Sequencer {
 
   const ObjectRecord& objects_;
   std::list<Queued> queue_;
-  std::map<std::string, std::shared_ptr<RequestFacts>> open_;     // by id
+  std::map<std::string, std::shared_ptr<ToldRequest>> open_;      // by id
   std::map<std::string, std::list<Queued>::iterator> undecided_;  // by pod
   std::map<std::string, bool> early_decisions_;                   // by pod: whether it has found a node
 };

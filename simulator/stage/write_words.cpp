@@ -101,7 +101,7 @@ std::string storing_in_words(const ObjectParts& name, const json& before, const 
   return "stores " + object + (lacks_node ? ", Pending and without a node" : "");
 }
 
-std::vector<std::string> admission_facts(const RequestFacts& request) {
+std::vector<std::string> admission_facts(const ToldRequest& request) {
   std::vector<std::string> facts;
   for (const auto& note : request.notes) {
     std::string fact = fmt::format("{}", fmt::join(admission_details(note), "\n"));
@@ -111,7 +111,7 @@ std::vector<std::string> admission_facts(const RequestFacts& request) {
   return facts;
 }
 
-std::vector<std::string> request_facts(const RequestFacts& request) {
+std::vector<std::string> request_facts(const ToldRequest& request) {
   auto facts = admission_facts(request);
   if (!request.user.empty()) facts.insert(facts.begin(), {"sent by " + request.user, request.rule});
   return facts;

@@ -18,9 +18,9 @@ std::string write_in_words(const ObjectParts& name, const nlohmann::json& before
 std::string storing_in_words(const ObjectParts& name, const nlohmann::json& before, const nlohmann::json& after);
 
 // A line for each thing that admission has changed, refused or warned of.
-std::vector<std::string> admission_facts(const RequestFacts& request);
+std::vector<std::string> admission_facts(const ToldRequest& request);
 // Who has sent the request and which rule has decided, followed by those.
-std::vector<std::string> request_facts(const RequestFacts& request);
+std::vector<std::string> request_facts(const ToldRequest& request);
 
 // What a request is called on its way: "create pod", "bind pod", "patch status".
 std::string request_label(const std::string& verb, const ObjectParts& name);

@@ -123,7 +123,7 @@ class Live(unittest.TestCase):
             pod("leaks", "echo $KEY; sleep 999", envFrom=[{"secretRef": {"name": "key"}}]))
         self.home.kubectl("wait", "--for=condition=Ready", "pods", "--all")
         tab.wait("document.querySelectorAll('.s-node .s-pod[data-phase=ready]').length === 2")
-        self.assertIn(MARKUP[:30], tab.text(".s-tree"))
+        self.assertIn(MARKUP, tab.text(".s-tree"))
         tab.click(".s-node [data-key='pods/default/talks']")
         tab.wait_for("[data-route=log]", "\\x1b[31m" + MARKUP)
         tab.key("Escape")

@@ -184,7 +184,7 @@ test("a pod's life ends at an earlier pod with its name", () => {
   ]);
 });
 
-test('scores show only after the filters, and a back-off counts down to zero', () => {
+test('scores show only after the filters, and a back-off counts down', () => {
   const decision = {
     filtered: [{node: 'a', reason: 'full'}],
     scores: [
@@ -198,7 +198,7 @@ test('scores show only after the filters, and a back-off counts down to zero', (
   const pod = {containers: [{backOff: [5e6, 25e6]}]};
   assert.deepEqual(
     [0, 10.5e6, 99e6].map((now) => backOffLeft(pod, now)),
-    [20, 15, 0],
+    [20, 15, undefined],
   );
 });
 

@@ -75,9 +75,9 @@ class Recording(unittest.TestCase):
         self.assertIn("guest", sentences[0])
         self.assertFalse([sentence for sentence in sentences if "crowd" in sentence])
 
-    def test_a_back_off_counts_down_beside_the_log(self):
+    def test_a_back_off_counts_down(self):
         tab = self.play("crash-loop")
-        tab.go_to("CrashLoopBackOff")
+        tab.go_to("Back-off restarting")
         tab.key("o")
         self.assertRegex(tab.text(".s-countdown"), r"back-off of \d+ s ends in \d+ s")
         self.assertIn("back-off", tab.text(".s-node .s-pod"))

@@ -26,7 +26,7 @@ LAYOUT_FAULTS = """(() => {
   const name = (e) => e.className + ' "' + e.textContent.slice(0, 40) + '"';
   const all = (selector) => [...document.querySelectorAll(selector)];
   if (root.scrollWidth > innerWidth || root.scrollHeight > innerHeight) faults.push('the page scrolls');
-  for (const e of all('.s-title, .s-meter, .s-pod-name, .s-pod-state, .s-cycle, .s-gate, .s-tile, .s-terminal,' +
+  for (const e of all('.s-title, .s-meter, .s-fitting, .s-pod-state, .s-cycle, .s-gate, .s-tile, .s-terminal,' +
                       '.s-details, .s-tree, .s-machinery, .s-controls, .s-chips')) {
     if (e.scrollWidth > e.clientWidth + 1) faults.push('too wide: ' + name(e));
   }

@@ -83,6 +83,6 @@ export function verdictsOf(decision, isScored) {
  * @param {number} now
  */
 export function backOffLeft(pod, now) {
-  const backOff = pod.containers?.find((container) => container.backOff)?.backOff;
-  return backOff && Math.max(0, Math.ceil((backOff[1] - Math.max(now, backOff[0])) / 1e6));
+  const backOff = pod.containers?.find((container) => container.backOff && now < container.backOff[1])?.backOff;
+  return backOff && Math.ceil((backOff[1] - Math.max(now, backOff[0])) / 1e6);
 }

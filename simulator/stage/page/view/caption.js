@@ -3,7 +3,6 @@
 import {spanText} from '../model/words.js';
 import {h} from './elements.js';
 
-const WIDEST_TABLE = 92; // characters
 const LONGEST_SENTENCE = 330; // the panel has the rest
 
 /** @param {Moment} moment */
@@ -33,7 +32,8 @@ export function caption(moment) {
   const text = isTooLong(whole) ? whole.slice(0, LONGEST_SENTENCE) + ' …' : whole;
   const [command, ...output] = step?.get?.split('\n') ?? [];
   const width = Math.max(command?.length ?? 0, ...output.map((line) => line.length));
-  const wraps = output.length === 1 || width > WIDEST_TABLE;
+  const wraps = output.length === 1; // an error, not a table
+  const length = text.length * (width > 90 && !wraps ? 1.6 : 1); // a wide table takes room from the sentence
   return h(
     'div.s-caption',
     null,
@@ -50,7 +50,7 @@ export function caption(moment) {
         'p.s-sentence',
         {
           'aria-live': player.mode === 'live' ? 'off' : 'polite',
-          'data-length': text.length > 200 ? 'longest' : text.length > 125 ? 'long' : undefined,
+          'data-length': length > 200 ? 'longest' : length > 115 ? 'long' : undefined,
         },
         text,
       ),

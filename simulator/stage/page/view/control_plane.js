@@ -115,7 +115,7 @@ function scheduler(moment) {
     h(
       'div.s-queue',
       null,
-      first.slice(0, SHOWN_QUEUE).map((entry) => podTile(moment, entry, entry.card.nominated ? 12 : 30)),
+      first.slice(0, SHOWN_QUEUE).map((entry) => podTile(moment, entry, true)),
       queue.length === 0 && h('p.s-faint', null, 'No pod waits for a node.'),
     ),
   );

@@ -56,6 +56,15 @@ export function section(title, ...content) {
   return h('section.s-section', null, h('h3', null, title), ...content);
 }
 
+/**
+ * A name that loses its middle where room is short: generated names differ at their end.
+ * @param {string} name
+ */
+export function fittingName(name) {
+  const tail = /[-.][^-.]{1,8}$/.exec(name)?.[0] ?? '';
+  return h('span.s-fitting', null, h('span', null, name.slice(0, name.length - tail.length)), h('span', null, tail));
+}
+
 /** @param {Node} node */
 function keyOf(node) {
   return node.nodeName + (node instanceof HTMLElement ? ' ' + (node.dataset.key ?? node.className) : '');

@@ -4,7 +4,7 @@
 /** @import {Moment} from './moment.js' */
 import {byKey, shareOf} from '../model/layout.js';
 import {cpuText, memoryText, shortened} from '../model/words.js';
-import {h, selects} from './elements.js';
+import {fittingName, h, selects} from './elements.js';
 import {podTile} from './pod_tile.js';
 import {wire} from './wire.js';
 
@@ -44,18 +44,15 @@ function machinery(moment, node, isActing) {
 /**
  * @param {Moment} moment
  * @param {NodeBox} node
- * @param {number} room for a name, in characters
  */
-function tank(moment, node, room) {
+function tank(moment, node) {
   const pods = node.pods.toSorted(byKey).slice(0, MAX_DRAWN_PODS);
   const density = pods.length <= MAX_NAMED_PODS ? 'named' : pods.length <= 30 ? 'signs' : 'dots';
   const isNamed = density === 'named';
   return h(
     'div.s-tank',
     {'data-density': density, '--share': shareOf(node, node.card)},
-    pods.map((entry) =>
-      podTile(moment, entry, isNamed ? room : 0, isNamed ? shareOf(entry.card, node.card) : undefined),
-    ),
+    pods.map((entry) => podTile(moment, entry, isNamed, isNamed ? shareOf(entry.card, node.card) : undefined)),
   );
 }
 
@@ -67,9 +64,9 @@ export function isHealthy(node) {
 /**
  * @param {Moment} moment
  * @param {NodeBox} node
- * @param {number} room for a name, in characters
+ * @param {boolean} isWide
  */
-export function nodeBox(moment, node, room) {
+export function nodeBox(moment, node, isWide) {
   const {card, name} = node;
   const isActing = moment.route.side === 'kubelet' && moment.route.name === name;
   const verdict = moment.verdicts?.get(name);
@@ -88,18 +85,18 @@ export function nodeBox(moment, node, room) {
     h(
       'h2.s-title',
       null,
-      h('button', {...selects(node.key), title: name}, shortened(name, room - 8)),
+      h('button', {...selects(node.key), title: name}, fittingName(name)),
       h(status === 'Ready' ? 'span.s-faint' : 'span.s-alarm', null, status),
     ),
     verdict ? verdictLine(verdict) : machinery(moment, node, isActing),
-    tank(moment, node, room),
+    tank(moment, node),
     h(
       'p.s-meter',
       null,
       h('span', null, `CPU ${cpuText(node.cpu)} of ${cpuText(card?.cpu ?? 0)}`),
       taints.length > 0
         ? h('span.s-alarm', {title: taints.join('\n')}, taints.length > 1 ? taints.length + ' taints' : 'tainted')
-        : room > 18 && h('span', null, `${memoryText(node.memory)} of ${memoryText(card?.memory ?? 0)}`),
+        : isWide && h('span', null, `${memoryText(node.memory)} of ${memoryText(card?.memory ?? 0)}`),
     ),
   );
 }

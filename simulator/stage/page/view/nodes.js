@@ -4,7 +4,7 @@
 /** @import {Moment} from './moment.js' */
 import {shareOf} from '../model/layout.js';
 import {counted, shortened} from '../model/words.js';
-import {h, selects} from './elements.js';
+import {fittingName, h, selects} from './elements.js';
 import {isHealthy, nodeBox} from './node_box.js';
 import {wire} from './wire.js';
 
@@ -35,7 +35,7 @@ function tile(moment, node, isNamed, isInFocus) {
       'data-ill': !isHealthy(node),
       '--share': shareOf(node, node.card).toFixed(2),
     },
-    isNamed && [h('b', null, shortened(node.name, 12)), h('span', null, shortened(words, 13))],
+    isNamed && [fittingName(node.name), h('span', null, shortened(words, 13))],
   );
 }
 
@@ -79,7 +79,7 @@ function nodeMap(moment) {
       );
     }),
   );
-  return [h('div.s-map', null, wire(moment, 'below', false), map), nodeBox(moment, focus, 22)];
+  return [h('div.s-map', null, wire(moment, 'below', false), map), nodeBox(moment, focus, true)];
 }
 
 /** @param {Moment} moment */
@@ -90,6 +90,6 @@ export function nodes(moment) {
   return h(
     'div.s-nodes',
     null,
-    all.map((node) => nodeBox(moment, node, all.length === MAX_BOXES ? 16 : 22)),
+    all.map((node) => nodeBox(moment, node, all.length < MAX_BOXES)),
   );
 }

@@ -93,7 +93,7 @@ function workList(moment, pod, {deeds}) {
  */
 function containerLine(pod, container, now) {
   const {name, state, reason, restarts, ready, backOff} = container;
-  const left = backOffLeft({...pod, containers: [container]}, now) ?? 0;
+  const left = backOffLeft({...pod, containers: [container]}, now);
   const words = [
     reason ?? state,
     state === 'running' && (ready ? 'ready' : 'not ready'),
@@ -106,6 +106,7 @@ function containerLine(pod, container, now) {
     container.init && ' (init)',
     ': ' + words.filter(Boolean).join(', '),
     backOff &&
+      left !== undefined &&
       h(
         'div.s-countdown',
         null,

@@ -4,8 +4,7 @@
 /** @import {Moment} from './moment.js' */
 import {cellOf, shortName} from '../model/picture.js';
 import {PHASES, backOffLeft} from '../model/pod_life.js';
-import {shortened} from '../model/words.js';
-import {h, selects} from './elements.js';
+import {fittingName, h, selects} from './elements.js';
 
 /** @param {Card} pod */
 export function phaseSign(pod) {
@@ -29,10 +28,10 @@ export function phaseWords(pod, now) {
 /**
  * @param {Moment} moment
  * @param {Entry} entry
- * @param {number} room for the name, in characters; 0 draws only the sign
+ * @param {boolean} isNamed or it has only its sign
  * @param {number} [share] of the node
  */
-export function podTile(moment, {key, card}, room, share) {
+export function podTile(moment, {key, card}, isNamed, share) {
   const {followed} = moment.player.choice;
   const name = shortName(key);
   const words = phaseWords(card, moment.now);
@@ -49,9 +48,6 @@ export function podTile(moment, {key, card}, room, share) {
       '--share': share,
     },
     phaseSign(card),
-    room > 0 && [
-      h('span.s-pod-name', null, shortened(name, room)),
-      (card.node || card.nominated) && h('span.s-pod-state', null, words),
-    ],
+    isNamed && [fittingName(name), (card.node || card.nominated) && h('span.s-pod-state', null, words)],
   );
 }

@@ -6,7 +6,7 @@ import {treeOf} from '../model/layout.js';
 import {cellOf, shortName} from '../model/picture.js';
 import {counted, shortened} from '../model/words.js';
 import {partTitle} from './control_plane.js';
-import {h, selects} from './elements.js';
+import {fittingName, h, selects} from './elements.js';
 import {phaseSign} from './pod_tile.js';
 
 /** @param {Card} card */
@@ -25,7 +25,7 @@ function storeRow(moment, {depth, entry, more}) {
   const indent = Math.min(depth, 3);
   if (!entry) return h('li.s-faint.s-row', {'--depth': indent}, `and ${more?.toLocaleString('en')} more`);
   const {key, card} = entry;
-  const name = h('span.s-name', null, shortened(shortName(key), card.phase ? 24 - indent : 44));
+  const name = fittingName(shortName(key));
   const {followed} = moment.player.choice;
   const attributes = {...selects(key), 'data-active': key === moment.about, 'title': `${card.kind} ${shortName(key)}`};
   const isAside = Boolean(card.phase) && followed !== '' && key !== followed;
