@@ -53,17 +53,26 @@ nlohmann::json panel_json(const Attempt& attempt, const Result<TaskResult>& resu
   }
   out["points"] = result->points;
   out["solved"] = result->is_solved();
-  for (const auto& check : result->checks)
-    out["checks"].push_back({{"holds", check.holds}, {"text", check_line(check)}, {"detail", check.detail}});
+  for (std::size_t i = 0; i < result->checks.size(); ++i) {
+    const CheckResult& check = result->checks[i];
+    // What other checks have found may be the value of a Secret.
+    const bool is_question = std::holds_alternative<Question>(attempt.lab.checks.at(i).what);
+    out["checks"].push_back(
+        {{"holds", check.holds}, {"text", check_line(check)}, {"detail", is_question ? check.detail : ""}});
+  }
   return out;
 }
 
 awaitable<http::Response> serve_lab_panel(Host host, std::string cluster, http::Request request) {
-  const std::string route = request.method + " " + http::parse_url(request.target).path;
+  const http::Url url = http::parse_url(request.target);
+  const std::string route = request.method + " " + url.path;
   auto attempt = load_attempt(cluster);
   if (!attempt) co_return simulator::text_answer(failure(attempt.error()));
   const bool is_exam = attempt->is_in_exam();
   if (route == "POST /lab/hint" && !is_exam) {
+    // A double click must not buy two.
+    if (url.get("number") != std::to_string(attempt->progress.hints + 1))
+      co_return simulator::text_answer(failure(409, "Conflict", "that is not the next hint"));
     if (const auto taken = attempt->take_hint(); !taken) co_return simulator::text_answer(failure(taken.error()));
     co_return simulator::text_answer(std::string());
   }

@@ -10,6 +10,7 @@
 #include "libs/api/time.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/stage/step.hpp"
+#include "simulator/story/object_record.hpp"
 #include "simulator/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
@@ -65,6 +66,9 @@ void add_pod_fields(json& card, const json& pod) {
   const json &spec = member_of(pod, "spec"), &status = member_of(pod, "status");
   set_word(card, "node", word_at(spec, "nodeName"));
   set_word(card, "nominated", word_at(status, "nominatedNodeName"));
+  if (!member_of(spec, "schedulingGates").empty()) card["held"] = "is gated";
+  if (const auto name = word_at(spec, "schedulerName"); name != "default-scheduler" && !name.empty())
+    card["held"] = "for " + name;
   set_word(card, "address", word_at(status, "podIP"));
   const json& disruption = element_with(member_of(status, "conditions"), "type", "DisruptionTarget");
   if (word_at(disruption, "status") == "True") set_word(card, "victim", word_at(disruption, "reason"));
@@ -107,12 +111,6 @@ void add_slice_fields(json& card, const ObjectParts& name, const json& slice) {
   }
 }
 
-bool names_secret(const json& value) {
-  if (!value.is_structured()) return false;
-  const bool is_reference = value.contains("secret") || value.contains("secretRef") || value.contains("secretKeyRef");
-  return is_reference || std::ranges::any_of(value, names_secret);
-}
-
 }  // namespace
 
 bool is_system_object(const ObjectParts& name, const json& object) {
@@ -129,10 +127,6 @@ bool is_system_object(const ObjectParts& name, const json& object) {
   if (name.namespace_ == "default" && name.name == "kubernetes") return true;
   return at(object, {"metadata", "labels", "kubernetes.io/bootstrapping"}) != nullptr ||
          at(object, {"metadata", "annotations", "apf.kubernetes.io/autoupdate-spec"}) != nullptr;
-}
-
-bool reads_secret(const json& pod) {
-  return names_secret(member_of(pod, "spec"));
 }
 
 json card_of(const ObjectParts& name, const json& object, const PrintedRow& row, std::string_view phase) {

@@ -14,7 +14,4 @@ nlohmann::json card_of(const ObjectParts& name, const nlohmann::json& object, co
 // Whether every cluster has the object, or keeps it for itself.
 bool is_system_object(const ObjectParts& name, const nlohmann::json& object);
 
-// Whether the pod gets a Secret as a variable or a file. Its log could then have the value, and is not for the page.
-bool reads_secret(const nlohmann::json& pod);
-
 }  // namespace kubeloop::simulator

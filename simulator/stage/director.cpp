@@ -90,7 +90,7 @@ void Director::show_object(StageStep& step) const {
   if (name.name.empty()) return;
   const json object = state_of(step.about);
   if (object.is_null()) {
-    if (step.kind != "watch" && step.revision != 0) step.details["get"] = kubectl_miss_text(name);
+    if (step.kind == "write" && step.sets.contains(step.about)) step.details["get"] = kubectl_miss_text(name);
     return;
   }
   const json definition = state_of("customresourcedefinitions/" + name.resource);
@@ -106,7 +106,7 @@ json Director::card_for(const std::string& key, const json& object, WallTime now
   // The status tells of a back-off late, or never.
   for (const auto& [container, span] : known->second.back_offs) {
     for (json& one : card["containers"]) {
-      if (one["name"] == container && now < span.second)
+      if (one["name"] == container && one["state"] != "running" && now < span.second)
         one["backOff"] = {stage_time(span.first), stage_time(span.second)};
     }
   }
@@ -176,6 +176,7 @@ void Director::take_commit(const Happening& commit) {
   if (const auto pod = known_.find(write.key); pod != known_.end() && write.name.resource == "pods") {
     if (event.actor().starts_with("kubelet-sim/"))
       tell_that_kubelet_sees(step, text_at(write.after, {"status", "phase"}) != "Failed");
+    if (event.actor().starts_with("kubelet-sim/")) tell_probes(step, write);
     if (is_gone || !step.is_quiet) release_events(pod->second, WallTime::max());
   }
 

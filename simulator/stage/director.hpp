@@ -44,7 +44,8 @@ class Director {
     std::map<std::string, std::pair<WallTime, WallTime>> back_offs;  // by container: the latest, from and until
     std::uint64_t asked_by = 0;  // the revision that has bound or deleted it; 0 once its kubelet has seen that
     WallTime seen_at{};          // no deed is told as earlier
-    bool is_accepted = true;     // its kubelet's decision is told, or lies before the record
+    WallTime written_at{};
+    bool is_accepted = true;  // its kubelet's decision is told, or lies before the record
     std::vector<StageStep> held_events;
   };
   struct Write {
@@ -78,6 +79,7 @@ class Director {
   void take_decision(const FlowEvent& event, const nlohmann::json& note);
   void take_deeds(const FlowEvent& event, const nlohmann::json& note);
   void tell_that_kubelet_sees(const StageStep& deed, bool accepts);
+  void tell_probes(const StageStep& report, const Write& write);
   void follow_pod(const Write& write, Known& pod);
   void release_events(Known& pod, WallTime until);
 

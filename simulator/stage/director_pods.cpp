@@ -16,6 +16,7 @@ using nlohmann::json;
 
 constexpr std::size_t kMaxDecisionBytes = 64'000;  // anybody who may post notes can send more
 constexpr std::size_t kMaxBackOffs = 50;           // of one pod
+constexpr Duration kOneTurn = 100ms;
 
 // The part of a pod's life to which a step of a kubelet's note belongs: that of the first words that it has.
 constexpr std::pair<std::string_view, const char*> kPodParts[] = {
@@ -33,6 +34,24 @@ Duration span_at(const json& object, std::string_view name) {
   return value.is_number_unsigned() ? 1us * value.get<std::uint32_t>() : Duration(0);
 }
 
+const json& container_status(const json& pod, const std::string& name) {
+  static const json kNone;
+  const json& statuses = api::member_of(api::member_of(pod, "status"), "containerStatuses");
+  const auto found = std::ranges::find_if(statuses, [&](const json& one) { return word_at(one, "name") == name; });
+  return found == statuses.end() ? kNone : *found;
+}
+
+// The page relies on this shape, and another scheduler may post notes too.
+bool is_drawable_decision(const json& note) {
+  auto all_have = [&note](const char* list, const char* member, json::value_t type) {
+    const json& entries = api::member_of(note, list);
+    auto has_it = [&](const json& one) { return api::member_of(one, member).type() == type; };
+    return entries.is_null() || (entries.is_array() && std::ranges::all_of(entries, has_it));
+  };
+  return api::member_of(note, "nodes").is_number() && all_have("filtered", "reason", json::value_t::string) &&
+         all_have("scores", "plugins", json::value_t::object);
+}
+
 bool is_failed_deed(std::string_view step) {
   return step.contains("refuses") || step.contains("cannot be") || step.contains("does not start") ||
          step.ends_with(" fails") || step.ends_with("has failed");
@@ -43,7 +62,7 @@ bool is_failed_deed(std::string_view step) {
 void Director::take_decision(const FlowEvent& event, const json& note) {
   const std::string key = "pods/" + word_at(note, "pod");
   const auto known = known_.find(key);
-  if (known == known_.end() || event.data->size() > kMaxDecisionBytes) return;
+  if (known == known_.end() || event.data->size() > kMaxDecisionBytes || !is_drawable_decision(note)) return;
   const std::string pod = short_name(object_parts(key)), verdict = word_at(note, "verdict");
   const std::string who = actor_in_words(event.actor());
   StageStep step = step_of(event, "watch", key);
@@ -74,6 +93,7 @@ void Director::follow_pod(const Write& write, Known& pod) {
   auto has_gained = [&write](std::initializer_list<std::string_view> path) {
     return text_at(write.before, path).empty() && !text_at(write.after, path).empty();
   };
+  pod.written_at = write.event.time;
   const bool is_bound = has_gained({"spec", "nodeName"});
   if (!is_bound && !has_gained({"metadata", "deletionTimestamp"})) return;
   pod.seen_at = write.event.time;
@@ -104,6 +124,27 @@ void Director::tell_that_kubelet_sees(const StageStep& deed, bool accepts) {
   emit(std::move(step));
 }
 
+// Only its probe changes the readiness of a running container. The kubelet's note of that follows the status.
+void Director::tell_probes(const StageStep& report, const Write& write) {
+  if (is_terminating(write.after)) return;
+  const std::string pod = short_name(write.name);
+  for (const auto& container : api::member_of(api::member_of(write.after, "spec"), "containers")) {
+    const std::string name = word_at(container, "name");
+    const json &was = container_status(write.before, name), &is = container_status(write.after, name);
+    const bool is_ready = api::member_of(is, "ready") == true;
+    const bool has_turned = is_ready != (api::member_of(was, "ready") == true) && at(is, {"state", "running"});
+    if (!has_turned || !container.contains("readinessProbe")) continue;
+    if (!is_ready && api::member_of(was, "restartCount") != api::member_of(is, "restartCount")) continue;
+    StageStep step{.time = report.time, .kind = "deed", .actor = report.actor, .about = report.about};
+    step.text =
+        full_sentence(fmt::format("For {}, {}", pod, actor_in_words(report.actor)),
+                      fmt::format("runs the readiness probe of {}, which {}", name, is_ready ? "succeeds" : "fails"));
+    step.details["part"] = "probe";
+    if (!is_ready) step.details["failed"] = true;
+    emit(std::move(step));
+  }
+}
+
 void Director::take_deeds(const FlowEvent& event, const json& note) {
   const std::string key = "pods/" + word_at(note, "pod");
   const auto known = known_.find(key);
@@ -114,9 +155,12 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
     const std::string said = word_at(entry, "step");
     const std::string_view part = part_of_deed(said);
     if (part == "admit" && std::exchange(pod.is_accepted, true)) continue;
+    if (said.starts_with("the readiness probe")) continue;  // see tell_probes()
     StageStep step = step_of(event, "deed", key);
     // The kubelet's clock may be wrong.
     step.time = std::min(std::max(api::parse_time(word_at(entry, "at")).value_or(event.time), pod.seen_at), event.time);
+    // A status that was written in the same turn is in the picture already.
+    if (step.time + kOneTurn > pod.written_at) step.time = std::max(step.time, pod.written_at);
     const std::string predicate = kubelet_step_in_words(said, name).predicate;
     const bool names_pod =
         predicate.contains(" " + name) && part != "pull" && (part != "start" || is_failed_deed(said));

@@ -35,7 +35,16 @@ std::string refusing_gate(const ToldRequest& request) {
   if (request.code == 401) return "authentication";
   if (refusing_note(request)) return "admission";
   if (request.code != 403) return "";
-  return request.was_admitted ? "admission" : "authorization";
+  if (request.rule.starts_with("no rule allows") || request.rule.contains(" denies ")) return "authorization";
+  return request.was_admitted ? "admission" : "";
+}
+
+// Without the words before it, which only repeat who has denied what.
+std::string_view reason_of_denial(std::string_view message) {
+  for (const std::string_view words : {"denied request: ", "denied the request: ", " is forbidden: "}) {
+    if (const auto at = message.find(words); at != std::string_view::npos) return message.substr(at + words.size());
+  }
+  return message;
 }
 
 // "create the pod web"
@@ -52,8 +61,8 @@ std::string admission_sentence(const ToldRequest& request, const std::string& ob
     if (note.who.starts_with("the admission plugin")) continue;
     return full_sentence("Admission: " + note.who, admission_in_words(note, object));
   }
-  const char* defaults = request.notes.empty() ? "" : ", some add defaults";
-  return fmt::format("Admission: the plugins of the API server check {}{}, and none objects.", object, defaults);
+  const char* defaults = request.notes.empty() ? "" : ", add defaults";
+  return fmt::format("Admission: the plugins of the API server check {}{}, and let it pass.", object, defaults);
 }
 
 }  // namespace
@@ -86,7 +95,8 @@ bool Director::tell_gates(const Happening& happening, const StageStep& outcome, 
        fmt::format("Authentication: the API server finds that the request comes from {}.", request.user), {});
   if (last_gate == "authorization") return true;
   tell("gate", "authorization",
-       fmt::format("Authorization: {} may {}.", request.user, wish_in_words(request.verb, name)), {request.rule});
+       fmt::format("Authorization: {} may {}.", request.user, wish_in_words(request.verb, name)),
+       {"allowed by " + request.rule});
   if (last_gate == "admission" || !request.was_admitted) return true;
   tell("gate", "admission", admission_sentence(request, object_in_words(name)), admission_facts(request));
   return true;
@@ -103,11 +113,12 @@ void Director::take_refusal(const Happening& refusal) {
   if (is_background(event) && !is_by_client) return;
   const ObjectParts name = object_parts(event.object_name(), &objects_);
   const std::string who = is_by_client && !request.user.empty() ? request.user : actor_in_words(event.actor());
-  const std::string wish = wish_in_words(request.verb, name);
+  const bool impersonates = gate == "authorization" && request.rule.contains(" impersonate ");
+  const std::string wish = impersonates ? "act as another user" : wish_in_words(request.verb, name);
   StageStep step = step_of(event, "refusal", object_key(event.object_name(), &objects_));
   if (const auto* note = refusing_note(request)) {
-    step.text =
-        full_sentence("Admission: " + note->who, fmt::format("does not let {} {}: {}", who, wish, note->message));
+    step.text = full_sentence("Admission: " + note->who,
+                              fmt::format("does not let {} {}: {}", who, wish, reason_of_denial(note->message)));
   } else if (gate == "authorization") {
     step.text = fmt::format("Authorization: nothing allows {} to {}, so the API server refuses.", who, wish);
   } else if (gate == "authentication") {
@@ -126,7 +137,8 @@ void Director::take_refusal(const Happening& refusal) {
   step.details["code"] = request.code;
   step.details["facts"] = request_facts(request);
   if (!gate.empty()) step.details["gate"] = gate;
-  if (gate == "authorization" && !step.is_quiet && !is_brief_) step.details["why"] = why_forbidden(request, name);
+  if (gate == "authorization" && !impersonates && !step.is_quiet && !is_brief_)
+    step.details["why"] = why_forbidden(request, name);
   emit(std::move(step));
 }
 

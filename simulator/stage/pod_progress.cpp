@@ -23,15 +23,18 @@ std::string_view phase_by_status(const json& pod) {
   if (word_at(status, "phase") == "Succeeded") return "done";
   if (word_at(status, "phase") == "Failed") return "failed";
   if (text_at(pod, {"spec", "nodeName"}).empty()) return "waiting";
+  if (status.is_null() || (word_at(status, "phase") == "Pending" && !status.contains("startTime"))) return "bound";
   if (has_condition(pod, "Ready")) return "ready";
-  if (!container_trouble(status).empty()) return "blocked";
+  const std::string trouble = container_trouble(status);
+  const bool may_end = text_at(pod, {"spec", "restartPolicy"}) != "Always";
+  if (!trouble.empty() && !(may_end && trouble.ends_with(" has ended"))) return "blocked";
   if (has_running_container(member_of(status, "containerStatuses"))) return "started";
   const bool is_initializing = !has_condition(pod, "Initialized");
   return is_initializing && has_running_container(member_of(status, "initContainerStatuses")) ? "init" : "preparing";
 }
 
 bool is_before_start(std::string_view phase) {
-  return phase == "preparing" || phase == "init" || phase == "blocked";
+  return phase == "bound" || phase == "preparing" || phase == "init" || phase == "blocked";
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ class PodProgress {
   void take_pod(const nlohmann::json& pod);
   void take_event(const nlohmann::json& event);
 
-  // waiting (for a node), preparing, pulling, init, blocked, started, ready, done, failed or terminating.
+  // waiting (for a node), bound, preparing, pulling, init, blocked, started, ready, done, failed or terminating.
   std::string_view phase() const { return by_event_.empty() ? by_status_ : by_event_; }
 
  private:

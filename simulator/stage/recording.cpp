@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "libs/api/codec/json_member.hpp"
-#include "simulator/stage/cards.hpp"
 #include "simulator/stage/director.hpp"
 #include "simulator/story/plain_words.hpp"
 
@@ -95,7 +94,12 @@ class StageRecorder {
     const auto told = std::ranges::find_if(frame_.refusals, [&](const ToldRefusal& one) {
       return one.from <= step.time && step.time <= one.until && step.details["code"] == one.code;
     });
-    if (told != frame_.refusals.end()) step.details["facts"].push_back("the answer: " + told->message);
+    if (told == frame_.refusals.end()) return;
+    auto has_it = [&](const nlohmann::json& fact) {
+      return fact.get_ref<const std::string&>().contains(told->message);
+    };
+    if (std::ranges::none_of(step.details["facts"], has_it))
+      step.details["facts"].push_back("the answer: " + told->message);
   }
 
   void note_stretches(const StageStep& step) {

@@ -13,7 +13,12 @@ constexpr std::size_t kMaxNotesOfRequest = 20;
 
 }  // namespace
 
-void Sequencer::push(const FlowEvent& event, WallTime now) {
+void Sequencer::push(FlowEvent event, WallTime now) {
+  // Only the hub's own writes have no id. This client has sent no User-Agent.
+  if (event.actor().empty() && !event.id().empty()) {
+    event.request =
+        std::make_shared<const apiserver::FlowRequest>(event.id(), "unnamed", event.verb(), event.request->object, "");
+  }
   if (event.kind == FlowKind::kRequest && !event.object_name().starts_with("leases/")) {
     if (open_.size() >= kMaxUnfinished) open_.clear();
     open_[event.id()] = std::make_shared<ToldRequest>(

@@ -39,7 +39,7 @@ class Sequencer {
   // `objects` must outlive it, and may grow meanwhile.
   explicit Sequencer(const ObjectRecord& objects) : objects_(objects) {}
 
-  void push(const FlowEvent& event, WallTime now);
+  void push(FlowEvent event, WallTime now);
   // The next one, if it is complete or has waited enough. With WallTime::max(), nothing more is expected.
   std::optional<Happening> pop(WallTime now);
   std::size_t size() const { return queue_.size(); }

@@ -40,6 +40,8 @@ std::string pod_status_in_words(const std::string& pod, const json& before, cons
   }
   if (became("PodScheduled") == "Unschedulable") return fmt::format("marks {} as Unschedulable: it stays Pending", pod);
   const std::string state = pod_state_in_words(after);
+  if (state != pod_state_in_words(before) && is_just_starting(after) && at(after, {"status", "startTime"}))
+    return fmt::format("reports that it is setting {} up; the pod stays Pending until its containers run", pod);
   return state == pod_state_in_words(before) ? "" : fmt::format("reports {} as {}", pod, state);
 }
 
@@ -113,7 +115,7 @@ std::vector<std::string> admission_facts(const ToldRequest& request) {
 
 std::vector<std::string> request_facts(const ToldRequest& request) {
   auto facts = admission_facts(request);
-  if (!request.user.empty()) facts.insert(facts.begin(), {"sent by " + request.user, request.rule});
+  if (!request.user.empty()) facts.insert(facts.begin(), {"sent by " + request.user, "authorization: " + request.rule});
   return facts;
 }
 

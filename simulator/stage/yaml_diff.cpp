@@ -16,6 +16,7 @@ using nlohmann::json;
 
 // Comparing lines takes quadratic time, and only the first ones are shown.
 constexpr std::size_t kMaxComparedBytes = 16'000;
+constexpr std::string_view kFirstMark = "0first-";
 
 // The member by which the elements of a list are known; "" if they have none.
 std::string element_key(const json& list) {
@@ -42,6 +43,17 @@ void drop_equal_elements(json& before, json& after) {
     if (namesake != after.end()) drop_equal_members(*old, *namesake, key);
     ++old;
   }
+  // An element that has only moved would show as removed and added.
+  if (key.empty()) return;
+  json ordered = json::array();
+  for (const json& old : before) {
+    const auto namesake =
+        std::find_if(after.begin(), after.end(), [&](const json& one) { return one[key] == old[key]; });
+    if (namesake == after.end()) continue;
+    ordered.push_back(std::move(*namesake));
+    after.erase(namesake);
+  }
+  after.insert(after.begin(), ordered.begin(), ordered.end());
 }
 
 void drop_equal_members(json& before, json& after, const std::string& kept) {
@@ -60,8 +72,21 @@ void drop_equal_members(json& before, json& after, const std::string& kept) {
   }
 }
 
+// Members are written in the order of their names. With this mark, "name" or "type" comes first in its element, where
+// a reader looks for it and where it stays whatever is added.
+void mark_element_keys(json& value) {
+  if (!value.is_structured()) return;
+  const std::string key = value.is_array() ? element_key(value) : "";
+  for (json& inner : value) {
+    mark_element_keys(inner);
+    if (key.empty()) continue;
+    inner[concatenated({kFirstMark, key})] = std::move(inner[key]);
+    inner.erase(key);
+  }
+}
+
 // A map or list that has only gained something would be "spec: {}" before and "spec:" after.
-std::string open_yaml(json& object, const std::string& other) {
+std::string open_yaml(const json& object, const std::string& other) {
   std::string out;
   const std::string yaml = object.empty() ? "" : api::to_yaml(object);
   for (auto line : split(yaml, '\n')) {
@@ -89,6 +114,8 @@ std::string yaml_diff(json before, json after) {
   drop_bookkeeping(before);
   drop_bookkeeping(after);
   drop_equal_members(before, after, "");
+  mark_element_keys(before);
+  mark_element_keys(after);
   const std::string old_yaml = open_yaml(before, open_yaml(after, ""));
   const std::string diff = unified_diff(old_yaml, open_yaml(after, old_yaml));
   std::string out;
@@ -96,7 +123,9 @@ std::string yaml_diff(json before, json after) {
   for (const auto line : split(diff, '\n')) {
     if (line.empty() || line == " " || (line.starts_with("@@") && out.empty())) continue;
     if (++lines > kMaxDiffLines) return out + "...\n";
-    out += concatenated({line.starts_with("@@") ? "..." : line, "\n"});
+    std::string shown(line.starts_with("@@") ? "..." : line);
+    if (const auto mark = shown.find(kFirstMark); mark != std::string::npos) shown.erase(mark, kFirstMark.size());
+    out += shown + "\n";
   }
   return out;
 }

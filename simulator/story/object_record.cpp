@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
 #include <nlohmann/json.hpp>
 
@@ -44,14 +45,58 @@ std::uint64_t to_number(const std::string& text) {
   return value;
 }
 
+bool names_secret(const json& value) {
+  if (!value.is_structured()) return false;
+  const bool is_reference = value.contains("secret") || value.contains("secretRef") || value.contains("secretKeyRef");
+  return is_reference || std::ranges::any_of(value, names_secret);
+}
+
+// The runtime itself says why a container has not started.
+void hide_last_words(json& value) {
+  if (!value.is_structured()) return;
+  const bool has_words = at(value, {"terminated", "message"}) != nullptr;
+  if (has_words && text_at(value, {"terminated", "reason"}) != "StartError")
+    value["terminated"]["message"] = "(hidden)";
+  for (json& inner : value) hide_last_words(inner);
+}
+
 }  // namespace
+
+bool reads_secret(const json& pod) {
+  const json* spec = at(pod, {"spec"});
+  return spec && names_secret(*spec);
+}
+
+void SecretMask::hide_output(const std::string& key, std::string& object) {
+  if (key.starts_with("pods/") && object.contains(R"("secret)")) {
+    json pod = json::parse(object, nullptr, false);
+    if (!reads_secret(pod)) return;
+    readers_.insert(key);
+    hide_last_words(pod["status"]);
+    object = pod.dump();
+  }
+  if (readers_.empty() || !key.starts_with("events/") || !object.contains(R"("Unhealthy")")) return;
+  json event = json::parse(object, nullptr, false);
+  const std::string pod =
+      text_at(event, {"involvedObject", "namespace"}) + "/" + text_at(event, {"involvedObject", "name"});
+  const std::string message = text_at(event, {"message"});
+  const std::size_t colon = std::min(message.find(": "), message.size());
+  const std::string_view output = std::string_view(message).substr(colon);
+  const bool is_by_kubelet =
+      output.starts_with(": HTTP probe failed") || output.starts_with(": dial tcp") || output.starts_with(": Get \"");
+  if (is_by_kubelet || !readers_.contains("pods/" + pod)) return;
+  event["message"] = message.substr(0, colon) + ": (hidden, since the pod reads a Secret)";
+  object = event.dump();
+}
 
 std::string SecretMask::mask_value(const std::string& field, const nlohmann::json& value, bool is_base64) {
   std::string bytes = value.is_string() ? value.get<std::string>() : value.dump();
   if (is_base64) {
     if (auto decoded = crypto::base64_decode(bytes)) bytes = std::move(*decoded);
   }
+  constexpr std::size_t kMaxValues = 1000;  // of one field; then they are counted anew
   auto& known = numbers_[field];
+  if (known.size() >= kMaxValues) known.clear();
   auto number = known.emplace(crypto::sha256_hex(bytes), known.size() + 1).first->second;
   return fmt::format("(hidden, {} bytes, value {})", bytes.size(), number);
 }
@@ -74,6 +119,7 @@ void SecretMask::hide(const std::string& key, nlohmann::json& secret) {
 
 void SecretMask::forget(const std::string& key) {
   numbers_.erase(numbers_.lower_bound(key + " "), numbers_.lower_bound(key + "!"));
+  readers_.erase(key);
 }
 
 void ObjectRecord::forget_up_to(std::uint64_t revision) {
@@ -115,7 +161,7 @@ void ObjectRecord::take_line(const std::string& resource, std::string_view line,
   if (!event || event->object.text.empty()) return;
   if (event->type == "ERROR") {
     resource_version.clear();
-    note_gap();
+    if (event->object.text.contains(R"("code":410)")) note_gap();
     return;
   }
   auto object = api::decode_view<NamedObject>(event->object.text);
@@ -154,10 +200,11 @@ void ObjectRecord::record(std::string type, std::string key, std::uint64_t revis
     if (secret.is_object()) secrets_.hide(change.key, secret);
     change.object = secret.is_object() ? secret.dump() : "{}";
   }
+  secrets_.hide_output(change.key, change.object);
   if (change.key.starts_with("customresourcedefinitions/")) record_definition(change, revision);
   bytes_ += change.object.size();
   changes_.emplace(revision, std::move(change));
-  if (listener_) listener_();
+  if (listener_) listener_(revision);
 }
 
 }  // namespace kubeloop::simulator

@@ -8,11 +8,15 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 
 #include "apiserver/storage/store.hpp"
 
 namespace kubeloop::simulator {
+
+// Whether the pod gets a Secret as a variable or a file. Whatever it prints could then have the value.
+bool reads_secret(const nlohmann::json& pod);
 
 // Masks the values of Secrets before they are stored, because reports must never show them. The mask shows only how
 // long a value is and whether it has changed.
@@ -22,6 +26,9 @@ class SecretMask {
   // values of a field get the same number, counted from 1. Also hides the annotation in which `kubectl apply` stores
   // the manifest.
   void hide(const std::string& key, nlohmann::json& secret);
+  // Hides what a pod that reads a Secret has printed: the last words of its containers, and the Events with the output
+  // of its probes. `object` is the JSON text of any object.
+  void hide_output(const std::string& key, std::string& object);
   void forget(const std::string& key);
 
  private:
@@ -29,6 +36,7 @@ class SecretMask {
 
   // field -> hash of the value -> number of the value
   std::map<std::string, std::map<std::string, std::size_t>> numbers_;
+  std::set<std::string> readers_;  // the keys of pods
 };
 
 struct RecordedChange {
@@ -70,7 +78,7 @@ class ObjectRecord {
 
   // --- For a reader that follows a cluster for any length of time.
   // Called after each change that is recorded.
-  void set_listener(std::function<void()> listener) { listener_ = std::move(listener); }
+  void set_listener(std::function<void(std::uint64_t revision)> listener) { listener_ = std::move(listener); }
   void forget_up_to(std::uint64_t revision);
   // Whether a watch has had to begin anew, so that changes may be missing.
   bool has_gap() const { return has_gap_; }
@@ -86,7 +94,7 @@ class ObjectRecord {
   std::map<std::string, std::uint64_t> latest_;  // key -> revision
   std::map<std::string, RecordedKind, std::less<>> custom_kinds_;
   SecretMask secrets_;
-  std::function<void()> listener_;
+  std::function<void(std::uint64_t)> listener_;
   bool has_gap_ = false;
 };
 

@@ -132,7 +132,9 @@ awaitable<void> ObjectRecorder::watch(std::string resource, std::string target, 
       resource_version.clear();
       record_.note_gap();
     }
-    co_await sleep_for(env_, std::chrono::milliseconds(50));
+    // Each attempt may call a conversion webhook that is broken.
+    const Duration pause = is_custom && resource_version.empty() ? 1000ms : 50ms;
+    co_await sleep_for(env_, pause);
   }
 }
 

@@ -5,7 +5,6 @@
 
 #include "libs/api/resource.hpp"
 #include "libs/http/url.hpp"
-#include "simulator/stage/cards.hpp"
 #include "simulator/stage/recording.hpp"
 #include "simulator/story/plain_words.hpp"
 

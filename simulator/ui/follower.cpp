@@ -18,14 +18,15 @@ namespace kubeloop::simulator {
 namespace {
 
 constexpr Duration kReconnectPause = 250ms;
+constexpr Duration kPauseAfterDefect = 10s;
 constexpr Duration kFirstAnswerWithin = 3s;
-constexpr Duration kWatchesSettle = 150ms, kLongestSettling = 30s;  // their first lists have no end mark
+constexpr Duration kWatchesSettle = 150ms, kLongestSettling = 30s;  // until their first lists have come
 constexpr Duration kPatienceTick = 20ms;
 constexpr std::uint64_t kLongestRetoldLog = 100'000;  // events; a cluster with more is not young
 constexpr std::size_t kMaxBacklog = 100'000;          // happenings; with more, the picture skips to the present
 constexpr int kHappeningsInOneTurn = 50;
 
-enum class Break : std::uint8_t { kUnreachable, kEnded, kMissedSomething };
+enum class Break : std::uint8_t { kUnreachable, kEnded, kMissedSomething, kDefect };
 
 std::uint64_t resource_version_of(const nlohmann::json& object) {
   return std::strtoull(text_at(object, {"metadata", "resourceVersion"}).c_str(), nullptr, 10);
@@ -49,15 +50,17 @@ class ClusterConnection {
     if (!answered || !*answered) co_return Break::kUnreachable;
     const bool tells_past = greeting.empty() && hubs_.size() == 1 && next_event_ < kLongestRetoldLog;
     const WallTime began = env_.clock.wall();
+    const std::uint64_t present = told_revision_;
     if (tells_past) {
       next_event_ = 1;
       told_revision_ = kFirstWatchedRevision - 1;
       record_first_namespaces();
     }
-    objects_.set_listener([this] {
-      last_change_ = env_.clock.now();
+    objects_.set_listener([this, present](std::uint64_t revision) {
+      if (revision <= present) last_change_ = env_.clock.now();
       woken_.notify();
     });
+    if (hubs_.size() > 1) tasks_.spawn("outage", wait_for_outage());
     tasks_.spawn("flow log", read_flow());
     co_await recorder_.start(tasks_, tells_past);
     last_change_ = env_.clock.now();
@@ -65,9 +68,12 @@ class ClusterConnection {
          env_.clock.now() < std::min(end, last_change_ + kWatchesSettle);)
       co_await sleep_for(env_, kPatienceTick);
     if (objects_.has_gap()) co_return Break::kMissedSomething;
+    const bool is_too_large = objects_.is_full();
+    if (is_too_large && tells_past) co_return Break::kMissedSomething;
     if (!tells_past) {
       opening_ = remark_step(began, std::move(greeting));
       if (opening_->text.empty()) opening_->text = kAsItIsNow;
+      if (is_too_large) opening_->text += " It is too large for the picture, so objects are missing.";
       opening_->clears = true;
       absorb_told();
       director_.flush(began);
@@ -104,6 +110,19 @@ class ClusterConnection {
       std::string unused;
       objects_.take_line("namespaces", nlohmann::json{{"type", "ADDED"}, {"object", one}}.dump(), unused);
     }
+  }
+
+  // The merged log of several hubs never ends by itself. One failure may be that of a single hub.
+  awaitable<void> wait_for_outage() {
+    for (int failures = 0; failures < 2;) {
+      co_await sleep_for(env_, 2s);
+      http::Request request("GET", "/livez");
+      auto fetching = fetch_text(*admin_, std::move(request));
+      const auto answer = co_await with_deadline(env_, kFirstAnswerWithin, std::move(fetching));
+      failures = answer && *answer ? 0 : failures + 1;
+    }
+    has_ended_ = true;
+    woken_.notify();
   }
 
   awaitable<void> read_flow() {
@@ -203,7 +222,7 @@ awaitable<Break> follow_once(const Env& env, boost::asio::io_context& context, c
   auto hubs = connect_to_apiservers(env, context, directory.name());
   if (!admin || !hubs) co_return Break::kUnreachable;
   ClusterConnection connection(env, std::move(*admin), std::move(*hubs), feed);
-  Break end = Break::kEnded;
+  Break end = Break::kDefect;
   std::exception_ptr error;
   try {
     end = co_await connection.run(std::move(greeting));
@@ -229,6 +248,12 @@ awaitable<void> follow_cluster(const Env& env, boost::asio::io_context& context,
   for (bool has_told_silence = false;;) {
     const std::uint64_t before = feed.last();
     const Break end = co_await follow_once(env, context, directory, feed, greeting);
+    if (end == Break::kDefect) {
+      feed.add(remark_step(env.clock.wall(), "The picture has failed, and will begin anew; the terminal says why."));
+      greeting = ClusterConnection::kAsItIsNow;
+      co_await sleep_for(env, kPauseAfterDefect);
+      continue;
+    }
     if (end == Break::kMissedSomething) {
       const bool has_shown_nothing = greeting.empty() && feed.last() == before;
       greeting = has_shown_nothing

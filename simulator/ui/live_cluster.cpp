@@ -23,7 +23,7 @@ constexpr Duration kAnswerWithin = 15s;
 
 void LiveCluster::start(TaskGroup& tasks) {
   tasks.spawn("follow the cluster", follow_cluster(env_, context_, directory_, feed_));
-  tasks.spawn("watch the daemons", switches_.watch());
+  tasks.spawn("watch the daemons", switches_.watch(may_break_));
 }
 
 awaitable<http::Response> LiveCluster::serve(http::Request request) {

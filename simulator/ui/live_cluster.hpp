@@ -10,7 +10,8 @@ namespace kubeloop::simulator {
 
 class LiveCluster {
  public:
-  // `may_break`: the page may stop and start things, and delete pods.
+  // `may_break`: the page may stop and start things, and delete pods. Otherwise, as in a lab, it does not even
+  // learn which kubelets run.
   LiveCluster(const Env& env, boost::asio::io_context& context, const ClusterDirectory& directory, bool may_break)
       : env_(env),
         context_(context),

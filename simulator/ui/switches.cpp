@@ -24,7 +24,7 @@ void Switches::note(const std::string& name, bool is_on) {
   if (is_news) feed_.add(switch_step(env_.clock.wall(), name, is_on));
 }
 
-awaitable<void> Switches::watch() {
+awaitable<void> Switches::watch(bool sees_nodes) {
   for (;;) {
     auto record = directory_.read().value_or(ClusterRecord());
     for (const auto& [name, daemon] : record.daemons) {
@@ -33,7 +33,7 @@ awaitable<void> Switches::watch() {
       note(name, state == ProcessState::kRunning);
     }
     const Daemon& kubelets = record.daemons["kubelet-sim"];
-    if (state_of(kubelets.process) == ProcessState::kRunning) co_await look_at_nodes(kubelets.port);
+    if (sees_nodes && state_of(kubelets.process) == ProcessState::kRunning) co_await look_at_nodes(kubelets.port);
     co_await turned_.wait_until(env_, env_.clock.now() + kLookEvery);
   }
 }

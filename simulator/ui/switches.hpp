@@ -18,7 +18,7 @@ class Switches {
       : env_(env), context_(context), directory_(std::move(directory)), feed_(feed) {}
 
   // Puts a step into the feed whenever something has stopped or started, until it is cancelled.
-  awaitable<void> watch();
+  awaitable<void> watch(bool sees_nodes);
   // `name` is that of a daemon, which is killed, or "nodes/NAME". 404 for anything else; AddressInUse while another
   // command changes the cluster.
   awaitable<Result<void>> turn(std::string name, bool is_on);

@@ -2,7 +2,6 @@
 // enter. tests/simulation/stage_test.cpp has whole runs, tests/stage/ the page.
 #include <doctest/doctest.h>
 
-#include "simulator/stage/cards.hpp"
 #include "simulator/stage/pod_progress.hpp"
 #include "simulator/stage/sequencer.hpp"
 #include "simulator/stage/yaml_diff.hpp"
@@ -23,8 +22,8 @@ TEST_CASE("a diff keeps only what says where the change is") {
   after["spec"]["nodeName"] = "n";
   after["status"]["conditions"][1]["status"] = "True";
   CHECK(yaml_diff(before, after) ==
-        " spec:\n+  nodeName: \"n\"\n status:\n   conditions:\n-  - status: \"False\"\n+  - status: \"True\"\n     "
-        "type: B\n");
+        " spec:\n+  nodeName: \"n\"\n status:\n   conditions:\n   - type: B\n"
+        "-    status: \"False\"\n+    status: \"True\"\n");
   CHECK(yaml_diff(nullptr, {{"kind", "Pod"}}) == "+kind: Pod\n");
 }
 
@@ -37,7 +36,7 @@ TEST_CASE("the diff of a huge object is short") {
 }
 
 TEST_CASE("init containers and wrong configurations are phases of their own") {
-  json pod = json::parse(R"({"spec":{"nodeName":"n"},"status":{"phase":"Pending"}})");
+  json pod = json::parse(R"({"spec":{"nodeName":"n"},"status":{"phase":"Pending","startTime":"x"}})");
   PodProgress progress;
   auto after_event = [&](const char* reason, const char* field) {
     progress.take_event({{"reason", reason}, {"involvedObject", {{"fieldPath", field}}}});
@@ -56,6 +55,13 @@ TEST_CASE("init containers and wrong configurations are phases of their own") {
   progress.take_pod(pod);
   CHECK(after_event("Pulled", "spec.containers{b}") == "blocked");
   CHECK(after_event("Started", "spec.containers{b}") == "started");
+  // One container of a Job has finished, and the other works on.
+  pod["spec"]["restartPolicy"] = "Never";
+  pod["status"]["phase"] = "Running";
+  pod["status"]["containerStatuses"] =
+      json::parse(R"([{"state":{"terminated":{"exitCode":0}}},{"state":{"running":{}}}])");
+  progress.take_pod(pod);
+  CHECK(progress.phase() == "started");
 }
 
 TEST_CASE("a pod reads a Secret through variables, volumes and projections") {
@@ -64,6 +70,23 @@ TEST_CASE("a pod reads a Secret through variables, volumes and projections") {
                            R"({"volumes":[{"projected":{"sources":[{"secret":{}}]}}]})"})
     CHECK(reads_secret({{"spec", json::parse(spec)}}));
   CHECK(!reads_secret(json::parse(R"({"spec":{"imagePullSecrets":[{"name":"secret"}]}})")));
+}
+
+TEST_CASE("what a pod with a Secret has printed is not recorded") {
+  SecretMask mask;
+  std::string pod = R"({"spec":{"volumes":[{"secret":{}}]},
+      "status":{"containerStatuses":[{"lastState":{"terminated":{"message":"hunter2"}}}]}})";
+  mask.hide_output("pods/a/b", pod);
+  CHECK(!pod.contains("hunter2"));
+  for (const std::string name : {"b", "without-secret"}) {
+    std::string event = json{{"reason", "Unhealthy"},
+                             {"message", "Readiness probe failed: hunter2"},
+                             {"involvedObject", {{"namespace", "a"}, {"name", name}}}}
+                            .dump();
+    mask.hide_output("events/a/x", event);
+    CHECK(event.contains("Readiness probe failed: "));
+    CHECK(event.contains("hunter2") == (name != "b"));
+  }
 }
 
 TEST_CASE("a binding waits for its state and its decision, but not for ever") {

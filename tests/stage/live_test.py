@@ -66,6 +66,8 @@ class Live(unittest.TestCase):
         tab.wait_for(".s-gate[data-gate=authorization][data-state=refuses]")
         self.assertEqual(tab.text("[data-route=why]"), self.home.kubeloop("why", "jane", "delete", "pods/web", "--group=devs", code=4))
         self.assertEqual(tab.layout_faults(), [])
+        self.home.kubectl("create", "configmap", "mine", "--as=bob", code=1)
+        tab.wait_for(".s-sentence", "nothing allows bob to create a new configmap")
 
     def test_buttons_break_the_cluster(self):
         tab = self.watch("--nodes", "2")
@@ -170,8 +172,9 @@ class Live(unittest.TestCase):
         self.assertEqual(fetch(url.split("?")[0] + "stop?name=scheduler", "POST", Authorization="Bearer " + url.split("=")[1])[0], 404)
         self.assertEqual(settled_differences(self.home, tab), [])
         tab.click("[data-with=lab]")
-        tab.click("[data-do=hint]")
+        tab.run("(() => { const hint = document.querySelector('[data-do=hint]'); hint.click(); hint.click(); })()")
         tab.wait_for(".s-details", "Hint 1")
+        self.assertEqual(len(json.loads(fetch(route(url, "lab"))[2])["hints"]), 1)
         self.home.run("bash", "-e", text=self.home.kubeloop("lab", "solution"))
         tab.wait_for(".s-details h3", "Solved")
         self.assertEqual(tab.text(".s-checks [data-state=failed]"), "")

@@ -30,7 +30,7 @@ class Recording(unittest.TestCase):
         self.assertLess((self.home.folder / "report.html").stat().st_size, 500_000)
         told = ["asks the API server to create", "Authentication", "Authorization", "Admission", "stores the pod",
                 "has no node", "filters", "scores", "binds web to big-1", "is bound to its node", "accepts it",
-                "mounts the volumes", "sandbox", "pull the image", "start the container", "Running and Ready"]
+                "mounts the volumes", "sandbox", "pull the image", "start the container", "readiness probe", "Running and Ready"]
         sentences = list(tab.steps())
         places = [next(at for at, sentence in enumerate(sentences) if words in sentence) for words in told]
         self.assertEqual(places, sorted(places), sentences)

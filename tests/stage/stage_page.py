@@ -27,10 +27,11 @@ LAYOUT_FAULTS = """(() => {
   const all = (selector) => [...document.querySelectorAll(selector)];
   if (root.scrollWidth > innerWidth || root.scrollHeight > innerHeight) faults.push('the page scrolls');
   for (const e of all('.s-title, .s-meter, .s-fitting, .s-pod-state, .s-cycle, .s-gate, .s-tile, .s-terminal,' +
-                      '.s-details, .s-tree, .s-machinery, .s-controls, .s-chips')) {
+                      '.s-details, .s-tree, .s-machinery, .s-controls, .s-chips, .s-built > *')) {
     if (e.scrollWidth > e.clientWidth + 1) faults.push('too wide: ' + name(e));
   }
-  for (const e of all('.s-part > :not(.s-wire), .s-node > :not(.s-wire), [data-density=named] > *, .s-caption > *')) {
+  for (const e of all('.s-part > :not(.s-wire), .s-node > :not(.s-wire), [data-density=named] > *, [data-density=roomy] > *,' +
+                      '.s-pod > *, .s-caption > *')) {
     const inner = e.getBoundingClientRect(), outer = e.parentElement.getBoundingClientRect();
     if (inner.top < outer.top - 1 || inner.bottom > outer.bottom + 1) faults.push('sticks out: ' + name(e));
   }

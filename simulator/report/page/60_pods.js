@@ -1,9 +1,10 @@
 // The pods' phases as bars over time.
 
 const PHASES = [
-  ['waiting', 'waiting for a node'], ['preparing', 'being set up'], ['pulling', 'pulling images'],
-  ['init', 'init containers'], ['blocked', 'cannot run'], ['started', 'started, not ready'], ['ready', 'ready'],
-  ['done', 'completed'], ['failed', 'failed'], ['terminating', 'terminating'],
+  ['waiting', 'waiting for a node'], ['bound', 'waiting for its kubelet'], ['preparing', 'being set up'],
+  ['pulling', 'pulling images'], ['init', 'init containers'], ['blocked', 'cannot run'],
+  ['started', 'started, not ready'], ['ready', 'ready'], ['done', 'completed'], ['failed', 'failed'],
+  ['terminating', 'terminating'],
 ];
 
 function podsTable(page, pods) {

@@ -71,7 +71,7 @@ async function followLab(stage) {
     tab: 'lab',
     lab: () => labDetails(lab, '/lab/replay?token=' + encodeURIComponent(TOKEN)),
   });
-  stage.actions.hint = () => void request('POST', 'lab/hint').then(grade);
+  stage.actions.hint = (number) => void request('POST', 'lab/hint', {number}).then(grade);
   for (const name of ['pointermove', 'keydown', 'focus']) addEventListener(name, () => (activeAt = performance.now()));
   for (;;) {
     const written = stage.player.timeline.steps.findLast((step) => step.kind === 'ask')?.t ?? -1;

@@ -3,7 +3,8 @@
 
 /** @type {Record<string, [string, string]>} a sign and words, so that no phase is told by its colour alone */
 export const PHASES = {
-  waiting: ['…', 'waits for a node'],
+  waiting: ['?', 'waits for a node'],
+  bound: ['→', 'waits for its kubelet'],
   preparing: ['◌', 'is being set up'],
   pulling: ['↓', 'pulls an image'],
   init: ['◔', 'init containers'],
@@ -85,4 +86,62 @@ export function verdictsOf(decision, isScored) {
 export function backOffLeft(pod, now) {
   const backOff = pod.containers?.find((container) => container.backOff && now < container.backOff[1])?.backOff;
   return backOff && Math.ceil((backOff[1] - Math.max(now, backOff[0])) / 1e6);
+}
+
+/**
+ * @typedef {object} WorkItem
+ * @property {string} part as in the steps
+ * @property {string} title
+ * @property {string} words
+ * @property {'open' | 'busy' | 'done' | 'failed'} state
+ * @property {Step | undefined} deed
+ */
+
+/**
+ * What the kubelet has to do for the pod, in order, and how far it is.
+ * @param {Card} pod
+ * @param {PodLife} life
+ * @returns {WorkItem[]}
+ */
+export function workOf(pod, {deeds}) {
+  const containers = pod.containers ?? [];
+  const main = containers.filter((container) => !container.init);
+  const inits = containers.filter((container) => container.init);
+  // A pod that was there before the record has no deeds, but its status shows what must have happened.
+  const hasRun = main.some((container) => container.state !== 'waiting' || container.restarts);
+  const hasStarted = hasRun || ['started', 'ready'].includes(pod.phase ?? '');
+  /** @type {[string, string, string, boolean][]} */
+  const parts = [
+    ['admit', 'Accept', 'the node has room', hasRun],
+    ['volumes', 'Volumes', pod.volumes?.join(', ') ?? 'none', hasRun || deeds.has('sandbox')],
+    ['sandbox', 'Sandbox', pod.address ?? 'a network of its own', hasRun],
+    ['pull', 'Images', [...new Set(containers.map((container) => container.image))].join(', '), hasRun],
+    ['init', 'Init', inits.map((container) => container.name).join(', '), hasStarted],
+    ['start', 'Containers', main.map((container) => container.name).join(', '), hasStarted],
+    ['hook', 'Hook', deeds.has('hook') ? 'postStart: runs once, after the start' : '', false],
+    [
+      'probe',
+      'Probes',
+      [...new Set(main.flatMap((container) => container.probes ?? []))].join(', '),
+      pod.phase === 'ready',
+    ],
+  ];
+  return parts
+    .filter(([, , words]) => words)
+    .map(([part, title, words, isImplied]) => {
+      const isOfInit = part === 'start' && inits.length > 0 && !hasStarted && !deeds.get(part)?.failed;
+      const deed = isOfInit ? undefined : deeds.get(part);
+      const isBusy = (part === 'pull' && pod.phase === 'pulling' && !deed) || (part === 'init' && pod.phase === 'init');
+      const state = deed?.failed ? 'failed' : isBusy ? 'busy' : deed || isImplied ? 'done' : 'open';
+      return {part, title, words, state, deed};
+    });
+}
+
+/**
+ * The phase as far as the stored pod shows it, which is less than its kubelet knows.
+ * @param {Card} pod
+ */
+export function storedPhase(pod) {
+  const isWaiting = pod.containers?.every((container) => container.init || container.state === 'waiting');
+  return isWaiting && ['pulling', 'init', 'started'].includes(pod.phase ?? '') ? 'preparing' : pod.phase;
 }

@@ -34,6 +34,7 @@
  * @property {string} [phase]
  * @property {string} [node]
  * @property {string} [nominated]
+ * @property {string} [held] why the default scheduler may leave it alone
  * @property {string} [victim] the reason of its disruption
  * @property {string} [address]
  * @property {number} [cpu] thousandths: what a pod requests, or a node has

@@ -30,9 +30,12 @@ export function counted(count, noun) {
   return count.toLocaleString('en') + ' ' + noun + (count === 1 ? '' : 's');
 }
 
-/** @param {number} thousandths */
+/**
+ * Not "250m": beside "4", that looks like more.
+ * @param {number} thousandths
+ */
 export function cpuText(thousandths) {
-  return thousandths % 1000 === 0 || thousandths > 1000 ? String(thousandths / 1000) : thousandths + 'm';
+  return String(thousandths / 1000);
 }
 
 /** @param {number} bytes */

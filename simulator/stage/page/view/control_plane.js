@@ -115,7 +115,7 @@ function scheduler(moment) {
     h(
       'div.s-queue',
       null,
-      first.slice(0, SHOWN_QUEUE).map((entry) => podTile(moment, entry, true)),
+      first.slice(0, SHOWN_QUEUE).map((entry) => podTile(moment, entry, 'named')),
       queue.length === 0 && h('p.s-faint', null, 'No pod waits for a node.'),
     ),
   );

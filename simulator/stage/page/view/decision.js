@@ -1,9 +1,9 @@
 // The scheduler's decision about a pod in full: which filter has refused which node, and the points of each plugin.
 /** @import {Decision, Scored} from '../model/types.js' */
-import {counted} from '../model/words.js';
+import {counted, shortened} from '../model/words.js';
 import {h, section} from './elements.js';
 
-const SHOWN_SCORES = 3; // side by side; the bars have all
+const SHOWN_SCORES = 2; // side by side; the bars have all
 
 /** @param {Decision} decision */
 function refusals(decision) {
@@ -25,7 +25,7 @@ function refusals(decision) {
 /** @param {Scored[]} scores */
 function pointsTable(scores) {
   const points = (/** @type {Scored} */ one, /** @type {string} */ plugin) =>
-    one.plugins[plugin].score * one.plugins[plugin].weight;
+    (one.plugins[plugin]?.score ?? 0) * (one.plugins[plugin]?.weight ?? 0);
   const best = scores.slice(0, SHOWN_SCORES);
   const plugins = Object.keys(scores[0].plugins);
   const differs = (/** @type {string} */ plugin) => best.some((one) => points(one, plugin) !== points(best[0], plugin));
@@ -35,8 +35,8 @@ function pointsTable(scores) {
     h(
       'tr',
       null,
-      h('th', {scope: 'col'}, 'score × weight'),
-      best.map((one) => h('th', {scope: 'col'}, one.node)),
+      h('th', {scope: 'col'}, 'plugin'),
+      best.map((one) => h('th', {scope: 'col', title: one.node}, shortened(one.node, 9))),
     ),
     plugins.map((plugin) =>
       h(
@@ -77,6 +77,12 @@ export function decisionDetails(decision, isScored) {
           ]),
         ),
         pointsTable(scores),
+        h(
+          'p.s-faint',
+          null,
+          'Each plugin gives up to 100 points, times its weight. ' +
+            'By default, a node gets more the emptier it would stay.',
+        ),
       ),
   ];
 }

@@ -120,6 +120,10 @@ export function labDetails(lab, replay) {
     lab.hints?.map(({title, text}, place) => section(`Hint ${place + 1}: ${title}`, prose(text))),
     !lab.solved &&
       lab.nextHintCost !== undefined &&
-      h('p', null, button('hint', '', 'Take a hint for ' + counted(lab.nextHintCost, 'point'))),
+      h(
+        'p',
+        null,
+        button('hint', (lab.hints?.length ?? 0) + 1, 'Take a hint for ' + counted(lab.nextHintCost, 'point')),
+      ),
   ];
 }

@@ -8,7 +8,12 @@ import {fittingName, h, selects} from './elements.js';
 import {podTile} from './pod_tile.js';
 import {wire} from './wire.js';
 
-const MAX_NAMED_PODS = 4;
+/** @type {[number, string][]} up to how many pods */
+const DENSITIES = [
+  [2, 'roomy'],
+  [4, 'named'],
+  [30, 'signs'],
+];
 const MAX_DRAWN_PODS = 120;
 const RUNTIME_PARTS = ['sandbox', 'pull', 'start', 'stop', 'hook'];
 
@@ -47,13 +52,20 @@ function machinery(moment, node, isActing) {
  */
 function tank(moment, node) {
   const pods = node.pods.toSorted(byKey).slice(0, MAX_DRAWN_PODS);
-  const density = pods.length <= MAX_NAMED_PODS ? 'named' : pods.length <= 30 ? 'signs' : 'dots';
-  const isNamed = density === 'named';
+  const density = DENSITIES.find(([most]) => pods.length <= most)?.[1] ?? 'dots';
   return h(
     'div.s-tank',
     {'data-density': density, '--share': shareOf(node, node.card)},
-    pods.map((entry) => podTile(moment, entry, isNamed, isNamed ? shareOf(entry.card, node.card) : undefined)),
+    pods.map((entry) => podTile(moment, entry, density, shareOf(entry.card, node.card))),
   );
+}
+
+/**
+ * The worse of what kubectl shows; the panel has all of it.
+ * @param {NodeBox} node
+ */
+export function statusWord({status}) {
+  return status === 'Ready,SchedulingDisabled' ? 'cordoned' : status.split(',')[0];
 }
 
 /** @param {NodeBox} node */
@@ -70,7 +82,7 @@ export function nodeBox(moment, node, isWide) {
   const {card, name} = node;
   const isActing = moment.route.side === 'kubelet' && moment.route.name === name;
   const verdict = moment.verdicts?.get(name);
-  const status = node.status.replace('Ready,SchedulingDisabled', 'cordoned').replace('Notcordoned', 'NotReady');
+  const status = statusWord(node);
   const taints = card?.taints ?? [];
   return h(
     'section.s-node',
@@ -86,14 +98,18 @@ export function nodeBox(moment, node, isWide) {
       'h2.s-title',
       null,
       h('button', {...selects(node.key), title: name}, fittingName(name)),
-      h(status === 'Ready' ? 'span.s-faint' : 'span.s-alarm', null, status),
+      h(
+        status === 'Ready' ? 'span.s-faint' : 'span.s-alarm',
+        null,
+        status === 'Ready' && isWide ? 'node, Ready' : status,
+      ),
     ),
     verdict ? verdictLine(verdict) : machinery(moment, node, isActing),
     tank(moment, node),
     h(
       'p.s-meter',
       null,
-      h('span', null, `CPU ${cpuText(node.cpu)} of ${cpuText(card?.cpu ?? 0)}`),
+      h('span', null, `${cpuText(node.cpu)} of ${cpuText(card?.cpu ?? 0)} CPU`),
       taints.length > 0
         ? h('span.s-alarm', {title: taints.join('\n')}, taints.length > 1 ? taints.length + ' taints' : 'tainted')
         : isWide && h('span', null, `${memoryText(node.memory)} of ${memoryText(card?.memory ?? 0)}`),

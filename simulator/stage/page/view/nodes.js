@@ -2,14 +2,16 @@
 // step is about.
 /** @import {NodeBox} from '../model/layout.js' */
 /** @import {Moment} from './moment.js' */
-import {shareOf} from '../model/layout.js';
+import {byKey, shareOf} from '../model/layout.js';
 import {counted, shortened} from '../model/words.js';
 import {fittingName, h, selects} from './elements.js';
-import {isHealthy, nodeBox} from './node_box.js';
+import {isHealthy, nodeBox, statusWord} from './node_box.js';
+import {phaseSign} from './pod_tile.js';
 import {wire} from './wire.js';
 
 const MAX_BOXES = 4;
-const MAX_NAMED_TILES = 15;
+const MAX_NAMED_TILES = 12;
+const SHOWN_SIGNS = 5; // of the pods on a tile
 const MAP_AREA = 190; // square rem that the tiles may take
 
 /**
@@ -21,9 +23,15 @@ const MAP_AREA = 190; // square rem that the tiles may take
 function tile(moment, node, isNamed, isInFocus) {
   const verdict = moment.verdicts?.get(node.name);
   const pods = counted(node.pods.length, 'pod');
-  const state = node.isSilent ? 'silent' : node.status.replace('Ready,SchedulingDisabled', 'cordoned');
+  const state = node.isSilent ? 'silent' : statusWord(node);
   const points = verdict?.points === undefined ? '' : `${verdict.points}${verdict.wins ? ' ★' : ' points'}`;
   const words = verdict?.reason ? '✕ refused' : points || (isHealthy(node) ? pods : '! ' + state);
+  const signs = isNamed
+    ? node.pods
+        .toSorted(byKey)
+        .slice(0, SHOWN_SIGNS)
+        .map(({card}) => phaseSign(card.phase))
+    : [];
   return h(
     'button.s-tile',
     {
@@ -35,7 +43,7 @@ function tile(moment, node, isNamed, isInFocus) {
       'data-ill': !isHealthy(node),
       '--share': shareOf(node, node.card).toFixed(2),
     },
-    isNamed && [fittingName(node.name), h('span', null, shortened(words, 13))],
+    isNamed && [fittingName(node.name), h('span', null, shortened(words, 13)), h('span.s-signs', null, signs)],
   );
 }
 
@@ -70,7 +78,13 @@ function nodeMap(moment) {
       return h(
         'section.s-zone',
         {'data-key': zone, '--count': nodes.length},
-        h('h3', null, zone ? shortened(zone, 20) + ' · ' : '', counted(nodes.length, 'node')),
+        h(
+          'h3',
+          null,
+          zone && 'zone ' + shortened(zone, 20),
+          zone && !isNamed && ' · ',
+          !(zone && isNamed) && counted(nodes.length, 'node'),
+        ),
         h(
           'div.s-tiles',
           null,

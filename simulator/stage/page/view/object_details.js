@@ -65,7 +65,7 @@ function links({picture}, keys) {
         h(
           'button',
           selects(key),
-          card?.phase ? phaseSign(card) : h('span.s-faint', null, card?.kind),
+          card?.phase ? phaseSign(card.phase) : h('span.s-faint', null, card?.kind),
           ' ' + shortName(key),
         ),
       );
@@ -126,7 +126,7 @@ function serviceDetails({picture, source, answers}, key, service) {
   return [
     section(
       'Endpoints',
-      endpoints.length === 0 && h('p', null, 'None: no pod with an address has the labels of its selector.'),
+      endpoints.length === 0 && h('p', null, 'None.'),
       h(
         'ul.s-links',
         null,

@@ -3,12 +3,14 @@
 /** @import {PodLife} from '../model/pod_life.js' */
 /** @import {Moment} from './moment.js' */
 import {partsOf} from '../model/picture.js';
-import {PHASES, backOffLeft, lifeOf} from '../model/pod_life.js';
+import {PHASES, backOffLeft, lifeOf, workOf} from '../model/pod_life.js';
 import {counted, spanText} from '../model/words.js';
 import {decisionDetails} from './decision.js';
 import {h, section} from './elements.js';
+import {tick} from './pod_tile.js';
 
 const SHOWN_STRETCHES = 12;
+const SHORTEST_STRETCH = 10_000; // microseconds
 const SHOWN_LOGS = 4;
 
 /**
@@ -18,13 +20,15 @@ const SHOWN_LOGS = 4;
 function phaseBar({stretches}, now) {
   const spans = stretches
     .map(({phase, from}, place) => ({phase, took: (stretches[place + 1]?.from ?? now) - from}))
+    .filter(({took}) => took >= SHORTEST_STRETCH)
     .slice(-SHOWN_STRETCHES);
+  if (spans.length === 0) return undefined;
   /** @type {Map<string, number>} */
   const sums = new Map();
   for (const {phase, took} of spans) sums.set(phase, (sums.get(phase) ?? 0) + took);
   // The present phase may have lasted for hours, and must not squeeze the others.
-  const longest = 5 * Math.max(1, ...spans.slice(0, -1).map(({took}) => took));
-  return [
+  const longest = 5 * Math.max(SHORTEST_STRETCH, ...spans.slice(0, -1).map(({took}) => took));
+  return section('Where its time went', [
     h(
       'div.s-phases',
       {'aria-hidden': 'true'},
@@ -37,7 +41,7 @@ function phaseBar({stretches}, now) {
       null,
       [...sums].map(([phase, took]) => `${PHASES[phase][0]}\u00a0${PHASES[phase][1]} ${spanText(took)}`).join(' · '),
     ),
-  ];
+  ]);
 }
 
 /**
@@ -45,44 +49,19 @@ function phaseBar({stretches}, now) {
  * @param {Card} pod
  * @param {PodLife} life
  */
-function workList(moment, pod, {deeds}) {
-  const containers = pod.containers ?? [];
-  const main = containers.filter((container) => !container.init);
-  const inits = containers.filter((container) => container.init);
-  // A pod that was there before the record has no deeds, but its status shows what must have happened.
-  const hasRun = main.some((container) => container.state !== 'waiting' || container.restarts);
-  const probes = [...new Set(main.flatMap((container) => container.probes ?? []))];
-  const hasStarted = hasRun || ['started', 'ready'].includes(pod.phase ?? '');
-  /** @type {[string, string, string, boolean][]} */
-  const parts = [
-    ['admit', 'Admit', 'the node has room', hasRun],
-    ['volumes', 'Volumes', pod.volumes?.join(', ') ?? 'none', hasRun || deeds.has('sandbox')],
-    ['sandbox', 'Sandbox', pod.address ?? 'a network of its own', hasRun],
-    ['pull', 'Images', [...new Set(containers.map((container) => container.image))].join(', '), hasRun],
-    ['init', 'Init', inits.map((container) => container.name).join(', '), hasStarted],
-    ['start', 'Containers', main.map((container) => container.name).join(', '), hasStarted],
-    ['probe', 'Probes', probes.join(', '), pod.phase === 'ready'],
-  ];
+function workList(moment, pod, life) {
   return h(
     'ol.s-work',
     null,
-    parts
-      .filter(([, , words]) => words)
-      .map(([part, title, words, isImplied]) => {
-        const deed =
-          part === 'start' && inits.length && !hasStarted && !deeds.get(part)?.failed ? undefined : deeds.get(part);
-        const isBusy =
-          (part === 'pull' && pod.phase === 'pulling' && !deed) || (part === 'init' && pod.phase === 'init');
-        const state =
-          deed?.failed && pod.phase !== 'ready' ? 'failed' : isBusy ? 'busy' : deed || isImplied ? 'done' : 'open';
-        return h(
-          'li',
-          {'data-state': state, 'data-part': part, 'data-active': deed !== undefined && deed === moment.step},
-          h('span.s-tick', {'aria-label': state}, {failed: '✕', busy: '…', done: '✓', open: '○'}[state]),
-          h('b', null, title),
-          h('span', null, words),
-        );
-      }),
+    workOf(pod, life).map(({part, title, words, state, deed}) =>
+      h(
+        'li',
+        {'data-state': state, 'data-part': part, 'data-active': deed !== undefined && deed === moment.step},
+        tick(state),
+        h('b', null, title),
+        h('span', null, words),
+      ),
+    ),
   );
 }
 
@@ -124,8 +103,8 @@ function containerLine(pod, container, now) {
 export function insidePod(moment, key, pod) {
   const life = lifeOf(moment.player.timeline.past(), key, pod.uid);
   return [
-    life.stretches.length > 0 && section('Phases', phaseBar(life, moment.now)),
     pod.node && section('The work of the kubelet of ' + pod.node, workList(moment, pod, life)),
+    phaseBar(life, moment.now),
     pod.node &&
       section(
         'Containers, as last reported',

@@ -3,22 +3,43 @@
 /** @import {Card} from '../model/types.js' */
 /** @import {Moment} from './moment.js' */
 import {cellOf, shortName} from '../model/picture.js';
-import {PHASES, backOffLeft} from '../model/pod_life.js';
+import {PHASES, backOffLeft, lifeOf, workOf} from '../model/pod_life.js';
+import {cpuText, shortened} from '../model/words.js';
 import {fittingName, h, selects} from './elements.js';
 
-/** @param {Card} pod */
-export function phaseSign(pod) {
-  return h('span.s-sign', {'data-phase': pod.phase, 'aria-hidden': 'true'}, PHASES[pod.phase ?? '']?.[0]);
+/** @type {Record<string, string>} by the part of the pod's life */
+const DEED_WORDS = {
+  admit: 'is accepted',
+  volumes: 'gets its volumes',
+  sandbox: 'gets its sandbox',
+  pull: 'gets its image',
+  start: 'its container starts',
+  hook: 'its hook runs',
+};
+/** @type {Record<string, string>} */
+const TICKS = {failed: '✕', busy: '…', done: '✓', open: '○'};
+/** @type {Record<string, string>} */
+const DRAWN_PARTS = {volumes: 'volumes', sandbox: 'sandbox', pull: 'image', start: 'container'};
+
+/** @param {string | undefined} phase */
+export function phaseSign(phase) {
+  return h('span.s-sign', {'data-phase': phase, 'aria-hidden': 'true'}, PHASES[phase ?? '']?.[0]);
+}
+
+/** @param {string} state of a piece of work */
+export function tick(state) {
+  return h('span.s-tick', {'aria-label': state}, TICKS[state]);
 }
 
 /**
  * @param {Card} pod
  * @param {number} now
  */
-export function phaseWords(pod, now) {
+function phaseWords(pod, now) {
   const left = backOffLeft(pod, now);
   if (pod.victim === 'PreemptionByScheduler') return pod.deleting ? 'victim, terminating' : 'victim of preemption';
   if (pod.phase === 'waiting' && pod.nominated) return 'nominated: ' + pod.nominated;
+  if (pod.phase === 'waiting') return pod.held ?? (pod.cpu ? `asks for ${cpuText(pod.cpu)} CPU` : '');
   if (pod.phase !== 'blocked') return PHASES[pod.phase ?? '']?.[1] ?? '';
   if (left !== undefined) return `back-off: ${left} s`;
   const status = cellOf(pod, 'STATUS');
@@ -26,15 +47,39 @@ export function phaseWords(pod, now) {
 }
 
 /**
+ * What its kubelet has built of the pod so far.
  * @param {Moment} moment
  * @param {Entry} entry
- * @param {boolean} isNamed or it has only its sign
+ */
+function builtParts({player, step}, {key, card}) {
+  const work = workOf(card, lifeOf(player.timeline.past(), key, card.uid)).filter(({part}) => part in DRAWN_PARTS);
+  return h(
+    'span.s-built',
+    null,
+    work.map(({part, state, deed}) =>
+      h(
+        'span',
+        {'data-state': state, 'data-active': deed !== undefined && deed === step},
+        tick(state),
+        ' ' + DRAWN_PARTS[part],
+      ),
+    ),
+  );
+}
+
+/**
+ * @param {Moment} moment
+ * @param {Entry} entry
+ * @param {string} density of its node: roomy, named, or any other for only its sign
  * @param {number} [share] of the node
  */
-export function podTile(moment, {key, card}, isNamed, share) {
+export function podTile(moment, {key, card}, density, share) {
   const {followed} = moment.player.choice;
   const name = shortName(key);
-  const words = phaseWords(card, moment.now);
+  const deed = key === moment.about && !moment.step?.failed && DEED_WORDS[moment.step?.part ?? ''];
+  const words = deed || phaseWords(card, moment.now);
+  const isNamed = density === 'roomy' || density === 'named';
+  const isBeingBuilt = ['preparing', 'pulling', 'init', 'blocked', 'started'].includes(card.phase ?? '');
   return h(
     'button.s-pod',
     {
@@ -47,7 +92,8 @@ export function podTile(moment, {key, card}, isNamed, share) {
       'title': `${name}: ${words}`,
       '--share': share,
     },
-    phaseSign(card),
-    isNamed && [fittingName(name), (card.node || card.nominated) && h('span.s-pod-state', null, words)],
+    phaseSign(card.phase),
+    isNamed && [fittingName(name), h('span.s-pod-state', null, shortened(words, 26))],
+    density === 'roomy' && key === moment.about && isBeingBuilt && builtParts(moment, {key, card}),
   );
 }

@@ -20,11 +20,15 @@ const BACKGROUND = {
   ],
   authorization: [
     'The second gate',
-    'Roles say which verbs a user may use on which resources. What nothing allows is refused with 403.',
+    'Roles say which verbs a user may use on which resources. If no role allows it, the answer is 403.',
   ],
   admission: [
     'The third gate',
     'Plugins, policies and webhooks see the object itself. First they may change it, then they may refuse it.',
+  ],
+  filter: [
+    'Filtering',
+    'The scheduler compares what the pod requests and demands with each node, and rules out those where it cannot run.',
   ],
   watch: [
     'A watch event',
@@ -104,7 +108,7 @@ export function stepDetails(moment) {
     h(
       'p.s-buttons',
       null,
-      player.causeIndex >= 0 && button('cause', '', 'To its cause', {title: 'C'}),
+      player.causeIndex >= 0 && button('cause', '', 'Go to its cause', {title: 'C'}),
       card?.phase && player.choice.followed !== about && button('follow', about, 'Follow this pod', {title: 'F'}),
     ),
   ];

@@ -4,6 +4,7 @@
 /** @import {Moment} from './moment.js' */
 import {treeOf} from '../model/layout.js';
 import {cellOf, shortName} from '../model/picture.js';
+import {storedPhase} from '../model/pod_life.js';
 import {counted, shortened} from '../model/words.js';
 import {partTitle} from './control_plane.js';
 import {fittingName, h, selects} from './elements.js';
@@ -40,10 +41,16 @@ function storeRow(moment, {depth, entry, more}) {
         h(
           'span.s-kind',
           null,
-          h('span', null, shortened(card.kind, 24)),
+          h('span', null, shortened(card.kind, 32)),
           h('span', null, shortened(card.phase ? cellOf(card, 'STATUS') : summaryOf(card), 18)),
         ),
-      h('span.s-object-name', null, card.phase && phaseSign(card), name),
+      h(
+        'span.s-object-name',
+        null,
+        card.phase && phaseSign(storedPhase(card)),
+        name,
+        card.phase && !isUnder && h('span.s-faint', null, card.node ? 'on ' + shortened(card.node, 14) : 'no node'),
+      ),
     ),
   );
 }
@@ -56,7 +63,7 @@ export function store(moment) {
     'section.s-store',
     {'data-active': moment.route.storeWay === 'to'},
     partTitle(moment, 'etcd', 'Store'),
-    h('p.s-faint', null, isEtcd ? source.store : `${source.store}, in place of etcd`),
+    h('p.s-faint', null, isEtcd ? source.store : `etcd in Kubernetes, here ${source.store}`),
     h(
       'ul.s-tree',
       null,
