@@ -170,6 +170,7 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
     if (const json& wait = api::member_of(entry, "back_off"); wait.is_object() && pod.back_offs.size() < kMaxBackOffs) {
       const WallTime until = step.time + span_at(wait, "left_us");
       pod.back_offs[word_at(wait, "container")] = {until - span_at(wait, "delay_us"), until};
+      step.time = event.time;  // so that it follows the card
       tell_new_card(key, event.time);
     }
     tell_that_kubelet_sees(step, false);

@@ -77,7 +77,7 @@ class Recording(unittest.TestCase):
 
     def test_a_back_off_counts_down(self):
         tab = self.play("crash-loop")
-        tab.go_to("Back-off restarting")
+        tab.go_to("cannot start")
         tab.key("o")
         self.assertRegex(tab.text(".s-countdown"), r"back-off of \d+ s ends in \d+ s")
         self.assertIn("back-off", tab.text(".s-node .s-pod"))

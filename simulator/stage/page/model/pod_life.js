@@ -4,7 +4,7 @@
 /** @type {Record<string, [string, string]>} a sign and words, so that no phase is told by its colour alone */
 export const PHASES = {
   waiting: ['?', 'waits for a node'],
-  bound: ['→', 'waits for its kubelet'],
+  bound: ['→', 'is bound'],
   preparing: ['◌', 'is being set up'],
   pulling: ['↓', 'pulls an image'],
   init: ['◔', 'init containers'],

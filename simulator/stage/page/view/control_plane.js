@@ -90,7 +90,8 @@ function client(moment) {
 function scheduler(moment) {
   const {step, about} = moment;
   // The scheduler learns of a new pod only in the next step.
-  const queue = moment.layout.queue.filter(({key}) => key !== about || step?.label !== 'create pod');
+  const waiting = moment.picture.has(OFF + 'scheduler') ? [] : moment.layout.queue;
+  const queue = waiting.filter(({key}) => key !== about || step?.label !== 'create pod');
   const busy = step?.label === 'bind pod' ? 'bind' : step?.kind === 'watch' ? 'queue' : step?.kind;
   const first = [
     ...queue.filter(({key}) => key === about),
@@ -116,7 +117,7 @@ function scheduler(moment) {
       'div.s-queue',
       null,
       first.slice(0, SHOWN_QUEUE).map((entry) => podTile(moment, entry, 'named')),
-      queue.length === 0 && h('p.s-faint', null, 'No pod waits for a node.'),
+      queue.length === 0 && h('p.s-faint', null, 'Its queue is empty.'),
     ),
   );
 }

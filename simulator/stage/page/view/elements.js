@@ -2,6 +2,8 @@
 // only, never from markup, so nothing from the cluster can inject anything.
 import {printable} from '../model/words.js';
 
+const LONG_NAME = 15; // characters; a longer one gets a narrower font
+
 /** @typedef {Node | string | number | false | null | undefined} Piece */
 /** @typedef {Piece | Piece[]} Content */
 /** @typedef {Record<string, string | number | boolean | undefined>} Attributes */
@@ -61,8 +63,13 @@ export function section(title, ...content) {
  * @param {string} name
  */
 export function fittingName(name) {
-  const tail = /[-.][^-.]{1,8}$/.exec(name)?.[0] ?? '';
-  return h('span.s-fitting', null, h('span', null, name.slice(0, name.length - tail.length)), h('span', null, tail));
+  const tail = /[-.][^-.]{1,10}$/.exec(name)?.[0] ?? '';
+  return h(
+    'span.s-fitting',
+    {'data-long': name.length > LONG_NAME},
+    h('span', null, name.slice(0, name.length - tail.length)),
+    h('span', null, tail),
+  );
 }
 
 /** @param {Node} node */

@@ -34,20 +34,25 @@ import {button, h, section} from './elements.js';
 
 /** @param {string} text */
 function inline(text) {
-  return text.split('`').map((piece, place) => (place % 2 ? h('code', null, piece) : piece));
+  return text.split(/(`[^`]+`|\*\*[^*]+\*\*)/).map((piece, place) => {
+    if (place % 2 === 0) return piece;
+    return piece.startsWith('`') ? h('code', null, piece.slice(1, -1)) : h('b', null, piece.slice(2, -2));
+  });
 }
 
 /**
- * The little Markdown that labs use: paragraphs, lists and code.
+ * The little Markdown that labs use: headings, paragraphs, lists and code.
  * @param {string} text
  */
 function prose(text) {
   return text.split(/^```.*$/m).flatMap((piece, place) => {
     if (place % 2) return [h('pre.s-output', {tabindex: 0}, piece.replace(/^\n/, '').trimEnd())];
     return piece
+      .replace(/^#+ .*$/gm, '\n$&\n')
       .split(/\n\s*\n/)
       .filter((block) => block.trim())
       .map((block) => {
+        if (/^\n*#+ /.test(block)) return h('h3', null, block.replace(/^\n*#+ /, ''));
         if (/^\n* {4}/.test(block))
           return h('pre.s-output', {tabindex: 0}, block.replace(/^\n+/, '').replace(/^ {4}/gm, ''));
         return h(

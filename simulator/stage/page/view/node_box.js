@@ -49,10 +49,11 @@ function machinery(moment, node, isActing) {
 /**
  * @param {Moment} moment
  * @param {NodeBox} node
+ * @param {boolean} isWide
  */
-function tank(moment, node) {
+function tank(moment, node, isWide) {
   const pods = node.pods.toSorted(byKey).slice(0, MAX_DRAWN_PODS);
-  const density = DENSITIES.find(([most]) => pods.length <= most)?.[1] ?? 'dots';
+  const density = DENSITIES.slice(isWide ? 0 : 1).find(([most]) => pods.length <= most)?.[1] ?? 'dots';
   return h(
     'div.s-tank',
     {'data-density': density, '--share': shareOf(node, node.card)},
@@ -105,7 +106,7 @@ export function nodeBox(moment, node, isWide) {
       ),
     ),
     verdict ? verdictLine(verdict) : machinery(moment, node, isActing),
-    tank(moment, node),
+    tank(moment, node, isWide),
     h(
       'p.s-meter',
       null,

@@ -13,7 +13,7 @@ const DEED_WORDS = {
   volumes: 'gets its volumes',
   sandbox: 'gets its sandbox',
   pull: 'gets its image',
-  start: 'its container starts',
+  start: 'is started',
   hook: 'its hook runs',
 };
 /** @type {Record<string, string>} */
@@ -37,7 +37,7 @@ export function tick(state) {
  */
 function phaseWords(pod, now) {
   const left = backOffLeft(pod, now);
-  if (pod.victim === 'PreemptionByScheduler') return pod.deleting ? 'victim, terminating' : 'victim of preemption';
+  if (pod.victim === 'PreemptionByScheduler') return pod.deleting ? 'victim, leaving' : 'victim';
   if (pod.phase === 'waiting' && pod.nominated) return 'nominated: ' + pod.nominated;
   if (pod.phase === 'waiting') return pod.held ?? (pod.cpu ? `asks for ${cpuText(pod.cpu)} CPU` : '');
   if (pod.phase !== 'blocked') return PHASES[pod.phase ?? '']?.[1] ?? '';
@@ -61,7 +61,7 @@ function builtParts({player, step}, {key, card}) {
         'span',
         {'data-state': state, 'data-active': deed !== undefined && deed === step},
         tick(state),
-        ' ' + DRAWN_PARTS[part],
+        DRAWN_PARTS[part],
       ),
     ),
   );
