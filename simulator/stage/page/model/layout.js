@@ -31,13 +31,11 @@ import {OFF, cellOf, partsOf} from './picture.js';
 
 /**
  * Orders "node-2" before "node-10".
- * @param {string} a
- * @param {string} b
+ * @param {NodeBox[]} nodes
  */
-function compareNames(a, b) {
-  const stem = (/** @type {string} */ name) => name.replace(/\d+$/, '');
-  const [left, right] = stem(a) === stem(b) ? [a.padStart(300), b.padStart(300)] : [a, b];
-  return left < right ? -1 : left > right ? 1 : 0;
+function inNaturalOrder(nodes) {
+  const keyed = nodes.map((node) => ({key: node.name.replace(/\d+$/, (digits) => digits.padStart(9, '0')), node}));
+  return keyed.sort(byKey).map(({node}) => node);
 }
 
 /**
@@ -83,15 +81,15 @@ export function layOut(picture) {
     node.cpu += card.cpu ?? 0;
     node.memory += card.memory ?? 0;
   }
-  layout.nodes = [...boxes.values()].sort((a, b) => compareNames(a.name, b.name));
+  layout.nodes = inNaturalOrder([...boxes.values()]);
   layout.queue.sort(byKey);
   return layout;
 }
 
 /**
  * The order of a Map depends on the way that the viewer has come, so nothing may be shown in it.
- * @param {Entry} a
- * @param {Entry} b
+ * @param {Pick<Entry, 'key'>} a
+ * @param {Pick<Entry, 'key'>} b
  */
 export function byKey(a, b) {
   return a.key < b.key ? -1 : 1;
@@ -122,7 +120,8 @@ export function shareOf(taken, node) {
  */
 export function treeOf(objects, wanted) {
   const [mostRoots, mostChildren] = [30, objects.length > 40 ? 4 : 40];
-  const byUid = new Map(objects.map((entry) => [entry.card.uid, entry]));
+  const owners = new Set(objects.map((entry) => entry.card.owner));
+  const byUid = new Map(objects.filter(({card}) => owners.has(card.uid)).map((entry) => [entry.card.uid, entry]));
   /** @type {Map<Entry | undefined, Entry[]>} */
   const children = new Map();
   for (const entry of objects) {

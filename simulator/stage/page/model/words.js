@@ -27,7 +27,7 @@ export function shortened(name, most) {
  * @param {string} noun
  */
 export function counted(count, noun) {
-  return count.toLocaleString('en') + ' ' + noun + (count === 1 ? '' : 's');
+  return (count < 1000 ? count : count.toLocaleString('en')) + ' ' + noun + (count === 1 ? '' : 's');
 }
 
 /**

@@ -12,7 +12,7 @@ import {wire} from './wire.js';
 const MAX_BOXES = 4;
 const MAX_NAMED_TILES = 12;
 const SHOWN_SIGNS = 5; // of the pods on a tile
-const MAP_AREA = 190; // square rem that the tiles may take
+const MAP_AREA = 220; // square rem that the tiles may take
 
 /**
  * @param {Moment} moment
@@ -41,7 +41,7 @@ function tile(moment, node, isNamed, isInFocus) {
       'data-active': isInFocus,
       'data-refused': Boolean(verdict?.reason),
       'data-ill': !isHealthy(node),
-      '--share': shareOf(node, node.card).toFixed(2),
+      '--share': Math.max(shareOf(node, node.card), node.pods.length / (node.card?.pods || Infinity)).toFixed(2),
     },
     isNamed && [fittingName(node.name), h('span', null, shortened(words, 13)), h('span.s-signs', null, signs)],
   );
