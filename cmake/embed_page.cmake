@@ -34,6 +34,7 @@ function(join_module file)
   endif()
   list(APPEND joined ${name})
   file(READ ${file} text)
+  string(REGEX REPLACE "\n/\\*\\* @import[^\n]*" "" text "${text}")  # only tsc needs these
   get_filename_component(folder ${file} DIRECTORY)
   while(text MATCHES "\nimport ({[^}]*}) from '([^']+)';")
     set(statement "${CMAKE_MATCH_0}")

@@ -103,10 +103,9 @@ def open_all_runs(browser, page, check):
     browser.open(page)
     runs = browser.run("document.querySelectorAll('article.run').length")
     check.that(runs > 1, "this is not a page of several runs")
-    for number in range(1, runs + 1):
-        for size, (width, height) in SIZES.items():
+    for size, (width, height) in SIZES.items():
+        for number in range(1, runs + 1):
             browser.set_viewport(width, height, number % 2 == 0)
-            browser.open(page)
             browser.run(f"location.hash = '#run-{number}/story'")
             browser.wait(f"!document.querySelector('article[data-run=\"{number - 1}\"]').hidden && {LINES}.length > 10")
             name = browser.run("document.querySelector('article:not([hidden]) h1').textContent") + ", " + size

@@ -19,10 +19,11 @@ TEST_CASE("the first word is a command") {
   CHECK(at({""}).words == Words{"balance",  "capacity", "check",  "completion", "copy",   "down",       "envtest",
                                 "exam",     "explain",  "flow",   "help",       "import", "kubeconfig", "lab",
                                 "lint",     "list",     "logs",   "reach",      "repair", "run",        "sched",
-                                "snapshot", "ssh",      "status", "stop",       "up",     "version",    "why"});
+                                "snapshot", "ssh",      "status", "stop",       "ui",     "up",         "version",
+                                "why"});
   CHECK(at({"st"}).words == Words{"status", "stop"});
   CHECK(at({"--v"}).words == Words{"--version"});
-  CHECK(at({}).words.size() == 28);
+  CHECK(at({}).words.size() == 29);
   CHECK(at({"help", "lab", "st"}).words == Words{"start", "stop"});
 }
 
