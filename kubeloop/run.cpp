@@ -170,6 +170,10 @@ int run_run(const RunCommand& command) {
     terminal.error("--ui plays single runs; take one of the seeds with --seed");
     return static_cast<int>(Verdict::kUsage);
   }
+  if (!command.shows_page && (command.page.port != 0 || command.page.opens_nothing)) {
+    terminal.error("--port and --no-browser are about the page of --ui");
+    return static_cast<int>(Verdict::kUsage);
+  }
   auto wanted = ReportFiles::parse(command.reports, command.output == "json");
   if (!wanted) {
     terminal.error(wanted.error().message);

@@ -53,6 +53,7 @@ void Director::take(const Happening& happening) {
 
 void Director::emit(StageStep step) {
   flush(step.time);
+  if (!step.is_quiet && step.about.starts_with("pods/")) start_ends_ = std::min(start_ends_, step.time);
   step.is_quiet |= step.time < start_ends_;
   if (!step.text.empty()) show_object(step);
   take_(std::move(step));

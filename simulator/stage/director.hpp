@@ -20,8 +20,8 @@ class Director {
  public:
   using TakeStep = std::function<void(StageStep)>;
 
-  // What components do before `start_ends` belongs to the start of the cluster, until a client writes. `objects` knows
-  // the custom kinds, and must outlive the director.
+  // What components do before `start_ends` belongs to the start of the cluster, until a client writes or something
+  // happens to a pod. `objects` knows the custom kinds, and must outlive the director.
   Director(const ObjectRecord& objects, WallTime start_ends, TakeStep take)
       : objects_(objects), start_ends_(start_ends), take_(std::move(take)) {}
 

@@ -22,7 +22,7 @@ constexpr Duration kOneTurn = 100ms;
 constexpr std::pair<std::string_view, const char*> kPodParts[] = {
     {"the node ", "admit"}, {"its volumes", "volumes"}, {"sandbox ", "sandbox"}, {" probe of ", "probe"},
     {"postStart", "hook"},  {"preStop", "stop"},        {" SIGTERM", "stop"},    {" has ended", "stop"},
-    {"image ", "pull"},     {"container ", "start"}};
+    {"image ", "pull"},     {"Image", "pull"},          {"container ", "start"}};
 
 const char* part_of_deed(std::string_view step) {
   const auto* found = std::ranges::find_if(kPodParts, [step](const auto& part) { return step.contains(part.first); });
@@ -162,8 +162,8 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
     // A status that was written in the same turn is in the picture already.
     if (step.time + kOneTurn > pod.written_at) step.time = std::max(step.time, pod.written_at);
     const std::string predicate = kubelet_step_in_words(said, name).predicate;
-    const bool names_pod =
-        predicate.contains(" " + name) && part != "pull" && (part != "start" || is_failed_deed(said));
+    const bool is_of_container = (part == "pull" || part == "start") && !is_failed_deed(said);
+    const bool names_pod = predicate.contains(" " + name) && !is_of_container;
     step.text = full_sentence(names_pod ? who : fmt::format("For {}, {}", name, who), predicate);
     step.details["part"] = part;
     if (is_failed_deed(said)) step.details["failed"] = true;

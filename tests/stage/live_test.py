@@ -160,6 +160,7 @@ class Live(unittest.TestCase):
         port = re.search(r":(\d+)/", self.url).group(1)
         self.assertIn(port, self.home.kubeloop("ui", "--port", port, code=7))
         self.assertIn("--seed", self.home.kubeloop("run", "pod-creation", "--ui", "--seeds", "3", code=2))
+        self.assertIn("--ui", self.home.kubeloop("run", "pod-creation", "--port", port, code=2))
 
     def test_a_lab_is_solved_beside_the_page(self):
         self.home.kubeloop("lab", "start", "services-do-not-answer", "--seed", "1")

@@ -82,6 +82,11 @@ class Recording(unittest.TestCase):
         self.assertRegex(tab.text(".s-countdown"), r"back-off of \d+ s ends in \d+ s")
         self.assertIn("back-off", tab.text(".s-node .s-pod"))
 
+    def test_a_failed_pull_marks_the_image(self):
+        tab = self.play("image-pull-is-tried-again")
+        tab.go_to("cannot start")
+        self.assertIn("Images", tab.text(".s-work [data-state=failed]"))
+
     def test_a_bar_has_true_phases(self):
         for scenario, phase in (("init-containers-run-in-order", "init"), ("missing-configmap-heals", "blocked")):
             tab = self.play(scenario)
