@@ -1,6 +1,7 @@
 // Reads the variables that name proxies, and matches a URL against their exceptions.
 #include "libs/http/proxy_settings.hpp"
 
+#include <boost/asio/ip/address.hpp>
 #include <boost/asio/ip/network_v4.hpp>
 #include <boost/asio/ip/network_v6.hpp>
 

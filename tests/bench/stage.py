@@ -55,19 +55,26 @@ def large(home):
     tab.wait_for(".s-tree", "10/10", 50)
     assert tab.run("document.querySelectorAll('.s-tile').length") == 1000
     print("one step:", summary([tab.run(STEP % key) for key in ["ArrowLeft"] * 60 + ["ArrowRight"] * 60]))
-    print("layout:", tab.layout_faults() or "nothing overlaps", "; memory of `kubeloop ui`:", resident(home.servers[0]))
-    return tab
+    print("layout:", tab.layout_faults() or "nothing overlaps", "; memory of `kubeloop ui`:", resident(home.servers[0].pid))
 
 
-def resident(process):
-    status = pathlib.Path(f"/proc/{process.pid}/status").read_text()
+def renderer_of(tab):
+    session, tab.session = tab.session, None  # only the browser itself answers this
+    processes = tab.call("SystemInfo.getProcessInfo")["processInfo"]
+    tab.session = session
+    return max((one for one in processes if one["type"] == "renderer"), key=lambda one: one["cpuTime"])["id"]
+
+
+def resident(pid):
+    status = pathlib.Path(f"/proc/{pid}/status").read_text()
     return f"{int(status.split('VmRSS:')[1].split()[0]) // 1024} MiB"
 
 
 def churn(home, minutes=60):
     home.up()
-    home.kubectl("create", "deployment", "web", "--image=nginx", "--replicas=12")
+    home.kubectl("create", "deployment", "web", "--image=nginx", "--replicas=6")
     tab = home.tab(home.serve("ui"))
+    tab.call("Network.disable")  # or the debugger keeps every answer
     began = time.monotonic()
     for tenth in range(1, 11):
         while time.monotonic() < began + tenth * float(minutes) * 6:
@@ -75,10 +82,8 @@ def churn(home, minutes=60):
             time.sleep(6)
         tab.call("HeapProfiler.collectGarbage")
         heap = tab.call("Runtime.getHeapUsage")["usedSize"] / 2**20
-        print(f"{(time.monotonic() - began) / 60:5.1f} min: heap {heap:.1f} MiB, "
-              f"{tab.call('Memory.getDOMCounters')['nodes']} nodes of the document; `kubeloop ui` {resident(home.servers[0])}",
-              flush=True)
-        tab.requests.clear()
+        print(f"{(time.monotonic() - began) / 60:5.1f} min: heap {heap:.1f} MiB, process of the tab "
+              f"{resident(renderer_of(tab))}, `kubeloop ui` {resident(home.servers[0].pid)}", flush=True)
     assert tab.console == [], tab.console
 
 
