@@ -81,6 +81,8 @@ constexpr Registration kRegistrations[] = {
     {"replicaset-controller", "replicaset", "replicaset", "replicaset-controller", &make<ReplicaSets>},
     {"replicationcontroller-controller", "replicationcontroller", "replicationcontroller", "replication-controller",
      &make<ReplicationControllers>},
+    {"resourceclaim-controller", "resource-claim-controller", "resource-claim", "resource-claim-controller",
+     &make_resource_claims},
     {"resourcequota-controller", "resourcequota", "resourcequota", "resourcequota-controller", &make<ResourceQuotas>},
     {"root-ca-certificate-publisher-controller", "root-ca-cert-publisher", "root-ca-publisher",
      "root-ca-cert-publisher", &make<RootCaPublisher>},
@@ -101,6 +103,7 @@ constexpr Registration kRegistrations[] = {
     // Kubernetes leaves these to add-ons.
     {"default-storage-class", "", "default-storage-class", "storage-driver", &make_default_storage_class},
     {"ingress-address", "", "ingress-address", "ingress-address", &make_ingress_addresses},
+    {"stand-in", "", "stand-in", "replicaset-controller", &make_stand_ins},
     {"storage-driver", "", "storage-driver", "storage-driver", &make_storage_driver},
 };
 

@@ -25,6 +25,7 @@ json to_json(const NodeProfile& profile) {
   one["name"] = profile.name;
   one["capacity"] = profile.capacity;
   if (!profile.labels.empty()) one["labels"] = profile.labels;
+  if (!profile.devices.empty()) one["devices"] = profile.devices;
   for (const auto& taint : profile.taints) one["taints"].push_back(to_json(taint));
   return one;
 }
@@ -34,6 +35,7 @@ NodeProfile profile_of(const json& one) {
   profile.name = one.at("name").get<std::string>();
   if (one.contains("capacity")) profile.capacity = one.at("capacity").get<api::StringMap>();
   if (one.contains("labels")) profile.labels = one.at("labels").get<api::StringMap>();
+  if (one.contains("devices")) profile.devices = one.at("devices").get<api::StringMap>();
   for (const auto& entry : one.value("taints", json::array())) {
     api::Taint taint;
     taint.key = entry.at("key").get<std::string>();

@@ -16,11 +16,13 @@ class ObjectWatch {
         secrets_(env, client, api::kSecrets, client::ListOptions()),
         claims_(env, client, api::kPersistentVolumeClaims, client::ListOptions()),
         volumes_(env, client, api::kPersistentVolumes, client::ListOptions()),
-        attachments_(env, client, api::kVolumeAttachments, client::ListOptions()) {
+        attachments_(env, client, api::kVolumeAttachments, client::ListOptions()),
+        device_claims_(env, client, api::kResourceClaims, client::ListOptions()) {
     follow(maps_, ReferencedKind::kConfigMap);
     follow(secrets_, ReferencedKind::kSecret);
     mirror(claims_, objects_.claims);
     mirror(volumes_, objects_.volumes);
+    mirror(device_claims_, objects_.device_claims);
     attachments_.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
       const auto& spec = (after ? after : before)->spec;
       objects_.attached.erase({spec.source.persistentVolumeName, spec.nodeName});
@@ -35,6 +37,7 @@ class ObjectWatch {
     tasks.spawn("claims", claims_.run());
     tasks.spawn("volumes", volumes_.run());
     tasks.spawn("attachments", attachments_.run());
+    tasks.spawn("resourceclaims", device_claims_.run());
   }
   awaitable<void> wait_until_synced() {
     co_await maps_.wait_until_synced();
@@ -42,6 +45,7 @@ class ObjectWatch {
     co_await claims_.wait_until_synced();
     co_await volumes_.wait_until_synced();
     co_await attachments_.wait_until_synced();
+    co_await device_claims_.wait_until_synced();
   }
   const ReferencedObjects& objects() const { return objects_; }
 
@@ -87,6 +91,7 @@ class ObjectWatch {
   client::Informer<api::PersistentVolumeClaim> claims_;
   client::Informer<api::PersistentVolume> volumes_;
   client::Informer<api::VolumeAttachment> attachments_;
+  client::Informer<api::ResourceClaim> device_claims_;
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -80,6 +80,9 @@ api::QuotaItem item_of(const std::string& resource, const Json& object, WallTime
     return api::quota_item_of_pod(std::make_shared<const api::Pod>(api::view_of<api::Pod>(object)), now);
   }
   if (resource == "services") return api::quota_item_of_service(api::view_of<api::Service>(object));
+  if (resource == api::kDeviceClaimsResource) {
+    return api::quota_item_of_device_claim(api::view_of<api::ResourceClaim>(object).spec);
+  }
   if (resource != "persistentvolumeclaims") return api::quota_item_of_object(resource);
   return api::quota_item_of_claim(api::view_of<api::PersistentVolumeClaim>(object));
 }

@@ -3,36 +3,18 @@
 
 #include "apiserver/strategies/expression_rules.hpp"
 #include "libs/admission/compiler.hpp"
+#include "libs/cel/device_selector.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
-// With the sizes that ResourceSlices allow, from which the cost is estimated.
-cel::TypePtr make_device_type() {
-  constexpr std::uint64_t kMaxEntries = 32;
-  constexpr std::uint64_t kMaxDomainLength = 63;
-  constexpr std::uint64_t kMaxNameLength = 32;
-  constexpr std::uint64_t kMaxValueLength = 64;
-  auto by_domain_and_name = [](cel::TypePtr value) {
-    auto by_name = cel::map_type(cel::string_type(kMaxNameLength), std::move(value), kMaxEntries);
-    return cel::map_type(cel::string_type(kMaxDomainLength), std::move(by_name), kMaxEntries);
-  };
-  cel::Type attribute = *cel::dyn_type();
-  attribute.max_size = kMaxValueLength;
-  return cel::object_type("kubernetes.DRADevice",
-                          {{"driver", cel::string_type(kMaxDomainLength)},
-                           {"attributes", by_domain_and_name(cel::share(std::move(attribute)))},
-                           {"capacity", by_domain_and_name(cel::opaque_type("kubernetes.Quantity"))}});
-}
-
 void check_device_expression(const std::string& text, const std::string& path, FieldErrors& errors) {
   constexpr std::size_t kMaxBytes = 10 * 1024;
-  static const auto kEnvironment = cel::Environment::standard().with_variable("device", make_device_type());
   if (text.size() > kMaxBytes) {
     errors.push_back(api::field::too_long(path, kMaxBytes));
     return;
   }
-  const auto program = kEnvironment.compile(text, {.has_bind = true});
+  const auto program = cel::compile_device_selector(text);
   if (!program) {
     errors.push_back(expression_error(path, text, admission::describe(program.error())));
   } else if (const auto& type = *program->result_type();

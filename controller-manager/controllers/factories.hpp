@@ -34,6 +34,13 @@ ControllerFactory make_account_tokens;
 // policy-status/
 ControllerFactory make_policy_status;
 
+// resource-claim/
+ControllerFactory make_resource_claims;
+
+// stand-in/
+ControllerFactory make_stand_ins;
+inline constexpr const char* kStandInLabel = "kubeloop.dev/stand-in";
+
 // storage-driver/
 ControllerFactory make_storage_driver, make_default_storage_class;
 

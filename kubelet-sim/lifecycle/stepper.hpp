@@ -51,6 +51,7 @@ class Stepper {
   // sync.cpp: what a running pod needs
   void begin_sync();
   void continue_sync();
+  bool prepare_devices();
   void mount_volumes();
   void begin_mounting();
   void finish_sandbox();

@@ -35,6 +35,7 @@ void Stepper::continue_sync() {
   if (!state_.has_volumes) {
     next.kind = Work::Kind::kMountVolumes;
   } else if (!sandbox || sandbox->gone_at != Instant::max()) {
+    if (!prepare_devices()) return;
     next.kind = Work::Kind::kCreateSandbox;
   } else {
     if (!state_.probes_from) state_.probes_from = observed_.now;
@@ -42,6 +43,19 @@ void Stepper::continue_sync() {
     return;
   }
   state_.queue.push_back(std::move(next));
+}
+
+// Every driver is taken to succeed. Returns false if the pod must wait for its claims.
+bool Stepper::prepare_devices() {
+  if (pod_.spec.resourceClaims.empty() || !observed_.objects) return true;
+  const auto devices = devices_to_prepare(pod_, *observed_.objects);
+  if (!devices) {
+    event("Warning", "FailedPrepareDynamicResources", "Failed to prepare dynamic resources: " + devices.error());
+    requeue(timings_.backoff_first);
+  } else if (!devices->empty()) {
+    note(fmt::format("its devices are prepared: {}", fmt::join(*devices, ", ")));
+  }
+  return devices.has_value();
 }
 
 // Mounts what can be mounted. What is missing is tried again later, until it is there or the pod has ended.

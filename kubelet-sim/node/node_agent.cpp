@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/node/device_driver.hpp"
 #include "kubelet-sim/node/node_status.hpp"
 #include "libs/api/codec/view.hpp"
 
@@ -55,6 +56,9 @@ void NodeAgent::update_node(const std::string& body) {
 
 awaitable<void> NodeAgent::run(bool is_resumed) {
   co_await register_node();
+  if (node_ && !context_.profile.devices.empty()) {
+    context_.tasks.spawn("devices", publish_devices(&context_, node_->metadata.uid));
+  }
   if (!is_resumed) {
     event("Starting", "Starting kubelet.");
     for (const char* reason : {"NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID"}) {

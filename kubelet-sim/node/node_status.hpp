@@ -27,6 +27,7 @@ struct NodeProfile {
   std::string served_at;           // "127.0.0.1:PORT": where its kubelet answers; "" = nowhere
   api::StringMap labels;           // in addition to those that every kubelet sets
   std::vector<api::Taint> taints;  // set at registration
+  api::StringMap devices;          // by driver: the JSON list of them, as in a ResourceSlice
   // Somebody else has created its Node. The kubelet leaves labels and images as they are, and of the rest of the status
   // reports only `missing_facts`.
   bool is_adopted = false;

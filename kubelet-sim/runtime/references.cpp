@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "libs/api/device_rules.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -117,6 +118,31 @@ std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const Referenced
     }
   }
   return missing;
+}
+
+std::expected<std::vector<std::string>, std::string> devices_to_prepare(const api::Pod& pod,
+                                                                        const ReferencedObjects& objects) {
+  std::vector<std::string> devices;
+  const auto& meta = pod.metadata;
+  for (const auto& entry : pod.spec.resourceClaims) {
+    const auto name = api::device_claim_name(pod, entry);
+    if (!name) {
+      return std::unexpected(fmt::format("pod \"{}/{}\": ResourceClaim not created yet", meta.namespace_, meta.name));
+    }
+    if (name->empty()) continue;
+    const auto found = objects.device_claims.find(meta.namespace_ + "/" + *name);
+    if (found == objects.device_claims.end()) {
+      return std::unexpected(
+          fmt::format("fetch ResourceClaim {0}: resourceclaims.resource.k8s.io \"{0}\" not found", *name));
+    }
+    const api::ResourceClaim& claim = *found->second;
+    if (!claim.status.allocation || !api::is_reserved_for(claim, pod)) {
+      return std::unexpected(fmt::format("pod {} ({}) is not allowed to use ResourceClaim {} ({})", meta.name, meta.uid,
+                                         *name, claim.metadata.uid));
+    }
+    for (const auto& device : claim.status.allocation->devices.results) devices.push_back(device.id());
+  }
+  return devices;
 }
 
 std::string environment_error(const api::Pod& pod, const api::Container& container, const ReferencedObjects& objects) {

@@ -1,6 +1,7 @@
 // What a pod refers to and may be missing: ConfigMaps, Secrets and claims, in its volumes and in the environment of its
 // containers. Pure functions. Follows the kubelet's volume manager and makeEnvironmentVariables (v1.35).
 #pragma once
+#include <expected>
 #include <map>
 #include <memory>
 #include <optional>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "libs/api/views/core.hpp"
+#include "libs/api/views/devices.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/api/volume_rules.hpp"
 
@@ -30,6 +32,7 @@ class ReferencedObjects {
   std::map<std::string, std::shared_ptr<const api::PersistentVolumeClaim>> claims;  // by NAMESPACE/NAME
   std::map<std::string, std::shared_ptr<const api::PersistentVolume>> volumes;
   std::set<std::pair<std::string, std::string>> attached;  // volume and node
+  std::map<std::string, std::shared_ptr<const api::ResourceClaim>> device_claims;
 
  private:
   std::map<std::pair<ReferencedKind, std::string>, Ptr> objects_;  // by kind and NAMESPACE/NAME
@@ -43,6 +46,10 @@ struct MissingVolume {
 
 // The volumes that cannot be mounted yet, in the order of the spec. The token of the service account is always there.
 std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const ReferencedObjects& objects);
+
+// The devices that the pod's claims give it, as "DRIVER/POOL/DEVICE"; or why they cannot be prepared.
+std::expected<std::vector<std::string>, std::string> devices_to_prepare(const api::Pod& pod,
+                                                                        const ReferencedObjects& objects);
 
 // Why the container's environment cannot be made; "" when it can.
 std::string environment_error(const api::Pod& pod, const api::Container& container, const ReferencedObjects& objects);

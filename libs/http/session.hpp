@@ -31,6 +31,8 @@ struct SessionLimits {
   std::size_t gzip_from_bytes = 128 * 1024;
   // How much of a streamed body may wait for a slow client before its reader is paused.
   std::size_t stream_queue_bytes = 256 * 1024;
+  // Whether small chunks may wait for others (streamed_body.hpp).
+  bool gathers_chunks = true;
   // How much a client may send during a streamed response before it is disconnected.
   std::size_t pipelined_bytes = 64 * 1024;
   // After refusing a request, the server continues to read for this long and at most this many bytes, so that the

@@ -57,7 +57,9 @@ awaitable<void> StreamedBody::produce(std::unique_ptr<BodyReader> reader) {
         std::string text = std::move(*chunk).text();
         append(text);
         changed_.notify();
-        if (text.size() < kSmallChunk) next_read = host_.env.clock.now() + gathering_time(host_.open_streams);
+        if (text.size() < kSmallChunk && host_.limits.gathers_chunks) {
+          next_read = host_.env.clock.now() + gathering_time(host_.open_streams);
+        }
       }
     }
   } catch (const boost::system::system_error& e) {

@@ -28,11 +28,19 @@ bool may_be_custom(const std::string& resource) {
 }
 
 bool is_claim(const std::string& resource) {
-  return resource == api::kPersistentVolumeClaims.plural;
+  return resource == api::kPersistentVolumeClaims.plural || resource == api::kDeviceClaimsResource;
 }
 
-api::QuotaItem item_of(const std::string& resource, const api::PersistentVolumeClaim& object) {
-  return is_claim(resource) ? api::quota_item_of_claim(object) : api::quota_item_of_object(resource);
+api::QuotaItem item_of(const std::string& resource, const CountedObject& object) {
+  if (!is_claim(resource)) return api::quota_item_of_object(resource);
+  const auto read = []<class T>(const api::RawJson& part, T empty) {
+    return api::decode_view<T>(part.text).value_or(empty);
+  };
+  if (resource == api::kDeviceClaimsResource) {
+    return api::quota_item_of_device_claim(read(object.spec, api::ResourceClaimSpec()));
+  }
+  return api::quota_item_of_claim({object.metadata, read(object.spec, api::PersistentVolumeClaimSpec()),
+                                   read(object.status, api::PersistentVolumeClaimStatus())});
 }
 
 }  // namespace

@@ -16,6 +16,13 @@
 
 namespace kubeloop::controller_manager {
 
+// Only claims are watched with more than their metadata.
+struct CountedObject {
+  api::ObjectMeta metadata;
+  api::RawJson spec, status;
+};
+BOOST_DESCRIBE_STRUCT(CountedObject, (), (metadata, spec, status))
+
 class ResourceQuotas final : public Controller, private client::Reconciler {
  public:
   explicit ResourceQuotas(ControllerContext context);
@@ -27,7 +34,7 @@ class ResourceQuotas final : public Controller, private client::Reconciler {
   using QuotaPtr = std::shared_ptr<const api::ResourceQuota>;
   // All objects of a kind that quotas count. Only those of claims have more than metadata, because the storage that
   // claims request can be limited, too.
-  using Objects = client::Informer<api::PersistentVolumeClaim>;
+  using Objects = client::Informer<CountedObject>;
   // The quota's current revision and when it was first seen.
   struct Seen {
     std::string revision;

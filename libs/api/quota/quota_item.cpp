@@ -5,6 +5,7 @@
 #include <array>
 #include <chrono>
 
+#include "libs/api/device_rules.hpp"
 #include "libs/api/names.hpp"
 #include "libs/api/quota/amounts.hpp"
 #include "libs/api/time.hpp"
@@ -18,6 +19,7 @@ constexpr std::string_view kRequestsPrefix = "requests.";
 constexpr std::string_view kClaims = "persistentvolumeclaims";
 constexpr std::string_view kStorage = "requests.storage";
 constexpr std::string_view kOfClass = ".storageclass.storage.k8s.io/";  // between the class and one of these names
+constexpr std::string_view kDevicesOfClass = ".deviceclass.resource.k8s.io/devices";
 constexpr std::array<std::string_view, 6> kCountedByName{
     "configmaps", "persistentvolumeclaims", "replicationcontrollers", "resourcequotas", "secrets", "services"};
 constexpr std::array<std::string_view, 11> kPodQuotaNames{"count/pods",
@@ -150,6 +152,19 @@ QuotaItem quota_item_of_claim(const PersistentVolumeClaim& claim) {
   return item;
 }
 
+QuotaItem quota_item_of_device_claim(const ResourceClaimSpec& spec) {
+  auto item = quota_item_of_object(std::string(kDeviceClaimsResource));
+  for (const auto& request : spec.devices.requests) {
+    Amounts most;
+    for (const auto& choice : choices_of(request)) {
+      const auto count = Quantity::from_value(choice.wants_all() ? kMaxClaimDevices : choice.count);
+      raise_amounts(most, {{choice.deviceClassName + std::string(kDevicesOfClass), count}});
+    }
+    add_amounts(item.usage, most);
+  }
+  return item;
+}
+
 QuotaItem quota_item_of_object(std::string resource) {
   QuotaItem item;
   item.usage[std::string(kCount) + resource] = one();
@@ -185,6 +200,7 @@ Amounts charge_of(const QuotaItem& item, const ResourceQuotaSpec& quota, const S
 std::string_view counted_resource(std::string_view name) {
   if (name.starts_with(kCount)) return name.substr(kCount.size());
   if (name == kStorage || name.contains(kOfClass)) return kClaims;
+  if (name.ends_with(kDevicesOfClass)) return kDeviceClaimsResource;
   return is_listed(kCountedByName, name) ? name : std::string_view();
 }
 

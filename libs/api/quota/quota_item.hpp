@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "libs/api/quota/amounts.hpp"
+#include "libs/api/views/devices.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/api/views/quota.hpp"
 #include "libs/api/views/service.hpp"
@@ -29,6 +30,9 @@ QuotaItem quota_item_of_pod(std::shared_ptr<const Pod> pod, WallTime now);
 QuotaItem quota_item_of_service(const Service& service);
 // A claim also uses the storage that it requests, in total and of its storage class.
 QuotaItem quota_item_of_claim(const PersistentVolumeClaim& claim);
+// A claim for devices also uses as many of each class as it can get at most.
+QuotaItem quota_item_of_device_claim(const ResourceClaimSpec& spec);
+inline constexpr std::string_view kDeviceClaimsResource = "resourceclaims.resource.k8s.io";
 // Objects of other kinds are only counted: as count/RESOURCE.GROUP, and some core kinds also by their plain name.
 QuotaItem quota_item_of_object(std::string resource);
 

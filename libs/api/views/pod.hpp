@@ -77,10 +77,11 @@ BOOST_DESCRIBE_STRUCT(TopologySpreadConstraint, (),
                       (maxSkew, minDomains, topologyKey, whenUnsatisfiable, nodeAffinityPolicy, nodeTaintsPolicy,
                        labelSelector, matchLabelKeys))
 
+// Also an entry of status.resourceClaimStatuses, which names the claim that was made from a template.
 struct PodResourceClaim {
-  std::string name;
+  std::string name, resourceClaimName, resourceClaimTemplateName;
 };
-BOOST_DESCRIBE_STRUCT(PodResourceClaim, (), (name))
+BOOST_DESCRIBE_STRUCT(PodResourceClaim, (), (name, resourceClaimName, resourceClaimTemplateName))
 
 struct PodSchedulingGate {
   std::string name;
@@ -280,11 +281,12 @@ struct PodStatus {
   std::vector<PodIP> hostIPs, podIPs;
   std::vector<Condition> conditions;
   std::vector<ContainerStatus> containerStatuses, initContainerStatuses, ephemeralContainerStatuses;
+  std::vector<PodResourceClaim> resourceClaimStatuses;
 };
 BOOST_DESCRIBE_STRUCT(PodStatus, (),
                       (phase, reason, message, hostIP, podIP, startTime, nominatedNodeName, qosClass,
                        observedGeneration, hostIPs, podIPs, conditions, containerStatuses, initContainerStatuses,
-                       ephemeralContainerStatuses))
+                       ephemeralContainerStatuses, resourceClaimStatuses))
 
 struct Pod {
   ObjectMeta metadata;

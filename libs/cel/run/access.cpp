@@ -31,7 +31,11 @@ std::optional<Value> list_item(const Value& list, const Value& key) {
 std::optional<Value> look_up(const Value& owner, const Value& key, Meter& meter) {
   if (key.is_error()) return key;
   if (auto error = check_key(key)) return Value::error(std::move(*error));
-  if (owner.is(Kind::kMap)) return find_entry(owner, key, meter);
+  if (owner.is(Kind::kMap)) {
+    auto found = find_entry(owner, key, meter);
+    if (found || Representation::json(owner) || Representation::lazy(owner)) return found;
+    return Representation::map(owner).has_empty_default ? std::optional(Representation::empty_map()) : std::nullopt;
+  }
   if (owner.is(Kind::kList)) return list_item(owner, key);
   return std::nullopt;
 }

@@ -20,6 +20,7 @@ struct ComputedMap : Shared {
   std::vector<std::pair<Value, Value>> entries;
   std::unordered_multimap<std::size_t, std::size_t> index;  // from a key's hash to its entry; empty in a small map
   std::uint32_t depth = 1;
+  bool has_empty_default = false;  // indexing with a missing key gives an empty map
 
   // The position of the entry, or the number of entries.
   std::size_t position_of(const Value& key, Meter& meter) const;
