@@ -102,7 +102,7 @@ kubeloop_library(kubeloop_client libs/client kubeloop_api)
 kubeloop_library(kubeloop_admission libs/admission kubeloop_cel)
 kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQLite::SQLite3 ZLIB::ZLIB
                  kubeloop_etcd)
-kubeloop_library(kubeloop_scheduler scheduler kubeloop_client)
+kubeloop_library(kubeloop_scheduler scheduler kubeloop_client kubeloop_cel)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client kubeloop_admission)
 kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel ZLIB::ZLIB)
 kubeloop_library(kubeloop_simulator simulator kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager

@@ -123,23 +123,34 @@ int run_copy(const CopyCommand& command);
 struct ImportCommand {
   std::vector<std::string> files;
   std::string folder = "imported";
-  bool redacts = false;
+  bool redacts = false, follows_watch = false;
+  std::vector<std::string> configs, kept_annotations;
   std::string output = "text";
 };
 int run_import(const ImportCommand& command);
 
 struct SchedCommand {
   RunCommand selection;  // its files, selector, settings and seed
+  std::vector<std::string> schedulers, scheduler_names;
+  Duration scheduler_timeout = std::chrono::seconds(30);
   // record
   std::string file = "-", config, against;
   // diff
-  std::vector<std::string> configs, builds, reports;
+  std::vector<std::string> configs, builds, reports, limits;
   std::string format = "text";
-  bool lists_all = false;
+  bool lists_all = false, is_lockstep = false;
 };
-// Both return 4 when a scenario fails; diff also when the two sides differ.
+// Both return 4 when a scenario fails or tests nothing; diff also when the two sides differ.
 int run_sched_record(const SchedCommand& command);
 int run_sched_diff(SchedCommand command);
+
+struct WhatIfCommand {
+  std::vector<std::string> dumps, removed_nodes, removed_zones, additions, manifests;
+  bool wants_fewest_nodes = false, lists_all = false;
+  std::string config, output = "text";
+};
+// Returns 4 when a pod would be left without a node, or a budget blocks the change.
+int run_what_if(const WhatIfCommand& command);
 
 struct LintCommand {
   std::vector<std::string> files;

@@ -1,5 +1,8 @@
 // `kubeloop import`: writes the start state of a cluster from dumps of a real one, with two small files that use it.
 #include "simulator/import/import.hpp"
+#include "kubeloop/dump_reading.hpp"
+#include "libs/api/codec/yaml.hpp"
+#include "libs/base/user_file.hpp"
 
 #include <fmt/format.h>
 
@@ -27,7 +30,7 @@ spec:
   times: [virtual]
   cluster:
     state: state.json
-    reschedule: [default-scheduler]  # without this line, only the Pending pods are scheduled
+    reschedule: all  # the pods of every profile; without this line, only the Pending pods are scheduled
     components: {{controller-manager: off, kubelet-sim: off}}
   steps:
   - barrier: {{quiet: 15s, within: 1h}}
@@ -54,19 +57,43 @@ Result<void> write_imported(const std::filesystem::path& folder, const std::stri
   return write_file(folder / "state.json", state, 0644);
 }
 
-// Lets the next phase of the work show its count, in units of `unit`, and end at Ctrl-C.
-void begin_import_phase(Dump& dump, Terminal& terminal, const std::string& text, std::size_t unit,
-                        const char* unit_name) {
-  terminal.begin_briefly(text);
-  dump.goes_on = [&terminal, unit, unit_name](std::size_t done, std::size_t all) {
-    terminal.count(static_cast<std::int64_t>(done / unit), static_cast<std::int64_t>(all / unit), unit_name);
-    return !Interruption::is_requested();
-  };
+// They may have plugins that only another scheduler knows.
+Result<std::vector<nlohmann::json>> read_configurations(const ImportCommand& command) {
+  std::vector<nlohmann::json> configurations;
+  for (const auto& file : command.configs) {
+    if (!command.redacts) return failure(400, "BadRequest", "--config is redacted with the dump, so it needs --redact");
+    const auto copy = std::filesystem::path(command.folder) / std::filesystem::path(file).filename();
+    const std::set<std::string> taken = {"state.json", "cluster.yaml", "replay.yaml"};
+    if (std::error_code ignored; std::filesystem::equivalent(file, copy, ignored) || taken.contains(copy.filename())) {
+      return failure(400, "BadRequest", file + ": its copy would replace " + copy.string());
+    }
+    const auto text = read_user_file(file);
+    auto documents = text ? api::parse_yaml(*text, file) : failure(text.error());
+    if (!documents) return failure(documents.error());
+    if (documents->size() != 1 || !documents->front().value.is_object() ||
+        documents->front().value["kind"] != "KubeSchedulerConfiguration") {
+      return failure(400, "BadRequest", file + ": expected one KubeSchedulerConfiguration");
+    }
+    configurations.push_back(std::move(documents->front().value));
+  }
+  return configurations;
 }
 
-int end_interrupted_import(Terminal& terminal, std::size_t objects) {
-  terminal.error(fmt::format("interrupted after reading {} objects; nothing was written", objects));
-  return kInterrupted;
+void print_import(const ImportCommand& command, const std::map<std::string, std::size_t>& kinds, const Dump& summary,
+                  Terminal& terminal) {
+  if (command.output == "json") {
+    print_json({{"folder", command.folder},
+                {"imported", kinds},
+                {"leftOut", summary.left_out},
+                {"notTested", summary.header.gaps}});
+    return;
+  }
+  terminal.line("imported: " + counts_text(kinds));
+  if (!summary.left_out.empty()) terminal.line("left out: " + counts_text(summary.left_out));
+  for (const auto& gap : summary.header.gaps) terminal.line("cannot be tested: " + gap);
+  const std::filesystem::path folder = command.folder;
+  fmt::print("kubeloop up --config {}\nkubeloop sched record {} -o golden.json\n", shell_word(folder / "cluster.yaml"),
+             shell_word(folder / "replay.yaml"));
 }
 
 }  // namespace
@@ -74,38 +101,32 @@ int end_interrupted_import(Terminal& terminal, std::size_t objects) {
 int run_import(const ImportCommand& command) {
   Terminal terminal;
   const Interruption interruption;
+  auto configurations = read_configurations(command);
+  if (!configurations) return terminal.fail(configurations.error());
   Dump dump;
-  for (const auto& file : command.files) {
-    begin_import_phase(dump, terminal, "Reading " + file, 1'000'000, "MB");
-    const auto read = read_dump(file, dump);
-    if (Interruption::is_requested()) return end_interrupted_import(terminal, dump.objects.size());
-    if (!read) return terminal.fail(read.error());
-  }
-  begin_import_phase(dump, terminal, "Checking", 1, "objects");
-  if (auto settled = settle_dump(dump); !settled) return terminal.fail(settled.error());
-  if (command.redacts) redact(dump);
+  dump.header.kept_annotations.insert(command.kept_annotations.begin(), command.kept_annotations.end());
+  const auto read = read_dumps(command.files, command.follows_watch, dump, terminal);
+  if (!read) return terminal.fail(read.error());
+  if (command.redacts) redact(dump, *configurations);
+  // The codes sort differently.
+  if (auto settled = command.redacts ? settle_dump(dump) : Result<void>(); !settled)
+    return terminal.fail(settled.error());
+  const std::string state = state_text(dump);
   std::map<std::string, std::size_t> kinds;
-  std::string state = fmt::format(R"({{"apiVersion":"v1","kind":"List","format":{},"items":[)", kStateFormat);
-  for (const auto& object : dump.objects) {
-    state += (kinds.empty() ? "\n" : ",\n") + object.dump();
-    ++kinds[dump_kind(object)];
-  }
-  const auto left_out = dump.left_out;
+  for (const auto& object : dump.objects) ++kinds[dump_kind(object)];
+  const Dump summary{.header = dump.header, .left_out = dump.left_out};
   const std::size_t objects = dump.objects.size();
   const auto tried = make_start_state(std::move(dump), {});
-  if (Interruption::is_requested()) return end_interrupted_import(terminal, objects);
+  if (Interruption::is_requested()) return terminal.fail(interrupted_after(objects));
   if (!tried) return terminal.fail(tried.error());
-  const std::filesystem::path folder = command.folder;
-  if (auto written = write_imported(folder, state + "\n]}\n"); !written) return terminal.fail(written.error());
-  terminal.done();
-  if (command.output == "json") {
-    print_json({{"folder", command.folder}, {"imported", kinds}, {"leftOut", left_out}});
-    return 0;
+  auto written = write_imported(command.folder, state);
+  for (std::size_t i = 0; written && i < configurations->size(); ++i) {
+    const auto copy = command.folder / std::filesystem::path(command.configs[i]).filename();
+    written = write_file(copy, api::to_yaml((*configurations)[i]), 0644);
   }
-  terminal.line("imported: " + counts_text(kinds));
-  if (!left_out.empty()) terminal.line("left out: " + counts_text(left_out));
-  fmt::print("kubeloop up --config {}\nkubeloop sched record {} -o golden.json\n", shell_word(folder / "cluster.yaml"),
-             shell_word(folder / "replay.yaml"));
+  if (!written) return terminal.fail(written.error());
+  terminal.done();
+  print_import(command, kinds, summary, terminal);
   return 0;
 }
 

@@ -120,18 +120,6 @@ void define_up(CommandLine& line, UpCommand& up) {
   add_output_option(command, up.output);
 }
 
-// Returns the argument that names the scenarios.
-CommandOption define_selection(CommandLine& command, RunCommand& run) {
-  auto files = command.add("SCENARIO", run.files, kScenarioArgument).named("SCENARIO...");
-  command.add("-l,--selector", run.selector, "run only scenarios whose labels match, like suite=flow,speed!=slow")
-      .named("LABELS");
-  command.add("--set", run.settings, "use only this value of a parameter of the matrix")
-      .named("NAME=VALUE")
-      .repeatable();
-  command.add("--seed", run.seed, "use this seed instead of the scenario's own").checked(check_seed, "SEED");
-  return files;
-}
-
 void define_virtual_time(CommandLine& command, RunCommand& run) {
   auto seeds = command.add("--seeds", run.seeds,
                            "virtual time: run each scenario with this many seeds, starting from --seed (or 1)");
@@ -206,51 +194,6 @@ void define_run(CommandLine& line, RunCommand& run) {
       .repeatable();
   command.add("--ui", run.shows_page, "play the run in a browser; takes virtual time if the scenario allows that");
   add_page_options(command, run.page);
-}
-
-void define_import(CommandLine& line, ImportCommand& import) {
-  auto command = line.add_command("import", "make a start state from the dump of a real cluster; Secrets are left out");
-  command.set_examples("kubectl get nodes,pods,rs,svc,pv,pvc -A -o yaml | kubeloop import - --out prod");
-  command.add("FILE", import.files, "output of `kubectl get nodes,pods,... -A -o yaml` (or json); - is stdin")
-      .required()
-      .named("FILE...");
-  command.add("-o,--out", import.folder, "folder for state.json, cluster.yaml and replay.yaml")
-      .named("DIR")
-      .shows_default();
-  command.add("--output", import.output, "the form of the result").one_of({"text", "json"}).shows_default();
-  command.add("--redact", import.redacts, "replace all names and labels, so that the same things still match");
-}
-
-std::string check_diff_report(const std::string& text) {
-  const bool is_known = text.starts_with("json=") || text.starts_with("junit=") || text.starts_with("text=");
-  return is_known && !text.ends_with('=') ? "" : "use text=FILE, json=FILE or junit=FILE";
-}
-
-void define_sched(CommandLine& line, SchedCommand& sched) {
-  auto command = line.add_command("sched", "regression tests of scheduling: record and compare where pods go");
-  command.set_examples(
-      "kubeloop sched record preemption --out golden.json\nkubeloop sched diff golden.json preemption");
-  auto record = command.add_command("record", "run scenarios in virtual time, and record each pod's node and scores");
-  record.set_examples("kubeloop sched record preemption --out golden.json");
-  define_selection(record, sched.selection).required();
-  record.add("-o,--out", sched.file, "file for the recording (default: stdout)").named("FILE");
-  record.add("--config", sched.config, "a KubeSchedulerConfiguration");
-  record.add("--against", sched.against, "also rate the nodes that this recording has chosen, for an exact diff")
-      .named("FILE");
-  auto diff = command.add_command("diff",
-                                  "list the pods whose node differs (exit code 4): between two recordings, a recording "
-                                  "and scenarios, or two runs of scenarios");
-  diff.set_examples("kubeloop sched diff golden.json preemption");
-  define_selection(diff, sched.selection).required();
-  diff.add("--config", sched.configs, "a KubeSchedulerConfiguration: twice for A and B, once for B").repeatable();
-  diff.add("--build", sched.builds, "another kubeloop, or its folder: twice for A and B, once for B")
-      .named("PATH")
-      .repeatable();
-  diff.add("-o,--output", sched.format, "the form of the result").one_of({"text", "json", "junit"}).shows_default();
-  diff.add("--report", sched.reports, "also write text=FILE, json=FILE or junit=FILE")
-      .checked(check_diff_report, "FORMAT=FILE")
-      .repeatable();
-  diff.add("--all", sched.lists_all, "list all pods that changed, not only the first of each scenario");
 }
 
 void define_lint(CommandLine& line, LintCommand& lint) {
@@ -418,6 +361,18 @@ void define_help_and_version(CommandLine& line, Commands& commands) {
 
 }  // namespace
 
+// Returns the argument that names the scenarios.
+CommandOption define_selection(CommandLine& command, RunCommand& run) {
+  auto files = command.add("SCENARIO", run.files, kScenarioArgument).named("SCENARIO...");
+  command.add("-l,--selector", run.selector, "run only scenarios whose labels match, like suite=flow,speed!=slow")
+      .named("LABELS");
+  command.add("--set", run.settings, "use only this value of a parameter of the matrix")
+      .named("NAME=VALUE")
+      .repeatable();
+  command.add("--seed", run.seed, "use this seed instead of the scenario's own").checked(check_seed, "SEED");
+  return files;
+}
+
 void add_output_option(CommandLine& command, std::string& output) {
   command.add("-o,--output", output, "the form of the result").one_of({"text", "json"}).shows_default();
 }
@@ -451,8 +406,7 @@ CommandLine define_commands(Commands& commands) {
   line.begin_group("Test an operator");
   define_envtest(line, commands.envtest);
   line.begin_group("Test scheduling");
-  define_import(line, commands.import);
-  define_sched(line, commands.sched);
+  define_scheduling_commands(line, commands);
   line.begin_group("About kubeloop");
   define_help_and_version(line, commands);
   define_completion(line, commands.completion);

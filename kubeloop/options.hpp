@@ -31,6 +31,7 @@ struct Commands {
   CopyCommand copy;
   ImportCommand import;
   SchedCommand sched;
+  WhatIfCommand what_if;
   LintCommand lint;
   CheckCommand check;
   FlowCommand flow;
@@ -53,6 +54,12 @@ void add_output_option(CommandLine& command, std::string& output);
 int run_help(const CommandHelp& program, const HelpCommand& command);
 std::string man_page(const CommandHelp& program);
 std::string markdown_page(const CommandHelp& program);
+
+// Adds SCENARIO... and the options that choose among scenarios. Returns the former.
+CommandOption define_selection(CommandLine& command, RunCommand& run);
+
+// scheduling_options.cpp: import, sched and whatif.
+void define_scheduling_commands(CommandLine& line, Commands& commands);
 
 // lab_options.cpp. `line` must have parsed a verb of `lab` or `exam` before it is run.
 void define_lab_commands(CommandLine& line, LabCommand& command);

@@ -1,19 +1,10 @@
-// `kubeloop sched record` and `kubeloop sched diff`: record where the pods of scenarios go, and compare two sides. A
-// side is a recording, or a run with a configuration of the scheduler, by this build of kubeloop or by another.
+// `kubeloop sched record` and `kubeloop sched diff`: record where the pods of scenarios go, and compare two sides
+// (sched_sides.hpp), each in a run of its own or both in lockstep.
 #include <fmt/format.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <filesystem>
-#include <fstream>
+#include <fmt/ranges.h>
 
 #include "kubeloop/built_in_files.hpp"
-#include "kubeloop/long_work.hpp"
-#include "kubeloop/run.hpp"
-#include "libs/base/real_clock.hpp"
-#include "simulator/cluster/component_options.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
-#include "simulator/regression/recording.hpp"
+#include "kubeloop/sched_sides.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -21,26 +12,6 @@ namespace {
 using namespace simulator;
 
 constexpr std::size_t kListedPods = 20;  // of each scenario, without --all
-
-struct Side {
-  std::string recording;  // a file; "" = the scenarios are run
-  std::string config, build;
-
-  std::string name() const {
-    if (!recording.empty()) return recording;
-    return (build.empty() ? "this build" : build) + (config.empty() ? "" : " with " + config);
-  }
-};
-
-// "-" is stdout.
-Result<void> write_output(const std::string& path, const std::string& text) {
-  if (path == "-") {
-    print_text(text);
-  } else if (!(std::ofstream(path) << text << std::flush)) {
-    return failure(500, "InternalError", path + " cannot be written: " + std::strerror(errno));
-  }
-  return {};
-}
 
 std::expected<std::vector<SelectedRun>, int> select_recorded(RunCommand selection, Terminal& terminal) {
   if (selection.files.empty()) return {};
@@ -57,161 +28,168 @@ std::expected<std::vector<SelectedRun>, int> select_recorded(RunCommand selectio
   return runs;
 }
 
-std::string placement_line(const RecordedRun& run) {
-  const auto pending = std::ranges::count(run.pods, "", &PodDecision::node);
-  return fmt::format("{}: {} placed, {} Pending", run.scenario, std::ssize(run.pods) - pending, pending);
-}
-
-// An incomplete recording would pass for a complete one, so after Ctrl-C it is only summed up.
-Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const std::string& config_file,
-                                   const SchedRecording& other, Terminal& terminal) {
-  const auto config = config_file.empty() ? Result<std::string>() : load_scheduler_config(config_file);
-  if (!config) return failure(config.error());
-  const Interruption interruption;
-  const Duration began = monotonic_time();
-  SchedRecording recording;
-  for (auto& run : runs) {
-    if (!config_file.empty()) run.scenario.components["scheduler"].config = *config;
-    const std::string left = time_left_text(std::ssize(recording), std::ssize(runs), monotonic_time() - began);
-    const std::string title = fmt::format("[{}/{}{}] {}", recording.size() + 1, runs.size(), left, run.scenario.name);
-    const Spectator spectator = progress_spectator(terminal, title, run.scenario.steps.size());
-    auto recorded = record_run(run.scenario, other, &spectator);
-    terminal.done();
-    if (recorded) recording.push_back(std::move(*recorded));
-    if (Interruption::is_requested()) {
-      for (const auto& known : recording) terminal.line(placement_line(known));
-      return failure(500, kInterruptedReason, "interrupted; nothing was written");
-    }
-    if (!recorded) return failure(recorded.error());
-  }
-  return recording;
-}
-
-// The command with which another build records. The two recordings lie in `folder`.
-ProgramCall recording_call(const RunCommand& selection, const Side& side, const std::string& folder) {
-  std::filesystem::path program = std::filesystem::absolute(side.build);
-  for (const char* inside : {"build/bin/kubeloop", "bin/kubeloop", "kubeloop"}) {
-    if (std::error_code error; is_regular_file(program / inside, error)) program /= inside;
-  }
-  ProgramCall call;
-  call.folder = ".";
-  call.within = 24h;
-  call.command = {program, "sched", "record", "--against", folder + "/other.json", "-o", folder + "/own.json"};
-  if (!side.config.empty()) call.command.push_back("--config=" + side.config);
-  if (!selection.selector.empty()) call.command.push_back("--selector=" + selection.selector);
-  if (selection.seed) call.command.push_back(fmt::format("--seed={}", *selection.seed));
-  for (const auto& setting : selection.settings) call.command.push_back("--set=" + setting);
-  call.command.insert(call.command.end(), selection.files.begin(), selection.files.end());
-  return call;
-}
-
-Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& side, const SchedRecording& other) {
-  std::error_code error;
-  std::string folder = std::filesystem::temp_directory_path(error) / "kubeloop-diff-XXXXXX";
-  if (!mkdtemp(folder.data())) return failure(500, "InternalError", folder + ": " + std::strerror(errno));
-  Result<ProgramEnd> end = failure(500, kInterruptedReason, "interrupted");
-  if (auto written = write_output(folder + "/other.json", recording_text(other)); !written) {
-    end = failure(written.error());
-  } else {
-    run_real([&](const Env& env, boost::asio::io_context&) -> awaitable<int> {
-      end = co_await run_program(env, recording_call(selection, side, folder));
-      co_return 0;
-    });
-  }
-  auto recording = load_recording(folder + "/own.json");
-  std::filesystem::remove_all(folder, error);
-  if (recording) return recording;
-  if (!end && end.error().reason == kInterruptedReason) return failure(end.error());
-  const std::string why = end ? fmt::format("exit code {} {}", end->exit_code, end->err) : end.error().message;
-  return failure(500, "InternalError",
-                 "--build " + side.build + " has recorded nothing: " + why.substr(0, why.find_last_not_of(" \n") + 1));
-}
-
-// Takes the recordings out of the files. They come first; a single --config or --build belongs to B.
-std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command) {
-  std::vector<std::string> recordings;
-  auto& files = command.selection.files;
-  std::ranges::copy_if(files, std::back_inserter(recordings), is_recording_file);
-  std::erase_if(files, is_recording_file);
-  const std::size_t given = recordings.size() + std::max(command.configs.size(), command.builds.size());
-  if (given == 0 || given > 2 || files.empty() != (recordings.size() == 2)) return std::nullopt;
-  recordings.resize(2);
-  for (auto* list : {&command.configs, &command.builds}) list->insert(list->begin(), 2 - list->size(), "");
-  return {{Side{recordings[0], command.configs[0], command.builds[0]},
-           Side{recordings[1], command.configs[1], command.builds[1]}}};
-}
-
 bool has_estimates(const std::vector<RunDifference>& runs) {
   return std::ranges::any_of(
       runs, [](const auto& run) { return std::ranges::any_of(run.changed, &PodDifference::is_estimated); });
+}
+
+int refuse_usage(Terminal& terminal, const std::string& text) {
+  terminal.error(text);
+  return static_cast<int>(Verdict::kUsage);
+}
+
+class Comparison {
+ public:
+  Comparison(const SchedCommand& command, std::array<Side, 2> sides, std::vector<SelectedRun> runs, Terminal& terminal)
+      : command_(command), sides_(std::move(sides)), runs_(std::move(runs)), terminal_(terminal) {}
+
+  // The result points into this object.
+  Result<std::vector<RunDifference>> run() {
+    // Before anything runs.
+    for (const auto& side : sides_) {
+      if (!side.recording.empty() || !side.build.empty()) continue;
+      if (auto setup = setup_of_side(side, runs_.front().scenario); !setup) return failure(setup.error());
+    }
+    return command_.is_lockstep ? in_lockstep() : freely();
+  }
+
+ private:
+  Result<void> obtain(const Side& side, const SchedRecording& other, SchedRecording& into) {
+    auto recording = !side.recording.empty() ? load_recording(side.recording)
+                     : side.build.empty()    ? record_here(runs_, side, {.other = &other}, terminal_)
+                                             : record_by_build(command_.selection, side, other);
+    if (!recording) return failure(recording.error());
+    into = std::move(*recording);
+    return {};
+  }
+
+  Result<std::vector<RunDifference>> freely() {
+    const auto& [side_a, side_b] = sides_;
+    auto done = obtain(side_a, {}, a_);
+    if (done) done = obtain(side_b, a_, b_);
+    // Only now is it known which other nodes A should rate. A program might decide otherwise a second time.
+    const bool can_repeat = side_a.recording.empty() && side_a.program.line.empty();
+    if (done && can_repeat && has_estimates(compare_recordings(a_, b_))) done = obtain(side_a, b_, a_);
+    if (!done) return failure(done.error());
+    auto differences = compare_recordings(a_, b_);
+    std::vector<OutcomeLimit> limits;
+    for (const auto& text : command_.limits) limits.push_back(parse_outcome_limit(text).value());
+    if (auto applied = apply_limits(differences, limits); !applied) return failure(applied.error());
+    return differences;
+  }
+
+  Result<std::vector<RunDifference>> in_lockstep() {
+    const auto& [side_a, side_b] = sides_;
+    const bool is_recorded = !side_a.recording.empty() || !side_a.build.empty();
+    std::vector<RunDifference> unmatched;
+    if (is_recorded) {
+      if (auto obtained = obtain(side_a, {}, a_); !obtained) return failure(obtained.error());
+      unmatched = take_unmatched();
+    }
+    auto runs = is_recorded ? record_here(runs_, side_b, {.leader = &a_}, terminal_)
+                            : record_here(runs_, side_a, {.follower = &side_b}, terminal_);
+    if (!runs) return failure(runs.error());
+    b_ = std::move(*runs);
+    auto differences = compare_in_lockstep(b_);
+    differences.insert(differences.end(), unmatched.begin(), unmatched.end());
+    return differences;
+  }
+
+  // Leaves the runs that A has too.
+  std::vector<RunDifference> take_unmatched() {
+    std::vector<RunDifference> unmatched;
+    for (const auto& run : a_) {
+      const auto is_it = [&run](const SelectedRun& one) { return one.scenario.name == run.scenario; };
+      if (std::ranges::none_of(runs_, is_it)) unmatched.push_back({run.scenario, "only A has this scenario"});
+    }
+    std::erase_if(runs_, [&](const SelectedRun& run) {
+      if (find_run(a_, run.scenario.name)) return false;
+      unmatched.push_back({run.scenario.name, "only B has this scenario"});
+      return true;
+    });
+    return unmatched;
+  }
+
+  const SchedCommand& command_;
+  std::array<Side, 2> sides_;
+  std::vector<SelectedRun> runs_;
+  Terminal& terminal_;
+  SchedRecording a_, b_;
+};
+
+std::string report_text(const std::string& report, const SchedCommand& command, const std::array<Side, 2>& sides,
+                        const std::vector<RunDifference>& differences) {
+  const std::string a = sides[0].name(), b = sides[1].name() + (command.is_lockstep ? ", in lockstep" : "");
+  if (report.starts_with("json=")) return differences_json(differences);
+  if (report.starts_with("junit=")) return differences_junit(differences);
+  if (report.starts_with("html=")) return differences_html(differences, a, b);
+  return fmt::format("A: {}\nB: {}\n{}", a, b,
+                     differences_text(differences, command.lists_all ? SIZE_MAX : kListedPods));
+}
+
+// Returns whether the run is a valid test.
+bool print_recorded(const RecordedRun& run, const SchedRecording& all, Terminal& terminal) {
+  terminal.line(placement_line(run));
+  if (const std::size_t count = run.homeless.size(); count > 0) {
+    const auto named = std::span(run.homeless).first(std::min(count, kListedPods));
+    terminal.line(fmt::format("  running in the dump, but without a node here: {}{}", fmt::join(named, ", "),
+                              count > named.size() ? fmt::format(" and {} more", count - named.size()) : ""));
+  }
+  const bool is_empty = tests_nothing(run, all);
+  for (const auto& line : run.untested) {
+    if (run.is_imported || is_empty) terminal.line("  not tested: " + line);
+  }
+  if (!run.failure.empty() || is_empty) {
+    terminal.error(run.scenario + " fails: " + (run.failure.empty() ? kNothingTested : run.failure));
+  }
+  return run.failure.empty() && !is_empty;
 }
 
 }  // namespace
 
 int run_sched_record(const SchedCommand& command) {
   Terminal terminal;
+  if (command.schedulers.size() > 1) return refuse_usage(terminal, "sched record takes one --scheduler");
   const auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
+  const Side side = side_with(command, command.schedulers.empty() ? "" : command.schedulers[0], command.config);
   const auto other = command.against.empty() ? SchedRecording() : load_recording(command.against);
-  const auto recording = other ? record_here(*runs, command.config, *other, terminal) : other;
+  const auto recording = other ? record_here(*runs, side, {.other = &*other}, terminal) : other;
   if (!recording) return terminal.fail(recording.error());
   if (auto written = write_output(command.file, recording_text(*recording)); !written)
     return terminal.fail(written.error());
-  Verdict verdict = Verdict::kPassed;
-  for (const auto& run : *recording) {
-    terminal.line(placement_line(run));
-    if (run.failure.empty()) continue;
-    terminal.error(run.scenario + " fails: " + run.failure);
-    verdict = Verdict::kAssertion;
-  }
-  return static_cast<int>(verdict);
+  bool are_valid = true;
+  for (const auto& run : *recording) are_valid = print_recorded(run, *recording, terminal) && are_valid;
+  return are_valid ? 0 : static_cast<int>(Verdict::kAssertion);
 }
 
 int run_sched_diff(SchedCommand command) {
   Terminal terminal;
   const auto sides = choose_sides(command);
   if (!sides) {
-    terminal.error(
-        "sched diff compares two recordings, a recording with scenarios, or scenarios with one or two --config or "
-        "--build");
-    return static_cast<int>(Verdict::kUsage);
+    return refuse_usage(terminal,
+                        "sched diff compares two recordings, a recording with scenarios, or scenarios with one or two "
+                        "--config, --build or --scheduler");
   }
-  for (const auto& file : command.configs) {  // before anything runs
-    if (file.empty() || command.builds != std::vector<std::string>(2)) continue;
-    if (auto config = load_scheduler_config(file); !config) return terminal.fail(config.error());
+  if (command.is_lockstep && !(*sides)[1].recording.empty()) {
+    return refuse_usage(terminal, "with --lockstep, B must decide anew, so it needs scenarios, not a second recording");
   }
   // Another build gets paths, so that both run the same scenarios.
   auto paths = with_built_in_scenarios(command.selection.files);
   if (!paths) return terminal.fail(paths.error());
   command.selection.files = std::move(*paths);
-  const auto runs = select_recorded(command.selection, terminal);
+  auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
-  auto obtain = [&](const Side& side, const SchedRecording& other) {
-    if (!side.recording.empty()) return load_recording(side.recording);
-    return side.build.empty() ? record_here(*runs, side.config, other, terminal)
-                              : record_by_build(command.selection, side, other);
-  };
-  const auto& [side_a, side_b] = *sides;
-  auto a = obtain(side_a, {});
-  const auto b = a ? obtain(side_b, *a) : a;
-  if (!b) return terminal.fail(b.error());
-  // Only now is it known which other nodes A should rate.
-  if (side_a.recording.empty() && has_estimates(compare_recordings(*a, *b))) a = obtain(side_a, *b);
-  if (!a) return terminal.fail(a.error());
-
-  const auto differences = compare_recordings(*a, *b);
+  Comparison comparison(command, *sides, std::move(*runs), terminal);
+  const auto differences = comparison.run();
+  if (!differences) return terminal.fail(differences.error());
   command.reports.push_back(command.format + "=-");
   for (const auto& report : command.reports) {
-    const std::string text =
-        report.starts_with("json=") ? differences_json(differences)
-        : report.starts_with("junit=")
-            ? differences_junit(differences)
-            : fmt::format("A: {}\nB: {}\n{}", side_a.name(), side_b.name(),
-                          differences_text(differences, command.lists_all ? SIZE_MAX : kListedPods));
-    if (auto written = write_output(report.substr(report.find('=') + 1), text); !written)
-      return terminal.fail(written.error());
+    const auto written =
+        write_output(report.substr(report.find('=') + 1), report_text(report, command, *sides, *differences));
+    if (!written) return terminal.fail(written.error());
   }
-  return std::ranges::any_of(differences, &RunDifference::differs) ? static_cast<int>(Verdict::kAssertion) : 0;
+  return std::ranges::any_of(*differences, &RunDifference::differs) ? static_cast<int>(Verdict::kAssertion) : 0;
 }
 
 }  // namespace kubeloop::cli

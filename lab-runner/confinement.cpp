@@ -142,6 +142,9 @@ void check_lab_path(Source& source, const std::string& pointer, const json* path
 }
 
 void check_scheduler_config(Source& source) {
+  if (simulator::at(source.document.value, {"spec", "cluster", "components", "scheduler", "command"})) {
+    source.fail("/spec/cluster/components/scheduler/command", "a lab runs no program on the learner's machine");
+  }
   const std::string pointer = "/spec/cluster/components/scheduler/config";
   const json* config = simulator::at(source.document.value, {"spec", "cluster", "components", "scheduler", "config"});
   if (!config) return;

@@ -5,6 +5,7 @@
 
 #include "lab-runner/handover.hpp"
 #include "libs/http/url.hpp"
+#include "simulator/report/ascii_json.hpp"
 #include "simulator/report/formats.hpp"
 #include "simulator/ui/page_server.hpp"
 
@@ -81,7 +82,7 @@ awaitable<http::Response> serve_lab_panel(Host host, std::string cluster, http::
   if (!is_exam) result = co_await grade(host, *attempt);
   if (route == "GET /lab") {
     const auto panel = panel_json(*attempt, result);
-    co_return simulator::json_answer(panel.dump(-1, ' ', true, nlohmann::json::error_handler_t::replace));
+    co_return simulator::json_answer(simulator::ascii_json(panel));
   }
   if (!may_see_debrief(*attempt, result)) co_return http::Response(403, "text/plain", "first solve the lab\n");
   const auto report = replay_of(*attempt);

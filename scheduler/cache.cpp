@@ -6,6 +6,7 @@
 
 #include "libs/api/node_rules.hpp"
 #include "libs/base/planted.hpp"
+#include "scheduler/framework/plugin.hpp"
 
 namespace kubeloop::scheduler {
 namespace {
@@ -85,6 +86,7 @@ std::unique_ptr<Cache> Cache::copy() const {
   other->snapshot_.images = snapshot_.images;
   other->snapshot_.objects = snapshot_.objects;
   other->snapshot_.assumed_volumes = snapshot_.assumed_volumes;
+  other->snapshot_.assumed_devices = snapshot_.assumed_devices;
   return other;
 }
 
@@ -98,7 +100,7 @@ void Cache::add_object(std::string_view plural, const nlohmann::json& object) {
     if (resource.plural != plural) return;
     const auto view = std::make_shared<const T>(api::view_of<T>(object));
     const auto& meta = view->metadata;
-    table.all[resource.is_namespaced ? meta.namespace_ + "/" + meta.name : meta.name] = view;
+    objects().set(table, resource.is_namespaced ? meta.namespace_ + "/" + meta.name : meta.name, view);
   });
 }
 
@@ -176,6 +178,13 @@ Reservation Cache::assume(PodInfoPtr pod, const std::string& node) {
   return Reservation(*this, alive_, std::move(uid));
 }
 
+void Cache::assume_plans(const std::string& uid, const CycleState& state) {
+  if (const auto* volumes = state.find<VolumePlan>()) assume_volumes(uid, *volumes);
+  const auto* devices = state.find<DevicePlan>();
+  if (devices == nullptr || !snapshot_.assumed_devices.emplace(uid, *devices).second) return;
+  for (const auto& step : devices->steps) objects().devices.hold(step.allocation, 1);
+}
+
 void Cache::add_pod(PodInfoPtr pod) {
   auto it = pods_.find(pod->uid());
   if (it != pods_.end()) erase_pod(it);
@@ -196,9 +205,9 @@ void Cache::forget(const std::string& uid) {
 void Cache::insert_pod(PodInfoPtr pod, const std::string& node, bool is_assumed) {
   CachedPod cached;
   cached.pod = pod;
-  cached.node = node;
+  cached.node = overlooked_.contains(pod->uid()) ? "" : node;
   cached.is_assumed = is_assumed;
-  auto& info = node_info(node);
+  auto& info = node_info(cached.node);
   snapshot_.pods.add(pod, info.slot);
   info.add_pod(std::move(pod));
   pods_[cached.pod->uid()] = cached;
@@ -209,6 +218,9 @@ void Cache::erase_pod(std::map<std::string, CachedPod>::iterator it) {
   auto& info = node_info(node);
   snapshot_.pods.remove(it->second.pod, info.slot);
   snapshot_.assumed_volumes.erase(it->first);
+  if (const auto planned = snapshot_.assumed_devices.extract(it->first)) {
+    for (const auto& step : planned.mapped().steps) objects().devices.hold(step.allocation, -1);
+  }
   info.remove_pod(it->first);
   // A pod that came with a nodeName may have had the same host port as one that stays.
   if (!it->second.pod->host_ports.empty()) {

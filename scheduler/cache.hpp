@@ -4,6 +4,7 @@
 #pragma once
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -35,6 +36,7 @@ class NodeTree {
 };
 
 class Cache;
+class CycleState;
 
 // Keeps an assumed pod in the cache. Removes it again when destroyed without commit(). May outlive the cache.
 class Reservation {
@@ -80,6 +82,10 @@ class Cache {
   [[nodiscard]] Reservation assume(PodInfoPtr pod, const std::string& node);
   // Keeps the planned volumes from other pods until the assumed pod is bound or removed.
   void assume_volumes(const std::string& uid, VolumePlan plan) { snapshot_.assumed_volumes[uid] = std::move(plan); }
+  // The same for all that the Reserve plugins have planned.
+  void assume_plans(const std::string& uid, const CycleState& state);
+  // Wherever this pod goes, it takes no room: it is kept on a ghost.
+  void overlook(const std::string& uid) { overlooked_.insert(uid); }
   // Adds a pod that the hub reports as bound; replaces an assumed one with the same uid.
   void add_pod(PodInfoPtr pod);
   // Removes a pod that is gone according to the hub. Ignores unknown uids.
@@ -92,6 +98,7 @@ class Cache {
   std::string node_of(const std::string& uid) const;
   const std::map<std::string, std::unique_ptr<NodeInfo>>& nodes() const { return nodes_; }
   std::size_t assumed_count() const;
+  std::size_t plan_count() const { return snapshot_.assumed_volumes.size() + snapshot_.assumed_devices.size(); }
   std::size_t pod_count() const { return pods_.size(); }
 
   // The nodes in search order. As upstream, the order is recomputed only after a node was added or removed, so a node
@@ -115,6 +122,7 @@ class Cache {
 
   std::map<std::string, std::unique_ptr<NodeInfo>> nodes_;
   std::map<std::string, CachedPod> pods_;  // by uid
+  std::set<std::string> overlooked_;
   std::vector<NodeSlot> free_slots_;
   NodeTree tree_;
   std::vector<std::string> order_;  // node names in the order of the last snapshot

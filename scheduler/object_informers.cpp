@@ -12,16 +12,10 @@ ObjectInformers::ObjectInformers(const Env& env, const client::ApiClient& client
                                  const Handler& handler) {
   objects.for_each_kind([&]<class T>(ObjectTable<T>& table, api::Resource resource, EventSource source) {
     auto informer = std::make_shared<client::Informer<T>>(env, client, resource, client::ListOptions());
-    informer->add_handler([=, &table](const auto& before, const auto& after, std::uint64_t revision) {
+    informer->add_handler([=, &table, &objects](const auto& before, const auto& after, std::uint64_t revision) {
       ClusterEvent event{.source = source, .revision = revision, .kind = resource.kind};
       event.key = client::key_of(after ? *after : *before);
-      if (after) {
-        event.actions = before ? action::kUpdateOther : action::kAdd;
-        table.all[event.key] = after;
-      } else {
-        event.actions = action::kDelete;
-        table.all.erase(event.key);
-      }
+      event.actions = objects.set(table, event.key, after);
       handler(event);
     });
     kinds_.push_back({std::string(resource.plural), [=] { return informer->run(); },

@@ -169,6 +169,7 @@ class Decision {
       verdict_.is_nomination_cleared = verdict_.is_nomination_cleared || result.is_nomination_cleared;
       verdict_.preemption = std::move(result.preemption);
       diagnosis.unschedulable_plugins.merge(result.requeue_plugins);
+      std::ranges::move(result.writes, std::back_inserter(verdict_.writes));
       auto& status = result.status;
       // The reasons of rejections are collected; any other status replaces them and ends the loop.
       if (status.code != Code::kUnschedulable) {

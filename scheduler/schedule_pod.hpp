@@ -44,6 +44,7 @@ struct Verdict {
   bool is_nomination_cleared = false;  // status.nominatedNodeName must be removed
   Diagnosis diagnosis;                 // points into the snapshot
   Preemption preemption;               // for kUnschedulable; points into the snapshot
+  std::vector<ApiWrite> writes;        // for kUnschedulable: what PostFilter plugins want written
   ScoreTable scores;
   CycleState state;  // for Reserve, Permit and binding
 

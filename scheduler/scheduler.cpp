@@ -58,7 +58,7 @@ Scheduler::Scheduler(Env env, http::Transport& hub, SchedulerOptions options)
       client_(fence_, identity()),
       pods_(env_, client_, api::kPods, live_pods()),
       nodes_(env_, client_, api::kNodes, client::ListOptions()),
-      queue_(options_.profiles, options_.queue, env_.clock.now()),
+      queue_(options_.profiles, options_.queue, env_.clock.now(), &cache_.objects()),
       changes_(cache_, queue_),
       objects_(env_, client_, cache_.objects(),
                [this](const ClusterEvent& event) {
@@ -156,7 +156,10 @@ awaitable<void> Scheduler::schedule_pods() {
       continue;
     }
     if (auto queued = queue_.pop()) {
+      const std::size_t plans_before = cache_.plan_count();
       co_await attempt(std::move(queued));
+      const Duration pause = options_.steering.pause_after_plans;
+      if (pause > Duration::zero() && cache_.plan_count() > plans_before) co_await sleep_for(env_, pause);
       co_await yield(env_);
       continue;
     }
@@ -189,10 +192,18 @@ awaitable<void> Scheduler::attempt(QueuedPtr queued) {
   if (!queued->first_attempt_began) queued->first_attempt_began = queued->attempt_began;
   while (!should_skip(*queued)) {
     // A separate random stream for each attempt, so that one pod's draws do not influence another pod's.
-    Rng rng = env_.rng.fork(fmt::format("{}#{}", pod->key, queued->attempts));
-    Verdict verdict =
-        schedule_pod(*queued->profile, cache_.snapshot(&queue_.nominator()), *pod, rng, next_start_, &round);
-    if (!round.open_call()) co_return carry_out(std::move(queued), std::move(verdict), round);
+    const Rng stream = env_.rng.fork(fmt::format("{}#{}", pod->key, queued->attempts));
+    Rng rng = stream;
+    const Snapshot& snapshot = cache_.snapshot(&queue_.nominator());
+    Verdict verdict = schedule_pod(*queued->profile, snapshot, *pod, rng, next_start_, &round);
+    if (!round.open_call()) {
+      if (const auto& review = options_.steering.review) {
+        review({*queued->profile, cache_, snapshot, *pod, stream, next_start_, env_.clock.now(), pods_.revision(),
+                nodes_.revision()},
+               verdict);
+      }
+      co_return carry_out(std::move(queued), std::move(verdict), round);
+    }
     round.answer(co_await extenders_.send(*round.open_call()));
     const PodPtr present = present_version(*pod);
     if (!present || !present->spec.nodeName.empty()) break;
@@ -206,11 +217,8 @@ void Scheduler::carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound
   cause.revision = std::max(pod.pod->metadata.revision(), queued->cause_revision);
   next_start_ = verdict.next_start;
   metrics_.count_algorithm(env_.clock.now() - queued->attempt_began);
-  if (options_.on_decision) {
-    options_.on_decision(pod, verdict);
-  } else {
-    spawn_note(post_note(explain(pod, queued->attempts, verdict), cause));
-  }
+  if (!options_.steering.review) spawn_note(post_note(explain(pod, queued->attempts, verdict), cause));
+  for (auto& write : verdict.writes) spawn_write("post filter", send_and_forget(std::move(write), cause));
   DecisionRecord record(pod, verdict, cache_.snapshot(&queue_.nominator()));
   record.attempt = queued->attempts;
   record.time = env_.clock.wall();
@@ -250,7 +258,7 @@ void Scheduler::assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause
 
   auto status = run_reserve_and_permit(*binding->queued->profile, binding->state, *pod, binding->node);
   if (status.is_success()) {
-    if (const auto* volumes = binding->state.find<VolumePlan>()) cache_.assume_volumes(pod->uid(), *volumes);
+    cache_.assume_plans(pod->uid(), binding->state);
     queue_.done(pod->uid());
     spawn_write("bind", bind(std::move(binding)));
     return;
@@ -292,7 +300,7 @@ awaitable<Result<void>> Scheduler::prepare_binding(std::shared_ptr<Binding> bind
     // Pods that wait for minutes must not use up the limit of writes.
     ++idle_bindings_;
     wake_.notify();
-    co_await sleep_for(env_, std::chrono::seconds(1));
+    co_await sleep_for(env_, plugin->poll_period());
     --idle_bindings_;
     if (!present_version(pod)) co_return failure(404, "NotFound", "pod does not exist any more");
   }
@@ -432,6 +440,12 @@ awaitable<void> Scheduler::write_status(PodPtr pod, std::string patch, client::C
     const PodPtr present = pods_.find(meta.namespace_ + "/" + meta.name);
     if (!present || present->metadata.uid != meta.uid || !cache_.node_of(meta.uid).empty()) co_return;
   }
+}
+
+// If it fails, the next attempt asks for it again.
+awaitable<void> Scheduler::send_and_forget(ApiWrite write, client::Cause cause) {
+  const auto answer = co_await send(std::move(write), cause);
+  if (!answer) env_.log.warning("a plugin's write has failed: {}", answer.error().message);
 }
 
 awaitable<void> Scheduler::post_note(std::string note, client::Cause cause) {

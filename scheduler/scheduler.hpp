@@ -19,6 +19,7 @@
 #include "scheduler/extenders/extender_client.hpp"
 #include "scheduler/object_changes.hpp"
 #include "scheduler/object_informers.hpp"
+#include "scheduler/review.hpp"
 #include "scheduler/schedule_pod.hpp"
 #include "scheduler/scheduler_metrics.hpp"
 #include "scheduler/scheduling_queue.hpp"
@@ -37,7 +38,7 @@ struct SchedulerOptions {
   // either limit is reached, no further pod is scheduled until a request has finished.
   std::size_t max_writes = 500;
   std::size_t max_notes = 500;
-  std::function<void(const PodInfo&, const Verdict&)> on_decision;  // if set, it replaces the notes in the flow log
+  Steering steering;
 };
 
 // Uses the same lease name as kube-scheduler. The caller must set `identity`.
@@ -94,6 +95,7 @@ class Scheduler {
   awaitable<bool> is_bound_after_all(std::shared_ptr<Binding> binding);
   void fail_binding(Binding& binding, const Status& error);
   awaitable<void> write_status(PodPtr pod, std::string patch, client::Cause cause);
+  awaitable<void> send_and_forget(ApiWrite write, client::Cause cause);
   awaitable<void> post_note(std::string note, client::Cause cause);
 
   // In scheduler_preemption.cpp.

@@ -107,7 +107,9 @@ awaitable<Result<void>> Scheduler::evict(std::shared_ptr<Preemptor> preemptor, P
   auto answer = co_await send(std::move(mark), preemptor->cause);
   if (!answer) co_return std::unexpected(answer.error());
   const auto& meta = victim->pod->metadata;
-  const std::string options = client::DeleteOptions(meta.uid).json();
+  client::DeleteOptions deletion(meta.uid);
+  if (options_.steering.ends_victims) deletion.grace_seconds = 0;
+  const std::string options = deletion.json();
   answer = co_await client_.remove(api::kPods, meta.namespace_, meta.name, options, preemptor->cause);
   if (!answer) co_return std::unexpected(answer.error());
   PodEvent event(*victim->pod, "Normal", "Preempted", "Preempting",

@@ -21,10 +21,10 @@ bool is_interested(const RequeuePlugin& point, const ClusterEvent& event) {
                      [&](const EventInterest& interest) { return interest.matches(event); });
 }
 
-bool is_of_any_interest(std::span<const Profile> profiles, const ClusterEvent& event) {
+bool is_of_any_interest(std::span<const Profile> profiles, const ClusterEvent& event, const auto& rejectors) {
   for (const auto& profile : profiles) {
     for (const auto& entry : profile.requeue) {
-      if (is_interested(*entry.point, event)) return true;
+      if (rejectors.contains(entry.plugin->name()) && is_interested(*entry.point, event)) return true;
     }
   }
   return event.source == EventSource::kWildcard;
@@ -37,10 +37,12 @@ void note_waker(QueuedPod& pod, const ClusterEvent& event) {
 
 }  // namespace
 
-SchedulingQueue::SchedulingQueue(std::span<const Profile> profiles, QueueOptions options, Instant start)
+SchedulingQueue::SchedulingQueue(std::span<const Profile> profiles, QueueOptions options, Instant start,
+                                 const ClusterObjects* objects)
     : profiles_(profiles),
       options_(options),
       start_(start),
+      objects_(objects),
       active_(ActiveOrder{this}),
       backoff_(BackoffOrder{this}),
       error_backoff_(BackoffOrder{this}) {}
@@ -49,6 +51,11 @@ bool SchedulingQueue::is_before(const QueuedPod& a, const QueuedPod& b) const {
   for (const auto& sort : profiles_.front().queue_sort) {
     if (sort.point->less(a, b)) return true;
     if (sort.point->less(b, a)) return false;
+  }
+  if (options_.orders_by_creation) {
+    // Stored times are in UTC and sort as text.
+    const auto order = a.pod->pod->metadata.creationTimestamp <=> b.pod->pod->metadata.creationTimestamp;
+    if (order != 0) return order < 0;
   }
   return a.sequence < b.sequence;
 }
@@ -77,9 +84,10 @@ bool SchedulingQueue::is_backing_off(const QueuedPod& pod, Instant now) const {
 }
 
 bool SchedulingQueue::pass_pre_enqueue(QueuedPod& pod) const {
+  static const ClusterObjects kNoObjects;
   pod.gating_plugin.clear();
   for (const auto& entry : pod.profile->pre_enqueue) {
-    auto status = entry.point->pre_enqueue(*pod.pod);
+    auto status = entry.point->pre_enqueue(*pod.pod, objects_ ? *objects_ : kNoObjects);
     if (status.is_success()) continue;
     pod.gating_plugin = entry.plugin->name();
     pod.unschedulable_plugins.insert(pod.gating_plugin);
@@ -96,7 +104,17 @@ void SchedulingQueue::insert(const PodPtr& pod, SubQueue sub_queue) {
   if (sub_queue == SubQueue::kActive) active_.insert(pod);
   if (sub_queue == SubQueue::kBackoff) backoff_.insert(pod);
   if (sub_queue == SubQueue::kErrorBackoff) error_backoff_.insert(pod);
-  if (sub_queue == SubQueue::kUnschedulable) unschedulable_.insert(pod);
+  if (sub_queue != SubQueue::kUnschedulable) return;
+  unschedulable_.insert(pod);
+  count_rejections(*pod, 1);
+}
+
+void SchedulingQueue::count_rejections(const QueuedPod& pod, int change) {
+  for (const auto* plugins : {&pod.unschedulable_plugins, &pod.pending_plugins}) {
+    for (const auto& plugin : *plugins) {
+      if ((rejections_[plugin] += change) == 0) rejections_.erase(plugin);
+    }
+  }
 }
 
 SchedulingQueue::PodPtr SchedulingQueue::extract(const std::string& uid) {
@@ -107,7 +125,7 @@ SchedulingQueue::PodPtr SchedulingQueue::extract(const std::string& uid) {
   if (sub_queue == SubQueue::kActive) active_.erase(pod);
   if (sub_queue == SubQueue::kBackoff) backoff_.erase(pod);
   if (sub_queue == SubQueue::kErrorBackoff) error_backoff_.erase(pod);
-  if (sub_queue == SubQueue::kUnschedulable) unschedulable_.erase(pod);
+  if (sub_queue == SubQueue::kUnschedulable && unschedulable_.erase(pod) > 0) count_rejections(*pod, -1);
   return pod;
 }
 
@@ -284,7 +302,8 @@ SchedulingQueue::Strategy SchedulingQueue::judge_missed_events(QueuedPod& pod) c
 
 void SchedulingQueue::move_all(const ClusterEvent& event, Instant now) {
   // Most events are changes of a status, about which no plugin needs to be asked.
-  const bool is_for_plugins = is_of_any_interest(profiles_, event);
+  const bool is_for_plugins = !rejections_.empty() && is_of_any_interest(profiles_, event, rejections_);
+  if (!is_for_plugins && !rejections_.contains(kExtenderName)) return record(event);
   std::vector<std::pair<PodPtr, Strategy>> moved;
   for (const auto& pod : unschedulable_) {
     if (!is_for_plugins && !is_rejector(*pod, kExtenderName)) continue;

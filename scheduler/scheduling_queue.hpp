@@ -42,6 +42,7 @@ struct QueueOptions {
   Duration max_backoff = std::chrono::seconds(10);
   Duration max_unschedulable = std::chrono::minutes(5);
   Duration unschedulable_flush_period = std::chrono::seconds(30);
+  bool orders_by_creation = false;  // pods that the profiles rank alike; otherwise by their arrival in the queue
 };
 
 class SchedulingQueue {
@@ -49,7 +50,9 @@ class SchedulingQueue {
   using PodPtr = std::shared_ptr<QueuedPod>;
 
   // `start` is the beginning of the first flush period. All profiles sort the queue in the same way.
-  SchedulingQueue(std::span<const Profile> profiles, QueueOptions options, Instant start);
+  // `objects` are what PreEnqueue plugins see, and must outlive the queue; null: none.
+  SchedulingQueue(std::span<const Profile> profiles, QueueOptions options, Instant start,
+                  const ClusterObjects* objects = nullptr);
   SchedulingQueue(const SchedulingQueue&) = delete;
 
   // Whether one of the profiles is responsible for the pod. Only such pods may be added.
@@ -124,12 +127,14 @@ class SchedulingQueue {
   void requeue(const PodPtr& pod, Strategy strategy, Instant now);
   void insert(const PodPtr& pod, SubQueue sub_queue);
   PodPtr extract(const std::string& uid);
+  void count_rejections(const QueuedPod& pod, int change);
   void record(const ClusterEvent& event);
   void trim_events();
 
   std::span<const Profile> profiles_;
   QueueOptions options_;
   Instant start_;
+  const ClusterObjects* objects_;
   std::int64_t last_flush_ = 0;  // number of the last flush period that was processed
   std::uint64_t last_sequence_ = 0;
   std::map<std::string, Entry> entries_;  // by uid
@@ -137,6 +142,7 @@ class SchedulingQueue {
   std::set<PodPtr, BackoffOrder> backoff_;
   std::set<PodPtr, BackoffOrder> error_backoff_;
   std::set<PodPtr, ArrivalOrder> unschedulable_;
+  std::map<std::string, int, std::less<>> rejections_;  // how many of these each plugin has rejected; without zeros
   // Events that arrived while pods were in flight; they are evaluated when these pods are put back.
   std::deque<ClusterEvent> events_;
   std::uint64_t first_event_ = 0;                   // sequence number of events_.front()

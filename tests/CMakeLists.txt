@@ -161,6 +161,13 @@ add_test(NAME etcd/cluster COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e
 set_tests_properties(etcd/cluster PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 add_dependencies(test_etcd apiserver scheduler controller-manager kubelet-sim kubeloop)
 
+foreach(suite import diff program whatif devices)
+  add_test(NAME scheduling/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/scheduling/${suite}_test.py)
+  set_tests_properties(scheduling/${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+endforeach()
+add_custom_target(test_scheduling)
+add_dependencies(test_scheduling scheduler kubeloop)
+
 add_test(NAME stage/model COMMAND node --test ${CMAKE_CURRENT_SOURCE_DIR}/stage/model_test.mjs)
 foreach(suite recording live)
   add_test(NAME stage/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/stage/${suite}_test.py)

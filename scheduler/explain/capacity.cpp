@@ -118,6 +118,10 @@ awaitable<Result<std::string>> Explainer::capacity(api::Pod pod, Question questi
   if (!is_ready) co_return failure(503, "ServiceUnavailable", "the scheduler is still starting");
   const Profile* profile = find_profile(profiles, pod.spec.schedulerName);
   if (!profile) co_return failure(400, "BadRequest", "the scheduler has no profile \"" + pod.spec.schedulerName + "\"");
+  if (!pod.spec.resourceClaims.empty()) {
+    co_return failure(400, "BadRequest",
+                      "pods with resourceClaims cannot be counted; use `kubeloop whatif DUMP --apply FILE` for them");
+  }
   CapacityCount count(*this, *profile, pod, question.max_pods);
   co_await count.count();
   co_return render_explanation(count.document(), question.output);

@@ -4,6 +4,7 @@
 
 #include "libs/api/node_rules.hpp"
 #include "libs/api/volume_rules.hpp"
+#include "scheduler/devices/pod_devices.hpp"
 #include "scheduler/explain/explanation.hpp"
 #include "scheduler/plugins/affinity_terms.hpp"
 #include "scheduler/plugins/spread_constraints.hpp"
@@ -234,6 +235,26 @@ std::string about_node(const api::Pod& pod, const RefusedNode& refused, std::str
   return joined(parts);
 }
 
+// The first few reasons, each with a node that has it.
+std::string about_devices(const Evidence& of) {
+  constexpr std::size_t kMaxNodes = 200, kMaxReasons = 3;
+  auto claims = device_claims_of(*of.pod.pod, of.now->objects).value_or(std::vector<ClaimPtr>());
+  std::erase_if(claims, [&](const ClaimPtr& claim) { return claim->status.allocation.has_value(); });
+  if (!PodDevices(*of.now).read_claims(*of.pod.pod).is_success()) return "";
+  std::map<std::string, Texts> nodes;
+  for (std::size_t i = 0; i < std::min(of.nodes.size(), kMaxNodes); ++i) {
+    const api::Node& node = *of.nodes[i]->node;
+    nodes[device_shortage(claims, node, of.now->objects)].push_back(node.metadata.name);
+  }
+  nodes.erase("");
+  Texts parts;
+  for (const auto& [why, names] : nodes) {
+    const std::string others = names.size() > 1 ? fmt::format(" and {} more", names.size() - 1) : "";
+    if (parts.size() < kMaxReasons) parts.push_back(fmt::format("on {}{}: {}", names.front(), others, why));
+  }
+  return joined(parts);
+}
+
 struct KnownCause {
   std::string_view text;  // a part of "PLUGIN: REASON: what about_node() says"
   const char* remedy;
@@ -289,8 +310,14 @@ constexpr KnownCause kCauses[] = {
     {"pod is not owner", "delete the old claim of that name, or rename the pod"},
     {": persistentvolumeclaim ", "create the PersistentVolumeClaim in the pod's namespace, or correct claimName"},
     {" not found", "create the missing object"},
-    {"DynamicResources: ",
-     "remove spec.resourceClaims; request an extended resource, such as example.com/gpu, instead"},
+    {"cannot allocate all claims", "free such devices, add a node that has them, or ask for others", about_devices},
+    {"invalid resource pools", "correct the driver's ResourceSlices", about_devices},
+    {"timed out trying to allocate", "ask for fewer devices, or with fewer constraints"},
+    {"not available on the node", "the claim's devices are elsewhere: use their node, or another claim"},
+    {"device class ", "create the DeviceClass, or correct deviceClassName"},
+    {"not created yet", "the controller manager makes the claim from its template: see the pod's events"},
+    {"could not find ResourceClaim", "create the ResourceClaim in the pod's namespace, or correct resourceClaimName"},
+    {"resourceclaim in use", "at most 256 pods can share a claim: use another one"},
 };
 
 nlohmann::json group_of(const Evidence& of, std::string_view plugin, const std::string& of_node, std::size_t count) {

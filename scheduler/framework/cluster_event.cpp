@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <map>
 
+#include "libs/api/device_rules.hpp"
+
 namespace kubeloop::scheduler {
 namespace {
 
@@ -40,6 +42,8 @@ constexpr std::pair<std::uint32_t, const char*> kChangedParts[] = {
     {action::kUpdatePodToleration, "tolerations"},
     {action::kUpdatePodGatesEliminated, "scheduling gates"},
     {action::kUpdatePodTerminating, "terminating"},
+    {action::kUpdatePodClaims, "resource claims"},
+    {action::kFreedDevices, "released"},
 };
 
 }  // namespace
@@ -58,7 +62,7 @@ std::string event_text(const ClusterEvent& event) {
   if (node) object = "Node " + node->metadata.name;
   if (pod) object = "Pod " + pod->key;
   if (event.actions == action::kAdd) return object + (pod ? " was bound" : " was added");
-  if (event.actions == action::kDelete) return object + (pod ? " left its node" : " was deleted");
+  if ((event.actions & action::kDelete) != 0) return object + (pod ? " left its node" : " was deleted");
   std::string parts;
   for (const auto& [actions, part] : kChangedParts) {
     if ((event.actions & actions) != 0) parts.append(parts.empty() ? "" : ", ").append(part);
@@ -90,6 +94,7 @@ std::uint32_t pod_actions(const PodInfo& before, const PodInfo& after) {
   }
   if (have_tolerations_changed(old_pod, pod)) actions |= action::kUpdatePodToleration;
   if (before.is_terminating() != after.is_terminating()) actions |= action::kUpdatePodTerminating;
+  if (api::device_claim_keys(old_pod) != api::device_claim_keys(pod)) actions |= action::kUpdatePodClaims;
   return actions == 0 ? action::kUpdateOther : actions;
 }
 

@@ -24,6 +24,8 @@ enum class EventSource {
   kStorageCapacity,  // a CSIStorageCapacity, or a CSIDriver, which says whether capacity matters
   kCSINode,
   kVolumeAttachment,
+  kDeviceClaim,
+  kDevices,   // a ResourceSlice or a DeviceClass
   kWildcard,  // matches every waiting pod
 };
 
@@ -42,6 +44,8 @@ inline constexpr std::uint32_t kUpdatePodToleration = 1u << 9;
 inline constexpr std::uint32_t kUpdatePodGatesEliminated = 1u << 10;
 inline constexpr std::uint32_t kUpdatePodTerminating = 1u << 11;
 inline constexpr std::uint32_t kUpdateOther = 1u << 12;
+inline constexpr std::uint32_t kUpdatePodClaims = 1u << 13;  // claims were made from its templates
+inline constexpr std::uint32_t kFreedDevices = 1u << 14;     // with another flag: a claim has lost its devices
 inline constexpr std::uint32_t kAny = ~0u;
 }  // namespace action
 

@@ -1,14 +1,16 @@
 // The objects besides nodes and pods that plugins read: namespaces, the selectors of services and workloads, disruption
-// budgets, and storage. Plain data, owned by the cache.
+// budgets, storage and devices. Plain data, owned by the cache.
 #pragma once
 #include <map>
 #include <memory>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "libs/api/views/apps.hpp"
 #include "libs/api/views/storage.hpp"
 #include "libs/api/views/workload.hpp"
+#include "scheduler/devices/device_index.hpp"
 #include "scheduler/framework/cluster_event.hpp"
 
 namespace kubeloop::scheduler {
@@ -67,6 +69,24 @@ struct ClusterObjects {
   ObjectTable<api::CSIDriver> csi_drivers;
   ObjectTable<api::CSIStorageCapacity> capacities;
   ObjectTable<api::VolumeAttachment> attachments;
+  ObjectTable<api::DeviceClass> device_classes;
+  ObjectTable<api::ResourceSlice> device_slices;
+  ObjectTable<api::ResourceClaim> device_claims;
+  DeviceIndex devices;
+
+  // Puts the object into its table, or with null removes it. Returns the flags of the event.
+  template <class T>
+  std::uint32_t set(ObjectTable<T>& table, const std::string& key, const std::shared_ptr<const T>& object) {
+    const T* before = table.find(key);
+    std::uint32_t actions = !object ? action::kDelete : before ? action::kUpdateOther : action::kAdd;
+    if constexpr (requires { devices.apply(before, object); }) devices.apply(before, object);
+    if constexpr (std::is_same_v<T, api::ResourceClaim>) {
+      if (before && before->status.allocation && !(object && object->status.allocation))
+        actions |= action::kFreedDevices;
+    }
+    object ? void(table.all[key] = object) : void(table.all.erase(key));
+    return actions;
+  }
 
   // Calls visit(table, its resource, the source of its events) for each kind.
   void for_each_kind(auto visit) {
@@ -83,6 +103,9 @@ struct ClusterObjects {
     visit(csi_drivers, api::kCSIDrivers, EventSource::kStorageCapacity);
     visit(capacities, api::kCSIStorageCapacities, EventSource::kStorageCapacity);
     visit(attachments, api::kVolumeAttachments, EventSource::kVolumeAttachment);
+    visit(device_classes, api::kDeviceClasses, EventSource::kDevices);
+    visit(device_slices, api::kResourceSlices, EventSource::kDevices);
+    visit(device_claims, api::kResourceClaims, EventSource::kDeviceClaim);
   }
 };
 

@@ -37,6 +37,10 @@ class CycleState {
     }
     slots_.emplace_back(&tag_of<T>, std::make_shared<T>(std::move(value)));
   }
+  template <class T>
+  void erase() {
+    std::erase_if(slots_, [](const auto& slot) { return slot.first == &tag_of<T>; });
+  }
   // Null if there is no value of this type. A linear search, because there are few values and filters call this for
   // every node.
   template <class T>
@@ -72,7 +76,7 @@ class Plugin {
 class PreEnqueuePlugin {
  public:
   virtual ~PreEnqueuePlugin() = default;
-  virtual PluginStatus pre_enqueue(const PodInfo& pod) const = 0;
+  virtual PluginStatus pre_enqueue(const PodInfo& pod, const ClusterObjects& objects) const = 0;
 };
 
 // Orders the active queue. A profile has exactly one.
@@ -117,6 +121,14 @@ class FilterPlugin {
   virtual bool passes_open_nodes(const PodInfo& pod) const { return false; }
 };
 
+// A request that the scheduler sends to the hub for a plugin.
+struct ApiWrite {
+  enum class Verb { kCreate, kStrategicMergePatch };
+  Verb verb = Verb::kCreate;
+  api::Resource resource = api::kPods;
+  std::string namespace_, name, subresource, body;
+};
+
 struct PreemptionCandidate;
 
 struct PostFilterInput {
@@ -136,6 +148,7 @@ struct PreemptionCandidate {
   const NodeInfo* node = nullptr;
   std::vector<PodInfoPtr> victims;     // the most important first
   std::int64_t budget_violations = 0;  // victims whose disruption budget has no room for them
+  bool is_among_best = false;          // no other candidate does less harm
 };
 
 struct Preemption {
@@ -150,6 +163,7 @@ struct PostFilterResult {
   bool is_nomination_cleared = false;  // status.nominatedNodeName must be removed
   Preemption preemption;
   std::set<std::string> requeue_plugins;  // further plugins whose events may change this result
+  std::vector<ApiWrite> writes;           // that may help the next attempt
 };
 
 // Called when no node is feasible. Success ends the loop over the plugins; the reasons of a rejection become part of
@@ -186,7 +200,7 @@ class ScorePlugin {
 };
 
 // Called after the pod has been assumed on the node. unreserve() must be harmless if reserve() was not called. The
-// cache keeps a VolumePlan that reserve() puts into the state for as long as the pod is assumed.
+// cache keeps a VolumePlan or DevicePlan that reserve() puts into the state for as long as the pod is assumed.
 class ReservePlugin {
  public:
   virtual ~ReservePlugin() = default;
@@ -200,15 +214,7 @@ class PermitPlugin {
   virtual PluginStatus permit(const CycleState& state, const PodInfo& pod, const std::string& node) const = 0;
 };
 
-// A request that the scheduler sends to the hub for a plugin.
-struct ApiWrite {
-  enum class Verb { kCreate, kStrategicMergePatch };
-  Verb verb = Verb::kCreate;
-  api::Resource resource = api::kPods;
-  std::string namespace_, name, subresource, body;
-};
-
-// Prepares the binding. The scheduler sends the writes of pre_bind(), then asks progress() every second.
+// Prepares the binding. The scheduler sends the writes of pre_bind(), then asks progress() again and again.
 class PreBindPlugin {
  public:
   virtual ~PreBindPlugin() = default;
@@ -216,6 +222,7 @@ class PreBindPlugin {
                                          const std::string& node) const = 0;
   // kPending until the writes have had their effect; an error if they will not. `waited` is the time since the writes.
   virtual PluginStatus progress(const CycleState& state, const Snapshot& snapshot, Duration waited) const = 0;
+  virtual Duration poll_period() const { return std::chrono::seconds(1); }
 };
 
 // Returns the write that binds the pod. The first plugin that returns one is used.

@@ -22,20 +22,6 @@ bool is_resize_infeasible(const api::Pod& pod) {
   return condition != nullptr && condition->reason == "Infeasible";
 }
 
-// In-place resize: the actually allocated resources count until a new request has been granted.
-api::Amounts container_requests(const api::Pod& pod, const api::Container& container) {
-  auto amounts = api::read_amounts(container.resources.requests);
-  const auto* status = find_status(pod.status.containerStatuses, container.name);
-  if (status == nullptr && container.restartPolicy == "Always") {
-    status = find_status(pod.status.initContainerStatuses, container.name);
-  }
-  if (pod.spec.nodeName.empty() || status == nullptr || !status->resources) return amounts;
-  if (is_resize_infeasible(pod)) amounts.clear();
-  api::raise_amounts(amounts, api::read_amounts(status->allocatedResources));
-  api::raise_amounts(amounts, api::read_amounts(status->resources->requests));
-  return amounts;
-}
-
 // The requests in `total` replace those of the containers. `defaults` stand in for what a container does not mention.
 api::Amounts total_requests(const api::Pod& pod, api::Amounts total, const api::Amounts& defaults) {
   total.merge(api::sum_over_containers(pod.spec, [&](const api::Container& container) {
@@ -77,6 +63,19 @@ void collect_terms(const api::PodAffinity& affinity, AffinityTerm::Kind kind, st
 }
 
 }  // namespace
+
+api::Amounts container_requests(const api::Pod& pod, const api::Container& container) {
+  auto amounts = api::read_amounts(container.resources.requests);
+  const auto* status = find_status(pod.status.containerStatuses, container.name);
+  if (status == nullptr && container.restartPolicy == "Always") {
+    status = find_status(pod.status.initContainerStatuses, container.name);
+  }
+  if (pod.spec.nodeName.empty() || status == nullptr || !status->resources) return amounts;
+  if (is_resize_infeasible(pod)) amounts.clear();
+  api::raise_amounts(amounts, api::read_amounts(status->allocatedResources));
+  api::raise_amounts(amounts, api::read_amounts(status->resources->requests));
+  return amounts;
+}
 
 PodRequests compute_pod_requests(const api::Pod& pod) {
   const auto pod_level = api::pod_level_requests(pod.spec);

@@ -29,6 +29,9 @@ struct PodRequests {
   ResourceAmounts fit_score;
 };
 
+// In-place resize: the actually allocated resources count until a new request has been granted.
+api::Amounts container_requests(const api::Pod& pod, const api::Container& container);
+
 // Computes the requests. For a bound pod, the resources reported in its status (in-place resize) are included.
 PodRequests compute_pod_requests(const api::Pod& pod);
 

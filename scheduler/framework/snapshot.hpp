@@ -39,6 +39,7 @@ class Nominator {
     auto it = by_node_.find(node);
     return it == by_node_.end() ? nullptr : &it->second;
   }
+  const std::map<std::string, std::vector<PodInfoPtr>>& by_node() const { return by_node_; }
   // "" if the pod is not nominated.
   std::string node_of(const std::string& uid) const {
     auto it = node_of_.find(uid);
@@ -68,6 +69,7 @@ struct Snapshot {
   std::map<std::string, ImageState> images;
   ClusterObjects objects;
   std::map<std::string, VolumePlan> assumed_volumes;  // by the uid of an assumed pod
+  std::map<std::string, DevicePlan> assumed_devices;  // the same; `objects` counts these devices as held
 
   const NodeInfo* find(std::string_view name) const {
     auto it = by_name.find(name);

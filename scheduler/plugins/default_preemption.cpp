@@ -30,6 +30,7 @@ class DefaultPreemption final : public Plugin, public PostFilterPlugin, public R
         return {.status = std::move(status), .requeue_plugins = std::move(result.requeue_plugins)};
       }
       std::iter_swap(candidates.begin(), std::ranges::min_element(candidates, does_less_harm));
+      for (auto& one : candidates) one.is_among_best = !does_less_harm(candidates.front(), one);
       return result;
     }
     // A filter that stood in the way of preemption may relent before the one that rejected the pod first.

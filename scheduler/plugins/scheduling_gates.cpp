@@ -8,7 +8,7 @@ class SchedulingGates final : public Plugin, public PreEnqueuePlugin, public Req
  public:
   std::string_view name() const override { return "SchedulingGates"; }
 
-  PluginStatus pre_enqueue(const PodInfo& pod) const override {
+  PluginStatus pre_enqueue(const PodInfo& pod, const ClusterObjects&) const override {
     const auto& gates = pod.pod->spec.schedulingGates;
     if (gates.empty()) return PluginStatus::success();
     std::string names;

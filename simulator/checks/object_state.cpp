@@ -6,11 +6,11 @@
 
 #include <algorithm>
 
-#include "apiserver/custom/columns.hpp"
 #include "apiserver/printers/table.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "simulator/checks/expression.hpp"
+#include "simulator/checks/kubectl_table.hpp"
 #include "simulator/checks/match.hpp"
 #include "simulator/scenario/definitions.hpp"
 #include "simulator/scenario/object_reference.hpp"
@@ -85,22 +85,9 @@ std::string find_condition_reason(const json& object,
   return "";
 }
 
-// The Table that `kubectl get` receives for the objects, with the columns named as kubectl heads them.
 json table_of(const ObjectPath& kind, const std::vector<json>& objects) {
-  apiserver::TableOptions options;
-  options.include_object = apiserver::IncludeObject::kNone;
-  json table;
-  if (kind.custom) {
-    const apiserver::CustomColumns columns(api::member_of(kind.custom->version, "additionalPrinterColumns"));
-    table = columns.table(objects, WallTime(), {}, options);
-  } else {
-    table = apiserver::make_table(find_served_kind(kind)->group_resource(), objects, WallTime(), {}, options);
-  }
-  for (auto& column : table["columnDefinitions"]) {
-    auto& heading = column["name"].get_ref<std::string&>();
-    std::ranges::transform(heading, heading.begin(), [](char c) { return c >= 'a' && c <= 'z' ? char(c - 32) : c; });
-  }
-  return table;
+  if (kind.custom) return kubectl_table(nullptr, kind.custom->version, objects, WallTime());
+  return kubectl_table(find_served_kind(kind), nullptr, objects, WallTime());
 }
 
 }  // namespace

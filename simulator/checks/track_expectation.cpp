@@ -117,7 +117,8 @@ class CountTracker final : public CheckTracker {
     auto count = static_cast<std::int64_t>(selected_.size() - failing_.size());
     if (passes(count, *expected_.count)) return "";
     std::string first;
-    if (!failing_.empty()) {
+    // When too many match, one that does not is no clue.
+    if (!failing_.empty() && !passes(0, *expected_.count)) {
       const auto& [key, why] = *failing_.begin();
       bool is_short = expected_.object.namespace_ != "*" && key.find('/') != std::string::npos;
       first = fmt::format("; {}: {}", is_short ? key.substr(key.find('/') + 1) : key, why);

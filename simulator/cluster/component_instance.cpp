@@ -27,7 +27,8 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
         setup != options.components.end() && !setup->second.config.empty()) {
       chosen = scheduler::options_of(scheduler::parse_configuration(setup->second.config).value());
     }
-    chosen.on_decision = options.on_decision;
+    chosen.steering = options.steering;
+    chosen.queue.orders_by_creation = options.orders_by_creation;
     chosen.connect_extender = connect_real_extender;
     if (chosen.election) chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_scheduler_flags(options.flags_of(name), chosen.election);

@@ -31,6 +31,7 @@ kubelet_sim::NodeProfile profile_of(const NodePool& pool, int number) {
   }
   if (!pool.region.empty()) profile.labels[kRegionLabel] = pool.region;
   profile.taints = pool.taints;
+  profile.devices = pool.devices;
   return profile;
 }
 

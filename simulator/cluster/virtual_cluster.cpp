@@ -310,6 +310,15 @@ const std::string& VirtualCluster::defect() const {
   return state_->defect;
 }
 
+awaitable<Result<apiserver::Revision>> VirtualCluster::write_directly(apiserver::Change change,
+                                                                      apiserver::Revision expected) {
+  VirtualHub& slot = state_->choose_hub();
+  if (!slot.hub) co_return failure(503, "ServiceUnavailable", "the API server is down");
+  apiserver::Write write{change.key, change.kind, expected, change.header};
+  write.object = std::make_shared<api::Object>(change.object->stored(), 0);
+  co_return co_await slot.store->commit(std::move(write));
+}
+
 scheduler::Scheduler* VirtualCluster::scheduler() {
   auto it = state_->instances.find("scheduler");
   return it == state_->instances.end() ? nullptr : it->second->scheduler.get();

@@ -10,6 +10,7 @@
 #include "apiserver/hub.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/base/env.hpp"
+#include "scheduler/review.hpp"
 #include "simulator/cluster/cluster.hpp"
 #include "simulator/cluster/virtual_options.hpp"
 #include "simulator/observe/observer.hpp"
@@ -32,7 +33,8 @@ struct VirtualClusterOptions {
   std::optional<kubelet_sim::Options> machines;
   std::map<std::string, ComponentSetup> components;
   std::vector<apiserver::Change> objects;  // are in the store before the hub starts
-  OnDecision on_decision;                  // may be null
+  scheduler::Steering steering;
+  bool orders_by_creation = false;  // the scheduler's queue
   // The latency between a component and the hub, in one direction.
   Duration latency = std::chrono::microseconds(100);
   // For tests: the scheduler is killed as soon as it has sent its first binding, and this binding reaches the hub only
@@ -92,6 +94,9 @@ class VirtualCluster final : public Cluster {
   awaitable<void> heal() override;
   awaitable<void> stop() override;
   std::string store_name() const override;
+
+  // Writes to the store past the hub's checks, as an import does. `expected`: see apiserver::Write.
+  awaitable<Result<apiserver::Revision>> write_directly(apiserver::Change change, apiserver::Revision expected);
 
   // For tests and checkers; null while the component is dead.
   scheduler::Scheduler* scheduler();

@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -21,8 +22,8 @@ struct KeptFields {
   void prune(nlohmann::json& value) const;
 };
 
-// Null for a kind that is not imported.
-const KeptFields* kept_fields_of(std::string_view kind);
+// Its members are the imported kinds. `annotations` are kept besides the few that always are.
+KeptFields kept_fields_with(const std::set<std::string>& annotations);
 
 // --- block_yaml.cpp
 

@@ -31,16 +31,25 @@ const auto kPublicWords = set_of_words(
     "k8s kube kubernetes latest lease library linux memory metadata name network no node none not nvidia os pd pid "
     "plane pod "
     "pods pressure provisioner public ready region revision role scheduler sha256 statefulset storage system template "
-    "topology true type unavailable unreachable unschedulable volumes windows yes zone");
+    "topology true type unavailable unreachable unschedulable volumes windows yes zone "
+    // Of quotas, of disks, and of the expressions that select devices.
+    "configmaps count deviceclass devices limits loadbalancers nodeports persistentvolumeclaims replicationcontrollers "
+    "requests resource resourceclaims resourcequotas secrets services storageclass "
+    "eui https iqn naa subscriptions DaemonSet Job ReplicaSet ReplicationController StatefulSet "
+    "add all asInteger attributes bind capacity cel compareTo contains device driver endsWith exists has in "
+    "isGreaterThan isLessThan lowerAscii major matches minor orValue patch quantity semver size startsWith sub");
 // Fields whose values are times, quantities or words of the API. The strings in all other fields are redacted.
 const auto kPublicFields = set_of_words(
     "accessModes allocatable apiVersion capacity creationTimestamp effect kind limits maxSurge maxUnavailable "
     "maximumVolumeSize minAvailable nodeAffinityPolicy nodeTaintsPolicy operator overhead phase podFixed "
     "podManagementPolicy preemptionPolicy protocol requests restartPolicy startTime status timeAdded type "
-    "unhealthyPodEvictionPolicy volumeBindingMode volumeMode whenUnsatisfiable");
+    "unhealthyPodEvictionPolicy volumeBindingMode volumeMode whenUnsatisfiable "
+    "allocatedResources allocationMode default defaultRequest disruptedPods hard kubeloop.dev/arrives "
+    "kubeloop.dev/leaves max maxLimitRequestRatio min reason resource scopeName scopes used version");
 // Fields whose keys are names too.
-const auto kNamedMaps =
-    set_of_words("allocatable capacity labels limits matchLabels nodeSelector overhead podFixed requests selector");
+const auto kNamedMaps = set_of_words(
+    "allocatable allocatedResources capacity default defaultRequest disruptedPods hard labels limits "
+    "matchLabels max maxLimitRequestRatio min nodeSelector overhead podFixed requests selector used");
 
 const json::json_pointer kApprovalPointer("/annotations/api-approved.kubernetes.io");
 
@@ -50,14 +59,14 @@ bool is_all_digits(const std::string& word) {
   return std::ranges::all_of(word, is_digit);
 }
 
-std::string rewrite_words(const std::string& text, const Rewrite& rewrite) {
+std::string rewrite_words(const std::string& text, const Rewrite& rewrite, bool hides_addresses = true) {
   auto is_letter = [](unsigned char c) { return c >= 0x80 || std::isalnum(c); };
   std::vector<std::string> parts;  // words, and what is between them
   for (const char c : text) {
     if (parts.empty() || is_letter(c) != is_letter(parts.back()[0])) parts.emplace_back();
     parts.back() += c;
   }
-  const bool may_be_address = std::ranges::count_if(parts, is_all_digits) >= 4;
+  const bool may_be_address = hides_addresses && std::ranges::count_if(parts, is_all_digits) >= 4;
   std::string out;
   for (const auto& part : parts) {
     const bool is_kept_number = !may_be_address && part.size() <= kLongestKeptNumber && is_all_digits(part);
@@ -66,28 +75,59 @@ std::string rewrite_words(const std::string& text, const Rewrite& rewrite) {
   return out;
 }
 
+// The arguments of quantity() and semver() stay.
+std::string rewrite_expression(std::string_view text, const Rewrite& rewrite) {
+  std::string out;
+  while (true) {
+    const auto call = std::min(text.find("quantity("), text.find("semver("));
+    const auto end = call == std::string_view::npos ? call : text.find(')', call);
+    if (end == std::string_view::npos) return out + rewrite_words(std::string(text), rewrite, false);
+    out += rewrite_words(std::string(text.substr(0, call)), rewrite, false);
+    out += text.substr(call, end - call);
+    text.remove_prefix(end);
+  }
+}
+
 void rewrite_names(json& value, std::string_view field, const Rewrite& rewrite) {
   if (value.is_string()) {
-    if (!kPublicFields.contains(field)) value = rewrite_words(value.get_ref<std::string&>(), rewrite);
+    auto& text = value.get_ref<std::string&>();
+    if (field == "expression") text = rewrite_expression(text, rewrite);
+    if (field != "expression" && !kPublicFields.contains(field)) text = rewrite_words(text, rewrite);
   } else if (value.is_array()) {
-    for (json& entry : value) rewrite_names(entry, field, rewrite);
+    // A list in `requests` has requests for devices or their names, not quantities.
+    for (json& entry : value) rewrite_names(entry, field == "requests" ? "name" : field, rewrite);
   } else if (value.is_object()) {
     json::object_t members;
     for (auto& [key, inner] : value.get_ref<json::object_t&>()) {
+      const bool is_of_device = inner.is_object() && (field == "attributes" || field == "capacity");
       const bool is_name = inner.is_string() && kNamedMaps.contains(field);
-      rewrite_names(inner, is_name ? field : key, rewrite);
-      members[is_name ? rewrite_words(key, rewrite) : key] = std::move(inner);
+      if (!is_of_device || field == "attributes") rewrite_names(inner, is_name ? field : key, rewrite);
+      members[is_name || is_of_device ? rewrite_words(key, rewrite) : key] = std::move(inner);
     }
     value = std::move(members);
   }
 }
 
+// Of a KubeSchedulerConfiguration, only these fields name things of the cluster.
+void rewrite_configuration(json& value, std::string_view field, const Rewrite& rewrite) {
+  static const auto kNames =
+      set_of_words("ignoredResourceGroups ignoredResources key schedulerName topologyKey values");
+  if (value.is_string() && kNames.contains(field)) value = rewrite_words(value.get_ref<std::string&>(), rewrite);
+  if (!value.is_structured()) return;
+  const bool is_resource = field == "resources" || field == "managedResources";
+  for (const auto& [key, inner] : value.items()) {
+    const std::string_view inner_field = value.is_array() ? field : std::string_view(key);
+    rewrite_configuration(inner, is_resource && key == "name" ? "key" : inner_field, rewrite);
+  }
+}
+
+constexpr std::string_view kCodeLetters = "bcdfghjklmpqrstvwxz";
+
 // "b", "c", ..., "bb", ...: without vowels, so that no code looks like a real name.
 std::string next_code(std::size_t& count) {
-  constexpr std::string_view kLetters = "bcdfghjklmpqrstvwxz";
   std::string code;
-  for (auto rest = ++count; rest > 0; rest = (rest - 1) / kLetters.size())
-    code += kLetters[(rest - 1) % kLetters.size()];
+  for (auto rest = ++count; rest > 0; rest = (rest - 1) / kCodeLetters.size())
+    code += kCodeLetters[(rest - 1) % kCodeLetters.size()];
   return kPublicWords.contains(code) ? next_code(count) : code;
 }
 
@@ -137,7 +177,17 @@ void rewrite_object(json& object, const Rewrite& rewrite) {
 
 }  // namespace
 
-void redact(Dump& dump) {
+std::string find_unredacted_name(json configuration) {
+  std::string found;
+  rewrite_configuration(configuration, "", [&found](const std::string& word) {
+    if (found.empty() && word.find_first_not_of(kCodeLetters) != std::string::npos) found = word;
+    return word;
+  });
+  return found;
+}
+
+void redact(Dump& dump, std::span<json> configurations) {
+  dump.header.is_redacted = true;
   strip_custom_objects(dump);
   std::map<std::string, std::string> codes;
   std::vector<std::string> words;
@@ -146,6 +196,7 @@ void redact(Dump& dump) {
     return word;
   };
   for (json& object : dump.objects) rewrite_object(object, collect);
+  for (json& configuration : configurations) rewrite_configuration(configuration, "", collect);
   // Short words get the short codes, because names have a limited length.
   std::ranges::stable_sort(words, {}, [](const std::string& word) { return word.size(); });
   std::size_t count = 0;
@@ -153,6 +204,7 @@ void redact(Dump& dump) {
     codes[word] = word.size() == kDigestLength ? fmt::format("{:064x}", ++count) : next_code(count);
   }
   const Rewrite replace = [&](const std::string& word) { return codes.at(word); };
+  for (json& configuration : configurations) rewrite_configuration(configuration, "", replace);
   for (json& object : dump.objects) {
     rewrite_object(object, replace);
     // The server wants this annotation in the groups of Kubernetes, with a link or a text that begins like this.

@@ -12,11 +12,14 @@ namespace {
 using apiserver::member;
 using apiserver::text_at;
 using nlohmann::json;
-using DumpIndex = std::map<std::string, json>;  // by dump_key()
 
 bool dump_has(const DumpIndex& index, const std::string& prefix) {
   const auto next = index.lower_bound(prefix);
   return next != index.end() && next->first.starts_with(prefix);
+}
+
+bool has_node_named(const DumpIndex& index, const std::string& name) {
+  return index.contains("Node//" + name) || dump_has(index, "Node//" + name + "@");
 }
 
 // "" = the object stays.
@@ -28,7 +31,11 @@ std::string why_left_out(const json& object, const DumpIndex& index) {
     const std::string& node = text_at(spec, "nodeName");
     if (phase == "Succeeded" || phase == "Failed") return "finished";
     if (object["metadata"].contains("deletionTimestamp")) return "terminating";
-    if (!node.empty() && !index.contains("Node//" + node)) return "its node is missing";
+    if (!node.empty() && !has_node_named(index, node)) return "its node is missing";
+  }
+  if (kind == "ResourceSlice" && !spec.contains("nodeName") && !spec.contains("nodeSelector") &&
+      !spec.contains("allNodes")) {
+    return "perDeviceNodeSelection";
   }
   if (kind == "Service" && member(spec, "selector").empty()) return "no selector";
   if (kind == "ReplicaSet" && member(spec, "replicas") == 0) return "no replicas";
@@ -43,30 +50,10 @@ void drop_entries(json& object, const char* list, const std::function<bool(const
   if (object[list].empty()) object.erase(list);
 }
 
-void add_missing(DumpIndex& index, const char* version, const char* kind, const std::string& name, json object) {
-  if (name.empty()) return;
-  object["apiVersion"] = version;
-  object["kind"] = kind;
-  object["metadata"]["name"] = name;
-  index.emplace(dump_key(object), object);
-}
-
 // Of Secrets, ConfigMaps and other volumes that do not matter for scheduling, only the name is left.
 void drop_plain_volumes(json& pod) {
   pod.emplace("spec", json::object());
   drop_entries(pod["spec"], "volumes", [](const json& volume) { return volume.size() <= 1; });
-}
-
-void settle_pod(json& pod, DumpIndex& index) {
-  drop_plain_volumes(pod);
-  for (const json& owner : member(pod["metadata"], "ownerReferences")) {
-    const std::string& kind = text_at(owner, "kind");
-    if (kind == "DaemonSet" || kind == "Node") pod["metadata"]["annotations"][kPinnedAnnotation] = "true";
-  }
-  const std::string& name = text_at(pod["spec"], "priorityClassName");
-  if (name.empty() || name.starts_with("system-")) return;
-  add_missing(index, "scheduling.k8s.io/v1", "PriorityClass", name, {{"value", pod["spec"].value("priority", 0)}});
-  pod["spec"].emplace("priority", index["PriorityClass//" + name].value("value", 0));
 }
 
 // A kubelet would heal a node that is not Ready.
@@ -107,6 +94,18 @@ std::string dump_key(const json& object) {
   return dump_kind(object) + "/" + text_at(metadata, "namespace") + "/" + text_at(metadata, "name");
 }
 
+const std::string& annotation_of(const json& object, const char* name) {
+  return text_at(member(member(object, "metadata"), "annotations"), name);
+}
+
+void add_missing(DumpIndex& index, const char* version, const char* kind, const std::string& name, json object) {
+  if (name.empty()) return;
+  object["apiVersion"] = version;
+  object["kind"] = kind;
+  object["metadata"]["name"] = name;
+  index.emplace(dump_key(object), object);
+}
+
 std::string owner_key(const json& object, const json& reference, const Definitions& definitions) {
   const auto custom = kind_in_dump(reference, definitions);
   const std::string namespace_ = custom && !custom->info.is_namespaced ? "" : text_at(object["metadata"], "namespace");
@@ -125,7 +124,8 @@ Result<void> settle_dump(Dump& dump) {
       ++dump.left_out[text_at(object, "kind")];
       continue;
     }
-    const std::string key = dump_key(object);
+    const std::string& arrives = annotation_of(object, kArrivesAnnotation);
+    const std::string key = dump_key(object) + (arrives.empty() ? "" : "@" + arrives);
     if (!index.insert_or_assign(key, std::move(object)).second) ++dump.left_out["listed twice"];
   }
   if (!dump_has(index, "Node/")) {
@@ -138,6 +138,7 @@ Result<void> settle_dump(Dump& dump) {
   });
   for (auto& entry : index) {
     json& object = entry.second;
+    if (dump_kind(object) == "Pod") drop_plain_volumes(object);
     if (dump_kind(object) == "Pod") settle_pod(object, index);
     if (dump_kind(object) == "Node") settle_node(object);
     if (!is_custom_object(object) && member(object, "spec").contains("template"))
@@ -146,7 +147,8 @@ Result<void> settle_dump(Dump& dump) {
     metadata.erase("deletionTimestamp");
     drop_entries(metadata, "ownerReferences", [&](const json& owner) {
       const bool is_unserved = is_custom_object(owner) && !kind_in_dump(owner, definitions);
-      return is_unserved || !index.contains(owner_key(object, owner, definitions));
+      const std::string key = owner_key(object, owner, definitions);
+      return is_unserved || !(index.contains(key) || dump_has(index, key + "@"));
     });
     add_missing(index, "v1", "Namespace", text_at(metadata, "namespace"), nullptr);
   }

@@ -19,6 +19,7 @@
 #include "simulator/launcher/etcd_members.hpp"
 #include "simulator/launcher/running_cluster.hpp"
 #include "simulator/launcher/several_hubs.hpp"
+#include "simulator/schedulers/program_launch.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -88,7 +89,8 @@ class ClusterStarter {
   Result<void> write_imported_objects() {
     progress_("Loading " + options_.state.path);
     if (record.store == "memory") return failure(400, "BadRequest", "an imported cluster needs --store sqlite or etcd");
-    const auto start = load_start_state(options_.state);
+    const auto rescheduled = rescheduled_names(options_.state, scheduler_setup(options_.components));
+    const auto start = rescheduled ? load_start_state(options_.state, {*rescheduled}) : failure(rescheduled.error());
     if (!start) return failure(start.error());
     std::error_code ignored;  // writing will fail
     std::filesystem::create_directories(import_folder(), ignored);
@@ -415,6 +417,9 @@ UpOptions up_options_of(const Scenario& scenario) {
 
 awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_context& context,
                                                ClusterDirectory directory, UpOptions options, Progress progress) {
+  if (!scheduler_setup(options.components).program.line.empty()) {
+    co_return failure(400, "BadRequest", "a scheduler with a \"command\" is driven only in virtual time");
+  }
   ClusterStarter starter(env, context, directory, options, progress);
   Result<void> up;
   std::exception_ptr interruption;

@@ -26,7 +26,11 @@ api::Amounts used_in(const RestState& state, const api::ResourceQuota& quota) {
   for (const auto& claim : state.claims) {
     if (claim.metadata.namespace_ == namespace_) charge(api::quota_item_of_claim(claim));
   }
-  constexpr std::array<std::string_view, 3> kDone{"pods", "services", "persistentvolumeclaims"};
+  for (const auto& claim : state.device_claims) {
+    if (claim.metadata.namespace_ == namespace_) charge(api::quota_item_of_device_claim(claim.spec));
+  }
+  constexpr std::array<std::string_view, 4> kDone{"pods", "services", "persistentvolumeclaims",
+                                                  api::kDeviceClaimsResource};
   for (const auto& object : state.objects) {
     bool is_other = std::ranges::find(kDone, object.resource) == kDone.end();
     if (is_other && object.metadata.namespace_ == namespace_) charge(api::quota_item_of_object(object.resource));

@@ -9,6 +9,7 @@
 
 #include "libs/api/views/apps.hpp"
 #include "libs/api/views/core.hpp"
+#include "libs/api/views/devices.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/api/views/quota.hpp"
@@ -42,6 +43,7 @@ struct RestState {
   std::vector<api::Service> services;
   std::vector<api::EndpointSlice> slices;
   std::vector<api::PersistentVolumeClaim> claims;
+  std::vector<api::ResourceClaim> device_claims;
   std::vector<api::PersistentVolume> volumes;
   std::vector<api::ResourceQuota> quotas;
   std::vector<api::PodDisruptionBudget> budgets;

@@ -2,6 +2,7 @@
 // that give it parameters. Declared in workload.hpp.
 #include <fmt/format.h>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/base/user_file.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/perf/workload.hpp"
@@ -14,6 +15,7 @@ namespace {
 using nlohmann::json;
 
 constexpr std::int64_t kMaxPerfNamespaces = 10'000;
+constexpr std::int64_t kMaxPerfDevices = 128;  // on one node
 constexpr std::size_t kMaxPerfSteps = 10'000;  // of all workloads of a file
 
 // For operations that name no template.
@@ -39,7 +41,7 @@ struct OperationParser {
   // Replaces `countParam: $nodes` by `count: 500`.
   json with_parameters(const json& written, const std::string& pointer) {
     json filled = written;
-    for (const std::string key : {"count", "duration", "steadyState"}) {
+    for (const std::string key : {"count", "duration", "steadyState", "maxClaimsPerNode"}) {
       if (!written.contains(key + "Param")) continue;
       const json& reference = written[key + "Param"];
       const std::string name = reference.is_string() ? reference.get<std::string>() : "";
@@ -120,6 +122,14 @@ struct OperationParser {
     op.namespaces = {fields.text("namespace")};
     op.templates = {load(fields, "templatePath")};
   }
+  void create_driver(Fields& fields, PerfOperation& op) {
+    op.driver = fields.required_text("driverName");
+    op.node_pattern = fields.required_text("nodes");
+    op.count = fields.integer("maxClaimsPerNode", 0, kMaxPerfDevices).value_or(0);
+  }
+
+  void allocate_claims(Fields& fields, PerfOperation& op) { op.namespaces = {fields.text("namespace")}; }
+
   void update_any(Fields& fields, PerfOperation& op) {
     create_any(fields, op);
     op.interval = interval_of(fields, "updatePerSecond");
@@ -152,6 +162,7 @@ struct OperationParser {
   PerfOperation parse(const json& written, const std::string& pointer, std::size_t position) {
     using P = OperationParser;
     static const std::map<std::string, void (P::*)(Fields&, PerfOperation&)> kOpcodes = {
+        {"allocResourceClaims", &P::allocate_claims},
         {"barrier", &P::select_pods},
         {"churn", &P::churn},
         {"createAny", &P::create_any},
@@ -159,6 +170,8 @@ struct OperationParser {
         {"createNodes", &P::create_nodes},
         {"createPodSets", &P::create_pod_sets},
         {"createPods", &P::create_pods},
+        {"createResourceClaims", &P::create_any},
+        {"createResourceDriver", &P::create_driver},
         {"deletePods", &P::delete_pods},
         {"sleep", &P::sleep},
         {"startCollectingMetrics", &P::select_pods},
@@ -183,6 +196,16 @@ Scenario perf_scenario(Source& source, Fields& test) {
   scenario.nodes = 0;
   scenario.comes_to_rest = false;
   scenario.components["controller-manager"].is_off = scenario.components["kubelet-sim"].is_off = true;
+  const json* gates = test.get("featureGates");
+  for (const std::string gate : {"DRAConsumableCapacity", "DRADeviceBindingConditions", "DRADeviceTaints",
+                                 "DRAExtendedResource", "DRAPartitionableDevices", "GangScheduling"}) {
+    if (!gates || api::member_of(*gates, gate) != true) continue;
+    source.fail("KL219", test.pointer("featureGates"),
+                "this test needs the alpha feature " + gate + ", which kubeloop lacks");
+  }
+  if (gates && api::member_of(*gates, "DynamicResourceAllocation") == true) {
+    scenario.components["controller-manager"] = {.flags = {{"controllers", "resourceclaim-controller"}}};
+  }
   scenario.components["apiserver"].flags = {
       {"disable-admission-plugins", "ServiceAccount,TaintNodesByCondition,Priority"}};
   if (const std::string name = test.text("schedulerConfigPath"); !name.empty()) {
@@ -218,7 +241,8 @@ Scenario parse_workload(Source& source, Fields& test, Fields& workload) {
     if (threshold && threshold->is_number()) op->threshold = threshold->get<double>();
     Step& step = scenario.steps.emplace_back();
     step.text = op->opcode;
-    if (op->opcode.starts_with("create")) step.text += fmt::format(" {}", op->count * std::ssize(op->namespaces));
+    if (op->opcode.starts_with("create") && !op->namespaces.empty())
+      step.text += fmt::format(" {}", op->count * std::ssize(op->namespaces));
     step.line = source.line(pointer);
     step.action = PerfStep{std::move(op)};
   }

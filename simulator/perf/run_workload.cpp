@@ -53,6 +53,10 @@ class WorkloadRunner::State {
     } else if (op.opcode == "deletePods") {
       if (!op.waits) tasks_.spawn("deletions", delete_pods(op));
       if (op.waits) co_await delete_pods(op);
+    } else if (op.opcode == "createResourceDriver") {
+      succeeds(co_await create_resource_driver(client_, &op));
+    } else if (op.opcode == "allocResourceClaims") {
+      succeeds(co_await allocate_resource_claims(client_, &op));
     } else if (!op.templates.empty()) {
       co_await write_rounds(op);
     }

@@ -1,6 +1,6 @@
 // Runs the workload files of Kubernetes' benchmark scheduler_perf (test/integration/scheduler_perf) as they are. Each
 // workload becomes a scenario, and each of its operations a step. As in that benchmark, the cluster has only the API
-// server and the scheduler.
+// server and the scheduler, and for devices the claim controller.
 #pragma once
 #include <memory>
 
@@ -27,6 +27,7 @@ struct PerfOperation {
   api::StringMap selector;
   Duration duration{}, interval{};
   std::string subresource;
+  std::string driver, node_pattern;  // createResourceDriver, whose `count` is that of the devices on a node
   nlohmann::json node_strategies;
   bool waits = true, collects_metrics = false, is_steady = false, recreates = false, wants_attempt_only = false;
   double threshold = 0;  // the least number of pods per second
@@ -48,6 +49,12 @@ Result<nlohmann::json> render_template(const PerfTemplate& source, std::int64_t 
 // What the operation writes in its round `index`, in order.
 Result<std::vector<nlohmann::json>> objects_of_round(const PerfOperation& operation, const std::string& namespace_,
                                                      std::int64_t index);
+
+// --- device_operations.cpp
+
+// createResourceDriver and allocResourceClaims.
+awaitable<Result<void>> create_resource_driver(client::ApiClient client, const PerfOperation* operation);
+awaitable<Result<void>> allocate_resource_claims(client::ApiClient client, const PerfOperation* operation);
 
 // --- run_workload.cpp
 

@@ -44,6 +44,7 @@ void prepare_perf_node(std::vector<json>& objects, const json& strategies, std::
   json& node = objects[0];
   set_core_kind(node, "Node");
   const json name = node["metadata"]["name"];
+  node["metadata"]["labels"]["kubernetes.io/hostname"] = name;
   if (const json& unique = member(strategies, "uniqueNodeLabelStrategy"); !unique.is_null()) {
     node["metadata"]["labels"][unique.at("labelKey").get<std::string>()] = name;
   }
@@ -128,6 +129,8 @@ Result<std::vector<json>> objects_of_round(const PerfOperation& operation, const
   } else if (operation.opcode == "createNamespaces") {
     set_core_kind(objects[0], "Namespace");
     objects[0]["metadata"]["name"] = namespace_;
+  } else if (operation.opcode == "createResourceClaims") {
+    objects[0].update({{"apiVersion", "resource.k8s.io/v1"}, {"kind", "ResourceClaim"}});
   } else if (operation.opcode == "createPods") {
     set_core_kind(objects[0], "Pod");
     if (objects.size() > 1) bind_perf_volume(objects, namespace_, index);

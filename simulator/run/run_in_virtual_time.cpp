@@ -5,12 +5,15 @@
 #include <algorithm>
 
 #include "libs/base/invariant.hpp"
+#include "libs/base/printable.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/observe/observer.hpp"
 #include "simulator/run/size_guard.hpp"
 #include "simulator/run/virtual_run.hpp"
 #include "simulator/scenario/run_size.hpp"
+#include "simulator/schedulers/scheduler_program.hpp"
+#include "simulator/schedulers/verdicts.hpp"
 #include "simulator/sim_loop.hpp"
 
 namespace kubeloop::simulator {
@@ -30,7 +33,7 @@ VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRun
   out.machines = machines_of(scenario);
   out.components = scenario.components;
   out.plane = scenario.control_plane;
-  out.on_decision = options.on_decision;
+  out.steering = options.steering;
   out.kill = options.kill;
   out.hold_first_binding = options.hold_first_binding;
   out.throws_at = options.throws_at;
@@ -50,9 +53,9 @@ void count_decisions(VirtualClusterOptions& cluster, const StepProgress& progres
   const std::int64_t pending = std::ranges::count_if(cluster.objects, [](const apiserver::Change& change) {
     return change.key.starts_with("/registry/pods/") && !change.object->text().contains(R"("nodeName":)");
   });
-  cluster.on_decision = [inner = cluster.on_decision, progress, pending,
-                         done = std::int64_t{0}](const auto&... decision) mutable {
-    inner(decision...);
+  cluster.steering.review = [inner = cluster.steering.review, progress, pending, done = std::int64_t{0}](
+                                const auto& attempt, auto& verdict) mutable {
+    inner(attempt, verdict);
     if (done < pending) progress(++done, pending);
   };
 }
@@ -69,24 +72,45 @@ void add_violations(const Checkers& checkers, const SimLoop& loop, RunReport& re
   if (checkers.count() > 1) report.message += fmt::format(" (and {} more)", checkers.count() - 1);
 }
 
-}  // namespace
+Result<StartState> start_state_of(const Scenario& scenario) {
+  if (scenario.state.path.empty()) return StartState();
+  const auto rescheduled = rescheduled_names(scenario.state, scheduler_setup(scenario.components));
+  auto start = rescheduled ? load_start_state(scenario.state, {*rescheduled}) : failure(rescheduled.error());
+  if (start && rescheduled->empty()) start->timeline.clear();
+  return start;
+}
 
-RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
+void start_from(StartState& start, const Spectator& spectator, VirtualClusterOptions& cluster) {
+  cluster.objects = std::move(start.objects);
+  cluster.orders_by_creation = start.header.is_by_arrival();
+  cluster.steering.ends_victims = start.header.is_by_arrival() && cluster.is_off("kubelet-sim");
+  if (spectator.on_progress && cluster.steering.review) count_decisions(cluster, spectator.on_progress);
+}
+
+RunReport empty_report(const Scenario& scenario, const VirtualRunOptions& options) {
   RunReport report;
   report.scenario = scenario.name;
   report.description = scenario.description;
   report.is_virtual = true;
   report.seed = options.seed;
   report.shuffle_seed = options.shuffle_seed;
+  return report;
+}
+
+RunReport with_error(RunReport report, const Status& error) {
+  report.verdict = Verdict::kError;
+  report.message = error.message;
+  return report;
+}
+
+RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
+  RunReport report = empty_report(scenario, options);
   const bool is_imported = !scenario.state.path.empty();
-  auto start = is_imported ? load_start_state(scenario.state) : StartState();
-  if (!start) {
-    report.verdict = Verdict::kError;
-    report.message = start.error().message;
-    return report;
-  }
+  auto start = start_state_of(scenario);
+  if (!start) return with_error(std::move(report), start.error());
+  Timeline timeline(std::move(start->timeline));
   SimLoop loop(options.shuffle_seed);
-  if (start->taken_at > loop.wall()) loop.begin_at(start->taken_at);
+  if (start->taken_at > loop.wall() || timeline.length() > Duration::zero()) loop.begin_at(start->taken_at);
   if (options.begins_at) loop.begin_at(*options.begins_at);
   NoFaults no_faults;
   note_seed(options.seed);
@@ -101,19 +125,21 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   // The checkers judge a history from its beginning, and a real cluster may well break their rules.
   if (options.has_checkers && !is_imported) observers.add(checkers);
   if (options.detail != Detail::kSteps) observers.add(recording);
-  if (options.observer) observers.add(*options.observer);
+  for (Observer* observer : std::initializer_list<Observer*>{options.observer, options.commit_observer, &timeline}) {
+    if (observer) observers.add(*observer);
+  }
   {
     auto chosen = cluster_options(scenario, options);
-    chosen.objects = std::move(start->objects);
-    const StepProgress& progress = options.spectator.on_progress;
-    if (is_imported && progress && chosen.on_decision) count_decisions(chosen, progress);
+    start_from(*start, options.spectator, chosen);
     chosen.observer = &observers;
     chosen.observes_requests = options.observer || options.has_checkers || options.detail != Detail::kSteps;
     VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));
     TaskGroup driver(env);
     VirtualRun run(loop, env, cluster, checkers, recording.objects, scenario, options, report, std::move(at_end));
+    run.set_timeline(timeline);
     driver.spawn("scenario", run.drive());
     Instant horizon = Instant{} + scenario.horizon.value_or(options.horizon) * options.patience + options.lasts;
+    horizon += timeline.length();
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
     auto is_over = [&] {
       if (options.spectator.has_quit && options.spectator.has_quit()) return true;
@@ -138,6 +164,32 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   add_violations(checkers, loop, report);
   note_unrun_steps(report, scenario);
   return report;
+}
+
+}  // namespace
+
+RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
+  const ComponentSetup setup = scheduler_setup(scenario.components);
+  if (setup.program.line.empty()) return run_with_own_scheduler(scenario, options, std::move(at_end));
+  const auto launch = read_launch(setup);
+  if (!launch) return with_error(empty_report(scenario, options), launch.error());
+  // A scenario may come from somebody else.
+  fmt::print(stderr, "note: the scenario runs a program on this machine: {}\n", printable_line(setup.program.line));
+  SchedulerProgram program(*launch, options.spectator.has_quit);
+  Scenario driven = scenario;
+  driven.components["scheduler"] = driver_setup(setup, launch->names);
+  VirtualRunOptions steered = options;
+  steered.commit_observer = &program;
+  steered.steering.pause_after_plans = kPauseAfterPlans;
+  steered.steering.review = [&program](const scheduler::Attempt& attempt, scheduler::Verdict& verdict) {
+    adopt_verdict(verdict, program.decide(attempt, true));
+    program.note_outcome(attempt.pod, verdict);
+  };
+  const auto has_quit = options.spectator.has_quit;
+  steered.spectator.has_quit = [&] { return program.error() || (has_quit && has_quit()); };
+  RunReport report = run_with_own_scheduler(driven, steered, std::move(at_end));
+  const auto& error = program.error();
+  return error ? with_error(std::move(report), *error) : report;
 }
 
 RunReport run_and_compare(const Scenario& scenario, VirtualRunOptions options, bool is_twice) {

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "scheduler/review.hpp"
 #include "simulator/cluster/virtual_options.hpp"
 #include "simulator/faults/fault.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
@@ -40,6 +41,7 @@ struct Spectator {
 };
 
 class Observer;
+class VirtualCluster;
 
 struct VirtualRunOptions {
   std::uint64_t seed = 1;
@@ -54,7 +56,9 @@ struct VirtualRunOptions {
   // Used instead of the scenario's and the drawn faults.
   std::optional<std::vector<PlannedFault>> faults;
   Spectator spectator;
-  OnDecision on_decision;  // may be null
+  scheduler::Steering steering;
+  Observer* commit_observer = nullptr;               // like `observer`, but cheaper: it gets only the changes
+  std::function<void(VirtualCluster&)> after_steps;  // may be null
   // false: runs without the checkers of simulator/observe/; for benchmarks.
   bool has_checkers = true;
   // The run is aborted as timed out when the virtual clock reaches this.
@@ -71,8 +75,6 @@ struct VirtualRunOptions {
   std::optional<Duration> hold_first_binding;
   std::string throws_at;
 };
-
-class VirtualCluster;
 
 // Called with the cluster and the flow log after the last step, before the cluster is stopped. For tests that inspect
 // them.

@@ -135,6 +135,7 @@ awaitable<void> VirtualRun::run_phases() {
   if (options_.spectator.on_event) flow_.set_spectator(options_.spectator.on_event);
   readers_.spawn("flow log", cluster_.follow_flow(&flow_));
   if (started && !scenario_.starts_cold) started = co_await wait_until_ready(env_, cluster_.admin(), scenario_);
+  if (started && timeline_) started = co_await timeline_->play(&env_, &cluster_);
   if (!started) {
     report_.verdict = Verdict::kError;
     report_.message = started.error().message;
@@ -165,6 +166,7 @@ awaitable<void> VirtualRun::run_phases() {
   bool is_late = outcome.verdict == Verdict::kTimeout || outcome.verdict == Verdict::kAssertion;
   if (healed && is_late) report_.verdict = Verdict::kLiveness;
   if (!healed) fill_report();
+  if (options_.after_steps) options_.after_steps(cluster_);
   if (at_end_) {
     auto read = cluster_.read_store();
     if (!read) throw std::runtime_error(read.error().message);

@@ -6,6 +6,7 @@
 #include "simulator/faults/fault_driver.hpp"
 #include "simulator/observe/checkers.hpp"
 #include "simulator/run/run_scenario.hpp"
+#include "simulator/run/timeline.hpp"
 #include "simulator/story/flow_record.hpp"
 #include "simulator/story/object_record.hpp"
 
@@ -21,6 +22,8 @@ class VirtualRun {
   // is aborted.
   awaitable<void> drive();
   bool is_done() const { return is_done_; }
+  // It is played before the first step, and must outlive the run.
+  void set_timeline(Timeline& timeline) { timeline_ = &timeline; }
 
  private:
   awaitable<void> run_phases();
@@ -39,6 +42,7 @@ class VirtualRun {
   const VirtualRunOptions& options_;
   RunReport& report_;
   AtEnd at_end_;
+  Timeline* timeline_ = nullptr;
   Env observer_env_;  // for tasks that only observe
   FlowRecord flow_;
   ObjectRecord& objects_;

@@ -2,6 +2,7 @@
 // their own flags. Plain data, shared by scenario.hpp and simulator/cluster/, which must not depend on scenarios.
 #pragma once
 #include <functional>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
@@ -9,11 +10,7 @@
 
 #include "libs/api/views/meta.hpp"
 #include "libs/api/views/node.hpp"
-
-namespace kubeloop::scheduler {
-struct PodInfo;
-struct Verdict;
-}  // namespace kubeloop::scheduler
+#include "libs/base/time.hpp"
 
 namespace kubeloop::simulator {
 
@@ -26,24 +23,33 @@ struct NodePool {
   api::StringMap capacity;  // replaces the default capacity per resource
   api::StringMap labels;
   std::vector<api::Taint> taints;
+  api::StringMap devices;  // of each node, by driver: the JSON list of them, as in a ResourceSlice
 };
 
 // Name without leading dashes, and value: {"node-monitor-period", "1s"}.
 using Flag = std::pair<std::string, std::string>;
 
+// A scheduler that is a program of its own (simulator/schedulers/).
+struct SchedulerCommand {
+  std::string line;             // its words, quoted as in a shell; "" = there is none
+  std::string folder = ".";     // in which it runs
+  std::set<std::string> names;  // the values of spec.schedulerName that it serves; empty: those of its configuration
+  Duration patience = std::chrono::seconds(30);  // for its start, and for each answer
+};
+
 struct ComponentSetup {
   bool is_off = false;  // not running until a step starts it
   std::vector<Flag> flags;
   std::string config;  // scheduler only: the text of a valid KubeSchedulerConfiguration; "" = the defaults
+  SchedulerCommand program;  // scheduler only: decides in its place
 };
 
 // The objects of another cluster, with which this one begins (simulator/import/).
 struct StateFile {
   std::string path;                   // "" = the cluster begins empty
   std::set<std::string> rescheduled;  // the pods of these schedulers begin without a node
+  bool reschedules_all = false;       // so do those of every profile of the scheduler
+  std::shared_ptr<const std::string> text;  // if set, it is read instead of the file
 };
-
-// Called with every decision of the scheduler, in virtual time.
-using OnDecision = std::function<void(const scheduler::PodInfo&, const scheduler::Verdict&)>;
 
 }  // namespace kubeloop::simulator

@@ -12,6 +12,7 @@
 #include "scheduler/config/configuration.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/scenario/did_you_mean.hpp"
+#include "simulator/schedulers/program_launch.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -85,6 +86,22 @@ std::string parse_scheduler_config(Source& source, const json& value, const std:
   return text.value_or("");
 }
 
+// The program is started where the scenario is, so that its files are found as all others are.
+void parse_scheduler_command(Source& source, Fields& fields, SchedulerCommand& program, Scenario& scenario) {
+  if (!fields.has("command") && !fields.has("names") && !fields.has("timeout")) return;
+  program.line = fields.required_text("command");
+  program.folder = path_beside(source.path, ".");
+  program.patience = fields.duration("timeout").value_or(program.patience);
+  const json* names = fields.get("names");
+  if (names && names->is_array() && std::ranges::all_of(*names, &json::is_string)) {
+    names->get_to(program.names);
+  } else if (names) {
+    source.fail("KL103", fields.pointer("names"), "\"names\" is a list of schedulers", "[my-scheduler]");
+  }
+  if (auto words = split_command(program.line); !words) source.fail(fields.pointer("command"), words.error().message);
+  scenario.runs_in_real_time = false;
+}
+
 // "off", which YAML reads as false, or {start: false, flags: {...}}.
 void parse_component_setup(Source& source, const json& value, const std::string& pointer, const std::string& component,
                            Scenario& scenario) {
@@ -92,7 +109,8 @@ void parse_component_setup(Source& source, const json& value, const std::string&
   if (value.is_boolean() || value == "off" || value == "on") {
     setup.is_off = value == false || value == "off";
   } else if (value.is_object()) {
-    Fields fields(source, value, pointer, "the setup of a component");
+    Fields fields(source, value, pointer,
+                  component == "scheduler" ? "the scheduler's setup" : "the setup of a component");
     if (fields.has("start")) setup.is_off = !fields.boolean("start");
     if (const json* flags = fields.get("flags")) {
       parse_flags(source, *flags, fields.pointer("flags"), component, setup);
@@ -102,6 +120,7 @@ void parse_component_setup(Source& source, const json& value, const std::string&
     } else if (config) {
       source.fail_key(fields.pointer("config"), "only the scheduler has a \"config\"");
     }
+    if (component == "scheduler") parse_scheduler_command(source, fields, setup.program, scenario);
     fields.finish();
   } else {
     source.fail(pointer, "\"" + component + "\" is off, or a mapping with \"flags\"");
@@ -182,10 +201,12 @@ void parse_state_file(Source& source, Fields& cluster, StateFile& state) {
   const json* names = cluster.get("reschedule");
   if (!names) return;
   cluster.require("state");
-  if (names->is_array() && std::ranges::all_of(*names, &json::is_string)) {
+  if (*names == "all") {
+    state.reschedules_all = true;
+  } else if (names->is_array() && std::ranges::all_of(*names, &json::is_string)) {
     names->get_to(state.rescheduled);
   } else {
-    source.fail("KL103", cluster.pointer("reschedule"), "\"reschedule\" is a list of schedulers",
+    source.fail("KL103", cluster.pointer("reschedule"), "\"reschedule\" is a list of schedulers, or all",
                 "[default-scheduler]");
   }
 }

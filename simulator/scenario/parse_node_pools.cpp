@@ -1,4 +1,4 @@
-// Parses the node pools of a cluster: their zones, labels, capacity and taints.
+// Parses the node pools of a cluster: their zones, labels, capacity and taints; parse_devices.cpp has their devices.
 #include "simulator/scenario/parse.hpp"
 
 #include <fmt/format.h>
@@ -118,6 +118,7 @@ NodePool parse_pool(Source& source, const json& value, const std::string& pointe
   parse_capacity(source, fields, pool);
   pool.labels = parse_labels(source, fields, "labels");
   parse_taints(source, fields, pool);
+  if (const json* devices = fields.get("devices")) parse_devices(source, *devices, fields.pointer("devices"), pool);
   fields.finish();
   return pool;
 }

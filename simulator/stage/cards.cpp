@@ -29,12 +29,6 @@ void set_word(json& card, const char* name, const std::string& word) {
   if (!word.empty()) card[name] = word;
 }
 
-const json& element_with(const json& list, const char* member, const std::string& value) {
-  static const json kNone;
-  const auto found = std::ranges::find_if(list, [&](const json& one) { return word_at(one, member) == value; });
-  return found == list.end() ? kNone : *found;
-}
-
 // From "back-off 40s restarting failed container=...", and the end of the last instance.
 void add_back_off(json& card, const json& status) {
   constexpr std::string_view kBegins = "back-off ";
@@ -112,6 +106,12 @@ void add_slice_fields(json& card, const ObjectParts& name, const json& slice) {
 }
 
 }  // namespace
+
+const json& element_with(const json& list, const char* member, const std::string& value) {
+  static const json kNone;
+  const auto found = std::ranges::find_if(list, [&](const json& one) { return word_at(one, member) == value; });
+  return found == list.end() ? kNone : *found;
+}
 
 bool is_system_object(const ObjectParts& name, const json& object) {
   static constexpr auto kOwnResources = std::to_array<std::string_view>(

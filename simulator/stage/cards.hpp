@@ -1,6 +1,7 @@
 // The card of an object: the little that the stage shows of it. A card has no field of a Secret. Pure.
 #pragma once
 #include <nlohmann/json_fwd.hpp>
+#include <string>
 #include <string_view>
 
 #include "simulator/stage/printed_row.hpp"
@@ -10,6 +11,9 @@ namespace kubeloop::simulator {
 // `phase`: of a pod (pod_progress.hpp).
 nlohmann::json card_of(const ObjectParts& name, const nlohmann::json& object, const PrintedRow& row,
                        std::string_view phase);
+
+// The first element of the list whose member has that value; a null value if there is none.
+const nlohmann::json& element_with(const nlohmann::json& list, const char* member, const std::string& value);
 
 // Whether every cluster has the object, or keeps it for itself.
 bool is_system_object(const ObjectParts& name, const nlohmann::json& object);

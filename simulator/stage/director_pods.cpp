@@ -6,6 +6,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 #include "simulator/checks/object_state.hpp"
+#include "simulator/stage/cards.hpp"
 #include "simulator/stage/director.hpp"
 #include "simulator/story/plain_words.hpp"
 
@@ -18,27 +19,13 @@ constexpr std::size_t kMaxDecisionBytes = 64'000;  // anybody who may post notes
 constexpr std::size_t kMaxBackOffs = 50;           // of one pod
 constexpr Duration kOneTurn = 100ms;
 
-// The part of a pod's life to which a step of a kubelet's note belongs: that of the first words that it has.
-constexpr std::pair<std::string_view, const char*> kPodParts[] = {
-    {"the node ", "admit"}, {"its volumes", "volumes"}, {"sandbox ", "sandbox"}, {" probe of ", "probe"},
-    {"postStart", "hook"},  {"preStop", "stop"},        {" SIGTERM", "stop"},    {" has ended", "stop"},
-    {"image ", "pull"},     {"Image", "pull"},          {"container ", "start"}};
-
-const char* part_of_deed(std::string_view step) {
-  const auto* found = std::ranges::find_if(kPodParts, [step](const auto& part) { return step.contains(part.first); });
-  return found == std::end(kPodParts) ? "" : found->second;
-}
-
 Duration span_at(const json& object, std::string_view name) {
   const json& value = api::member_of(object, name);
   return value.is_number_unsigned() ? 1us * value.get<std::uint32_t>() : Duration(0);
 }
 
 const json& container_status(const json& pod, const std::string& name) {
-  static const json kNone;
-  const json& statuses = api::member_of(api::member_of(pod, "status"), "containerStatuses");
-  const auto found = std::ranges::find_if(statuses, [&](const json& one) { return word_at(one, "name") == name; });
-  return found == statuses.end() ? kNone : *found;
+  return element_with(api::member_of(api::member_of(pod, "status"), "containerStatuses"), "name", name);
 }
 
 // The page relies on this shape, and another scheduler may post notes too.
@@ -50,11 +37,6 @@ bool is_drawable_decision(const json& note) {
   };
   return api::member_of(note, "nodes").is_number() && all_have("filtered", "reason", json::value_t::string) &&
          all_have("scores", "plugins", json::value_t::object);
-}
-
-bool is_failed_deed(std::string_view step) {
-  return step.contains("refuses") || step.contains("cannot be") || step.contains("does not start") ||
-         step.ends_with(" fails") || step.ends_with("has failed");
 }
 
 }  // namespace
@@ -153,7 +135,8 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
   const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
   for (const auto& entry : note["steps"]) {
     const std::string said = word_at(entry, "step");
-    const std::string_view part = part_of_deed(said);
+    const KubeletDeed deed = kubelet_step_in_words(said, name);
+    const std::string_view part = deed.part;
     if (part == "admit" && std::exchange(pod.is_accepted, true)) continue;
     if (said.starts_with("the readiness probe")) continue;  // see tell_probes()
     StageStep step = step_of(event, "deed", key);
@@ -161,12 +144,12 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
     step.time = std::min(std::max(api::parse_time(word_at(entry, "at")).value_or(event.time), pod.seen_at), event.time);
     // A status that was written in the same turn is in the picture already.
     if (step.time + kOneTurn > pod.written_at) step.time = std::max(step.time, pod.written_at);
-    const std::string predicate = kubelet_step_in_words(said, name).predicate;
-    const bool is_of_container = (part == "pull" || part == "start") && !is_failed_deed(said);
+    const std::string& predicate = deed.predicate;
+    const bool is_of_container = (part == "pull" || part == "start") && !deed.has_failed;
     const bool names_pod = predicate.contains(" " + name) && !is_of_container;
     step.text = full_sentence(names_pod ? who : fmt::format("For {}, {}", name, who), predicate);
     step.details["part"] = part;
-    if (is_failed_deed(said)) step.details["failed"] = true;
+    if (deed.has_failed) step.details["failed"] = true;
     if (const json& wait = api::member_of(entry, "back_off"); wait.is_object() && pod.back_offs.size() < kMaxBackOffs) {
       const WallTime until = step.time + span_at(wait, "left_us");
       pod.back_offs[word_at(wait, "container")] = {until - span_at(wait, "delay_us"), until};

@@ -4,11 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 
-#include "apiserver/custom/columns.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
+#include "simulator/checks/kubectl_table.hpp"
 #include "simulator/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
@@ -20,15 +19,11 @@ using nlohmann::json;
 constexpr std::size_t kMaxCellBytes = 253;  // the longest name
 
 json table_of_one(const ObjectParts& name, const json& object, const json& definition, WallTime now) {
-  const apiserver::TableOptions options{.include_object = apiserver::IncludeObject::kNone};
-  if (const auto* kind = served_kind(name.resource))
-    return apiserver::make_table(kind->group_resource(), {object}, now, {}, options);
-  json columns;
+  json own;
   for (const auto& version : member_of(member_of(definition, "spec"), "versions")) {
-    if (word_at(object, "apiVersion").ends_with("/" + word_at(version, "name")))
-      columns = member_of(version, "additionalPrinterColumns");
+    if (word_at(object, "apiVersion").ends_with("/" + word_at(version, "name"))) own = version;
   }
-  return apiserver::CustomColumns(columns).table({object}, now, {}, options);
+  return kubectl_table(served_kind(name.resource), own, {object}, now);
 }
 
 std::string get_command(const ObjectParts& name) {
@@ -55,9 +50,7 @@ PrintedRow printed_row(const ObjectParts& name, const json& object, const json& 
     const json& cells = member_of(row, "cells");
     for (std::size_t i = 0; i < std::min(cells.size(), columns.size()); ++i) {
       if (columns[i].value("priority", 0) != 0) continue;
-      std::string heading = word_at(columns[i], "name");
-      std::ranges::transform(heading, heading.begin(), [](unsigned char c) { return std::toupper(c); });
-      printed.columns.push_back(std::move(heading));
+      printed.columns.push_back(word_at(columns[i], "name"));
       const json& cell = cells[i];
       const std::string text = cell.is_string() ? cell.get<std::string>() : cell.is_null() ? "" : cell.dump();
       printed.cells.push_back(text.substr(0, std::min(text.find('\n'), kMaxCellBytes)));

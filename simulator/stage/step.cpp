@@ -3,6 +3,7 @@
 
 #include <cctype>
 
+#include "simulator/report/ascii_json.hpp"
 #include "simulator/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
@@ -23,7 +24,7 @@ std::string step_text(const StageStep& step) {
   if (step.cause != 0) out["cause"] = step.cause;
   if (step.clears) out["clears"] = true;
   if (!step.sets.empty()) out["sets"] = step.sets;
-  return out.dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
+  return ascii_json(out);
 }
 
 std::string full_sentence(const std::string& subject, const std::string& predicate) {

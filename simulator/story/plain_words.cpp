@@ -164,25 +164,31 @@ std::string scoring_in_words(const json& note) {
 struct StepWording {
   std::string_view begins, between, predicate;
   bool is_routine;
+  std::string_view part;
+  bool has_failed = false;
 };
 constexpr StepWording kStepWordings[] = {
-    {"the node admits the pod", ":", "checks that the node has room for {0}, and accepts it", true},
-    {"the node refuses the pod", ": ", "refuses {0}: {2}", false},
-    {"its volumes are mounted", ": ", "mounts the volumes of {0}", true},
-    {"its sandbox is ready", "address ", "has the container runtime make a sandbox for {0}, with the address {2}",
+    {"the node admits the pod", ":", "checks that the node has room for {0}, and accepts it", true, "admit"},
+    {"the node refuses the pod", ": ", "refuses {0}: {2}", false, "admit", true},
+    {"its volumes are mounted", ": ", "mounts the volumes of {0}", true, "volumes"},
+    {"its devices are prepared", ": ", "has their drivers prepare the devices of {0}: {2}", false, "volumes"},
+    {"its sandbox is ready", "address ", "has the container runtime make a sandbox for {0}, with the address {2}", true,
+     "sandbox"},
+    {"the sandbox cannot be created", ": ", "gets no sandbox for {0} from the container runtime: {2}", false, "sandbox",
      true},
-    {"the sandbox cannot be created", ": ", "gets no sandbox for {0} from the container runtime: {2}", false},
-    {"image ", " is pulled, in ", "has the runtime pull the image {1}, which takes {2}", true},
-    {"image ", " is on the node already", "finds the image {1} on the node already", true},
-    {"container ", " is created and started", "has the runtime create and start the container {1}", true},
-    {"container ", " does not start: ", "cannot start the container {1} of {0}: {2}", false},
-    {"container ", " gets SIGTERM, and SIGKILL after ", "tells the container {1} of {0} to stop within {2}", true},
-    {"container ", " has ended", "sees that the container {1} of {0} has ended", true},
-    {"the postStart hook of ", " has run", "runs the postStart hook of the container {1}", true},
-    {"the preStop hook of ", " has run", "runs the preStop hook of the container {1} of {0}", false},
-    {"the preStop hook of ", " has failed", "sees the preStop hook of the container {1} of {0} fail", false},
-    {"the ", " succeeds", "runs the {1}, which succeeds", true},
-    {"the ", " fails", "runs the {1} in {0}, which fails", false},
+    {"image ", " is pulled, in ", "has the runtime pull the image {1}, which takes {2}", true, "pull"},
+    {"image ", " is on the node already", "finds the image {1} on the node already", true, "pull"},
+    {"container ", " is created and started", "has the runtime create and start the container {1}", true, "start"},
+    {"container ", " does not start: ", "cannot start the container {1} of {0}: {2}", false, "start", true},
+    {"container ", " gets SIGTERM, and SIGKILL after ", "tells the container {1} of {0} to stop within {2}", true,
+     "stop"},
+    {"container ", " has ended", "sees that the container {1} of {0} has ended", true, "stop"},
+    {"the postStart hook of ", " has run", "runs the postStart hook of the container {1}", true, "hook"},
+    {"the preStop hook of ", " has run", "runs the preStop hook of the container {1} of {0}", false, "stop"},
+    {"the preStop hook of ", " has failed", "sees the preStop hook of the container {1} of {0} fail", false, "stop",
+     true},
+    {"the ", " succeeds", "runs the {1}, which succeeds", true, "probe"},
+    {"the ", " fails", "runs the {1} in {0}, which fails", false, "probe", true},
 };
 
 }  // namespace
@@ -328,7 +334,9 @@ KubeletDeed kubelet_step_in_words(std::string_view step, const std::string& pod)
     const auto middle = rest.find(wording.between);
     if (middle == std::string_view::npos) continue;
     const std::string_view first = rest.substr(0, middle), second = rest.substr(middle + wording.between.size());
-    return {fmt::format(fmt::runtime(wording.predicate), pod, first, second), wording.is_routine};
+    const bool lacks_image = wording.part == "start" && second.contains("Image");
+    return {fmt::format(fmt::runtime(wording.predicate), pod, first, second), wording.is_routine,
+            lacks_image ? "pull" : wording.part, wording.has_failed};
   }
   return {fmt::format("works on {}: {}", pod, step), false};
 }

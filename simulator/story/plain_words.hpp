@@ -46,6 +46,8 @@ std::vector<std::string> decision_in_words(const nlohmann::json& note);
 struct KubeletDeed {
   std::string predicate;
   bool is_routine = false;  // part of every pod's start
+  std::string_view part;    // of a pod's life, as the stage draws it: "admit", "pull", ...
+  bool has_failed = false;
 };
 // From the text of a step in a kubelet's note.
 KubeletDeed kubelet_step_in_words(std::string_view step, const std::string& pod);

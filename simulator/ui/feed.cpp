@@ -3,14 +3,9 @@
 
 #include <fmt/format.h>
 
+#include "simulator/report/ascii_json.hpp"
+
 namespace kubeloop::simulator {
-namespace {
-
-std::string ascii_json(const nlohmann::json& value) {
-  return value.dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
-}
-
-}  // namespace
 
 void Feed::add(const StageStep& step) {
   Kept& kept = steps_.emplace_back(step_text(step), step.clears);
@@ -35,7 +30,8 @@ std::string Feed::answer(std::optional<std::uint64_t> after) const {
   if (!after || *after < dropped_ || *after > last()) {
     after = dropped_;
     out += R"("picture":{)";
-    for (const auto& [key, card] : picture_) out += (out.ends_with('{') ? "" : ",") + ascii_json(key) + ":" + card;
+    for (const auto& [key, card] : picture_)
+      out += (out.ends_with('{') ? "" : ",") + ascii_json(nlohmann::json(key)) + ":" + card;
     out += "},";
   }
   out += R"("steps":[)";

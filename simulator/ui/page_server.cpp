@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "simulator/report/ascii_json.hpp"
 #include "simulator/ui/gatekeeper.hpp"
 
 namespace kubeloop::simulator {
@@ -55,7 +56,7 @@ http::Response json_answer(std::string text) {
 
 http::Response text_answer(const Result<std::string>& text) {
   const nlohmann::json body = {{text ? "text" : "problem", text ? *text : text.error().message}};
-  return json_answer(body.dump(-1, ' ', true, nlohmann::json::error_handler_t::replace));
+  return json_answer(ascii_json(body));
 }
 
 http::Response no_such_page() {

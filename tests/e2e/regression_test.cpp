@@ -48,7 +48,10 @@ TEST_CASE_FIXTURE(RegressionHome, "all ways to compare name the pod that a weigh
   std::string change = run(4, {"sched", "diff", a, b, "--report", "junit=" + file("junit.xml")});
   change.erase(0, change.find("prod-replay:"));
   CHECK(change.contains("shop/search: small -> large\n    NodeResourcesFit: "));
-  CHECK(read_text(source_folder() + "/docs/regression-testing.md").contains(change));
+  const std::string in_lockstep = run(4, {"sched", "diff", replay, "--config", roomy, "--lockstep"});
+  const std::string manual = read_text(source_folder() + "/docs/regression-testing.md");
+  CHECK(manual.contains(in_lockstep.substr(in_lockstep.find("prod-replay:"))));
+  CHECK(manual.contains(run(0, {"whatif", file("prod"), "--remove-zone", "east"})));
   CHECK(read_text(file("junit.xml")).contains(R"(tests="1" failures="1")"));
   expect(4, {"sched", "diff", a, replay, "--config", roomy}, change);
   expect(4, {"sched", "diff", replay, "--config", profile("{}"), "--config", roomy}, change);
@@ -126,7 +129,7 @@ TEST_CASE_FIXTURE(RegressionHome, "a broken dump gives one line and no files") {
   const std::pair<std::string, std::string> cases[] = {
       {"", "has no nodes"},
       {"NAME STATUS\nweb Running\n", "dump:1: expected an object with a kind"},
-      {"\x1f\x8b\x08", "dump:1: this is compressed with gzip"},
+      {"\x1f\x8b\x08", "dump: the gzip file is damaged or cut off"},
       {read_text(kRegressionExample + "dump.yaml").substr(0, 700), "cut off"},
       {R"({"items": [{"kind": "No)", "cut off"},
       {R"({"items":)" + std::string(100'000, '['), "nested too deeply"},

@@ -164,20 +164,21 @@ TEST_CASE("a released attempt at a lab goes on with its hints, its work and its 
 TEST_CASE("today's files have a format mark, and a file of a newer format is refused and stays as it is") {
   const Released released("74e0bea");
   const Home& home = released.home;
-  auto check_refusal = [&](const std::string& name, const std::vector<std::string>& arguments) {
+  auto check_refusal = [&](const std::string& name, const std::vector<std::string>& arguments, int format = 1) {
     const std::string before = read_text(home.file(name));
     json newer = json::parse(before);
-    CHECK_MESSAGE(newer["format"] == 1, name);
-    newer["format"] = 2;
+    CHECK_MESSAGE(newer["format"] == format, name);
+    newer["format"] = format + 1;
     write_text(home.file(name), newer.dump());
     const auto result = home.kubeloop(arguments);
     CHECK(result.code == 1);
-    CHECK_MESSAGE(contains(result.all(), "has format 2, and this kubeloop reads up to format 1"), result.all());
+    const auto refusal = fmt::format("has format {}, and this kubeloop reads up to format {}", format + 1, format);
+    CHECK_MESSAGE(contains(result.all(), refusal), result.all());
     CHECK(released.read(name) == newer);
     write_text(home.file(name), before);
   };
   released.succeed({"import", home.file("killed.json"), "-o", home.file("imported")});
-  check_refusal("imported/state.json", {"run", home.file("imported/replay.yaml")});
+  check_refusal("imported/state.json", {"run", home.file("imported/replay.yaml")}, 2);
   check_refusal("recording.json", {"sched", "diff", home.file("recording.json"), home.file("recording.json")});
   check_refusal("result.json", {"lab", "results", home.file("result.json")});
 

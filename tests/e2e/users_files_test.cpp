@@ -27,7 +27,9 @@ TEST_CASE("scenarios, dumps and recordings may be UTF-16 and come through pipes"
     echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}' | powershell > map.yaml
     scenario 'steps: [{apply: {file: map.yaml}}, {assert: {object: configmap/c}}]' | powershell > s.yaml
     kubeloop run --time virtual - < s.yaml > out && kubeloop run --time virtual <(cat s.yaml) > out && echo ran
-    echo '{apiVersion: v1, kind: Node, metadata: {name: a}}' | powershell | kubeloop import - -o prod > out
+    echo '[{kind: Node, metadata: {name: a}},
+           {kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}]' \
+      | powershell | kubeloop import - -o prod > out
     kubeloop sched record prod/replay.yaml -o - | powershell > GOLDEN.JSON
     kubeloop sched diff GOLDEN.JSON <(cat GOLDEN.JSON) > out && echo same)sh",
                   "ran\nimported: .*1 Node[^]*same\n");

@@ -83,11 +83,12 @@ TEST_CASE("among equals the root of the heap wins, whatever the seed") {
   }
 }
 
-TEST_CASE("a pod with resource claims stays pending and is told why") {
+TEST_CASE("a pod whose resource claim is missing stays pending and is told why") {
   Cache cache;
   add_nodes(cache, 1);
-  const auto verdict = decide(cache, *make_pod("p", spec(R"({"resourceClaims": [{"name": "gpu"}]})")));
-  CHECK(verdict.message.starts_with("0/1 nodes are available: pod has resource claims, and kubeloop does not"));
+  const auto verdict =
+      decide(cache, *make_pod("p", spec(R"({"resourceClaims": [{"name": "gpu", "resourceClaimName": "x"}]})")));
+  CHECK(verdict.message.starts_with("0/1 nodes are available: could not find ResourceClaim \"default/x\""));
 }
 
 TEST_CASE("rotation: with fewer than 100 nodes all are filtered, and the start index does not change") {

@@ -124,10 +124,11 @@ TEST_CASE("a redaction leaves nothing of a custom object but its place among the
   REQUIRE(parse_dump(redacted.dump(), "state.json", again).has_value());
   REQUIRE(settle_dump(again).has_value());
   CHECK(again.left_out.empty());
-  int owned = 0;
-  for (const auto& [key, object] : stored_objects_of(std::move(again)))
-    owned += object["metadata"].contains("ownerReferences");
-  CHECK(owned == 1);
+  std::vector<std::string> owned;
+  for (const auto& [key, object] : stored_objects_of(std::move(again))) {
+    if (object["metadata"].contains("ownerReferences")) owned.push_back(object["kind"]);
+  }
+  CHECK(owned == std::vector<std::string>{"Pod", "PodTemplate"});  // the second is that of its stand-in
 }
 
 }  // namespace

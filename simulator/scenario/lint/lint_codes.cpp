@@ -81,7 +81,7 @@ constexpr LintCode kCodes[] = {
      "metadata: {name: Web_1}", "metadata: {name: web-1}"},
     {"KL218", "this kind does not support the step", "choose a kind that can be scaled, or a Deployment to undo",
      "scale: {object: pod/default/web, replicas: 2}", "scale: {object: deployment/default/web, replicas: 2}"},
-    {"KL219", "a field that this cluster does not implement", "request an extended resource instead", "", ""},
+    {"KL219", "a feature that this cluster does not implement", "leave it out", "", ""},
     {"KL301", "a node that the cluster does not have",
      "correct the name, raise cluster.nodes, or start it first: node: {start: NAME}",
      "cluster: {nodes: 3}\nnode: {stop: node-4}", "node: {stop: node-3}"},

@@ -169,15 +169,6 @@ void check_custom_manifest(Source& source, const std::string& pointer, const Cus
   }
 }
 
-// The API server stores resource claims, but nothing allocates devices for them.
-void check_unsupported_fields(Source& source, const std::string& pointer, const json& manifest) {
-  for (const char* claims : {"/spec/resourceClaims", "/spec/template/spec/resourceClaims"}) {
-    const json::json_pointer place(claims);
-    if (!manifest.contains(place) || manifest[place].empty()) continue;
-    source.warn("KL219", pointer + claims, "a pod with resourceClaims stays Pending in this cluster");
-  }
-}
-
 void check_manifest(Source& source, const std::string& pointer, const json& manifest, const ManifestPlace& place) {
   if (!manifest.is_object()) return;
   for (const char* key : {"apiVersion", "kind"}) {
@@ -199,7 +190,6 @@ void check_manifest(Source& source, const std::string& pointer, const json& mani
   if (kind->type) SchemaWalk(source, Document::kManifest, name).check(pointer, *kind->type, manifest);
   if (!source.has_error_at(pointer)) check_own_template(source, pointer, name, manifest);
   if (!source.has_error_at(pointer)) check_server_rules(source, pointer, *kind, manifest, place.is_template);
-  if (!source.has_error_at(pointer)) check_unsupported_fields(source, pointer, manifest);
 }
 
 void check_file(Source& source, const std::string& name, const ManifestPlace& place) {

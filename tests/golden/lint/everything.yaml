@@ -21,6 +21,7 @@ spec:
       capacity: {cpu: 8, memory: 32Gi, pods: 50, example.com/gpu: 2}
       labels: {disk: ssd}
       taints: [{key: only, value: big, effect: NoSchedule}]
+      devices: [{driver: gpu.example.com, count: 2, attributes: {model: large}, capacity: {memory: 40Gi}}]
     components:
       scheduler: {start: false, flags: {leader-elect: false}, config: {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}}
       kubelet-sim: {flags: {node-lease-renew-interval: 10s}}

@@ -230,8 +230,8 @@ TEST_CASE("NodeResourcesFit: the maximum number of pods applies even to a pod wi
 
 TEST_CASE("SchedulingGates") {
   const auto& point = find_point(profile().pre_enqueue, "SchedulingGates");
-  CHECK(point.pre_enqueue(*make_pod("p")).is_success());
-  auto gated = point.pre_enqueue(*make_pod("p", spec(R"({"schedulingGates": [{"name": "a"}, {"name": "b"}]})")));
+  CHECK(point.pre_enqueue(*make_pod("p"), {}).is_success());
+  auto gated = point.pre_enqueue(*make_pod("p", spec(R"({"schedulingGates": [{"name": "a"}, {"name": "b"}]})")), {});
   CHECK(gated.is_rejected());
   CHECK(gated.message() == "waiting for scheduling gates: [a b]");
 }
@@ -257,7 +257,7 @@ TEST_CASE("the default profile has the same plugin order and weights as kube-sch
   };
   CHECK(names(profile().filter) ==
         "NodeUnschedulable NodeName TaintToleration*3 NodeAffinity*2 NodePorts NodeResourcesFit VolumeRestrictions "
-        "NodeVolumeLimits VolumeBinding VolumeZone PodTopologySpread*2 InterPodAffinity*2");
+        "NodeVolumeLimits VolumeBinding VolumeZone PodTopologySpread*2 InterPodAffinity*2 DynamicResources*2");
   CHECK(names(profile().score) ==
         "TaintToleration*3 NodeAffinity*2 NodeResourcesFit PodTopologySpread*2 InterPodAffinity*2 DynamicResources*2 "
         "NodeResourcesBalancedAllocation ImageLocality");

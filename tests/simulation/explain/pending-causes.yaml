@@ -165,8 +165,8 @@ spec:
       pod: device
       wouldFit: true
       contains:
-      - "does not implement dynamic resource allocation"
-      - "remedy: remove spec.resourceClaims"
+      - 'could not find ResourceClaim "default/gpu"'
+      - "remedy: create the ResourceClaim"
   - explain:
       pod: gated
       wouldFit: true

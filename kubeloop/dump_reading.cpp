@@ -1,0 +1,58 @@
+// Reads and settles dumps for a command.
+#include "kubeloop/dump_reading.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubeloop/long_work.hpp"
+#include "simulator/import/watch_history.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+// Lets the next phase of the work show its count, in units of `unit`, and end at Ctrl-C.
+void begin_dump_phase(simulator::Dump& dump, Terminal& terminal, const std::string& text, std::size_t unit,
+                      const char* unit_name) {
+  terminal.begin_briefly(text);
+  dump.goes_on = [&terminal, unit, unit_name](std::size_t done, std::size_t all) {
+    terminal.count(static_cast<std::int64_t>(done / unit), static_cast<std::int64_t>(all / unit), unit_name);
+    return !Interruption::is_requested();
+  };
+}
+
+}  // namespace
+
+Status interrupted_after(std::size_t objects) {
+  return {500, kInterruptedReason, fmt::format("interrupted after reading {} objects; nothing was written", objects)};
+}
+
+Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch, simulator::Dump& dump,
+                        Terminal& terminal) {
+  constexpr std::size_t kMegabyte = 1'000'000;
+  simulator::WatchHistory history;
+  for (const auto& path : paths) {
+    begin_dump_phase(dump, terminal, "Reading " + path, kMegabyte, "MB");
+    history.begin_watch();
+    dump.history = follows_watch ? &history : nullptr;
+    auto read = simulator::read_dump(path, dump);
+    dump.history = nullptr;
+    if (Interruption::is_requested()) return failure(interrupted_after(dump.objects.size()));
+    if (!read) return read;
+  }
+  if (follows_watch && history.size() == 0) {
+    return failure(
+        400, "BadRequest",
+        "--watch: the files have no events; make them with: kubectl get pods -A -w --output-watch-events -o json");
+  }
+  history.move_into(dump);
+  begin_dump_phase(dump, terminal, "Checking", 1, "objects");
+  if (auto settled = simulator::settle_dump(dump); !settled) return settled;
+  // An imported state names its gaps already.
+  for (auto& gap : simulator::find_gaps(dump)) {
+    if (std::ranges::count(dump.header.gaps, gap) == 0) dump.header.gaps.push_back(std::move(gap));
+  }
+  return {};
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,17 @@
+// Reads the dumps that `kubeloop import` and `kubeloop whatif` are given, and shows how far it is.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "kubeloop/command_runtime.hpp"
+#include "simulator/import/import.hpp"
+
+namespace kubeloop::cli {
+
+// Leaves the dump settled, and with its gaps. An Interruption must be alive, and `terminal` must outlive the dump.
+Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch, simulator::Dump& dump,
+                        Terminal& terminal);
+
+Status interrupted_after(std::size_t objects);
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,202 @@
+// Chooses the sides of a diff from the command line, and runs the scenarios for one of them.
+#include "kubeloop/sched_sides.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+
+#include "kubeloop/long_work.hpp"
+#include "libs/base/real_clock.hpp"
+#include "simulator/cluster/component_options.hpp"
+#include "simulator/launcher/cluster_up.hpp"
+#include "simulator/schedulers/program_launch.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using simulator::ComponentSetup;
+using simulator::SchedRecording;
+
+constexpr const char* kOurScheduler = "kubeloop";
+
+std::filesystem::path program_of_build(const std::string& build) {
+  std::filesystem::path program = std::filesystem::absolute(build);
+  for (const char* inside : {"build/bin/kubeloop", "bin/kubeloop", "kubeloop"}) {
+    if (std::error_code error; is_regular_file(program / inside, error)) program /= inside;
+  }
+  return program;
+}
+
+// The command of the daemon `scheduler` that belongs to this kubeloop.
+std::string scheduler_daemon_of(const std::filesystem::path& program) {
+  std::error_code ignored;
+  return shell_word(simulator::daemon_program(std::filesystem::canonical(program, ignored).parent_path(), "scheduler"));
+}
+
+// The command with which another build records. The two recordings lie in `folder`.
+simulator::ProgramCall recording_call(const RunCommand& selection, const Side& side, const std::string& folder) {
+  simulator::ProgramCall call;
+  call.folder = ".";
+  call.within = std::chrono::days(1);
+  call.command = {program_of_build(side.build), "sched", "record", "--against", folder + "/other.json", "-o",
+                  folder + "/own.json"};
+  if (!side.config.empty()) call.command.push_back("--config=" + side.config);
+  if (!selection.selector.empty()) call.command.push_back("--selector=" + selection.selector);
+  if (selection.seed) call.command.push_back(fmt::format("--seed={}", *selection.seed));
+  for (const auto& setting : selection.settings) call.command.push_back("--set=" + setting);
+  call.command.insert(call.command.end(), selection.files.begin(), selection.files.end());
+  return call;
+}
+
+awaitable<int> run_to_end(const Env* env, simulator::ProgramCall call, Result<simulator::ProgramEnd>* end) {
+  *end = co_await simulator::run_program(*env, std::move(call));
+  co_return 0;
+}
+
+Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const Side& side,
+                                          const Counterpart& counterpart, const simulator::Spectator& spectator) {
+  simulator::RecordOptions options{.spectator = &spectator};
+  if (counterpart.other != nullptr) options.other = simulator::find_run(*counterpart.other, scenario.name);
+  if (counterpart.leader != nullptr) options.leader = simulator::find_run(*counterpart.leader, scenario.name);
+  if (counterpart.follower != nullptr) {
+    auto follower = setup_of_side(*counterpart.follower, scenario);
+    if (!follower) return failure(follower.error());
+    // Extenders are asked only by a scheduler that runs as a whole.
+    if (follower->program.line.empty() && simulator::configuration_of(*follower).value().contains("extenders")) {
+      follower->program.line = scheduler_daemon_of("/proc/self/exe");
+    }
+    options.follower = std::move(*follower);
+  }
+  auto setup = setup_of_side(side, scenario);
+  if (!setup) return failure(setup.error());
+  scenario.components["scheduler"] = std::move(*setup);
+  return simulator::record_run(scenario, options);
+}
+
+}  // namespace
+
+std::string Side::name() const {
+  if (!recording.empty()) return recording;
+  const std::string own = build.empty() ? "this build" : build;
+  return (program.line.empty() ? own : program.line) + (config.empty() ? "" : " with " + config);
+}
+
+Side side_with(const SchedCommand& command, const std::string& line, const std::string& config) {
+  Side side{.config = config, .is_ours = line == kOurScheduler};
+  if (side.is_ours) return side;
+  side.program.line = line;
+  side.program.names.insert(command.scheduler_names.begin(), command.scheduler_names.end());
+  side.program.patience = command.scheduler_timeout;
+  return side;
+}
+
+std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command) {
+  std::vector<std::string> recordings;
+  auto& files = command.selection.files;
+  std::ranges::copy_if(files, std::back_inserter(recordings), simulator::is_recording_file);
+  std::erase_if(files, simulator::is_recording_file);
+  const std::size_t given =
+      recordings.size() + std::max({command.configs.size(), command.builds.size(), command.schedulers.size()});
+  if (given == 0 || given > 2 || files.empty() != (recordings.size() == 2)) return std::nullopt;
+  // A program names its own configuration, so beside one, a single --config is for ours.
+  if (recordings.empty() && command.configs.size() == 1 && !command.schedulers.empty() &&
+      command.schedulers.back() != kOurScheduler) {
+    command.configs.emplace_back();
+  }
+  recordings.resize(2);
+  for (auto* list : {&command.configs, &command.builds, &command.schedulers}) {
+    list->insert(list->begin(), 2 - list->size(), "");
+  }
+  std::array<Side, 2> sides;
+  for (std::size_t i = 0; i < sides.size(); ++i) {
+    sides.at(i) = side_with(command, command.schedulers[i], command.configs[i]);
+    sides.at(i).recording = recordings[i];
+    sides.at(i).build = command.builds[i];
+    if (!sides.at(i).build.empty() && !sides.at(i).program.line.empty()) return std::nullopt;
+  }
+  return sides;
+}
+
+Result<ComponentSetup> setup_of_side(const Side& side, const simulator::Scenario& scenario) {
+  ComponentSetup setup = simulator::scheduler_setup(scenario.components);
+  if (side.is_ours || !side.program.line.empty()) setup.program = side.program;
+  // Only in lockstep: otherwise another build records by itself.
+  if (!side.build.empty()) setup.program = {scheduler_daemon_of(program_of_build(side.build))};
+  if (side.config.empty()) return setup;
+  if (setup.program.line.empty() || !side.build.empty()) {
+    auto config = simulator::load_scheduler_config(side.config);
+    if (!config) return failure(config.error());
+    setup.config = std::move(*config);
+  } else if (setup.program.line.contains("--config")) {
+    return failure(400, "BadRequest",
+                   "--config " + side.config + ": the scheduler's command has a --config of its own");
+  } else {
+    setup.program.line += " --config " + shell_word(std::filesystem::absolute(side.config));
+  }
+  return setup;
+}
+
+Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const Side& side, const Counterpart& counterpart,
+                                   Terminal& terminal) {
+  const Interruption interruption;
+  const Duration began = monotonic_time();
+  SchedRecording recording;
+  for (auto& run : runs) {
+    const std::string left = time_left_text(std::ssize(recording), std::ssize(runs), monotonic_time() - began);
+    const std::string title = fmt::format("[{}/{}{}] {}", recording.size() + 1, runs.size(), left, run.scenario.name);
+    const std::string named = simulator::scheduler_setup(run.scenario.components).program.line;
+    // A scenario may come from somebody else.
+    if (!named.empty()) terminal.line("note: the scenario runs a program on this machine: " + named);
+    auto recorded =
+        record_one(run.scenario, side, counterpart, progress_spectator(terminal, title, run.scenario.steps.size()));
+    terminal.done();
+    if (recorded) recording.push_back(std::move(*recorded));
+    if (Interruption::is_requested()) {
+      for (const auto& known : recording) terminal.line(placement_line(known));
+      return failure(500, kInterruptedReason, "interrupted; nothing was written");
+    }
+    if (!recorded) return failure(recorded.error());
+  }
+  return recording;
+}
+
+Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& side, const SchedRecording& other) {
+  std::error_code error;
+  std::string folder = std::filesystem::temp_directory_path(error) / "kubeloop-diff-XXXXXX";
+  if (mkdtemp(folder.data()) == nullptr)
+    return failure(500, "InternalError", folder + ": " + std::generic_category().message(errno));
+  Result<simulator::ProgramEnd> end = failure(500, kInterruptedReason, "interrupted");
+  if (auto written = write_output(folder + "/other.json", recording_text(other)); !written) {
+    end = failure(written.error());
+  } else {
+    const auto call = recording_call(selection, side, folder);
+    run_real([&](const Env& env, boost::asio::io_context&) { return run_to_end(&env, call, &end); });
+  }
+  auto recording = simulator::load_recording(folder + "/own.json");
+  std::filesystem::remove_all(folder, error);
+  if (recording) return recording;
+  if (!end && end.error().reason == kInterruptedReason) return failure(end.error());
+  const std::string why = end ? fmt::format("exit code {} {}", end->exit_code, end->err) : end.error().message;
+  return failure(500, "InternalError",
+                 "--build " + side.build + " has recorded nothing: " + why.substr(0, why.find_last_not_of(" \n") + 1));
+}
+
+std::string placement_line(const simulator::RecordedRun& run) {
+  const auto pending = std::ranges::count(run.pods, "", &simulator::PodDecision::node);
+  return fmt::format("{}: {} placed, {} Pending", run.scenario, std::ssize(run.pods) - pending, pending);
+}
+
+Result<void> write_output(const std::string& path, const std::string& text) {
+  if (path == "-") {
+    print_text(text);
+  } else if (!(std::ofstream(path) << text << std::flush)) {
+    return failure(500, "InternalError", path + " cannot be written: " + std::generic_category().message(errno));
+  }
+  return {};
+}
+
+}  // namespace kubeloop::cli

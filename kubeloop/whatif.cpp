@@ -1,0 +1,80 @@
+// `kubeloop whatif`: reads a dump and the question, and prints the answer.
+#include "simulator/whatif/whatif.hpp"
+
+#include <filesystem>
+
+#include "kubeloop/commands.hpp"
+#include "kubeloop/dump_reading.hpp"
+#include "kubeloop/long_work.hpp"
+#include "libs/base/user_file.hpp"
+#include "simulator/cluster/component_options.hpp"
+#include "simulator/scenario/manifest_file.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+constexpr std::size_t kListedFates = 30;  // of each sort, without --all
+
+Result<void> read_manifests(const std::string& path, std::vector<nlohmann::json>& manifests) {
+  const auto text = read_user_file(path);
+  auto documents = text ? simulator::parse_manifests(*text, path) : failure(text.error());
+  if (!documents) return failure(documents.error());
+  if (documents->empty()) return failure(400, "BadRequest", path + ": the file has no manifests");
+  for (auto& document : *documents) {
+    nlohmann::json& manifest = document.value;
+    if (!manifest.is_object() || !manifest["kind"].is_string() || !manifest["apiVersion"].is_string() ||
+        !manifest["metadata"].is_object()) {
+      return failure(400, "BadRequest", path + ": expected manifests with apiVersion, kind and metadata");
+    }
+    manifests.push_back(std::move(manifest));
+  }
+  return {};
+}
+
+Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
+  simulator::WhatIfQuestion question;
+  question.removed_nodes.insert(command.removed_nodes.begin(), command.removed_nodes.end());
+  question.removed_zones.insert(command.removed_zones.begin(), command.removed_zones.end());
+  question.wants_fewest_nodes = command.wants_fewest_nodes;
+  for (const auto& text : command.additions) question.additions.push_back(simulator::parse_node_addition(text).value());
+  for (const auto& path : command.manifests) {
+    if (auto read = read_manifests(path, question.manifests); !read) return failure(read.error());
+  }
+  auto config = command.config.empty() ? Result<std::string>() : simulator::load_scheduler_config(command.config);
+  if (!config) return failure(config.error());
+  question.config = std::move(*config);
+  return question;
+}
+
+}  // namespace
+
+int run_what_if(const WhatIfCommand& command) {
+  Terminal terminal;
+  if (command.removed_nodes.empty() && command.removed_zones.empty() && command.additions.empty() &&
+      command.manifests.empty() && !command.wants_fewest_nodes) {
+    terminal.error("whatif needs a change: --remove-node, --remove-zone, --add-nodes, --apply or --fewest-nodes");
+    return static_cast<int>(simulator::Verdict::kUsage);
+  }
+  const auto question = read_question(command);
+  if (!question) return terminal.fail(question.error());
+  auto paths = command.dumps;
+  for (auto& path : paths) {
+    if (std::error_code ignored; std::filesystem::exists(path + "/state.json", ignored)) path += "/state.json";
+  }
+  const Interruption interruption;
+  simulator::Dump dump;
+  if (auto read = read_dumps(paths, false, dump, terminal); !read) return terminal.fail(read.error());
+  const auto answer =
+      simulator::answer_what_if(std::move(dump), *question, progress_spectator(terminal, "Scheduling", 1));
+  terminal.done();
+  if (Interruption::is_requested()) return terminal.fail({500, kInterruptedReason, "interrupted"});
+  if (!answer) return terminal.fail(answer.error());
+  if (command.output == "json") {
+    print_json(simulator::what_if_json(*answer));
+  } else {
+    print_text(simulator::what_if_text(*answer, command.lists_all ? SIZE_MAX : kListedFates));
+  }
+  return answer->is_fine() ? 0 : static_cast<int>(simulator::Verdict::kAssertion);
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,45 @@
+// A private API server on 127.0.0.1 for a scheduler that is a program of its own. We write its objects past all checks,
+// and see what the program writes. It has an event loop of its own, which runs only within these calls: all of them
+// block, and meanwhile virtual time stands still.
+#pragma once
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "apiserver/storage/store.hpp"
+#include "libs/base/result.hpp"
+
+namespace kubeloop::simulator {
+
+class MirrorServer {
+ public:
+  static Result<std::unique_ptr<MirrorServer>> open();
+  ~MirrorServer();
+  MirrorServer(const MirrorServer&) = delete;
+  MirrorServer& operator=(const MirrorServer&) = delete;
+  MirrorServer(MirrorServer&&) = delete;
+  MirrorServer& operator=(MirrorServer&&) = delete;
+
+  // With a token that only this server takes.
+  const std::string& kubeconfig() const;
+  bool was_asked_for_pods() const;
+
+  // Serves until something has happened, or for `longest`. Returns whether something has.
+  bool serve(Duration longest);
+
+  // Null if there is no such object. Valid until the next call.
+  const apiserver::Change* find(const std::string& key) const;
+  // Whatever the key has now. The revisions in `change` do not matter.
+  Result<void> put(const apiserver::Change& change);
+  Result<void> erase(const std::string& key);
+  // What others have written since the last call.
+  std::vector<apiserver::Change> take_foreign_changes();
+
+ private:
+  struct State;
+  explicit MirrorServer(std::unique_ptr<State> state);
+
+  std::unique_ptr<State> state_;
+};
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,67 @@
+"""`kubeloop sched diff`: lockstep, outcomes and their limits, and tests of nothing."""
+import clusters
+from clusters import GPU, kubeloop
+from small_cases import Case, main, node, owned, pod
+
+PACKING = {"pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}],
+           "plugins": {"score": {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeResourcesFit"}]}}}
+HEAVIER = {"plugins": {"score": {"enabled": [{"name": "NodeResourcesFit", "weight": 4}]}}}
+
+
+class Lockstep(Case):
+    def test_it_names_only_the_pods_that_the_change_turns(self):
+        replay, heavier = self.replay(clusters.mixed_cluster(1, 30, 200)), self.config(HEAVIER)
+        free = self.diff(replay, "--config", heavier, code=4)["changed"]
+        turned = self.diff(replay, "--config", heavier, "--lockstep", code=4)["changed"]
+        self.assertEqual({one["plugin"] for one in turned}, {"NodeResourcesFit"})
+        self.assertEqual(len(turned), 75)  # as kube-scheduler with that weight
+        self.assertGreater(len(free), len(turned))
+        kubeloop("sched", "record", replay, "-o", self.folder / "golden.json")
+        again = self.diff(self.folder / "golden.json", replay, "--config", heavier, "--lockstep", code=4)["changed"]
+        self.assertEqual([one["pod"] for one in again], [one["pod"] for one in turned])
+
+    def test_another_node_with_the_same_total_is_a_tie(self):
+        replay = self.replay([node("a"), node("b"), pod("web")])
+        golden = self.write("golden.json", kubeloop("sched", "record", replay).replace('"node":"a"', '"node":"b"'))
+        self.assertEqual(self.diff(golden, replay, "--lockstep")["ties"], 1)
+        self.assertEqual(len(self.diff(golden, replay, code=4)["changed"]), 1)
+
+    def test_a_test_of_nothing_fails(self):
+        replay = self.replay([node("a")])
+        for options in ([], ["--lockstep"], ["--fail-if", "pending>0"]):
+            self.assertIn("problem", self.diff(replay, "--config", self.config({}), *options, code=4))
+
+
+class Outcomes(Case):
+    def setUp(self):
+        super().setUp()
+        learner = pod("learner", "3", second=9)
+        learner["spec"]["containers"][0]["resources"]["limits"] = {GPU: "1"}
+        pods = [owned(pod(f"web-{i}", "2", second=i)) for i in range(2)]
+        self.sides = [self.replay([node("a", **{GPU: "2"}), node("b", zone="west"), *pods, learner]),
+                      "--config", self.config(PACKING)]
+
+    def test_the_figures_of_both_sides(self):
+        outcomes = self.diff(*self.sides, code=4)["outcomes"]
+        for side, expected in (("a", (1, 2, 50, 2)), ("b", (1, 1, 100, 2))):
+            self.assertEqual(tuple(outcomes[side][key] for key in ("pending", "nodes", "cpu", "stranded-gpus")), expected)
+
+    def test_limits_judge_instead_of_moves(self):
+        for limit, code in (("pending>+0", 0), ("pending>0", 4), ("nodes<-50%", 0), ("nodes<=-50%", 4), ("cpu>99.5", 4),
+                            ("wait>+1m", 0)):
+            broken = self.diff(*self.sides, "--fail-if", limit, code=code)["brokenLimits"]
+            self.assertEqual([text.split()[0] for text in broken], [limit] if code else [])
+        for limit, cause in (("speed>1", "is none of pending"), ("pending", "not a limit"), ("nodes>", "not a limit")):
+            self.assertIn(cause, kubeloop("sched", "diff", *self.sides, "--fail-if", limit, codes=(2,)))
+
+    def test_the_page_has_both_placements_and_keeps_text_as_text(self):
+        config = self.sides[-1].rename(self.folder / "<script>.yaml")
+        kubeloop("sched", "diff", *self.sides[:-1], config, "--report", f"html={self.folder}/diff.html", codes=(4,))
+        page = (self.folder / "diff.html").read_text()
+        self.assertNotIn("<script>", page)
+        for part in ("&lt;script&gt;.yaml", "stranded GPUs", "default/web-1", "west"):
+            self.assertIn(part, page)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,99 @@
+"""What decides about a pod must survive `kubeloop import`."""
+import gzip
+import json
+
+from clusters import kubeloop, thing
+from small_cases import Case, main, node, owned, pod
+
+
+class Forms(Case):
+    def test_every_form_of_a_dump_gives_the_same_state(self):
+        objects = [node("a"), pod("web", nodeName="a")]
+        self.replay(objects)
+        bare = [{key: value for key, value in one.items() if key not in ("kind", "apiVersion")} for one in objects]
+        lists = [json.dumps({"kind": one["kind"] + "List", "apiVersion": "v1", "items": [item]}, indent=4)
+                 for one, item in zip(objects, bare, strict=True)]
+        log = "==== START logs for container main of pod default/web ====\n{ not json\n" \
+              "==== END logs for container main of pod default/web ====\n"
+        (self.folder / "packed.gz").write_bytes(gzip.compress(self.dump(objects).read_bytes()))
+        (self.folder / "tree/default/web").mkdir(parents=True)
+        for name, text in (("nodes.json", lists[0]), ("default/pods.json", lists[1]), ("default/web/logs.txt", log)):
+            self.write(f"tree/{name}", text)
+        for path in (self.write("array", objects), self.write("row", "".join(map(json.dumps, objects))),
+                     self.write("info", "\n".join([*lists, log])), self.folder / "packed.gz", self.folder / "tree"):
+            with self.subTest(path.name):
+                kubeloop("import", path, "-o", self.folder / "again")
+                self.assertEqual((self.folder / "again/state.json").read_text(), (self.folder / "state.json").read_text())
+
+
+class WhatDecides(Case):
+    def test_pods_are_replayed_by_arrival(self):
+        replay = self.replay([node("a"), pod("early", "3", second=9), pod("late", "3", second=1)])
+        self.assertEqual(self.nodes(replay), {"late": "a", "early": None})
+
+    def test_a_state_of_format_1_keeps_the_order_of_names(self):
+        replay = self.replay([node("a"), pod("early", "3", second=9), pod("late", "3", second=1)])
+        state = (self.folder / "state.json").read_text()
+        self.assertIn('"format":2', state)
+        self.write("state.json", state.replace('"format":2', '"format":1'))
+        self.assertEqual(self.nodes(replay), {"early": "a", "late": None})
+
+    def test_the_pods_of_every_profile_are_replayed_and_others_are_named(self):
+        replay = self.replay([node("a"), pod("web", nodeName="a"), pod("job", nodeName="a", schedulerName="batch")])
+        both = self.config({"schedulerName": "default-scheduler"}, {"schedulerName": "batch"})
+        self.assertEqual(self.nodes(replay, "--config", both), {"web": "a", "job": "a"})
+        self.assertIn('1 pod of the scheduler "batch"', " ".join(self.diff(replay, "--config", self.config({}))["notTested"]))
+
+    def test_limit_ranges_old_disks_and_a_resize_count(self):
+        disk = [{"name": "data", "rbd": {"monitors": ["ceph"], "image": "one"}}]
+        shrinking = pod("shrinking", "1", nodeName="a", volumes=disk)
+        shrinking["status"] = {"phase": "Running", "containerStatuses": [
+            {"name": "main", "allocatedResources": {"cpu": "3"}, "resources": {"requests": {"cpu": "3"}}}]}
+        limits = thing("v1", "LimitRange", "usual", "default",
+                       spec={"limits": [{"type": "Container", "defaultRequest": {"cpu": "2"}}]})
+        self.replay([node("a"), shrinking, limits])
+        plain = pod("plain")
+        del plain["spec"]["containers"][0]["resources"]
+        found = self.recorded(self.scenario(
+            {"state": "state.json"}, {"apply": {"inline": [plain, pod("sharing", "100m", volumes=disk)]}}, {"sleep": "2s"}))
+        self.assertIn("Insufficient cpu", found["plain"]["message"])
+        self.assertIn("no available disk", found["sharing"]["message"])
+
+    def test_a_stand_in_replaces_the_pod_of_an_owner_that_does_not_run(self):
+        for kind, version in (("Job", "batch/v1"), ("Database", "example.com/v1"), ("ReplicaSet", "apps/v1")):
+            with self.subTest(kind):
+                self.replay([node("a"), node("b", "1"), owned(pod("db", "3", nodeName="a"), kind, version)])
+                drain = self.scenario({"state": "state.json"}, {"drain": {"node": "a", "within": "5m"}}, {"sleep": "5s"})
+                self.assertEqual(list(self.nodes(drain).values()), [None])
+
+    def test_a_redacted_configuration_fits_the_redacted_state(self):
+        chosen = node("chosen", "2")
+        chosen["metadata"]["labels"]["acme.io/tier"] = "gold"
+        terms = [{"matchExpressions": [{"key": "acme.io/tier", "operator": "In", "values": ["gold"]}]}]
+        affinity = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}
+        config = self.config({"schedulerName": "acme",
+                              "pluginConfig": [{"name": "NodeAffinity", "args": {"addedAffinity": affinity}}]})
+        objects = [node("other", "64"), chosen, pod("fits", schedulerName="acme"), pod("large", "3", schedulerName="acme")]
+        kubeloop("import", self.dump(objects), "-o", self.folder / "out", "--redact", "--config", config)
+        self.assertNotIn("acme", "".join(path.read_text() for path in (self.folder / "out").iterdir()))
+        found = self.nodes(self.folder / "out/replay.yaml", "--config", self.folder / "out/config.yaml")
+        self.assertEqual(sorted(map(bool, found.values())), [False, True])
+
+
+class Watch(Case):
+    def test_pods_arrive_and_leave_at_their_times(self):
+        first, second = pod("first", "3", nodeName="a"), pod("second", "3", second=60)
+        gone = {**first, "metadata": {**first["metadata"], "deletionTimestamp": "2026-03-01T10:10:00Z",
+                                      "deletionGracePeriodSeconds": 0}}
+        events = [{"type": "ADDED", "object": first}, {"type": "ADDED", "object": second},
+                  {"type": "DELETED", "object": gone}]
+        replay = self.replay([node("a")], self.write("pods.json", "\n".join(map(json.dumps, events))), "--watch")
+        self.assertEqual(self.nodes(replay), {"first": "a", "second": "a"})
+        outcome = self.diff(replay, "--config", self.config({}))["outcomes"]["a"]
+        self.assertEqual((outcome["pending"], outcome["wait"]), (0, 540))
+        kubeloop("run", replay, "--twice")
+        self.assertIn("--watch", kubeloop("import", self.folder / "pods.json", "-o", self.folder / "x", codes=(1,)))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,70 @@
+"""Objects of a few words, and a test case with a folder in which to import them."""
+import json
+import pathlib
+import sys
+import tempfile
+import unittest
+
+import clusters
+from clusters import kubeloop, thing
+
+sys.path.insert(0, str(clusters.CHECKOUT / "tests/tools"))
+from suite import main  # noqa: E402
+
+__all__ = ["Case", "main", "node", "owned", "pod"]
+
+
+def node(name, cpu="4", zone="east", **more):
+    room = {"cpu": cpu, "memory": "16Gi", "pods": "110", **more}
+    return thing("v1", "Node", name, labels={clusters.HOST: name, clusters.ZONE: zone},
+                 status={"capacity": room, "allocatable": room})
+
+
+def pod(name, cpu="1", second=0, **spec):
+    container = {"name": "main", "image": "nginx", "resources": {"requests": {"cpu": cpu}}}
+    made = thing("v1", "Pod", name, "default", {"app": name.split("-")[0]}, spec={"containers": [container], **spec})
+    made["metadata"]["creationTimestamp"] = f"2026-03-01T10:{second // 60:02}:{second % 60:02}Z"
+    return made
+
+
+def owned(one, kind="Job", version="batch/v1"):
+    one["metadata"]["ownerReferences"] = [
+        {"apiVersion": version, "kind": kind, "name": "owner", "uid": "1", "controller": True}]
+    return one
+
+
+class Case(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def write(self, name, content):
+        (self.folder / name).write_text(content if isinstance(content, str) else json.dumps(content))
+        return self.folder / name
+
+    def dump(self, objects):
+        return clusters.write_list(self.folder / "dump.json", objects)
+
+    def replay(self, objects, *options):
+        kubeloop("import", self.dump(objects), "-o", self.folder, *options)
+        return self.folder / "replay.yaml"
+
+    def config(self, *profiles):
+        return self.write("config.yaml", {"apiVersion": "kubescheduler.config.k8s.io/v1",
+                                          "kind": "KubeSchedulerConfiguration", "profiles": profiles})
+
+    def scenario(self, cluster, *steps):
+        spec = {"cluster": cluster, "steps": steps}
+        return self.write("scenario.yaml", thing("kubeloop.dev/v1", "Scenario", "case", spec=spec))
+
+    def recorded(self, *words):
+        """The entries of a recording, by the pods' names."""
+        run = json.loads(kubeloop("sched", "record", *words))["runs"][0]
+        return {entry["pod"].split("/")[1]: entry for entry in run["pods"]}
+
+    def nodes(self, *words):
+        return {name: entry.get("node") for name, entry in self.recorded(*words).items()}
+
+    def diff(self, *words, code=0):
+        return json.loads(kubeloop("sched", "diff", *words, "-o", "json", codes=(code,)))["runs"][0]
