@@ -46,6 +46,7 @@ Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watc
         "--watch: the files have no events; make them with: kubectl get pods -A -w --output-watch-events -o json");
   }
   history.move_into(dump);
+  dump.header.format = simulator::kStateFormat;
   begin_dump_phase(dump, terminal, "Checking", 1, "objects");
   if (auto settled = simulator::settle_dump(dump); !settled) return settled;
   // An imported state names its gaps already.

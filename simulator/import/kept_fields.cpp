@@ -37,7 +37,8 @@ $pod {
 $workload { replicas selector minReadySeconds template { metadata { labels } spec { $pod } } }
 
 Namespace { $object }
-Node { $object spec { taints unschedulable } status { capacity allocatable images conditions { type status } } }
+Node { $object metadata { resourceVersion } spec { taints unschedulable } status {
+  capacity allocatable images conditions { type status } } }
 Pod { $object spec { $pod } status {
   phase startTime nominatedNodeName resourceClaimStatuses conditions { type status reason }
   containerStatuses { $held } initContainerStatuses { $held } } }

@@ -45,7 +45,7 @@ const auto kPublicFields = set_of_words(
     "podManagementPolicy preemptionPolicy protocol requests restartPolicy startTime status timeAdded type "
     "unhealthyPodEvictionPolicy volumeBindingMode volumeMode whenUnsatisfiable "
     "allocatedResources allocationMode default defaultRequest disruptedPods hard kubeloop.dev/arrives "
-    "kubeloop.dev/leaves max maxLimitRequestRatio min reason resource scopeName scopes used version");
+    "kubeloop.dev/leaves max maxLimitRequestRatio min reason resource resourceVersion scopeName scopes used version");
 // Fields whose keys are names too.
 const auto kNamedMaps = set_of_words(
     "allocatable allocatedResources capacity default defaultRequest disruptedPods hard labels limits "

@@ -1,6 +1,7 @@
 // Makes a dump consistent. A dump is only a part of a cluster: as it is, the garbage collector would delete the pods
 // whose owners are missing, and admission would refuse pods without a namespace. Declared in import.hpp.
 #include <algorithm>
+#include <tuple>
 
 #include "apiserver/strategies/strategy.hpp"
 #include "kubelet-sim/node/node_status.hpp"
@@ -82,6 +83,16 @@ bool settle_custom_object(json& object, const Definitions& definitions) {
   return true;
 }
 
+// Among equal totals, the order in which the scheduler has learnt of the nodes decides. The nodes must be in one row.
+void order_nodes_by_arrival(std::vector<json>& objects) {
+  const auto is_node = [](const json& object) { return !is_custom_object(object) && dump_kind(object) == "Node"; };
+  const auto first = std::ranges::find_if(objects, is_node);
+  std::ranges::stable_sort(first, std::find_if_not(first, objects.end(), is_node), {}, [](const json& node) {
+    const std::string& version = text_at(node["metadata"], "resourceVersion");
+    return std::tuple(text_at(node["metadata"], "creationTimestamp"), version.size(), version);
+  });
+}
+
 }  // namespace
 
 std::string dump_kind(const json& object) {
@@ -153,6 +164,7 @@ Result<void> settle_dump(Dump& dump) {
     add_missing(index, "v1", "Namespace", text_at(metadata, "namespace"), nullptr);
   }
   for (auto& [key, object] : index) dump.objects.push_back(std::move(object));
+  if (dump.header.is_by_arrival()) order_nodes_by_arrival(dump.objects);
   return {};
 }
 

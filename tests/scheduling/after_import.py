@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """An imported cluster must decide like its original.
 
-usage: after_import.py [CLUSTERS]      (20)
+usage: after_import.py [CLUSTERS [FIRST_SEED]]      (20, 0)
 Fills a running cluster with random objects, dumps and imports it, and gives both clusters the same 100 further pods.
 """
 import contextlib
@@ -67,12 +67,6 @@ class Cluster:
             self.send("DELETE", path)
         return placed["spec"].get("nodeName") or refusal(placed)
 
-    def wait_for_images(self):
-        for pod in self.send("GET", "/api/v1/pods")["items"]:
-            images = [one["image"] for one in pod["spec"]["containers"] + pod["spec"].get("initContainers", [])]
-            self.wait(f"/api/v1/nodes/{pod['spec']['nodeName']}",
-                      lambda node, images=images: all(image in str(node["status"].get("images")) for image in images))
-
     def dump(self):
         items = []
         for group, _, kind in (name.rpartition("/") for name in KINDS):
@@ -91,15 +85,14 @@ def running(name, config):
         kubeloop("down", "--name", name, codes=(0, 1))
 
 
-def node_pools(rng):
-    pools = []
-    for number in range(6):
-        model = clusters.node(rng, number)
-        pools.append({"name": f"pool{number}", "count": rng.randint(2, 4), "zones": ["zone-0", "zone-1", "zone-2"],
-                      "capacity": model["status"]["capacity"], "taints": model["spec"].get("taints", []),
-                      "labels": {"disk": model["metadata"]["labels"]["disk"]}})
-    pools[0]["devices"] = [{"driver": clusters.DRIVER, "count": 3}]
-    return pools
+def join_nodes(rng, cluster):
+    """Not by name, and each in a second of its own, so that the dump tells their order, by which ties fall."""
+    for number in rng.sample(range(12), 12):
+        name = cluster.create(clusters.node(rng, number))["metadata"]["name"]
+        cluster.create(thing("resource.k8s.io/v1", "ResourceSlice", name, spec={
+            "driver": clusters.DRIVER, "nodeName": name, "pool": {"name": name, "generation": 1, "resourceSliceCount": 1},
+            "devices": [clusters.device(rng, i) for i in range(rng.randrange(3))]}))
+        time.sleep(1)
 
 
 def surroundings(rng):
@@ -112,6 +105,7 @@ def surroundings(rng):
         thing("node.k8s.io/v1", "RuntimeClass", "heavy", handler="runc", overhead={"podFixed": {"cpu": "300m"}},
               scheduling={"tolerations": [{"key": "team", "operator": "Exists"}]}),
         thing("scheduling.k8s.io/v1", "PriorityClass", "usual", value=5, globalDefault=True),
+        thing("resource.k8s.io/v1", "DeviceClass", clusters.DRIVER, spec={}),
         thing("apps/v1", "Deployment", "web", "default", spec={
             "replicas": 3, "selector": {"matchLabels": labels},
             "template": {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "nginx"}]}}})]
@@ -138,33 +132,27 @@ def random_pod(rng, number):
 
 def compare(seed, folder):
     rng = random.Random(seed)
-    (folder / "cluster.yaml").write_text(json.dumps({"nodePools": node_pools(rng)}))
+    (folder / "cluster.yaml").write_text("nodes: 0")
     pods = [random_pod(rng, number) for number in range(160)]
-    for pod, _ in pods[60:]:
-        # Or the nodes would report new images at moments that differ between the two clusters.
-        for container in pod["spec"]["containers"] + pod["spec"].get("initContainers", []):
-            container["imagePullPolicy"] = "Never"
     with running("original", folder / "cluster.yaml") as original:
+        join_nodes(rng, original)
         for one in surroundings(rng) + [need for _, needs in pods for need in needs]:
             original.create(one)
         for pod, _ in pods[:60]:
             original.place(pod)
-        original.wait_for_images()
         kubeloop("import", clusters.write_list(folder / "dump.json", original.dump()), "-o", folder / "prod")
-        # Ties fall by the order in which a scheduler has learnt of the nodes, which a dump does not tell.
-        (folder / "plain.yaml").write_text("{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}")
-        kubeloop("up", "--name", "original", "--scheduler-config", folder / "plain.yaml")
         expected = [original.place(pod) for pod, _ in pods[60:]]
     with running("imported", folder / "prod/cluster.yaml") as imported:
         for (pod, _), decision in zip(pods[60:], expected, strict=True):
             found = imported.place(pod)
             assert found == decision, f"seed {seed}: {found} instead of {decision} for {json.dumps(pod)}"
-    return sum(decision.startswith("pool") for decision in expected)
+    return sum(decision.startswith("node-") for decision in expected)
 
 
 def main():
     count, placed = int(sys.argv[1]) if len(sys.argv) > 1 else 20, 0
-    for seed in range(count):
+    first = int(sys.argv[2]) if len(sys.argv) > 2 else 0
+    for seed in range(first, first + count):
         with tempfile.TemporaryDirectory() as folder:
             os.environ.update(KUBELOOP_HOME=folder, KUBECONFIG=f"{folder}/kubeconfig")
             placed += compare(seed, pathlib.Path(folder))

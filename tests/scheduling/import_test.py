@@ -31,6 +31,13 @@ class WhatDecides(Case):
         replay = self.replay([node("a"), pod("early", "3", second=9), pod("late", "3", second=1)])
         self.assertEqual(self.nodes(replay), {"late": "a", "early": None})
 
+    def test_ties_fall_by_the_order_in_which_the_nodes_joined(self):
+        nodes = [node(name) for name in "abc"]
+        for one, second, version in zip(nodes, (2, 1, 1), ("1", "10", "9"), strict=True):
+            one["metadata"].update(creationTimestamp=f"2026-01-01T00:00:0{second}Z", resourceVersion=version)
+        self.assertEqual(self.nodes(self.replay([*nodes, pod("web")])), {"web": "c"})
+        self.assertEqual(self.nodes(self.scenario({"state": "state.json"}, {"sleep": "1s"})), {"web": "c"})
+
     def test_a_state_of_format_1_keeps_the_order_of_names(self):
         replay = self.replay([node("a"), pod("early", "3", second=9), pod("late", "3", second=1)])
         state = (self.folder / "state.json").read_text()
