@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "apiserver/strategies/strategy.hpp"
+#include "libs/api/codec/json.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "simulator/cluster/virtual_cluster.hpp"
 #include "simulator/import/kept_fields.hpp"
@@ -46,6 +47,18 @@ bool is_selected_by_workload(const json& manifest, const json& object) {
   return wanted.is_object() && !wanted.empty() && std::all_of(pairs.begin(), pairs.end(), [&](const auto& one) {
            return member(labels, one.key()) == one.value();
          });
+}
+
+// A misspelt kind or field would make the answer better than the truth. "" if there is none.
+std::string misspelling_in(const json& manifest) {
+  if (is_custom_object(manifest)) return "";
+  const std::string& name = apiserver::text_at(manifest, "kind");
+  const auto* kind = find_served_kind(name);
+  if (kind == nullptr || kind->kind != name) return "there is no kind \"" + name + "\"";
+  if (kind->api_version() != apiserver::text_at(manifest, "apiVersion")) return "";
+  const auto decoded = api::decode_document(api::Schema::builtin(), *kind, manifest);
+  if (!decoded || decoded->warnings.empty()) return "";
+  return fmt::format("{} {}: {}", name, apiserver::text_at(manifest["metadata"], "name"), decoded->warnings.front());
 }
 
 // Leaves the manifests that matter for scheduling, and removes from the dump what they replace.
@@ -157,6 +170,10 @@ void provision_at_once(json& claim, const Dump& dump, std::vector<json>& made) {
 }  // namespace
 
 Result<std::set<std::string>> apply_manifests(Dump& dump, std::vector<json> manifests, WhatIfAnswer& answer) {
+  for (const json& manifest : manifests) {
+    const std::string mistake = misspelling_in(manifest);
+    if (!mistake.empty()) return failure(400, "BadRequest", "--apply: " + mistake);
+  }
   prepare_manifests(dump, manifests, answer);
   const auto surroundings = surroundings_of(dump, manifests);
   auto objects = surroundings ? run_controllers(*surroundings, std::move(manifests)) : failure(surroundings.error());

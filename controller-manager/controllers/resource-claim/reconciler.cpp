@@ -86,6 +86,7 @@ class ResourceClaims final : public PlanController {
 
 }  // namespace
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature of ControllerFactory
 std::unique_ptr<Controller> make_resource_claims(ControllerContext context) {
   return std::make_unique<ResourceClaims>(context);
 }

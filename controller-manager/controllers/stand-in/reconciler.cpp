@@ -53,6 +53,7 @@ class StandIns final : public PlanController {
 
 }  // namespace
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature of ControllerFactory
 std::unique_ptr<Controller> make_stand_ins(ControllerContext context) {
   return std::make_unique<StandIns>(context);
 }
