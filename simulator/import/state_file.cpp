@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <set>
 #include <utility>
 
 #include "apiserver/strategies/strategy.hpp"
@@ -115,19 +116,22 @@ std::optional<StartState> load_written_state(const StateFile& file, const StateO
     if (const auto definition = reader.read(line)) maker.learn_kinds(*definition);
   }
   std::string last;
-  bool has_nodes = false;
+  std::set<std::string> nodes;
   for (const auto& line : objects) {
     auto object = reader.read(line);
     if (!object || line.ends_with(',') == (&line == &objects.back())) return {};
     const std::string& arrives = annotation_of(*object, kArrivesAnnotation);
     std::string key = dump_key(*object) + (arrives.empty() ? "" : "@" + arrives);
-    has_nodes = has_nodes || key.starts_with("Node/");
+    const bool is_node = key.starts_with("Node/");
+    if (is_node && !nodes.insert(key).second) return {};
+    // Among themselves, the nodes stand in the order in which they joined.
+    const bool is_in_order = key > last || (is_node && header.is_by_arrival() && last.starts_with("Node/"));
     const std::string& phase = apiserver::text_at(apiserver::member(*object, "status"), "phase");
-    const bool is_settled = key > last && (!key.starts_with("Pod/") || (phase != "Succeeded" && phase != "Failed"));
+    const bool is_settled = is_in_order && (!key.starts_with("Pod/") || (phase != "Succeeded" && phase != "Failed"));
     if (!is_settled || !maker.add(std::move(*object))) return {};
     last = std::move(key);
   }
-  return has_nodes ? std::optional(maker.finish(std::move(header))) : std::nullopt;
+  return nodes.empty() ? std::nullopt : std::optional(maker.finish(std::move(header)));
 }
 
 }  // namespace kubeloop::simulator

@@ -20,7 +20,9 @@ def objects(pods):
     room = {"cpu": "32", "memory": "128Gi", "pods": "110"}
     for i in range(NODES):
         labels = {"kubernetes.io/hostname": f"node-{i:05}", "topology.kubernetes.io/zone": f"z{i % 3}"}
-        yield {"apiVersion": "v1", "kind": "Node", "metadata": {"name": f"node-{i:05}", "labels": labels},
+        joined = f"2026-02-{1 + i % 28:02}T00:00:00Z"  # not in the order of their names
+        yield {"apiVersion": "v1", "kind": "Node",
+               "metadata": {"name": f"node-{i:05}", "labels": labels, "creationTimestamp": joined},
                "status": {"capacity": room, "allocatable": room}}
     tolerations = [{"key": f"node.kubernetes.io/{key}", "operator": "Exists", "effect": "NoExecute",
                     "tolerationSeconds": 300} for key in ("not-ready", "unreachable")]
