@@ -12,6 +12,7 @@
 #include "kubelet-sim/console/machine.hpp"
 #include "kubelet-sim/node/node_agent.hpp"
 #include "kubelet-sim/object_watch.hpp"
+#include "kubelet-sim/traffic/api_gateway.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/cluster_watch.hpp"
 #include "libs/base/metrics.hpp"
@@ -106,6 +107,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
+    network.api_server = traffic::api_server_page;
     for (auto& profile : o.nodes) add_profile(std::move(profile));
     if (!o.snapshot.empty()) resume_from(nlohmann::json::from_cbor(o.snapshot));
   }

@@ -104,6 +104,17 @@ void Container::run_out_of_memory(Duration after) {
   if (main_) main_->exit_after(after, 128 + SIGKILL);
 }
 
+void Container::guess(std::string_view text) {
+  text = text.substr(0, kMaxGuessBytes);
+  if (guesses.size() < kMaxGuesses && std::ranges::count(guesses, text) == 0) guesses.emplace_back(text);
+}
+
+void Container::pretend_work(Duration time) {
+  constexpr int kMostCores = 64;
+  const Instant now = kernel.clock.now();
+  pretended_ = std::min(faded(pretended_, now - std::exchange(pretended_until_, now)) + time, kBusyWindow * kMostCores);
+}
+
 std::int64_t Container::memory_bytes() const {
   auto bytes = static_cast<std::int64_t>(memory_->used);
   for (const auto& process : own_processes()) bytes += process->pretended_memory_;
@@ -119,6 +130,7 @@ void Container::count_busy(Instant since) {
 std::int64_t Container::millicores() const {
   if (has_ended_) return 0;
   std::int64_t sum = faded(busy_, kernel.clock.now() - busy_until_) * 1000 / kBusyWindow;
+  sum += faded(pretended_, kernel.clock.now() - pretended_until_) * 1000 / kBusyWindow;
   for (const auto& process : own_processes()) sum += process->pretended_millicores;
   return sum;
 }

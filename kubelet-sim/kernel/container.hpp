@@ -41,6 +41,11 @@ void add_proc_files(File& root, std::weak_ptr<ProcessNamespace> processes);
 
 using Variables = std::map<std::string, std::string, std::less<>>;
 
+// What the cgroup of a container says about the CPU, in thousandths of one. 0: nothing.
+struct CpuShare {
+  std::int64_t least = 0, most = 0;
+};
+
 class Container {
  public:
   Container(Kernel& shared, Rng random);
@@ -56,6 +61,10 @@ class Container {
   // Sends a signal to all processes of a session.
   void signal(const Session& session, int number);
   void run_out_of_memory(Duration after);
+  // Notes that something is taken for granted and not simulated: "helm is taken to succeed". Each text is kept once.
+  void guess(std::string_view text);
+  // Counts CPU time that a real program would have used just now. No time passes.
+  void pretend_work(Duration time);
 
   const ProcessPointer& main() const { return main_; }  // null before start()
   bool has_ended() const { return has_ended_; }
@@ -74,12 +83,19 @@ class Container {
   const KnownImage* image = nullptr;                   // null: nobody knows what the image contains
   bool has_every_program = false;                      // the image is unknown, or a script has installed packages
   bool runs_unknown_program = false;                   // which may have written any file
+  bool has_unknown_functions = false;                  // a script has read a file of which nobody knows the content
+  bool is_meant_to_end = false;                        // nobody starts it again when it has succeeded
   bool uses_entrypoint = true, has_arguments = false;  // what the spec says about its command
   std::vector<std::int64_t> declared_ports;
   Variables variables;
   std::string folder = "/";
   Credentials credentials;
   std::int64_t memory_limit = 0;  // bytes; 0: none
+  CpuShare cpu;
+  int oom_score_adjustment = 0;
+  bool has_seccomp_filter = false, is_privileged = false;
+  std::string apparmor_profile;  // "": unconfined
+  std::vector<std::string> guesses;
   std::shared_ptr<FileSystem> files;
   std::set<std::string, std::less<>> known_paths;  // made or removed by commands, so nothing is assumed about them
   std::shared_ptr<NetworkNamespace> network;
@@ -100,6 +116,8 @@ class Container {
   bool has_ended_ = false, is_oom_killed_ = false;
   Duration busy_{};  // how long processes have recently computed or waited for the CPU
   Instant busy_until_{};
+  Duration pretended_{};  // the same for pretend_work()
+  Instant pretended_until_{};
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -32,7 +32,7 @@ File::~File() {
 }
 
 bool File::allows(const Credentials& who, Access access) const {
-  if (who.user == 0) return access != kExecute || (mode & 0111) != 0;
+  if (who.can(Capability::kDacOverride)) return access != kExecute || (mode & 0111) != 0;
   const bool is_in_group = who.group == group || std::ranges::count(who.other_groups, group) > 0;
   return (mode >> (who.user == user ? 6 : is_in_group ? 3 : 0) & access) != 0;
 }
@@ -100,8 +100,8 @@ bool is_within(std::string_view path, std::string_view folder) {
   return folder == "/" || path == folder || (path.starts_with(folder) && path[folder.size()] == '/');
 }
 
-void FileSystem::mount(const std::string& path, FilePointer root, bool is_read_only) {
-  mounts_[path] = Mount{std::move(root), is_read_only};
+void FileSystem::mount(const std::string& path, FilePointer root, bool is_read_only, bool is_in_memory) {
+  mounts_[path] = Mount{std::move(root), is_read_only, is_in_memory};
 }
 
 bool FileSystem::is_in_volume(std::string_view path) const {

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kubelet-sim/kernel/capabilities.hpp"
 #include "kubelet-sim/kernel/limits.hpp"
 #include "kubelet-sim/kernel/wait_list.hpp"
 
@@ -33,11 +34,16 @@ using FileResult = std::expected<T, std::string_view>;
 struct Credentials {
   std::int64_t user = 0, group = 0;
   std::vector<std::int64_t> other_groups;
+  std::uint64_t capabilities = kUsualCapabilities;  // the most that it can get; only root has them
+  bool gains_privileges = true;                     // from a program that is setuid root
+
+  bool can(Capability one) const { return user == 0 && (capabilities >> static_cast<int>(one) & 1) != 0; }
 };
 
 struct File {
-  // kProgram: a binary of the image, whose bytes nobody knows. The text of a kLink is its target, that of a kDevice its
-  // name: null, zero, random, fd0 to fd2 (the opener's own streams), log1 and log2 (those of the container).
+  // kProgram: a binary of the image, whose bytes nobody knows; its text is its first name, which a copy keeps. The text
+  // of a kLink is its target, that of a kDevice its name: null, zero, random, fd0 to fd2 (the opener's own streams),
+  // log1 and log2 (those of the container).
   enum class Kind { kRegular, kFolder, kLink, kFifo, kDevice, kProgram };
   enum Access { kExecute = 1, kWrite = 2, kRead = 4 };
   using Entries = std::map<std::string, FilePointer, std::less<>>;
@@ -90,6 +96,7 @@ class FileSystem {
   struct Mount {
     FilePointer root;  // a folder, or a single file
     bool is_read_only = false;
+    bool is_in_memory = false;  // a tmpfs
   };
   // Where a path leads.
   struct Entry {
@@ -100,7 +107,7 @@ class FileSystem {
   };
 
   explicit FileSystem(FilePointer root, bool is_read_only = false) { mount("/", std::move(root), is_read_only); }
-  void mount(const std::string& path, FilePointer root, bool is_read_only);
+  void mount(const std::string& path, FilePointer root, bool is_read_only, bool is_in_memory = false);
   const std::map<std::string, Mount, std::less<>>& mounts() const { return mounts_; }
   bool is_in_volume(std::string_view path) const;
   // Whether anybody has looked at a file yet.

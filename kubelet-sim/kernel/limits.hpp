@@ -24,6 +24,7 @@ inline constexpr Duration kLongestRun = std::chrono::hours(24 * 3650);
 
 inline constexpr std::size_t kMaxProcesses = 256;  // in a container
 inline constexpr std::size_t kMaxFibers = 25'000;  // in all containers; Linux allows 65,530 mappings, a stack takes two
+inline constexpr std::size_t kMaxGuesses = 30, kMaxGuessBytes = 300;  // that a container keeps
 inline constexpr std::size_t kPipeBytes = 64 << 10;
 inline constexpr std::size_t kMaxPathBytes = 1024;
 inline constexpr std::size_t kMaxMemoryBytes = 64 << 20, kMaxTotalMemoryBytes = 1 << 30;  // for a container, for all

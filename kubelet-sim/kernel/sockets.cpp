@@ -28,7 +28,8 @@ std::string address_in_hosts_file(Process& process, const std::string& host) {
 }  // namespace
 
 bool NetworkNamespace::listen(Listener listener) {
-  if (listener.port != 0 && std::ranges::count(listeners, listener.port, &Listener::port) > 0) return false;
+  auto is_same = [&](const Listener& one) { return one.port == listener.port && one.is_udp == listener.is_udp; };
+  if (listener.port != 0 && std::ranges::any_of(listeners, is_same)) return false;
   listeners.push_back(std::move(listener));
   return true;
 }
@@ -37,15 +38,18 @@ void NetworkNamespace::close_listeners(const Process& owner) {
   std::erase_if(listeners, [&](const Listener& one) { return one.owner == &owner; });
 }
 
-const Listener* NetworkNamespace::listener_for(std::int64_t port, const std::string& client, Instant now) const {
-  auto found = std::ranges::find(listeners, port, &Listener::port);
-  if (found == listeners.end()) found = std::ranges::find(listeners, 0, &Listener::port);
+const Listener* NetworkNamespace::listener_for(std::int64_t port, const std::string& client, Instant now,
+                                               bool is_udp) const {
+  auto found =
+      std::ranges::find_if(listeners, [&](const auto& one) { return one.port == port && one.is_udp == is_udp; });
+  if (found == listeners.end() && !is_udp) found = std::ranges::find(listeners, 0, &Listener::port);
   if (found == listeners.end() || found->from > now) return nullptr;
   return found->is_loopback_only && !is_loopback_address(client) ? nullptr : &*found;
 }
 
-std::optional<Connection> NetworkNamespace::connect(std::int64_t port, const std::string& client, Instant now) const {
-  const Listener* listener = listener_for(port, client, now);
+std::optional<Connection> NetworkNamespace::connect(std::int64_t port, const std::string& client, Instant now,
+                                                    bool is_udp) const {
+  const Listener* listener = listener_for(port, client, now, is_udp);
   if (!listener) return std::nullopt;
   Pipe request, answer;
   const auto accept = listener->accept;  // which may close the listener

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <expected>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -25,6 +26,8 @@ struct Listener {
   Instant from{};                          // the server needs until then to start
   Process* owner = nullptr;                // the listener is closed when that ends
   std::function<void(Connection)> accept;  // must not wait
+  bool is_udp = false;                     // each connection carries one sender's datagrams
+  bool serves_api = false;                 // its program simulates a webhook or an API of its own
 };
 
 // What the containers of a pod share: an address and its ports.
@@ -32,14 +35,16 @@ struct NetworkNamespace {
   std::string address = "127.0.0.1", hostname = "localhost";
   std::string namespace_, pod, node;  // on the node itself, `pod` is empty
   std::vector<Listener> listeners;
+  std::map<std::string, std::string, std::less<>> sysctls;  // those that differ from the kernel's defaults
 
   // Returns false if the port is in use.
   bool listen(Listener listener);
   void close_listeners(const Process& owner);
   // Who would take a connection from the address `client`. Null: nobody.
-  const Listener* listener_for(std::int64_t port, const std::string& client, Instant now) const;
+  const Listener* listener_for(std::int64_t port, const std::string& client, Instant now, bool is_udp = false) const;
   // Returns the client's end; nothing if nobody listens.
-  std::optional<Connection> connect(std::int64_t port, const std::string& client, Instant now) const;
+  std::optional<Connection> connect(std::int64_t port, const std::string& client, Instant now,
+                                    bool is_udp = false) const;
 };
 
 // A Listener::accept that serves each connection in a new, hidden process with the streams and files of `server`.

@@ -92,6 +92,10 @@ struct Builtins {
       return 2;
     }
     shell.status_ = 0;
+    if (!shell.is_text_known(line[1])) {
+      shell.container().has_unknown_functions = true;
+      shell.container().guess(fmt::format("{} is taken to define the functions that the script calls", line[1]));
+    }
     shell.play_text(shell.text_of_file(line[1]));
     if (shell.jump_ == Shell::Jump::kReturn) shell.jump_ = Shell::Jump::kNone;
     return shell.status_;

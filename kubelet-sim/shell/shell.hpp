@@ -1,6 +1,7 @@
 // The shell of simulated containers. Each process has its own Shell, a copy of its parent's, which is also all that a
 // command (commands/) sees of the world. shell.cpp runs scripts, control_flow.cpp lists and loops, jobs.cpp forks,
-// simple_command.cpp finds and starts commands, expansion.cpp expands words, redirection.cpp reads and writes.
+// simple_command.cpp plays commands, program_start.cpp starts programs, expansion.cpp expands words, redirection.cpp
+// reads and writes.
 #pragma once
 #include <functional>
 #include <map>

@@ -20,20 +20,6 @@ http::Response internet_page(const WebRequest& web) {
                   host.contains("example.") ? "Example Domain" : host));
 }
 
-// What the API server tells a stranger. No request is passed on, because it would carry the kubelets' certificate.
-http::Response api_server_page(const WebRequest& web) {
-  if (web.path == "/healthz" || web.path == "/livez" || web.path == "/readyz")
-    return http::Response(200, "text/plain", "ok");
-  if (web.path == "/version") {
-    return http::Response(200, "application/json", R"({"major":"1","minor":"35","gitVersion":"v1.35.0+kubeloop"})");
-  }
-  if (web.request.headers.has("Authorization")) {
-    return http::status_response(501, "", "kubeloop does not pass the requests of containers to the API server");
-  }
-  return http::status_response(403, "Forbidden",
-                               fmt::format(R"(forbidden: User "system:anonymous" cannot get path "{}")", web.path));
-}
-
 http::Response ingress_error_page(int code, std::string rule) {
   auto page = error_page(code);
   page.headers.add(kRuleHeader, std::move(rule));
@@ -61,13 +47,14 @@ const NetworkNamespace* ClusterNetwork::network_of(const api::Pod& pod) const {
   return running ? running->network.get() : nullptr;
 }
 
-// Simulated servers speak only TCP. For the other protocols, a pod is trusted to open what it declares.
+// Few simulated servers speak more than TCP. For the other protocols, a pod is trusted to open what it declares.
 std::vector<OpenPort> ClusterNetwork::ports_of(const api::Pod& pod) const {
   std::vector<OpenPort> ports;
   const auto* network = network_of(pod);
   if (!network) return ports;
   for (const auto& one : network->listeners) {
-    if (one.from <= now()) ports.push_back({{static_cast<int>(one.port)}, one.is_loopback_only});
+    if (one.from <= now())
+      ports.push_back({{static_cast<int>(one.port), one.is_udp ? "UDP" : "TCP"}, one.is_loopback_only});
   }
   for (const auto* one : declared_ports(pod)) {
     if (one->protocol != "TCP") ports.push_back({{static_cast<int>(one->containerPort), one->protocol}});
@@ -108,7 +95,8 @@ std::expected<Connection, NetworkError> ClusterNetwork::open(const Route& route)
     return std::unexpected(NetworkError{NetworkError::Kind::kTimeout, route.reason});
   if (route.is_reached() && route.receiver != Receiver::kPod) return open_built_in(route);
   const auto* server = route.server.pod ? network_of(*route.server.pod) : nullptr;
-  if (auto connection = server ? server->connect(route.port.number, route.client_ip, now()) : std::nullopt) {
+  const bool is_udp = route.port.protocol == "UDP";
+  if (auto connection = server ? server->connect(route.port.number, route.client_ip, now(), is_udp) : std::nullopt) {
     return std::move(*connection);
   }
   // A declared UDP port swallows what it gets.
@@ -122,7 +110,7 @@ Connection ClusterNetwork::open_built_in(const Route& route) {
     built_in_ = std::make_unique<Container>(runtime_.kernel(), Rng(0));
     built_in_->start([](Process& self) { return self.linger(), 0; });
   }
-  WebHandler handler = route.receiver == Receiver::kApiServer ? api_server_page : internet_page;
+  WebHandler handler = route.receiver == Receiver::kApiServer ? api_server : WebHandler(internet_page);
   if (route.receiver == Receiver::kIngress) handler = [this](const WebRequest& web) { return pass_to_backend(web); };
   NetworkNamespace server{route.server.ip};
   server.listen({.accept = serve_http(*built_in_->main(), std::move(handler))});

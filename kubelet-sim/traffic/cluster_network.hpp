@@ -33,6 +33,9 @@ class ClusterNetwork final : public Network {
   Route route_to(const Party& client, const std::string& ip, const Port& port);
   std::expected<Connection, NetworkError> open(const Route& route);
 
+  // Answers what arrives at the Service `kubernetes`.
+  std::function<http::Response(const WebRequest&)> api_server;
+
  private:
   Instant now() const;
   const NetworkNamespace* network_of(const api::Pod& pod) const;

@@ -38,6 +38,8 @@ inline constexpr Resource kServices{"", "v1", "services", "Service", true};
 inline constexpr Resource kEndpoints{"", "v1", "endpoints", "Endpoints", true};
 inline constexpr Resource kEndpointSlices{"discovery.k8s.io", "v1", "endpointslices", "EndpointSlice", true};
 inline constexpr Resource kNetworkPolicies{"networking.k8s.io", "v1", "networkpolicies", "NetworkPolicy", true};
+inline constexpr Resource kRuntimeClasses{"node.k8s.io", "v1", "runtimeclasses", "RuntimeClass", false};
+inline constexpr Resource kIngressClasses{"networking.k8s.io", "v1", "ingressclasses", "IngressClass", false};
 inline constexpr Resource kIngresses{"networking.k8s.io", "v1", "ingresses", "Ingress", true};
 inline constexpr Resource kReplicaSets{"apps", "v1", "replicasets", "ReplicaSet", true};
 inline constexpr Resource kDeployments{"apps", "v1", "deployments", "Deployment", true};

@@ -257,6 +257,7 @@ std::size_t print_stream(Shell& shell, Stream& stream, std::size_t limit) {
 
 int not_simulated(Shell& shell) {
   if (const auto& output = shell.process().streams[1]) output->mark_unknown();
+  shell.container().guess(fmt::format("{} is not simulated; it is taken to succeed", shell.process().line.at(0)));
   return shell.fail(fmt::format("kubeloop: {} is not simulated; it is taken to succeed", shell.process().line.at(0)),
                     0);
 }

@@ -101,6 +101,9 @@ std::string digits_of_pi(Shell& shell, std::size_t digits);
 // plain_code.cpp: runs a program in Python, JavaScript, Perl or Ruby that only prints literals, sleeps and exits.
 // Returns its exit code; nothing, without any effect, for other programs.
 std::optional<int> run_plain_code(Shell& shell, std::string_view code, bool print_ends_line);
+// languages.cpp. Returns nothing, without any effect, if the command is no interpreter.
+std::optional<int> run_as_language(Shell& shell, const Words& line);
+std::int64_t first_number(std::string_view text);  // anywhere in it; 0 if there is none
 // tar.cpp
 Command play_tar;
 // system_commands.cpp

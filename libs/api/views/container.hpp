@@ -110,16 +110,27 @@ struct Sysctl {
   std::string name, value;
 };
 BOOST_DESCRIBE_STRUCT(Sysctl, (), (name, value))
+struct Capabilities {
+  std::vector<std::string> add, drop;
+};
+BOOST_DESCRIBE_STRUCT(Capabilities, (), (add, drop))
+// Of seccomp or AppArmor.
+struct SecurityProfile {
+  std::string type, localhostProfile;  // no type: none is set
+};
+BOOST_DESCRIBE_STRUCT(SecurityProfile, (), (type, localhostProfile))
 // Of a pod or of a container; some members exist only in one of them.
 struct SecurityContext {
-  std::optional<bool> runAsNonRoot, readOnlyRootFilesystem;
+  std::optional<bool> runAsNonRoot, readOnlyRootFilesystem, privileged, allowPrivilegeEscalation;
   std::optional<std::int64_t> runAsUser, runAsGroup, fsGroup;
   std::vector<std::int64_t> supplementalGroups;
   std::vector<Sysctl> sysctls;
+  Capabilities capabilities;
+  SecurityProfile seccompProfile, appArmorProfile;
 };
 BOOST_DESCRIBE_STRUCT(SecurityContext, (),
                       (runAsNonRoot, readOnlyRootFilesystem, runAsUser, runAsGroup, fsGroup, supplementalGroups,
-                       sysctls))
+                       sysctls, privileged, allowPrivilegeEscalation, capabilities, seccompProfile, appArmorProfile))
 
 struct ExitCodeRule {
   std::string operator_;

@@ -109,15 +109,32 @@ struct IngressRule {
   IngressPaths http;
 };
 BOOST_DESCRIBE_STRUCT(IngressRule, (), (host, http))
+struct IngressTls {
+  std::vector<std::string> hosts;
+  std::string secretName;
+};
+BOOST_DESCRIBE_STRUCT(IngressTls, (), (hosts, secretName))
 struct IngressSpec {
+  std::string ingressClassName;
+  std::vector<IngressTls> tls;
   std::optional<IngressBackend> defaultBackend;
   std::vector<IngressRule> rules;
 };
-BOOST_DESCRIBE_STRUCT(IngressSpec, (), (defaultBackend, rules))
+BOOST_DESCRIBE_STRUCT(IngressSpec, (), (ingressClassName, tls, defaultBackend, rules))
 struct Ingress {
   ObjectMeta metadata;
   IngressSpec spec;
 };
 BOOST_DESCRIBE_STRUCT(Ingress, (), (metadata, spec))
+
+struct IngressClassSpec {
+  std::string controller;
+};
+BOOST_DESCRIBE_STRUCT(IngressClassSpec, (), (controller))
+struct IngressClass {
+  ObjectMeta metadata;
+  IngressClassSpec spec;
+};
+BOOST_DESCRIBE_STRUCT(IngressClass, (), (metadata, spec))
 
 }  // namespace kubeloop::api

@@ -126,12 +126,23 @@ struct DownwardApiFile {
   std::string path;
   std::optional<ObjectFieldSelector> fieldRef;
   std::optional<ResourceFieldSelector> resourceFieldRef;
+  std::optional<std::int64_t> mode;
 };
-BOOST_DESCRIBE_STRUCT(DownwardApiFile, (), (path, fieldRef, resourceFieldRef))
+BOOST_DESCRIBE_STRUCT(DownwardApiFile, (), (path, fieldRef, resourceFieldRef, mode))
 struct DownwardApiVolume {
   std::vector<DownwardApiFile> items;
+  std::optional<std::int64_t> defaultMode;
 };
-BOOST_DESCRIBE_STRUCT(DownwardApiVolume, (), (items))
+BOOST_DESCRIBE_STRUCT(DownwardApiVolume, (), (items, defaultMode))
+struct EmptyDirVolume {
+  std::string medium, sizeLimit;
+};
+BOOST_DESCRIBE_STRUCT(EmptyDirVolume, (), (medium, sizeLimit))
+struct NfsVolume {
+  std::string server, path;
+  bool readOnly = false;
+};
+BOOST_DESCRIBE_STRUCT(NfsVolume, (), (server, path, readOnly))
 struct TokenProjection {
   std::string path, audience;
   std::int64_t expirationSeconds = 3600;
@@ -161,12 +172,15 @@ struct Volume {
   std::optional<HostPathVolume> hostPath;
   std::optional<DownwardApiVolume> downwardAPI;
   std::optional<EphemeralVolume> ephemeral;
+  std::optional<EmptyDirVolume> emptyDir;
+  std::optional<NfsVolume> nfs;
   // Disks that the pod names directly. They are rare, so they stay text until the scheduler reads them.
   RawJson gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi, rbd;
 };
 BOOST_DESCRIBE_STRUCT(Volume, (),
                       (name, configMap, secret, persistentVolumeClaim, projected, hostPath, downwardAPI, ephemeral,
-                       gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi, rbd))
+                       emptyDir, nfs, gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi,
+                       rbd))
 
 struct PodOS {
   std::string name;
@@ -191,10 +205,10 @@ BOOST_DESCRIBE_STRUCT(PodDnsConfig, (), (nameservers, searches, options))
 
 struct PodSpec {
   std::string nodeName, schedulerName, serviceAccountName, restartPolicy, priorityClassName, preemptionPolicy;
-  std::string hostname, subdomain, dnsPolicy;
+  std::string hostname, subdomain, dnsPolicy, hostnameOverride, runtimeClassName;
   std::optional<PodDnsConfig> dnsConfig;
   std::vector<HostAlias> hostAliases;
-  bool hostNetwork = false, shareProcessNamespace = false, enableServiceLinks = true;
+  bool hostNetwork = false, shareProcessNamespace = false, enableServiceLinks = true, setHostnameAsFQDN = false;
   std::optional<std::int64_t> priority, terminationGracePeriodSeconds, activeDeadlineSeconds;
   std::vector<Container> containers, initContainers, ephemeralContainers;
   std::vector<Volume> volumes;
@@ -215,7 +229,7 @@ BOOST_DESCRIBE_STRUCT(PodSpec, (),
                        enableServiceLinks, priority, terminationGracePeriodSeconds, activeDeadlineSeconds, containers,
                        initContainers, ephemeralContainers, volumes, tolerations, nodeSelector, overhead, resources,
                        affinity, securityContext, os, schedulingGates, readinessGates, topologySpreadConstraints,
-                       resourceClaims))
+                       resourceClaims, hostnameOverride, runtimeClassName, setHostnameAsFQDN))
 
 struct ContainerStateRunning {
   std::string startedAt;

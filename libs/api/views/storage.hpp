@@ -65,7 +65,8 @@ struct PersistentVolumeSpec {
   std::optional<ObjectReference> claimRef;
   VolumeNodeAffinity nodeAffinity;
   std::optional<CSIVolume> csi;
-  std::optional<HostPathVolume> hostPath, local, nfs;
+  std::optional<HostPathVolume> hostPath, local;
+  std::optional<NfsVolume> nfs;
   RawJson gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume;
 };
 BOOST_DESCRIBE_STRUCT(PersistentVolumeSpec, (),
