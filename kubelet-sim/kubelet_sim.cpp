@@ -151,7 +151,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   void start_pods(Node& node, const std::vector<NodePods::PodPtr>& bound) {
     auto object = nodes.find(node.profile.name);
     if (object) node.agent->on_node(object);
-    node.agent->pods().start(bound, node.agent->node());
+    node.agent->start_pods(bound);
     for (const auto& pod : bound) {
       if (is_mirror(*pod)) node.agent->on_pod(nullptr, pod, 0);
     }
@@ -221,6 +221,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     RuntimeLinks links;
     links.objects = &objects.objects();
     links.find_pod = [this](const std::string& key) { return pods.find(key); };
+    links.find_node = [this](const std::string& name) { return nodes.find(name); };
+    links.is_foreign = [this](const std::string& name) { return !find(name) || find(name)->profile.is_adopted; };
     links.request_token = [this](const api::Pod& pod, const api::TokenProjection& token, auto done) {
       tasks.spawn("token", request_token(client.as(node_identity(pod.spec.nodeName)), pod, token, std::move(done)));
     };

@@ -1,11 +1,12 @@
 // The HTTP handler of the simulated kubelets. It checks the key in the path, and lists, stops, starts and adds nodes.
-// It routes requests for logs, exec, attach, port-forward, a node's console, usage, /podPort/ and /reach/ to their
-// handlers.
+// It routes requests for logs, exec, attach, port-forward, a node's console, usage, guesses, the ports of pods and
+// /reach/ to their handlers.
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/metrics/node_pages.hpp"
 #include "kubelet-sim/metrics/usage.hpp"
+#include "kubelet-sim/requests/guesses.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "kubelet-sim/webhooks/pod_port.hpp"
 #include "libs/base/crypto/encoding.hpp"
@@ -44,7 +45,7 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
     return serve_command(sim, request);
   }
   if (request.target.starts_with("/portForward/")) return serve_port_forward(sim, request);
-  if (request.target.starts_with("/podPort/")) return serve_pod_port(sim, request);
+  if (request.target.starts_with("/guesses/")) return serve_guesses(sim, request);
   if (request.target.starts_with("/reach/")) return traffic::serve_reach(sim.cluster(), request);
   auto url = http::parse_url(request.target);
   if (url.path == "/kubeloop/v1/usage") return serve_usage(sim, request);
@@ -74,6 +75,12 @@ awaitable<http::Response> serve(KubeletSim* sim, std::shared_ptr<NodePages> page
   }
   request.target.erase(0, prefix.size());
   if (auto page = pages->serve(request)) co_return std::move(*page);
+  const bool is_proxied = request.target.starts_with("/podProxy/");
+  if (is_proxied || request.target.starts_with("/podPort/")) {
+    const auto to = PodTarget::of(*sim, request.target);
+    if (!is_proxied && !has_own_answers(*sim, to)) co_return serve_pod_port(*sim, to, request);
+    co_return co_await pass_to_pod(sim->env(), to, std::move(request));
+  }
   co_return route(*sim, request);
 }
 

@@ -17,7 +17,9 @@ class ObjectWatch {
         claims_(env, client, api::kPersistentVolumeClaims, client::ListOptions()),
         volumes_(env, client, api::kPersistentVolumes, client::ListOptions()),
         attachments_(env, client, api::kVolumeAttachments, client::ListOptions()),
-        device_claims_(env, client, api::kResourceClaims, client::ListOptions()) {
+        device_claims_(env, client, api::kResourceClaims, client::ListOptions()),
+        runtime_classes_(env, client, api::kRuntimeClasses, client::ListOptions()) {
+    mirror(runtime_classes_, objects_.runtime_classes);
     follow(maps_, ReferencedKind::kConfigMap);
     follow(secrets_, ReferencedKind::kSecret);
     mirror(claims_, objects_.claims);
@@ -38,6 +40,7 @@ class ObjectWatch {
     tasks.spawn("volumes", volumes_.run());
     tasks.spawn("attachments", attachments_.run());
     tasks.spawn("resourceclaims", device_claims_.run());
+    tasks.spawn("runtimeclasses", runtime_classes_.run());
   }
   awaitable<void> wait_until_synced() {
     co_await maps_.wait_until_synced();
@@ -46,6 +49,7 @@ class ObjectWatch {
     co_await volumes_.wait_until_synced();
     co_await attachments_.wait_until_synced();
     co_await device_claims_.wait_until_synced();
+    co_await runtime_classes_.wait_until_synced();
   }
   const ReferencedObjects& objects() const { return objects_; }
 
@@ -92,6 +96,7 @@ class ObjectWatch {
   client::Informer<api::PersistentVolume> volumes_;
   client::Informer<api::VolumeAttachment> attachments_;
   client::Informer<api::ResourceClaim> device_claims_;
+  client::Informer<RuntimeClass> runtime_classes_;
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -178,6 +178,13 @@ struct FlowCommand {
 };
 int run_flow(const FlowCommand& command);
 
+struct ImageCommand {
+  std::string name;
+  std::vector<std::string> images;
+  std::vector<std::string> nodes;  // none: all
+};
+int run_image_load(const ImageCommand& command);
+
 struct ReachCommand {
   std::string name;
   std::string namespace_ = "default";

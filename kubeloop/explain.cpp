@@ -1,14 +1,17 @@
-// `kubeloop explain` and `kubeloop capacity`: ask the scheduler of a running cluster, and print its answer.
+// `kubeloop explain` and `kubeloop capacity`: ask the scheduler of a running cluster, and print its answer. For a pod
+// that runs, `explain` adds what its kubelet guesses.
 #include <fmt/format.h>
 
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/yaml.hpp"
 #include "libs/client/api_client.hpp"
 #include "simulator/launcher/credentials.hpp"
 #include "simulator/scenario/input_files.hpp"
 #include "simulator/scenario/manifest_file.hpp"
+#include "simulator/ui/answers.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -43,6 +46,18 @@ awaitable<Result<std::string>> admitted_pod(const Env& env, asio::io_context& co
                                 "application/json", api::json_text(pod_like(found->value)), client::Cause());
 }
 
+void add_guesses(std::string& answer, const nlohmann::json& guesses, const std::string& output) {
+  if (guesses.empty()) return;
+  if (output == "json") {
+    auto document = nlohmann::json::parse(answer, nullptr, false);
+    if (!document.is_object()) return;
+    document["guesses"] = guesses;
+    answer = document.dump(2) + "\n";
+  } else {
+    answer += output == "yaml" ? api::to_yaml({{"guesses", guesses}}) : simulator::guesses_text(guesses);
+  }
+}
+
 awaitable<int> print_answer(const Env& env, asio::io_context& context, ExplainCommand command, Terminal& terminal) {
   auto directory = simulator::ClusterDirectory::of(command.name);
   if (!directory) co_return terminal.fail(directory.error());
@@ -56,6 +71,13 @@ awaitable<int> print_answer(const Env& env, asio::io_context& context, ExplainCo
   }
   auto answer = co_await simulator::ask_scheduler_of(env, context, *directory, std::move(request));
   if (!answer) co_return terminal.fail(answer.error());
+  if (command.file.empty()) {
+    const auto hub = simulator::connect_to_cluster(env, context, command.name);
+    if (!hub) co_return terminal.fail(hub.error());
+    const auto guesses =
+        co_await simulator::ask_kubelet_for_guesses(**hub, command.question.namespace_, command.question.pod);
+    add_guesses(*answer, guesses, command.question.output);
+  }
   print_text(*answer);
   co_return 0;
 }

@@ -32,6 +32,7 @@ int main(int argc, char** argv) {
   if (line.has_command("down")) return run_down(changing(commands.down));
   if (line.has_command("snapshot save")) return run_snapshot_save(changing(commands.snapshot));
   if (line.has_command("snapshot restore")) return run_snapshot_restore(changing(commands.snapshot));
+  if (line.has_command("image load")) return run_image_load(asking(commands.image));
   if (line.has_command("repair")) return run_repair(changing(commands.repair));
   if (line.has_command("list")) return run_list(commands.list);
   if (line.has_command("status")) return run_status(asking(commands.status));

@@ -227,6 +227,16 @@ void define_flow(CommandLine& line, FlowCommand& flow) {
   add_output_option(command, flow.output);
 }
 
+void define_image(CommandLine& line, ImageCommand& image) {
+  auto command = line.add_command("image", "declare images that kubeloop does not know");
+  command.set_examples("kubeloop image load controller:latest");
+  auto load = command.add_command("load", "put images on the nodes by their names, so that pods can run them");
+  load.set_examples("kubeloop image load controller:latest\nkubeloop image load shop:v2 --node node-1");
+  load.add("IMAGE", image.images, "as the pods name it").required();
+  load.add("--node", image.nodes, "only this node (default: all that exist now)").named("NODE").repeatable();
+  add_asked_cluster(load, image.name);
+}
+
 void define_reach(CommandLine& line, ReachCommand& reach) {
   auto command = line.add_command("reach", "say whether a pod can reach a Service, and why (exit code 4 if not)");
   command.set_examples("kubeloop reach web kubernetes:443");
@@ -338,6 +348,7 @@ void define_cluster_commands(CommandLine& line, Commands& commands) {
   kubeconfig.add("-o,--output", commands.kubeconfig.output, "the form of the result")
       .one_of({"yaml", "json"})
       .shows_default();
+  define_image(line, commands.image);
   define_snapshot(line, commands.snapshot);
   auto repair = line.add_command("repair", "rebuild the damaged data of a stopped cluster, and list what is lost");
   repair.set_examples("kubeloop stop && kubeloop repair");

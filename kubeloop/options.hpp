@@ -35,6 +35,7 @@ struct Commands {
   LintCommand lint;
   CheckCommand check;
   FlowCommand flow;
+  ImageCommand image;
   ReachCommand reach;
   WhyCommand why;
   ExplainCommand explain;

@@ -1,6 +1,7 @@
 // Handles the subresources that connect the client to something outside the API server: log, exec, attach and
 // portforward of a pod, which the kubelet of its node serves, and `proxy` of nodes, pods and services. Source:
 // ResourceLocation, LogLocation and streamLocation in k8s.io/kubernetes/pkg/registry/core.
+#include "apiserver/registry/proxied_links.hpp"
 #include "apiserver/registry/verbs.hpp"
 
 #include <fmt/format.h>
@@ -26,13 +27,14 @@ struct Location {
   std::string port;       // "": that of the scheme
   std::string target;     // path and query
   std::string served_at;  // where the simulated node really answers: "127.0.0.1:PORT"; "" = at its own address
+  std::string pod_route;  // below `served_at`, if the address is that of a simulated pod
 
   std::string address() const {
     const auto shown = host.contains(':') ? "[" + host + "]" : host;
     return shown + ":" + (port.empty() ? (scheme == "https" ? "443" : "80") : port);
   }
   std::string url() const { return scheme + "://" + address() + target; }
-  std::string real_url() const { return served_at.empty() ? url() : "http://" + served_at + target; }
+  std::string real_url() const { return served_at.empty() ? url() : "http://" + served_at + pod_route + target; }
 };
 
 // The name in the path of a proxy: NAME, NAME:PORT or SCHEME:NAME:PORT.
@@ -115,10 +117,24 @@ class Locator {
     if (out.host.empty() || !api::check_endpoint_ip(out.host).empty()) {
       return failure(api::bad_request("address not allowed"));
     }
+    return through_kubelet(std::move(out), asked.name);
+  }
+
+  // A simulated pod has no socket; the kubelet of its node passes the request on.
+  Location through_kubelet(Location out, const std::string& name) const {
+    const auto object = find("pods", name);
+    const auto node =
+        object ? kubelet(text_at(member((*object)->object->document(), "spec"), "nodeName")) : failure(object.error());
+    if (!node) return out;
+    const std::string address = out.address();
+    out.served_at = node->served_at;
+    out.pod_route = fmt::format("/podProxy/{}/{}/{}", ctx_.info.namespace_, name,
+                                http::url_encode(address.substr(address.rfind(':') + 1)));
     return out;
   }
 
-  Result<Location> service(const ProxyName& asked) const {
+  // `turn` chooses the endpoint.
+  Result<Location> service(const ProxyName& asked, std::size_t turn) const {
     std::string port_name = asked.port;
     int number = 0;
     const char* end = asked.port.data() + asked.port.size();
@@ -141,9 +157,10 @@ class Locator {
         if (addresses.empty() || text_at(port, "name") != port_name) continue;
         Location out;
         out.scheme = asked.scheme;
-        out.host = text_at(addresses[0], "ip");
+        const Json& chosen = addresses[turn % addresses.size()];
+        out.host = text_at(chosen, "ip");
         out.port = std::to_string(number_at(port, "port"));
-        return out;
+        return through_kubelet(std::move(out), text_at(member(chosen, "targetRef"), "name"));
       }
     }
     return failure(api::service_unavailable("no endpoints available for service " + api::go_quoted(asked.name)));
@@ -204,7 +221,7 @@ Result<std::optional<Location>> locate_proxied(const HubState& hub, const Reques
   if (!asked) return std::unexpected(asked.error());
   Locator locator(hub, ctx);
   auto location = resource == "pods"       ? locator.pod(*asked)
-                  : resource == "services" ? locator.service(*asked)
+                  : resource == "services" ? locator.service(*asked, Rng(1).fork(ctx.audit_id).next())
                                            : locator.kubelet(asked->name);
   if (!location) return std::unexpected(location.error());
   if (resource == "nodes" && !asked->port.empty() && asked->port != location->port) {
@@ -226,6 +243,38 @@ Status unreachable(const RequestContext& ctx, const Location& location, const st
   if (kind == "proxy") return api::service_unavailable("error trying to reach service: " + why);
   if (kind == "log") return api::plain_error(fmt::format("Get {}: {}", api::go_quoted(location.url()), why));
   return api::plain_error("error dialing backend: " + why);
+}
+
+// The part of the request's path that ends with `proxy`.
+std::string proxy_prefix(const RequestContext& ctx) {
+  return fmt::format("/api/v1/namespaces/{}/{}/{}/proxy", ctx.info.namespace_, ctx.info.resource, ctx.info.name);
+}
+
+// Relative links work only below a slash.
+std::optional<http::Response> redirect_to_slash(const RequestContext& ctx) {
+  const auto& [method, target] = std::tie(ctx.request.method, ctx.request.target);
+  const std::size_t query = std::min(target.find('?'), target.size());
+  if ((method != "GET" && method != "HEAD") || ctx.url.path != proxy_prefix(ctx)) return std::nullopt;
+  http::Response moved(301, "text/plain", "");
+  moved.headers.add("Location", target.substr(0, query) + "/" + target.substr(query));
+  return moved;
+}
+
+http::Response answer_of_pod(RequestContext& ctx, const Location& location, http::Response answer) {
+  if (answer.headers.get("Kubeloop-Dial") != "connected") {
+    return status_response(
+        ctx, unreachable(ctx, location, fmt::format("dial tcp {}: {}", location.address(), answer.text())));
+  }
+  answer.headers.erase("Kubeloop-Dial");
+  const std::string prefix = proxy_prefix(ctx);
+  if (answer.headers.has("Location"))
+    answer.headers.set("Location", proxied_link(answer.headers.get("Location"), prefix));
+  if (answer.headers.get("Content-Type").starts_with("text/html"))
+    answer.body = http::Body(with_proxied_links(answer.text(), prefix));
+  // The pod has chosen the format, so answer_format.hpp must find nothing to convert.
+  ctx.request.headers.erase("Accept");
+  ctx.request.headers.erase("Upgrade");
+  return answer;
 }
 
 }  // namespace
@@ -250,6 +299,7 @@ awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint)
   if (!found) co_return status_response(*ctx, found.error());
   if (!*found) co_return http::Response(204, "text/plain", "");
   const Location& location = **found;
+  if (auto moved = is_proxy ? redirect_to_slash(*ctx) : std::nullopt) co_return std::move(*moved);
   if (!is_proxy && !is_log && !ctx->request.headers.has("Upgrade")) {
     co_return status_response(*ctx, api::bad_request("Upgrade request required"));
   }
@@ -266,6 +316,8 @@ awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint)
     remove_credentials(forwarded.headers, hub->serving.authentication->options().front_proxy);
     forwarded.body = ctx->request.body;
     auto answer = co_await hub->options.nodes->send(std::move(forwarded));
+    if (answer && !location.pod_route.empty() && !location.served_at.empty())
+      co_return answer_of_pod(*ctx, location, std::move(*answer));
     // A simulated node whose kubelet is silent answers 503 in its place.
     bool is_silent = is_log && answer && answer->code == 503;
     if (is_log && !is_silent && answer && answer->code >= 400) {

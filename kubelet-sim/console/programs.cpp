@@ -43,6 +43,8 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
     {run_systemctl, "systemctl"},
     {run_journalctl, "journalctl"},
     {run_crictl, "crictl"},
+    {run_apparmor_parser, "apparmor_parser"},
+    {run_apparmor_status, "aa-status apparmor_status"},
     {run_service, "service"},
     {run_as_root, "sudo su"},
     {run_daemon_by_hand, "kubelet containerd"},

@@ -64,29 +64,51 @@ int compare(const Version& a, const Version& b) {
   return 0;
 }
 
-bool is_listed_version(const std::vector<std::string_view>& tags, std::string_view text) {
+// Whether it may be one of the next releases after `last`. Many programs never change their first number.
+bool plausibly_follows(const Version& version, const Version& first, const Version& last, bool is_official) {
+  constexpr int kMinorSteps = 12, kMajorSteps = 5;
+  const int majors = version.parts[0] - last.parts[0], span = last.parts[0] - first.parts[0];
+  if (majors == 0) return version.parts[1] - last.parts[1] <= std::max(kMinorSteps, last.parts[1] / 2);
+  const int allowed = span >= 2 ? kMajorSteps : is_official ? 0 : 1;
+  return majors <= allowed && version.parts[1] <= 2 * kMinorSteps;
+}
+
+// Whether the two differ by one letter, or by the order of two.
+bool is_near(std::string_view a, std::string_view b) {
+  for (; !a.empty() && b.starts_with(a.front()); a.remove_prefix(1)) b.remove_prefix(1);
+  for (; !a.empty() && b.ends_with(a.back()); a.remove_suffix(1)) b.remove_suffix(1);
+  return std::max(a.size(), b.size()) <= 1 || (a.size() == 2 && b.size() == 2 && a[0] == b[1] && a[1] == b[0]);
+}
+
+bool is_listed_version(const KnownImage& image, std::string_view text) {
   Version version = version_of(text);
   if (version.count == 0) return false;
-  return std::ranges::any_of(tags, [&](std::string_view entry) {
+  return std::ranges::any_of(image.tags, [&](std::string_view entry) {
     auto dots = entry.find("..");
     Version first = version_of(entry.substr(0, dots));
     Version last = dots == std::string_view::npos ? first : version_of(entry.substr(dots + 2));
-    return first.count > 0 && first.has_letter == version.has_letter && compare(version, first) >= 0 &&
-           compare(version, last) <= 0;
+    if (first.count == 0 || first.has_letter != version.has_letter || compare(version, first) < 0) return false;
+    return compare(version, last) <= 0 ||
+           (dots != std::string_view::npos && std::ranges::count(image.tags, "!newer") == 0 &&
+            plausibly_follows(version, first, last, !image.name.contains('/')));
   });
 }
 
-// Whether all parts of "alpine3.20-slim" are variants of the image, each followed by any number.
-bool is_variant(const KnownImage& image, std::string_view text) {
-  static constexpr std::array<std::string_view, 7> kDebian = {"trixie",  "bookworm", "bullseye", "buster",
-                                                              "stretch", "jessie",   "wheezy"};
+// Whether all parts of "alpine3.20-slim" are variants of the image, each followed by any number. After a version,
+// a number alone counts its rebuilds.
+bool is_variant(const KnownImage& image, std::string_view text, bool is_after_version) {
+  static constexpr std::array<std::string_view, 8> kUsual = {"rc",  "alpha",      "beta", "amd",
+                                                             "arm", "distroless", "ubi",  "debian"};
+  static constexpr std::array<std::string_view, 9> kDebian = {"duke",   "forky",   "trixie", "bookworm", "bullseye",
+                                                              "buster", "stretch", "jessie", "wheezy"};
   bool is_debian = image.programs.contains("dpkg");
   auto is_known = [&](std::string_view word) {
-    return (is_debian && std::ranges::find(kDebian, word) != kDebian.end()) ||
+    return (is_after_version && image.name.contains('/') && std::ranges::count(kUsual, word) > 0) ||
+           (is_after_version && word == "r") || (is_debian && std::ranges::find(kDebian, word) != kDebian.end()) ||
            std::ranges::any_of(image.tags,
                                [&](auto entry) { return entry.starts_with('+') && entry.substr(1) == word; });
   };
-  bool is_first = true;
+  bool is_first = !is_after_version;
   for (auto part : split(text, '-')) {
     auto word = part.substr(0, part.find_last_not_of("0123456789._") + 1);
     if (word.empty() && part.size() == std::string_view("20240131").size()) continue;  // the day of a build
@@ -106,8 +128,8 @@ bool KnownImage::has_tag(std::string_view tag) const {
   if (tag.front() != '+' && tag.front() != '!' && has(tag)) return true;
   auto dash = tag.find('-');
   auto first = tag.substr(0, dash);
-  if (!is_listed_version(tags, first) && !has(first)) return is_variant(*this, tag);
-  return dash == std::string_view::npos || is_variant(*this, tag.substr(dash + 1));
+  if (!is_listed_version(*this, first) && !has(first)) return is_variant(*this, tag, false);
+  return dash == std::string_view::npos || is_variant(*this, tag.substr(dash + 1), true);
 }
 
 bool KnownImage::has_program(std::string_view program) const {
@@ -121,6 +143,18 @@ bool KnownImage::has_program(std::string_view program) const {
   if (slash == std::string_view::npos) return false;
   return std::ranges::find(kFolders, program.substr(0, slash + 1)) != kFolders.end() &&
          programs.contains(program.substr(slash + 1));
+}
+
+bool KnownImage::may_have_program(std::string_view program) const {
+  constexpr std::size_t kStem = 3;
+  const std::string_view own = program.substr(program.rfind('/') + 1);
+  if ((ports.empty() && !listens_as_declared) || own.size() < kStem || program.starts_with("/tmp/")) return false;
+  auto is_misspelt = [&](std::string_view right) { return right.size() > kStem && is_near(own, right); };
+  if (programs.contains(own)) return name.contains('/');  // in another folder
+  if (is_usual_program(own) || std::ranges::any_of(programs, is_misspelt)) return false;
+  if (name.contains('/')) return std::ranges::none_of(catalogue().tables.programs, is_misspelt);
+  // Of the official images, only those of its family: redis-check-aof, pg_basebackup.
+  return !program.contains('/') && (own.starts_with(name) || (name == "postgres" && own.starts_with("pg")));
 }
 
 Duration KnownImage::pull_time() const {

@@ -22,7 +22,7 @@ struct ServedPort {
 
 // Without it, the server prints `log` and ends with 1.
 struct ServerNeed {
-  enum class Kind { kVariable, kRoot, kFile, kCommand };
+  enum class Kind { kVariable, kRoot, kWrite, kFile, kCommand, kHost, kWantedHost };
   Kind kind = Kind::kVariable;
   std::vector<std::string_view> names;  // variables, any of which will do; or the path at which a volume will do
   std::string log;
@@ -38,7 +38,10 @@ struct KnownImage {
   std::int64_t size_bytes = 50'000'000;
   std::int64_t memory = 0;  // bytes that its server takes
   Duration ready_after{};   // until it listens
+  Duration request_work{};  // the CPU time of a request, if it is more than usual
   std::int64_t user = 0;
+  bool is_user_known = false;
+  bool listens_as_declared = false;  // its ports follow from its flags, so the container's are trusted
   std::vector<ServedPort> ports;
   bool runs_arguments = false;  // its entrypoint is a script that runs its arguments,
   bool adds_program = false;    // and puts the program of the command before them if they begin with none
@@ -48,6 +51,8 @@ struct KnownImage {
   bool has_tag(std::string_view tag) const;
   // `program` is a name or a path. A path must be in a folder for programs.
   bool has_program(std::string_view program) const;
+  // Whether it may have a program that the table does not list: nobody lists all that belongs to an application.
+  bool may_have_program(std::string_view program) const;
   // From the size, over an average connection.
   Duration pull_time() const;
 };

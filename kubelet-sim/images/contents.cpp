@@ -57,6 +57,10 @@ http {
     {"nginx", "/var/log/nginx/error.log", "->/dev/stderr"},
     {"nginx", "/var/cache/nginx/"},
     {"httpd-foreground", "/usr/local/apache2/htdocs/index.html", "<html><body><h1>It works!</h1></body></html>\n"},
+    {"agnhost", "/localhost.crt", "-----BEGIN CERTIFICATE-----\nc2ltdWxhdGVk\n-----END CERTIFICATE-----\n"},
+    {"agnhost", "/localhost.key", "kubeloop does not simulate this key\n"},
+    {"registry.k8s.io/e2e-test-images/nautilus", "/data.json", "{\n  \"image\": \"nautilus.jpg\"\n}\n"},
+    {"registry.k8s.io/e2e-test-images/kitten", "/data.json", "{\n  \"image\": \"kitten.jpg\"\n}\n"},
     {"redis", "/data/"},
     {"mongo", "/data/db/"},
     {"postgres", "/var/lib/postgresql/data/"},
@@ -140,8 +144,9 @@ bool may_contain(const KnownImage* image, std::string_view path) {
     return std::ranges::any_of(folders, [&](std::string_view folder) { return path.starts_with(folder); });
   };
   if (begins_with({"/proc/sys/", "/proc/self/", "/sys/", "/etc/ssl/", "/usr/share/zoneinfo/"})) return true;
+  if (image && image->name.starts_with("bitnami/") && path.starts_with("/opt/bitnami/")) return true;
   if (!image || image->has_every_program) return !begins_with({"/tmp/", "/dev/", "/proc/"});
-  const bool is_described = image->ports.empty() || image->name == "nginx";
+  const bool is_described = (image->ports.empty() && !image->listens_as_declared) || image->name == "nginx";
   return !is_described && begins_with({"/etc/", "/usr/", "/opt/", "/lib/", "/var/lib/", "/var/run/"});
 }
 

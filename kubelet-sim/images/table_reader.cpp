@@ -104,16 +104,21 @@ class TableReader {
   // "needs A B : TEXT"
   std::string read_need(std::string_view line) {
     auto colon = line.find(" : ");
-    if (!line.starts_with("needs ") || colon == std::string_view::npos || out_.images.empty()) return "unknown line";
+    const bool is_wanted = line.starts_with("wants host ");
+    if ((!line.starts_with("needs ") && !is_wanted) || colon == std::string_view::npos || out_.images.empty())
+      return "unknown line";
     ServerNeed need;
     need.names = table_words(line.substr(6, colon - 6));
     need.log = unescaped(line.substr(colon + 3)) + "\n";
     if (need.names.empty()) return "it needs nothing";
     using Kind = ServerNeed::Kind;
     if (need.names[0] == "root") need.kind = Kind::kRoot;
+    if (need.names[0] == "write") need.kind = Kind::kWrite;
+    if (need.names[0] == "host") need.kind = is_wanted ? Kind::kWantedHost : Kind::kHost;
     if (need.names[0] == "file") need.kind = Kind::kFile;
     if (need.names[0] == "command") need.kind = Kind::kCommand;
     if (need.kind != Kind::kVariable) need.names.erase(need.names.begin());
+    if (need.names.empty() && need.kind != Kind::kCommand) return "it needs nothing";
     out_.images.back().needs.push_back(std::move(need));
     return "";
   }
@@ -136,6 +141,7 @@ class TableReader {
       image.programs.insert(program);
       if (is_server) image.servers.insert(program);
     }
+    image.is_user_known = programs[0] != "any" && programs[0] != "scratch";
     std::string error = read_numbers(image, table_words(columns[3]));
     if (error.empty()) error = read_ports(image, table_words(columns[4]));
     if (!error.empty()) return error;
@@ -144,7 +150,8 @@ class TableReader {
     if (!image.runs_arguments) image.entrypoint = split_command(columns[5]);
     image.command = split_command(columns[6]);
     if (!columns[4].empty()) add_main_server(image);
-    if (!image.ports.empty() && image.command.empty()) image.servers.insert("app");  // what it runs is not known
+    if ((!image.ports.empty() || image.listens_as_declared) && image.command.empty())
+      image.servers.insert("app");  // what it runs is not known
     for (auto name : names) out_.names.emplace_back(name, out_.images.size());
     systems_of_images_.push_back(image.has_every_program ? "scratch" : programs[0]);
     out_.images.push_back(std::move(image));
@@ -171,6 +178,9 @@ class TableReader {
     for (auto word : words) {
       if (word.starts_with("uid=")) {
         std::from_chars(word.data() + 4, word.data() + word.size(), image.user);
+        image.is_user_known = true;
+      } else if (const auto work = word.starts_with("work=") ? parse_go_duration(word.substr(5)) : std::nullopt) {
+        image.request_work = *work;
       } else if (auto amount = api::parse_quantity(word)) {
         (amounts++ == 0 ? image.size_bytes : image.memory) = amount->value();
       } else if (auto time = parse_go_duration(word)) {
@@ -185,7 +195,8 @@ class TableReader {
   // "80 / /healthz 9113 *", "8080 * $PORT"
   static std::string read_ports(KnownImage& image, const std::vector<std::string_view>& words) {
     for (auto word : words) {
-      if (word == "none") continue;
+      image.listens_as_declared |= word == "declared";
+      if (word == "none" || word == "declared") continue;
       if (is_digit(word.front())) {
         ServedPort port;
         std::from_chars(word.data(), word.data() + word.size(), port.port);

@@ -37,7 +37,14 @@ struct ProcessNamespace {
 };
 
 // Adds the files of /proc and /sys that describe processes and their limits (proc_files.cpp).
-void add_proc_files(File& root, std::weak_ptr<ProcessNamespace> processes);
+void add_proc_files(File& root, std::weak_ptr<ProcessNamespace> processes,
+                    std::weak_ptr<NetworkNamespace> network = {});
+// "net.ipv4.ip_forward"; nothing if the value is not known.
+std::optional<std::string> sysctl_value(const NetworkNamespace& network, std::string_view name);
+// The lines of cpu.max, cpu.weight and memory.max for thousandths of a CPU and bytes; 0: not set.
+std::string cpu_limit_text(std::int64_t most);
+std::string cpu_weight_text(std::int64_t least);
+std::string memory_limit_text(std::int64_t bytes);
 
 using Variables = std::map<std::string, std::string, std::less<>>;
 
@@ -86,7 +93,7 @@ class Container {
   bool has_unknown_functions = false;                  // a script has read a file of which nobody knows the content
   bool is_meant_to_end = false;                        // nobody starts it again when it has succeeded
   bool uses_entrypoint = true, has_arguments = false;  // what the spec says about its command
-  std::vector<std::int64_t> declared_ports;
+  std::vector<std::int64_t> declared_ports, probed_ports;
   Variables variables;
   std::string folder = "/";
   Credentials credentials;

@@ -21,6 +21,7 @@ File::File(Kind k, std::shared_ptr<Space> disk, WallTime now) : kind(k), modifie
 
 // Without recursion, because with chroot a tree can grow deeper than the stack.
 File::~File() {
+  if (padding_ > 0) disk()->padding -= padding_;
   std::vector<FilePointer> doomed;
   for (auto& [name, entry] : entries_) doomed.push_back(std::move(entry));
   while (!doomed.empty()) {
@@ -40,6 +41,7 @@ bool File::allows(const Credentials& who, Access access) const {
 bool File::set_text(std::string text, WallTime now) {
   if (!allocation_.resize(kEmptyFileBytes + text.size())) return false;
   text_.swap(text);
+  if (padding_ > 0) disk()->padding -= std::exchange(padding_, 0);
   return append("", now);
 }
 
@@ -49,6 +51,11 @@ bool File::append(std::string_view text, WallTime now) {
   modified = now;
   changed.notify();
   return true;
+}
+
+void File::pad(std::size_t bytes) {
+  padding_ += bytes;
+  disk()->padding += bytes;
 }
 
 File::Entries& File::entries() {
@@ -102,6 +109,11 @@ bool is_within(std::string_view path, std::string_view folder) {
 
 void FileSystem::mount(const std::string& path, FilePointer root, bool is_read_only, bool is_in_memory) {
   mounts_[path] = Mount{std::move(root), is_read_only, is_in_memory};
+}
+
+const FileSystem::Mount& FileSystem::mount_of(std::string_view path) const {
+  return std::find_if(mounts_.rbegin(), mounts_.rend(), [&](const auto& one) { return is_within(path, one.first); })
+      ->second;
 }
 
 bool FileSystem::is_in_volume(std::string_view path) const {

@@ -57,6 +57,9 @@ struct File {
   // Both return false, and change nothing, when the disk is full.
   bool set_text(std::string text, WallTime now);
   bool append(std::string_view text, WallTime now);
+  // Makes it longer by bytes that are counted but cannot be read (see Space::is_measured). set_text() removes them.
+  void pad(std::size_t bytes);
+  std::size_t size() const { return text_.size() + padding_; }
   const std::shared_ptr<Space>& disk() const { return allocation_.space(); }
 
   // Of a folder.
@@ -79,6 +82,7 @@ struct File {
 
  private:
   std::string text_;
+  std::size_t padding_ = 0;
   Entries entries_;
   Allocation allocation_;
 };
@@ -109,6 +113,7 @@ class FileSystem {
   explicit FileSystem(FilePointer root, bool is_read_only = false) { mount("/", std::move(root), is_read_only); }
   void mount(const std::string& path, FilePointer root, bool is_read_only, bool is_in_memory = false);
   const std::map<std::string, Mount, std::less<>>& mounts() const { return mounts_; }
+  const Mount& mount_of(std::string_view path) const;
   bool is_in_volume(std::string_view path) const;
   // Whether anybody has looked at a file yet.
   bool is_used() const { return is_used_; }

@@ -38,6 +38,10 @@ struct Space {
       : limit(bytes), parent(std::move(larger)) {}
   std::size_t limit, used = 0;
   std::shared_ptr<Space> parent;
+  // Somebody measures this disk against a limit of their own, which may be above ours. Large files of zeros are then
+  // only counted, as `padding`.
+  bool is_measured = false;
+  std::size_t padding = 0;
 };
 
 // Holds bytes of a Space until it is destroyed.

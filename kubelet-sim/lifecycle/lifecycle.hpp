@@ -33,7 +33,7 @@ struct Rejection {
 struct Eviction {
   std::string reason;   // "Evicted", "Preempting", "Terminated"
   std::string message;  // in the pod's status
-  std::string condition_message;
+  std::string condition_message;  // "": the pod itself is to blame, and gets no condition DisruptionTarget
   Duration grace{};
 };
 
@@ -44,6 +44,7 @@ struct Observation {
   const Runtime* runtime = nullptr;
   const PodRuntime* pod_runtime = nullptr;     // the part of `runtime` that belongs to this pod
   const ReferencedObjects* objects = nullptr;  // null: every object that the pod refers to exists
+  NodeFiles node_files;                        // null: the node has all that the pod needs
   std::string node;
   std::string host_ip;
   std::optional<Rejection> rejection;  // set when the node refuses the pod; ignored once the pod is admitted

@@ -56,7 +56,7 @@ void add_disruption(api::PodStatus& status, const PodState& state, const Observa
     status.message = observed.eviction->message;
   }
   const auto* before = api::find_condition(state.generated.conditions, kDisruptionTarget);
-  if (!observed.eviction && !before) return;
+  if (!before && (!observed.eviction || observed.eviction->condition_message.empty())) return;
   api::Condition target;
   if (before) {
     target = *before;

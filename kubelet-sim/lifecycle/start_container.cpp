@@ -149,6 +149,13 @@ void Stepper::finish_pull(const api::Container& container) {
   event("Warning", "Failed", fmt::format("Failed to pull image \"{}\": {}", container.image, pull.error),
         container.name);
   event("Warning", "Failed", "Error: ErrImagePull", container.name);
+  if (pull.is_guessed) {
+    event("Normal", "UnknownImage",
+          fmt::format(
+              "kubeloop does not know the image \"{0}\". If its name is right, declare it: kubeloop image load {0}",
+              container.image),
+          container.name);
+  }
   raise_backoff(state_.pulls, container.image, observed_.now, observed_.now, timings_);
   state_.pull_errors[container.image] = pull.error;
   fail_start(container, "ErrImagePull", pull.error);
@@ -159,6 +166,10 @@ void Stepper::create(const api::Container& container) {
   std::string error;
   if (observed_.objects) error = environment_error(pod_, container, *observed_.objects);
   if (error.empty()) error = user_error(pod_, container, observed_.runtime->behaviour(pod_, container).user);
+  if (error.empty()) {
+    const auto& sandbox = observed_.pod_runtime->sandbox;
+    error = sub_path_error({pod_, observed_.objects, sandbox ? sandbox->ip : "", observed_.host_ip}, container);
+  }
   if (!error.empty()) {
     event("Warning", "Failed", "Error: " + error, container.name);
     fail_start(container, "CreateContainerConfigError", error);

@@ -53,6 +53,7 @@ class Stepper {
   void continue_sync();
   bool prepare_devices();
   void mount_volumes();
+  void report_unbound(const std::string& volume);
   void begin_mounting();
   void finish_sandbox();
   void plan_containers();

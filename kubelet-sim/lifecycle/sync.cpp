@@ -68,6 +68,8 @@ void Stepper::mount_volumes() {
   }
   std::vector<MissingVolume> missing;
   if (observed_.objects) missing = missing_volumes(pod_, *observed_.objects);
+  if (missing.empty() && observed_.node_files)
+    missing = missing_host_paths(pod_, observed_.objects, observed_.node_files);
   state_.has_volumes = missing.empty();
   if (missing.empty()) {
     std::vector<std::string> names;
@@ -77,6 +79,10 @@ void Stepper::mount_volumes() {
   }
   Duration longest = kLastQuietDelay;  // only failures back off far
   for (const auto& one : missing) {
+    if (one.is_unbound && state_.mount_delay >= kLastQuietDelay) {
+      longest = std::max(longest, timings_.backoff_first);
+      report_unbound(one.volume);
+    }
     if (one.is_claim || one.error.empty()) continue;
     longest = kLastDelay;
     event("Warning", "FailedMount",
@@ -85,6 +91,14 @@ void Stepper::mount_volumes() {
   state_.mount_delay = std::clamp(state_.mount_delay * 2, kFirstDelay, longest);
   state_.mount_at = observed_.now + state_.mount_delay;
   wake_at(*state_.mount_at);
+}
+
+void Stepper::report_unbound(const std::string& name) {
+  const auto& volume = *std::ranges::find(pod_.spec.volumes, name, &api::Volume::name);
+  event("Warning", "FailedMount",
+        fmt::format("Unable to attach or mount volumes: unmounted volumes=[{0}], unattached volumes=[], failed to "
+                    "process volumes=[{0}]: error processing PVC {1}/{2}: PVC is not bound",
+                    name, pod_.metadata.namespace_, api::claim_name_of(pod_, volume)));
 }
 
 // A claim that does not exist is an error at once; anything else is waited for.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "kubelet-sim/metrics/usage.hpp"
+#include "kubelet-sim/node/scratch_space.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -25,6 +26,27 @@ void Evictions::on_node(const api::Node& node) {
   if (is_relieving_ || !find_shortage(machine_, context_.profile.capacity)) return;
   is_relieving_ = true;
   context_.tasks.spawn("evictions", relieve());
+}
+
+void Evictions::on_new_pod(const api::Pod& pod) {
+  if (!has_scratch_limit(pod) || std::exchange(is_measuring_, true)) return;
+  context_.tasks.spawn("scratch space", measure_scratch_space());
+}
+
+// Ends when no pod with a limit is left.
+awaitable<void> Evictions::measure_scratch_space() {
+  while (is_measuring_) {
+    co_await sleep_for(context_.env, kRound);
+    is_measuring_ = false;
+    for (const auto& worker : pods_.running()) {
+      const api::Pod& pod = *worker->pod();
+      if (!has_scratch_limit(pod) || is_critical(pod)) continue;
+      is_measuring_ = true;
+      const auto* running = context_.runtime.find(context_.profile.name, identity_of(pod));
+      const std::string excess = running && !worker->is_evicted() ? scratch_excess(pod, *running) : "";
+      if (!excess.empty()) pods_.evict(pod, {"Evicted", excess, "", Duration(0)});
+    }
+  }
 }
 
 void Evictions::update_health() {

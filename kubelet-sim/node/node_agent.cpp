@@ -34,6 +34,7 @@ void NodeAgent::on_pod(const NodePods::PodPtr& before, const NodePods::PodPtr& a
     static_pods_.on_mirror(before, after, revision);
   } else {
     pods_.on_change(before, after, revision);
+    if (after && !before) evictions_.on_new_pod(*after);
   }
 }
 

@@ -29,6 +29,11 @@ class NodeAgent {
   awaitable<void> join() { return context_.tasks.join(); }
 
   NodePods& pods() { return pods_; }
+  // Takes the pods that are bound to the node when it starts.
+  void start_pods(const std::vector<NodePods::PodPtr>& bound) {
+    pods_.start(bound, node_);
+    for (const auto& pod : bound) evictions_.on_new_pod(*pod);
+  }
   // Takes a change of one of the node's pods from the watch.
   void on_pod(const NodePods::PodPtr& before, const NodePods::PodPtr& after, std::uint64_t revision);
   // Takes the manifests of static pods that lie on the node.

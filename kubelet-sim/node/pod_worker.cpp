@@ -86,6 +86,7 @@ Observation PodWorker::observe(const api::Pod& pod) const {
   observed.runtime = &context_.runtime;
   observed.pod_runtime = &context_.runtime.pod(context_.profile.name, pod);
   observed.objects = &context_.objects;
+  observed.node_files = context_.runtime.files_of_node(context_.profile.name);
   observed.node = context_.profile.name;
   observed.host_ip = context_.profile.address;
   observed.rejection = rejection_;

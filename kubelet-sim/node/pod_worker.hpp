@@ -41,6 +41,7 @@ class PodWorker {
                     client::Cause cause = client::Cause());
 
   const PodPtr& pod() const { return pod_; }
+  bool is_evicted() const { return eviction_.has_value(); }
   bool is_deleted() const { return is_gone_; }
   // Whether its requests count against the node's resources: it is admitted and has not ended.
   bool uses_node_resources() const;

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/images/catalogue.hpp"
-
 namespace kubeloop::kubelet_sim {
 namespace {
 
@@ -17,7 +15,7 @@ PullError pull_error_of(const std::string& name, const KnownImage* image, bool i
   auto says_missing = [](std::string_view text) { return text.contains("nosuch") || text.contains("missing"); };
   if (says_missing(repository)) return PullError::kDenied;
   if (says_missing(tag)) return PullError::kNotFound;
-  if (image) return image->has_tag(tag) ? PullError::kNone : PullError::kNotFound;
+  if (image) return name.contains('@') || image->has_tag(tag) ? PullError::kNone : PullError::kNotFound;
   bool is_official = !repository.contains('/') || repository.starts_with("docker.io/library/");
   return is_official && !is_described ? PullError::kDenied : PullError::kNone;
 }
@@ -58,6 +56,14 @@ const std::optional<ProbeScript>& Behaviour::probe(ProbeKind kind) const {
   return kind == ProbeKind::kLiveness ? liveness : readiness;
 }
 
+std::int64_t image_user(const api::Pod& pod, const api::Container& container, const KnownImage* image) {
+  constexpr std::int64_t kUsualNonRoot = 65532;
+  if (image && image->is_user_known) return image->user;
+  std::optional<bool> is_demanded = container.securityContext ? container.securityContext->runAsNonRoot : std::nullopt;
+  if (!is_demanded && pod.spec.securityContext) is_demanded = pod.spec.securityContext->runAsNonRoot;
+  return is_demanded.value_or(false) ? kUsualNonRoot : 0;
+}
+
 Behaviour behaviour_of(const api::Pod& pod, const api::Container& container, const ImageRules& rules) {
   Behaviour behaviour;
   behaviour.pulls.resize(1);
@@ -72,9 +78,10 @@ Behaviour behaviour_of(const api::Pod& pod, const api::Container& container, con
   if (image) {
     pull.latency = image->pull_time();
     pull.size_bytes = image->size_bytes;
-    behaviour.user = image->user;
   }
+  behaviour.user = image_user(pod, container, image);
   pull.error = pull_error_of(container.image, image, is_replaced || !matching.empty());
+  pull.is_guessed = pull.error != PullError::kNone;
 
   for (const auto* rule : matching) {
     for (const auto& [name, text] : rule->texts) apply_behaviour(behaviour, name, text);

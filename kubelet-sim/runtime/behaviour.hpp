@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "kubelet-sim/images/catalogue.hpp"
 #include "kubelet-sim/metrics/usage_curve.hpp"
 #include "kubelet-sim/runtime/image.hpp"
 #include "libs/api/views/pod.hpp"
@@ -20,6 +21,7 @@ struct PullBehaviour {
   Duration latency = 1500ms;
   std::int64_t size_bytes = 50'000'000;
   PullError error = PullError::kNone;
+  bool is_guessed = false;  // the error follows from the image's name alone
 };
 
 struct RunBehaviour {
@@ -117,6 +119,9 @@ T entry_for(const std::vector<T>& list, int attempt) {
 // Whoever says how a container runs replaces its program: then nothing is concluded from its image and command, and its
 // probes over the network succeed unless something else is said.
 Behaviour behaviour_of(const api::Pod& pod, const api::Container& container, const ImageRules& rules = {});
+
+// Where nobody knows it, a manifest that demands another user than root is trusted.
+std::int64_t image_user(const api::Pod& pod, const api::Container& container, const KnownImage* image);
 
 // The errors of the pod's sandbox, one for each try: the annotation kubeloop.dev/sandboxError.
 std::vector<std::string> sandbox_errors(const api::Pod& pod);

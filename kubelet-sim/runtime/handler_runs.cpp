@@ -44,12 +44,26 @@ std::optional<Connection> connect_as_kubelet(Process& self, std::int64_t port) {
   return network.connect(port, network.address.substr(0, network.address.rfind('.')) + ".1", self.now());
 }
 
+// The `host` of a hook is reached from the node.
+std::optional<Connection> connect_to_other_host(Process& self, const std::string& host, std::int64_t port) {
+  const auto& own = *self.container().network;
+  Network* network = self.container().kernel.network;
+  if (!network || host == own.address || host == "localhost" || host.starts_with("127."))
+    return own.connect(port, "127.0.0.1", self.now());
+  const NetworkNamespace node{own.address.substr(0, own.address.rfind('.')) + ".1", own.node, "", "", own.node};
+  const auto addresses = network->resolve(node, host);
+  if (!addresses) return std::nullopt;
+  auto connection = network->connect(node, addresses->front(), port);
+  return connection ? std::optional(std::move(*connection)) : std::nullopt;
+}
+
 ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int64_t port, const char* agent,
                           Instant deadline) {
   using enum ProbeReply::Kind;
-  auto connection = connect_as_kubelet(self, port);
+  auto connection = get.host.empty() ? connect_as_kubelet(self, port) : connect_to_other_host(self, get.host, port);
   if (!connection) return reply_of(kRefuses);
-  if (get.scheme == "HTTPS" && (port == 80 || port == 8080) && !self.container().runs_unknown_program) {
+  if (get.host.empty() && get.scheme == "HTTPS" && (port == 80 || port == 8080) &&
+      !self.container().runs_unknown_program) {
     return ProbeReply{kFails, 0, "", "http: server gave HTTP response to HTTPS client"};
   }
   http::Request request("GET", get.path.starts_with('/') ? get.path : "/" + get.path);
@@ -81,9 +95,13 @@ HandlerBody probe_body(const api::Container& container, const api::Probe& probe)
     if (probe.exec) return run_handler_command(self, probe.exec->command, deadline);
     const bool is_other_host =
         probe.httpGet ? !probe.httpGet->host.empty() : probe.tcpSocket && !probe.tcpSocket->host.empty();
+    if (is_other_host) self.container().guess("a probe that names a host is taken to succeed");
     if (is_other_host || name.empty()) return ProbeReply();
     if (port < 0) return reply_of(kErrors, fmt::format("strconv.Atoi: parsing \"{}\": invalid syntax", name));
     if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, "kube-probe/1.35", deadline);
+    const auto* listener = self.container().network->listener_for(port, "", self.now());
+    if (probe.grpc && listener && listener->serves_api)
+      return get_as_kubelet(self, {.path = "/grpc.health.v1.Health/Check"}, port, "kube-probe/1.35", deadline);
     return reply_of(connect_as_kubelet(self, port) ? kOk : kRefuses);
   };
 }
@@ -100,7 +118,7 @@ HandlerBody hook_body(const api::Container& container, const api::LifecycleHandl
       return reply_of(described->exit_code == 0 ? kOk : kFails, "not healthy\n", described->exit_code);
     }
     if (hook.exec) return run_handler_command(self, hook.exec->command, Instant::max());
-    if (!hook.httpGet || !hook.httpGet->host.empty()) return ProbeReply();
+    if (!hook.httpGet) return ProbeReply();
     if (!self.container().network->listener_for(port, "", self.now())) self.sleep(kUntilRequest);
     const ProbeReply reply = get_as_kubelet(self, *hook.httpGet, port, "kube-lifecycle/1.35", Instant::max());
     return reply.kind == kFails && reply.http_error.empty() ? ProbeReply() : reply;  // any status will do

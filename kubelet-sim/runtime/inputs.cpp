@@ -9,6 +9,7 @@
 #include "kubelet-sim/runtime/pod_runtime.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -46,10 +47,11 @@ class Collector {
   }
 
   std::map<std::string, ProjectedFile> files(const api::Volume& volume) && {
-    const auto mode = volume.configMap   ? volume.configMap->defaultMode
-                      : volume.secret    ? volume.secret->defaultMode
-                      : volume.projected ? volume.projected->defaultMode
-                                         : std::nullopt;
+    const auto mode = volume.configMap     ? volume.configMap->defaultMode
+                      : volume.secret      ? volume.secret->defaultMode
+                      : volume.projected   ? volume.projected->defaultMode
+                      : volume.downwardAPI ? volume.downwardAPI->defaultMode
+                                           : std::nullopt;
     mode_ = static_cast<int>(mode.value_or(0644));
     if (volume.configMap) add_data(ReferencedKind::kConfigMap, volume.configMap->name, volume.configMap->items);
     if (volume.secret) add_data(ReferencedKind::kSecret, volume.secret->secretName, volume.secret->items);
@@ -119,11 +121,16 @@ class Collector {
     const auto dot = asked.resource.find('.');
     const std::string name = asked.resource.substr(std::min(dot, asked.resource.size() - 1) + 1);
     const auto& amounts = asked.resource.starts_with("limits") ? of.limits : of.requests;
-    const auto found = amounts.find(name);
-    if (found == amounts.end()) return "0";
+    std::string amount = amounts.contains(name) ? amounts.at(name) : "0";
+    const api::StringMap* const defaults[] = {pod_.spec.resources ? &pod_.spec.resources->limits : nullptr,
+                                              from_.node ? &from_.node->status.allocatable : nullptr};
+    for (const auto* other : defaults) {
+      if (&amounts == &of.limits && api::quantity_milli(amount) == 0 && other && other->contains(name))
+        amount = other->at(name);
+    }
     const bool has_divisor = !asked.divisor.empty() && asked.divisor != "0";
     const auto divisor = std::max<std::int64_t>(has_divisor ? api::quantity_milli(asked.divisor) : 1000, 1);
-    return std::to_string((api::quantity_milli(found->second) + divisor - 1) / divisor);
+    return std::to_string((api::quantity_milli(amount) + divisor - 1) / divisor);
   }
 
   void add_data(ReferencedKind kind, const std::string& name, const std::vector<api::KeyToPath>& items) {
@@ -140,9 +147,10 @@ class Collector {
 
   void add_fields(const api::DownwardApiVolume& volume) {
     for (const auto& item : volume.items) {
+      const auto mode = static_cast<int>(item.mode.value_or(mode_));
       if (item.fieldRef && bytes_ <= kMaxProjectedBytes && has_room(item.path, field(item.fieldRef->fieldPath)))
-        files_[item.path] = {field(item.fieldRef->fieldPath), mode_};
-      if (item.resourceFieldRef) files_[item.path] = {resource(*item.resourceFieldRef, ""), mode_};
+        files_[item.path] = {field(item.fieldRef->fieldPath), mode};
+      if (item.resourceFieldRef) files_[item.path] = {resource(*item.resourceFieldRef, ""), mode};
     }
   }
 
@@ -152,6 +160,20 @@ class Collector {
   int mode_ = 0644;
   std::size_t bytes_ = 0;
 };
+
+// As containerd has it, ALL counts before the single names, and `drop` after `add`.
+std::uint64_t capabilities_of(const api::Capabilities& given) {
+  std::uint64_t set = kUsualCapabilities;
+  for (const bool is_for_all : {true, false}) {
+    for (const auto* names : {&given.add, &given.drop}) {
+      for (const auto& name : *names) {
+        const std::uint64_t named = capabilities_named(name).value_or(0);
+        if ((named == kAllCapabilities) == is_for_all) set = names == &given.add ? set | named : set & ~named;
+      }
+    }
+  }
+  return set;
+}
 
 // What the image puts before the container's arguments, or in their place.
 Words image_command(const KnownImage* image, const Words& arguments) {
@@ -229,7 +251,36 @@ Credentials credentials_of(const api::Pod& pod, const api::Container& container,
   std::set<std::int64_t> groups(of_pod.supplementalGroups.begin(), of_pod.supplementalGroups.end());
   groups.insert({result.group, of_pod.fsGroup.value_or(result.group)});
   result.other_groups.assign(groups.begin(), groups.end());
+  result.capabilities = own.privileged.value_or(false) ? kAllCapabilities : capabilities_of(own.capabilities);
+  result.gains_privileges = own.allowPrivilegeEscalation.value_or(true);
   return result;
+}
+
+std::int64_t scratch_limit_of(const api::Pod& pod) {
+  constexpr std::int64_t kMost = std::int64_t{1} << 50;
+  std::int64_t sum = 0;
+  for (const auto& container : pod.spec.containers) {
+    const auto limit = container.resources.limits.find("ephemeral-storage");
+    if (limit != container.resources.limits.end())
+      sum = std::min(sum + std::min(api::quantity_value(limit->second), kMost), kMost);
+  }
+  return sum;
+}
+
+std::string sub_path_error(const InputSources& from, const api::Container& container) {
+  for (const auto& mount : container.volumeMounts) {
+    if (mount.subPathExpr.empty()) continue;
+    Variables variables = variables_of(from, container, {});
+    std::erase_if(variables, [](const auto& one) { return one.second.empty(); });
+    const std::string path = with_variables(mount.subPathExpr, variables);
+    if (const auto at = path.find("$(");
+        at != std::string::npos && mount.subPathExpr.contains(path.substr(at, path.find(')', at) - at)))
+      return "missing value for " + path.substr(at + 2, path.find(')', at) - at - 2);
+    if (path.starts_with('/')) return fmt::format("error SubPath `{}` must not be an absolute path", path);
+    if (std::ranges::count(split(path, '/'), "..") > 0)
+      return fmt::format("unable to provision SubPath `{}`: must not contain '..'", path);
+  }
+  return "";
 }
 
 }  // namespace kubeloop::kubelet_sim

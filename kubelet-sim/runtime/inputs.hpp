@@ -7,6 +7,7 @@
 
 #include "kubelet-sim/kernel/container.hpp"
 #include "kubelet-sim/runtime/references.hpp"
+#include "libs/api/views/node.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -15,6 +16,7 @@ struct InputSources {
   const api::Pod& pod;
   const ReferencedObjects* objects = nullptr;  // null: there are none
   std::string pod_ip, host_ip;
+  const api::Node* node = nullptr;  // what it can allocate stands for a limit that is not set
 };
 
 // Adds all keys of envFrom to `variables`, then env; later ones win.
@@ -31,6 +33,11 @@ bool is_too_long(const Words& line, const Variables& variables);
 
 // The container's settings come before the pod's, and these before the image's.
 Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user);
+
+// In bytes: the sum of the limits of ephemeral-storage that the containers have; 0: none has one.
+std::int64_t scratch_limit_of(const api::Pod& pod);
+// Why a subPathExpr of the container is refused; "" if none is.
+std::string sub_path_error(const InputSources& from, const api::Container& container);
 
 struct ProjectedFile {
   std::string text;

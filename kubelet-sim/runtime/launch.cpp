@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/servers/servers.hpp"
+#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "libs/api/quantity.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -54,6 +55,56 @@ std::shared_ptr<ProcessNamespace> process_namespace(PodRuntime& pod, const api::
   return pod.processes;
 }
 
+std::int64_t thousandths_in(const api::StringMap& amounts, const std::string& name) {
+  const auto found = amounts.find(name);
+  return found == amounts.end() ? 0 : api::quantity_milli(found->second);
+}
+
+// The higher it is, the sooner the kernel kills the container. Source: pkg/kubelet/qos.
+int oom_score_of(const api::Pod& pod, const api::ResourceRequirements& resources, const api::Node* node) {
+  constexpr int kGuaranteed = -997, kBestEffort = 1000;
+  if (pod.status.qosClass == "Guaranteed" || pod.spec.priorityClassName == "system-node-critical") return kGuaranteed;
+  if (pod.status.qosClass != "Burstable" || !node) return kBestEffort;
+  const std::int64_t bytes = std::max<std::int64_t>(thousandths_in(node->status.capacity, "memory") / 1000, 1);
+  const std::int64_t score = kBestEffort - thousandths_in(resources.requests, "memory") / bytes;
+  return static_cast<int>(std::clamp<std::int64_t>(score, kBestEffort + kGuaranteed, kBestEffort - 1));
+}
+
+bool is_meant_to_end(const api::Pod& pod, const api::Container& container) {
+  if (std::ranges::count(pod.spec.initContainers, container.name, &api::Container::name) > 0)
+    return container.restartPolicy != "Always";
+  if (pod.spec.restartPolicy != "Never" && pod.spec.restartPolicy != "OnFailure") return false;
+  return pod.metadata.annotations.contains("helm.sh/hook") ||
+         std::ranges::count(pod.metadata.ownerReferences, "Job", &api::OwnerReference::kind) > 0;
+}
+
+std::vector<std::int64_t> probed_ports_of(const api::Container& container) {
+  std::vector<std::int64_t> ports;
+  auto add = [&](const std::string& port) {
+    if (const auto number = std::strtoll(port.c_str(), nullptr, 10); number > 0) ports.push_back(number);
+  };
+  for (const auto* probe : {&container.startupProbe, &container.livenessProbe, &container.readinessProbe}) {
+    if (!*probe) continue;
+    if ((*probe)->httpGet) add((*probe)->httpGet->port);
+    if ((*probe)->tcpSocket) add((*probe)->tcpSocket->port);
+    if ((*probe)->grpc) ports.push_back((*probe)->grpc->port);
+  }
+  return ports;
+}
+
+void set_confinement(Container& inside, const api::Pod& pod, const api::Container& container) {
+  inside.credentials = credentials_of(pod, container, image_user(pod, container, inside.image));
+  inside.is_privileged = container.securityContext && container.securityContext->privileged.value_or(false);
+  const auto seccomp = seccomp_profile_of(pod, container), apparmor = apparmor_profile_of(pod, container);
+  inside.has_seccomp_filter = !seccomp.type.empty() && seccomp.type != "Unconfined";
+  if (apparmor.type != "Unconfined")
+    inside.apparmor_profile = apparmor.type == "Localhost" ? apparmor.localhostProfile : "cri-containerd.apparmor.d";
+  for (const auto* profile : {&seccomp, &apparmor}) {
+    if (profile->type == "Localhost")
+      inside.guess("the profile " + profile->localhostProfile + " is taken to allow everything");
+  }
+}
+
 }  // namespace
 
 std::string valid_utf8(const std::string& bytes) {
@@ -66,15 +117,21 @@ std::int64_t memory_limit_of(const api::Pod& pod, const api::ResourceRequirement
   return limit == limits.end() ? 0 : std::max<std::int64_t>(api::quantity_value(limit->second), 1);
 }
 
+void set_limits(Container& inside, const api::Pod& pod, const api::ResourceRequirements& own) {
+  inside.memory_limit = memory_limit_of(pod, own);
+  inside.cpu = {thousandths_in(own.requests, "cpu"), thousandths_in(own.limits, "cpu")};
+  if (inside.cpu.most == 0 && pod.spec.resources) inside.cpu.most = thousandths_in(pod.spec.resources->limits, "cpu");
+}
+
 std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
                                                 const ContainerRecord& record) {
   if (!pod.spec) pod.spec = std::make_shared<const api::Pod>(api::Pod{spec.metadata, spec.spec, {}});
   if (!pod.network) {
-    const std::string& hostname = spec.spec.hostNetwork        ? pod.node
-                                  : spec.spec.hostname.empty() ? pod.name
-                                                               : spec.spec.hostname;
-    pod.network =
-        std::make_shared<NetworkNamespace>(NetworkNamespace{"", hostname, pod.namespace_, pod.name, pod.node});
+    pod.network = std::make_shared<NetworkNamespace>(NetworkNamespace{
+        "", spec.spec.hostNetwork ? pod.node : host_name_of(spec), pod.namespace_, pod.name, pod.node});
+    if (const auto& context = spec.spec.securityContext) {
+      for (const auto& [name, value] : context->sysctls) pod.network->sysctls[replace_all(name, "/", ".")] = value;
+    }
   }
   pod.network->address = pod.sandbox ? pod.sandbox->ip : spec.status.podIP;
   // The id stays the same after a restart of kubelet-sim, and so do the random numbers.
@@ -86,11 +143,15 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
   inside->has_arguments = !container.args.empty();
   for (const auto& port : container.ports) inside->declared_ports.push_back(port.containerPort);
   inside->folder = absolute_path("/", container.workingDir);
-  inside->credentials = credentials_of(spec, container, inside->image ? inside->image->user : 0);
-  inside->memory_limit = memory_limit_of(spec, record.resources);
+  inside->probed_ports = probed_ports_of(container);
+  inside->is_meant_to_end = is_meant_to_end(spec, container);
+  set_confinement(*inside, spec, container);
+  set_limits(*inside, spec, record.resources);
+  const auto object = links_.find_node ? links_.find_node(pod.node) : nullptr;
+  inside->oom_score_adjustment = oom_score_of(spec, record.resources, object.get());
   inside->network = pod.network;
   inside->processes = process_namespace(pod, container);
-  const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address};
+  const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address, object.get()};
   const auto services = links_.service_variables ? links_.service_variables(spec) : api::StringMap();
   inside->variables = variables_of(sources, container, Variables(services.begin(), services.end()));
   if (auto saved = saved_variables(record.id)) inside->variables = std::move(*saved);

@@ -28,6 +28,17 @@ const api::Container* find_container(const api::Pod& pod, std::string_view name)
   return nullptr;
 }
 
+std::string host_name_of(const api::Pod& pod) {
+  constexpr std::size_t kLongest = 63;
+  const auto& spec = pod.spec;
+  if (spec.hostNetwork) return spec.nodeName;
+  if (!spec.hostnameOverride.empty()) return spec.hostnameOverride;
+  std::string name = (spec.hostname.empty() ? pod.metadata.name : spec.hostname).substr(0, kLongest);
+  name.erase(name.find_last_not_of("-.") + 1);
+  if (!spec.setHostnameAsFQDN || spec.subdomain.empty()) return name;
+  return name + "." + spec.subdomain + "." + pod.metadata.namespace_ + ".svc.cluster.local";
+}
+
 std::string termination_path(const api::Container& container) {
   return container.terminationMessagePath.empty() ? "/dev/termination-log"
                                                   : absolute_path("/", container.terminationMessagePath);

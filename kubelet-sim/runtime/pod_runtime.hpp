@@ -29,6 +29,8 @@ inline bool is_mirror(const api::Pod& pod) {
 
 // Finds a container in the spec, including init containers. Returns null when there is none.
 const api::Container* find_container(const api::Pod& pod, std::string_view name);
+// As its containers see it.
+std::string host_name_of(const api::Pod& pod);
 std::string termination_path(const api::Container& container);
 
 using HandlerKind = std::variant<ProbeKind, HookKind>;
@@ -77,6 +79,7 @@ struct PullRecord {
   Duration with_waiting{};  // including that wait
   std::int64_t size_bytes = 0;
   std::string error;  // "" = it succeeded
+  bool is_guessed = false;  // the error: the image may exist although the tables lack it
 };
 
 struct PodRuntime {

@@ -114,7 +114,7 @@ std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const Referenced
               key, name),
           true);
     } else if (!can_mount_claim(pod, *claim->second, objects.bound_volume(pod, volume), objects)) {
-      missing.push_back({volume.name, ""});
+      missing.push_back({volume.name, "", false, claim->second->spec.volumeName.empty()});
     }
   }
   return missing;

@@ -18,6 +18,12 @@ namespace kubeloop::kubelet_sim {
 
 enum class ReferencedKind { kConfigMap, kSecret };
 
+struct RuntimeClass {
+  api::ObjectMeta metadata;
+  std::string handler;
+};
+BOOST_DESCRIBE_STRUCT(RuntimeClass, (), (metadata, handler))
+
 // The objects that exist, with their data.
 class ReferencedObjects {
  public:
@@ -33,6 +39,7 @@ class ReferencedObjects {
   std::map<std::string, std::shared_ptr<const api::PersistentVolume>> volumes;
   std::set<std::pair<std::string, std::string>> attached;  // volume and node
   std::map<std::string, std::shared_ptr<const api::ResourceClaim>> device_claims;
+  std::map<std::string, std::shared_ptr<const RuntimeClass>> runtime_classes;
 
  private:
   std::map<std::pair<ReferencedKind, std::string>, Ptr> objects_;  // by kind and NAMESPACE/NAME
@@ -42,6 +49,7 @@ struct MissingVolume {
   std::string volume;
   std::string error;      // configmap "settings" not found; "" while a claim is being bound or attached
   bool is_claim = false;  // the kubelet cannot even begin to mount it
+  bool is_unbound = false;  // its claim waits for a volume, which is no error at first
 };
 
 // The volumes that cannot be mounted yet, in the order of the spec. The token of the service account is always there.

@@ -8,6 +8,7 @@
 
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -62,6 +63,22 @@ Behaviour Runtime::behaviour(const api::Pod& pod, const api::Container& containe
 
 Runtime::Node& Runtime::node(const std::string& name) {
   return nodes_[name];
+}
+
+NodeFiles Runtime::files_of_node(const std::string& name) {
+  if (!links_.is_foreign || links_.is_foreign(name)) return nullptr;
+  return [this, &name](const std::string& path) { return FileSystem(machine(name)).find(path); };
+}
+
+// On the nodes of KWOK, the name of an image means nothing.
+bool Runtime::is_loaded(const std::string& name, std::string_view image) const {
+  const auto object = links_.find_node ? links_.find_node(name) : nullptr;
+  if (!object || object->metadata.annotations.empty()) return false;
+  const auto& annotations = object->metadata.annotations;
+  if (annotations.contains("kwok.x-k8s.io/node")) return true;
+  const auto loaded = annotations.find(kLoadedImagesAnnotation);
+  return loaded != annotations.end() &&
+         std::ranges::count(split(loaded->second, ','), normalized_image(image), normalized_image) > 0;
 }
 
 void Runtime::add_node(const std::string& name, const std::string& address) {
@@ -138,6 +155,9 @@ std::string Runtime::take_address(Node& entry) {
 
 void Runtime::create_sandbox(Node& entry, PodRuntime& pod, const api::Pod& spec, const CreateSandbox& op, Instant now) {
   pod.sandbox_error = entry_for(sandbox_errors(spec), pod.sandboxes_made++);
+  if (const auto files = spec.spec.runtimeClassName.empty() ? nullptr : files_of_node(pod.node);
+      files && pod.sandbox_error.empty())
+    pod.sandbox_error = runtime_handler_error(spec, *links_.objects, files);
   if (!pod.sandbox_error.empty()) return;
   Sandbox sandbox;
   sandbox.id = rng_.fork(pod.uid).fork("sandbox").word(64, kHex);
@@ -151,7 +171,9 @@ void Runtime::pull_image(Node& entry, PodRuntime& pod, const api::Pod& spec, con
   if (!container) return;
   std::string full = normalized_image(container->image);
   PullBehaviour planned = entry_for(behaviour(spec, *container).pulls, pod.pulls_made[full]++);
+  if (planned.is_guessed && is_loaded(pod.node, container->image)) planned.error = PullError::kNone;
   PullRecord pull;
+  pull.is_guessed = planned.is_guessed && !container->image.contains("nosuch") && !container->image.contains("missing");
   pull.image = container->image;
   pull.size_bytes = planned.size_bytes;
   pull.error = pull_error_text(planned.error, container->image);
@@ -178,6 +200,8 @@ void Runtime::start_container(PodRuntime& pod, const api::Pod& spec, const Start
   Behaviour container_behaviour = behaviour_of(spec, *container, rules_);
   std::string& create_error = pod.create_errors[op.container];
   create_error = entry_for(container_behaviour.create_errors, pod.creations[op.container]++);
+  if (const auto files = files_of_node(pod.node); files && create_error.empty())
+    create_error = profile_error(spec, *container, files);
   if (!create_error.empty()) return;
   std::string what = fmt::format("{}/{}", op.container, op.attempt);
   record.resources = op.resources;
@@ -252,7 +276,7 @@ void Runtime::apply(const std::string& name, const api::Pod& spec, const Runtime
     auto records = pod_runtime.containers.find(resize->container);
     if (records == pod_runtime.containers.end()) return;
     records->second.back().resources = resize->resources;
-    records->second.back().inside->memory_limit = memory_limit_of(spec, resize->resources);
+    set_limits(*records->second.back().inside, spec, resize->resources);
   }
   if (auto* stop = std::get_if<StopContainer>(&op)) stop_container(pod_runtime, spec, *stop, now);
   if (std::holds_alternative<RemoveSandbox>(op) && pod_runtime.sandbox) {
@@ -346,7 +370,8 @@ const std::map<std::string, CachedImage>& Runtime::images(const std::string& nam
 bool Runtime::has_image(const std::string& name, std::string_view image, Instant now) const {
   const auto& all = images(name);
   auto it = all.find(normalized_image(image));
-  return it != all.end() && it->second.present_from <= now;
+  if (it != all.end()) return it->second.present_from <= now;
+  return is_loaded(name, image);
 }
 
 std::vector<std::string> Runtime::pods_on(const std::string& name) const {

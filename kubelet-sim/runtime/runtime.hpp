@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "kubelet-sim/runtime/behaviour.hpp"
+#include "kubelet-sim/runtime/node_needs.hpp"
 #include "kubelet-sim/runtime/volumes.hpp"
 #include "kubelet-sim/timings.hpp"
 #include "libs/api/views/pod.hpp"
@@ -31,6 +32,9 @@ struct CachedImage {
   std::int64_t size_bytes = 0;
   Instant present_from{};  // in the future while the image is being pulled
 };
+
+// On a Node: the images that exist there although nobody knows them, separated by commas.
+inline constexpr const char* kLoadedImagesAnnotation = "kubeloop.dev/images";
 
 class Runtime {
  public:
@@ -73,6 +77,8 @@ class Runtime {
   Kernel& kernel() { return kernel_; }
   // The root folder of a node.
   FilePointer machine(const std::string& node) { return volumes_.machine(node); }
+  // `node` must outlive the result. Null for a machine of which nothing is known, which is taken to have everything.
+  NodeFiles files_of_node(const std::string& node);
 
   // By normalized name, including images that are still being pulled.
   const std::map<std::string, CachedImage>& images(const std::string& node) const;
@@ -101,6 +107,7 @@ class Runtime {
   };
 
   Node& node(const std::string& name);
+  bool is_loaded(const std::string& node, std::string_view image) const;
   Duration jittered(Duration cost, const std::string& uid, std::string_view what) const;
   std::string take_address(Node& node);
   void create_sandbox(Node& node, PodRuntime& pod, const api::Pod& spec, const CreateSandbox& op, Instant now);
@@ -135,6 +142,9 @@ class Runtime {
 
 // In bytes: that of the container, else that of its pod; 0: none.
 std::int64_t memory_limit_of(const api::Pod& pod, const api::ResourceRequirements& own);
+
+// Writes the resources into the container's cgroup.
+void set_limits(Container& inside, const api::Pod& pod, const api::ResourceRequirements& own);
 
 // What the runtime says when it cannot start a command in a running container; `error` comes from exec_error().
 std::string exec_failure(const std::string& error);

@@ -97,7 +97,7 @@ json Runtime::snapshot() const {
     }
   }
   for (const auto& [name, content] : volumes_.contents())
-    saved["claims"].push_back(json::array({name, saved_file(*content.root)}));
+    saved["claims"].push_back(json::array({name, saved_file(*content.root), content.node}));
   return saved;
 }
 
@@ -116,7 +116,8 @@ std::optional<Variables> Runtime::saved_variables(const std::string& id) const {
 
 void Runtime::restore_claims() {
   for (const auto& claim : saved_->at("claims")) {
-    if (auto root = volumes_.persistent(claim.at(0), "")) restore_file(*root, claim.at(1));
+    const std::string at = claim.size() > 2 ? claim.at(2).get<std::string>() : "";
+    if (auto root = volumes_.persistent(claim.at(0), nodes_.contains(at) ? at : "")) restore_file(*root, claim.at(1));
   }
 }
 

@@ -9,6 +9,7 @@
 #include "kubelet-sim/images/contents.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
+#include "libs/api/quantity.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 
@@ -41,6 +42,20 @@ FilePointer part_of(const FilePointer& root, const std::string& path, File::Kind
 
 std::optional<std::int64_t> fs_group_of(const api::Pod& pod) {
   return pod.spec.securityContext ? pod.spec.securityContext->fsGroup : std::nullopt;
+}
+
+bool is_in_memory(const api::Volume& volume) {
+  return volume.emptyDir ? volume.emptyDir->medium == "Memory" : is_projected(volume) && !volume.configMap;
+}
+
+// The kubelet gives a token to the user of the containers, if they all have the same.
+std::optional<std::int64_t> token_owner(const api::Pod& pod) {
+  constexpr std::int64_t kNotSet = -1;
+  std::set<std::int64_t> users;
+  for (const auto* list : {&pod.spec.containers, &pod.spec.initContainers}) {
+    for (const auto& container : *list) users.insert(credentials_of(pod, container, kNotSet).user);
+  }
+  return users.size() == 1 && !users.contains(kNotSet) ? std::optional(*users.begin()) : std::nullopt;
 }
 
 // For an API server that signs no tokens, as in virtual time.
@@ -82,11 +97,12 @@ void add_image_files(File& root, const KnownImage* image) {
 
 std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Container& spec, const Container& inside) {
   auto root = kernel_.new_disk();
+  root->disk()->is_measured = spec.resources.limits.contains("ephemeral-storage");
   root->fill = [image = inside.image, network = inside.network, whole = pod.spec, folder = inside.folder,
                 message = termination_path(spec), processes = std::weak_ptr(inside.processes)](File& top) {
     using enum File::Kind;
     add_image_files(top, image);
-    add_proc_files(top, processes);
+    add_proc_files(top, processes, network);
     top.add("etc/hostname", kRegular, network->hostname + "\n");
     top.add("etc/hosts", kRegular, traffic::hosts_text(*whole, network->address));
     top.add("etc/resolv.conf", kRegular, traffic::resolv_conf_text(*whole));
@@ -104,8 +120,10 @@ std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Con
     if (!made) made = make_volume(pod, *volume);
     const std::string part = mount.subPath + with_variables(mount.subPathExpr, inside.variables);
     const auto& claim = volume->persistentVolumeClaim;
-    files->mount(path, part.empty() ? made : part_of(made, part, File::Kind::kFolder),
-                 mount.readOnly || is_projected(*volume) || (claim && claim->readOnly));
+    files->mount(
+        path, part.empty() ? made : part_of(made, part, File::Kind::kFolder),
+        mount.readOnly || is_projected(*volume) || (claim && claim->readOnly) || (volume->nfs && volume->nfs->readOnly),
+        is_in_memory(*volume));
   }
   return files;
 }
@@ -127,15 +145,29 @@ FilePointer Volumes::persistent(const std::string& name, const std::string& node
   auto& content = contents_[name];
   if (contents_.size() > all.size())
     std::erase_if(contents_, [&](const auto& one) { return !all.contains(one.first); });
-  if (content.volume_uid != metadata.uid) {
-    const auto& folder = spec.hostPath ? spec.hostPath : spec.local;
-    content = {
-        metadata.uid, claim_uid,
-        folder && !node.empty() ? part_of(machine(node), folder->path, File::Kind::kFolder) : kernel_.new_disk()};
-  }
+  if (content.volume_uid != metadata.uid)
+    content = {metadata.uid, claim_uid, spec.nfs ? exported(*spec.nfs) : kernel_.new_disk()};
+  const auto& folder = spec.hostPath ? spec.hostPath : spec.local;
+  auto root = folder && !node.empty() ? folder_on_node(content, folder->path, node) : content.root;
   const bool has_new_claim = std::exchange(content.claim_uid, claim_uid) != claim_uid;
-  if (has_new_claim && spec.persistentVolumeReclaimPolicy == "Recycle") content.root = kernel_.new_disk();
-  return content.root;
+  if (has_new_claim && spec.persistentVolumeReclaimPolicy == "Recycle") root->entries().clear();
+  return root;
+}
+
+// What a snapshot has brought for the volume moves to the first node that mounts it.
+FilePointer Volumes::folder_on_node(Content& content, const std::string& path, const std::string& node) {
+  auto folder = part_of(machine(node), path, File::Kind::kFolder);
+  if (!content.node.empty()) return folder;
+  content.node = node;
+  folder->entries().merge(content.root->entries());
+  return content.root = folder;
+}
+
+FilePointer Volumes::exported(const api::NfsVolume& nfs) {
+  auto& server = nfs_servers_[nfs.server];
+  if (!server) server = kernel_.new_disk();
+  server->mode = 0777;
+  return part_of(server, nfs.path, File::Kind::kFolder);
 }
 
 FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volume) {
@@ -144,7 +176,14 @@ FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volum
                    host->type.starts_with("File") ? File::Kind::kRegular : File::Kind::kFolder);
   }
   const auto* bound = links_.objects ? links_.objects->bound_volume(*pod.spec, volume) : nullptr;
-  auto root = bound ? persistent(bound->metadata.name, pod.node) : kernel_.new_disk();
+  auto root = bound        ? persistent(bound->metadata.name, pod.node)
+              : volume.nfs ? exported(*volume.nfs)
+                           : kernel_.new_disk();
+  if (const auto& scratch = volume.emptyDir) {
+    const auto limit = static_cast<std::size_t>(std::max<std::int64_t>(api::quantity_value(scratch->sizeLimit), 0));
+    if (is_in_memory(volume) && limit > 0) root->disk()->limit = std::min(limit, kMaxDiskBytes);
+    root->disk()->is_measured = !is_in_memory(volume) && (limit > 0 || scratch_limit_of(*pod.spec) > 0);
+  }
   const auto group = fs_group_of(*pod.spec);
   root->mode = group ? 02777 : 0777;
   root->group = group.value_or(root->group);
@@ -167,7 +206,8 @@ void Volumes::project(File& root, const std::shared_ptr<const api::Pod>& first, 
   if (std::ranges::count(missing, volume.name, &MissingVolume::volume) > 0) return;
   const auto before = std::exchange(root.entries(), {});
   root.modified = kernel_.clock.wall();
-  for (auto& [path, wanted] : projected_files(InputSources{*pod, links_.objects}, volume)) {
+  const auto node = links_.find_node ? links_.find_node(pod->spec.nodeName) : nullptr;
+  for (auto& [path, wanted] : projected_files(InputSources{*pod, links_.objects, "", "", node.get()}, volume)) {
     if (auto old = before.find(path); old != before.end() && (wanted.token || old->second->text() == wanted.text)) {
       root.entries().insert(*old);
       continue;
@@ -176,6 +216,9 @@ void Volumes::project(File& root, const std::shared_ptr<const api::Pod>& first, 
     file->mode = wanted.mode | (fs_group_of(*pod) ? 0440 : 0);
     file->group = root.group;
     if (!wanted.token) continue;
+    const auto owner = token_owner(*pod);
+    file->user = owner.value_or(0);
+    if (owner || fs_group_of(*pod)) file->mode = fs_group_of(*pod) ? 0640 : 0600;
     file->load = [this, pod, token = *wanted.token](File& self, Process& reader) {
       load_token(self, reader, *pod, token);
     };

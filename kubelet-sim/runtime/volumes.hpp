@@ -8,6 +8,7 @@
 
 #include "kubelet-sim/runtime/inputs.hpp"
 #include "kubelet-sim/runtime/pod_runtime.hpp"
+#include "libs/api/views/node.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -16,6 +17,9 @@ struct RuntimeLinks {
   const ReferencedObjects* objects = nullptr;
   // The newest version of the pod NAMESPACE/NAME, or null.
   std::function<std::shared_ptr<const api::Pod>(const std::string& key)> find_pod;
+  std::function<std::shared_ptr<const api::Node>(const std::string& name)> find_node;
+  // Whether that node stands for a machine of which nothing is known: somebody else has created its Node.
+  std::function<bool(const std::string& node)> is_foreign;
   // Asks the API server for a token, and later calls `done` with it; with "" if there is none.
   std::function<void(const api::Pod&, const api::TokenProjection&, std::function<void(std::string)> done)>
       request_token;
@@ -43,13 +47,16 @@ class Volumes {
   struct Content {
     std::string volume_uid, claim_uid;
     FilePointer root;
+    std::string node;  // of a hostPath or local volume: where `root` lies, as the first that has mounted it
   };
   // The root folder of a PersistentVolume; null if there is no such volume. A hostPath or local volume is that folder
-  // of the `node` that mounts it first. Any other is empty at first, as is every volume for the node "".
+  // of the `node`, and an NFS volume that folder of its server. Any other is empty at first.
   FilePointer persistent(const std::string& name, const std::string& node);
   const std::map<std::string, Content>& contents() const { return contents_; }
 
  private:
+  FilePointer exported(const api::NfsVolume& nfs);
+  FilePointer folder_on_node(Content& content, const std::string& path, const std::string& node);
   FilePointer make_volume(const PodRuntime& pod, const api::Volume& volume);
   void project(File& root, const std::shared_ptr<const api::Pod>& pod, const api::Volume& volume) const;
   void load_token(File& file, Process& reader, const api::Pod& pod, const api::TokenProjection& token) const;
@@ -57,7 +64,7 @@ class Volumes {
   Kernel& kernel_;
   const RuntimeLinks& links_;
   std::map<std::string, Content> contents_;  // by the name of the volume
-  std::map<std::string, FilePointer> machines_;
+  std::map<std::string, FilePointer> machines_, nfs_servers_;
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/servers/needs.hpp"
 #include "kubelet-sim/servers/nginx_config.hpp"
 #include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
@@ -194,6 +195,22 @@ std::string prepare_block(Shell& shell, const NginxDirective& http, const NginxD
   return "";
 }
 
+// It keeps bodies and its process id in files. An image for another user than root has them in /tmp.
+std::string check_own_files(const Container& container, const KnownImage& image, const NginxDirective& config) {
+  if (!image.name.ends_with("nginx") && !image.name.ends_with("nginx-unprivileged")) return "";
+  if (image.name.starts_with("bitnami/")) return "";
+  const auto http = config.all("http");
+  const NginxScope scope{{&config, http.empty() ? &config : http[0]}};
+  const bool is_root = image.user == 0;
+  const auto bodies =
+      scope.value("client_body_temp_path", is_root ? "/var/cache/nginx/client_temp" : "/tmp/client_temp");
+  if (const auto why = write_obstacle(container, absolute_path("/etc/nginx", bodies)); !why.empty())
+    return fmt::format("mkdir() \"{}\" failed ({})", bodies, why);
+  const auto id = is_root ? scope.value("pid", "/run/nginx.pid") : "/tmp/nginx.pid";
+  const auto why = write_obstacle(container, absolute_path("/etc/nginx", id));
+  return why.empty() ? "" : fmt::format("open() \"{}\" failed ({})", id, why);
+}
+
 // What the entrypoint of the image does with /etc/nginx/templates.
 void fill_templates(Shell& shell) {
   constexpr std::string_view kEnd = ".template";
@@ -242,6 +259,8 @@ int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
         0);
   }
   if (options.has('s')) return signal_nginx(shell, options.value('s'));
+  if (const auto why = check_own_files(shell.container(), image, *config); !why.empty())
+    return shell.fail("nginx: [emerg] " + why);
   ServerPlan plan;
   plan.texts = server_texts("nginx", "");
   plan.ready_after = image.ready_after;

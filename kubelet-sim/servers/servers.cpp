@@ -1,5 +1,6 @@
 // Starts the server of a simulated container: checks what it needs, opens its ports, and lets it end on SIGTERM.
 #include "kubelet-sim/servers/servers.hpp"
+#include "kubelet-sim/servers/needs.hpp"
 
 #include <fmt/format.h>
 
@@ -13,33 +14,12 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr Duration kShutdownTime = 100ms;
-
-bool has_mount(const Container& container, std::string_view folder) {
-  return container.files->is_in_volume(folder) ||
-         std::ranges::any_of(container.files->mounts(), [&](const auto& one) { return one.first.starts_with(folder); });
-}
+constexpr Duration kUnknownWorkTime = 2s;
 
 bool has_mount_like(const Container& container, std::initializer_list<std::string_view> parts) {
   return std::ranges::any_of(container.files->mounts(), [&](const auto& mount) {
     return std::ranges::any_of(parts, [&](std::string_view part) { return mount.first.contains(part); });
   });
-}
-
-bool is_need_met(const Shell& shell, const ServerNeed& need) {
-  const Container& container = shell.container();
-  switch (need.kind) {
-    case ServerNeed::Kind::kVariable:
-      return !container.uses_entrypoint ||
-             std::ranges::any_of(need.names, [&](auto name) { return !shell.variable(name).empty(); });
-    case ServerNeed::Kind::kRoot:
-      return (container.credentials.user == 0 && !container.files->mounts().at("/").is_read_only) ||
-             has_mount(container, need.names.at(0));
-    case ServerNeed::Kind::kFile:
-      return has_mount(container, need.names.at(0));
-    case ServerNeed::Kind::kCommand:
-      return !container.uses_entrypoint || container.has_arguments;
-  }
-  return true;
 }
 
 bool goes_to_background(std::string_view name, const Words& line) {
@@ -64,12 +44,13 @@ int serve_here(Shell& shell, const ServerPlan& plan) {
   shell.print(server_text(plan.texts.greeting, server, port));
   server.pretend_memory(plan.memory);
   if (plan.handles_sigterm) server.handled.set(SIGTERM).set(SIGINT).set(SIGQUIT).set(SIGHUP);
-  server.on_signal = [&server, port, farewell = plan.texts.farewell, reload = plan.reload](int number) {
+  server.on_signal = [&server, port, farewell = plan.texts.farewell, reload = plan.reload,
+                      code = plan.sigterm_code](int number) {
     server.lag = Duration(0);
     if (number == SIGHUP) return reload ? reload(server) : void();
     if (server.streams[1] && !farewell.empty())
       server.streams[1]->put(server_text(farewell, server, port), server.wall());
-    server.exit_after(kShutdownTime, 0);
+    server.exit_after(kShutdownTime, code);
   };
   server.linger();
   return 0;
@@ -78,12 +59,12 @@ int serve_here(Shell& shell, const ServerPlan& plan) {
 }  // namespace
 
 std::int64_t open_ports(Process& server, const std::vector<ServerPlan::Port>& ports, Instant from) {
-  std::set<std::int64_t> opened;
+  std::set<std::pair<std::int64_t, bool>> opened;
   for (const auto& port : ports) {
-    if (port.number < 0 || !opened.insert(port.number).second) continue;
-    auto accept = port.handler ? serve_http(server, port.handler) : serve_each(server, hang_up);
-    const bool is_open =
-        server.container().network->listen({port.number, port.is_loopback_only, from, &server, accept});
+    if (port.number < 0 || !opened.emplace(port.number, port.is_udp).second) continue;
+    auto accept = port.handler ? serve_http(server, port.handler) : serve_each(server, port.talk ? port.talk : hang_up);
+    const bool is_open = server.container().network->listen(
+        {port.number, port.is_loopback_only, from, &server, accept, port.is_udp, port.serves_api});
     // Nobody knows whether an unknown program really opens the ports that its container declares.
     if (!is_open && !server.container().runs_unknown_program) return port.number;
   }
@@ -104,36 +85,41 @@ int run_site(Shell& shell, std::int64_t port, Site site, ServerPlan plan) {
   return run_server(shell, plan);
 }
 
-int run_unknown_server(Shell& shell) {
+int run_unknown_server(Shell& shell, ServerPlan plan) {
   if (!shell.is_in_main_session()) return not_simulated(shell);  // it is rather a check than a server
-  shell.container().runs_unknown_program = true;
-  ServerPlan plan;
+  Container& container = shell.container();
+  container.runs_unknown_program = true;
+  const bool is_in_background = shell.process().ignored[SIGINT];
+  if (container.is_meant_to_end && !is_in_background) {
+    not_simulated(shell);
+    shell.process().sleep(kUnknownWorkTime);
+    return 0;
+  }
+  container.guess(shell.process().line.at(0) +
+                  " is not simulated; it is taken for a server that answers every request");
   plan.texts = server_texts("", "");
-  for (auto port : shell.container().declared_ports) plan.ports.push_back({port, Site()});
+  for (auto port : container.declared_ports) plan.ports.push_back({port, Site()});
   if (plan.ports.empty()) plan.ports.push_back({0, Site()});
+  for (auto port : container.probed_ports) plan.ports.push_back({port, Site()});
   return run_server(shell, plan);
 }
 
 int run_image_server(Shell& shell, const KnownImage& image, const Words& line) {
   const std::string_view name = base_name(line[0]);
-  for (const auto& need : image.needs) {
-    if (is_need_met(shell, need)) continue;
-    const bool is_read_only = shell.container().files->mounts().at("/").is_read_only;
-    shell.write(2,
-                is_read_only ? replace_all(need.log, "13: Permission denied", "30: Read-only file system") : need.log);
-    return 1;
-  }
+  if (!meet_needs(shell, image)) return 1;
   const bool serves_files = !image.ports.empty() && std::ranges::count(image.ports[0].paths, "/index.html") > 0;
   if ((name == "nginx" || name == "nginx-debug") && serves_files) return run_nginx(shell, image, line);
   ServerPlan plan;
   plan.texts = server_texts(name, image.name);
   plan.ready_after = image.ready_after;
   plan.memory = image.memory;
+  if (image.listens_as_declared) return run_unknown_server(shell, plan);
   plan.handles_sigterm = name != "node" && name != "npm" && !name.starts_with("python");
   plan.is_daemon = goes_to_background(name, line);
   Site site;
   site.texts = plan.texts;
   site.text = option_value(line, {"-text", "--text"}, "hello-world");
+  site.work = image.request_work;
   if (serves_files) site.root = plan.texts.root;
   // Nobody knows what stands in a configuration or in a website that comes with a volume.
   const bool has_own_site = has_mount_like(shell.container(), {"html", "www", "htdocs"});
@@ -145,8 +131,10 @@ int run_image_server(Shell& shell, const KnownImage& image, const Words& line) {
     std::int64_t port = whole_number(shell.variable(served.variable));
     if (port <= 0) port = served.port;
     if (plan.ports.empty()) port = port_in(line, port);
-    plan.ports.push_back({port, one.paths.empty() ? WebHandler() : WebHandler(one)});
+    const WebHandler handler = name == "podinfo" ? WebHandler(podinfo_page) : WebHandler(one);
+    plan.ports.push_back({port, one.paths.empty() ? WebHandler() : depending_on_hosts(shell, image, handler)});
   }
+  if (!image.ports.empty()) shell.container().guess(std::string(name) + " only listens; its own logic does not run");
   if (has_mount_like(shell.container(), {"/etc", "conf"})) plan.ports.push_back({0, site});
   return run_server(shell, plan);
 }

@@ -16,6 +16,7 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr Duration kKeepAlive = 65s;
+constexpr Duration kUsualRequestWork = 500us;
 constexpr std::size_t kMaxPageBytes = 32 << 20;
 
 std::string content_type_of(std::string_view path) {
@@ -65,6 +66,7 @@ void answer_requests(Process& process, Connection& connection, const WebHandler&
     path = absolute_path("/", path);
     if (url.path.ends_with('/') && path != "/") path += '/';
     process.work(kForkCost);
+    process.container().pretend_work(kUsualRequestWork);
     send_response(process, connection, handler(WebRequest{process, connection, request, path}),
                   request.method != "HEAD");
   }
@@ -134,6 +136,11 @@ http::Response file_response(Process& process, const std::string& given, const W
 }
 
 http::Response Site::operator()(const WebRequest& web) const {
+  if (work > Duration(0) && !web.request.headers.get("User-Agent").starts_with("kube-probe")) {
+    const std::int64_t limit = web.process.container().cpu.most;
+    web.process.sleep(limit > 0 && limit < 1000 ? work * 1000 / limit : work);
+    web.process.container().pretend_work(work);
+  }
   http::Response response = error_page(web.process.now() >= sick_from ? 500 : 404);
   if (response.code == 404 && !root.empty()) {
     response = file_response(web.process, root + web.path, {"index.html"}, lists_folders);

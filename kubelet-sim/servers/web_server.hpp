@@ -35,6 +35,7 @@ struct Site {
   std::string root, text;  // `text` replaces {text}
   bool lists_folders = false;
   Instant sick_from = Instant::max();  // from then on it answers 500
+  Duration work{};                     // the CPU time of each request, if that is worth waiting for
 
   http::Response operator()(const WebRequest& web) const;
 };

@@ -29,7 +29,9 @@ bool Shell::is_assumed(std::string_view given) const {
   for (std::string_view above = path; !above.empty(); above = above.substr(0, above.rfind('/'))) {
     if (container().known_paths.contains(above) || process_->files->mounts().contains(above)) return false;
   }
-  return container().runs_unknown_program || may_contain(container().image, path);
+  if (!container().runs_unknown_program && !may_contain(container().image, path)) return false;
+  container().guess(path + " is taken to exist");
+  return true;
 }
 
 bool Shell::has_folder(std::string_view path) const {

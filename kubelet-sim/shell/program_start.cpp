@@ -34,7 +34,8 @@ std::string locate_program(const Container& container, FileSystem& files, std::s
   const bool is_listed = image && !image->has_every_program && image->has_program(name);
   if (name.contains('/')) {
     const std::string path = absolute_path(folder, name);
-    return is_listed || (container.has_every_program && !files.is_in_volume(path)) || files.find(path) ? path : "";
+    const bool is_possible = container.has_every_program || (image && image->may_have_program(path));
+    return is_listed || (is_possible && !files.is_in_volume(path)) || files.find(path) ? path : "";
   }
   const std::string usual = (image && image->programs.contains("busybox") ? "/bin/" : "/usr/bin/") + std::string(name);
   if (is_listed) return usual;
@@ -42,7 +43,7 @@ std::string locate_program(const Container& container, FileSystem& files, std::s
     const std::string path = absolute_path(absolute_path(folder, one), name);
     if (const auto file = files.find(path); file && !file->is_folder()) return path;
   }
-  return container.has_every_program && !name.empty() ? usual : "";
+  return !name.empty() && (container.has_every_program || (image && image->may_have_program(name))) ? usual : "";
 }
 
 // The file, unless it is a binary of the image. Most containers never need their files, so it does not look at them if
@@ -50,6 +51,16 @@ std::string locate_program(const Container& container, FileSystem& files, std::s
 FilePointer find_script(FileSystem& files, const std::string& path) {
   const auto file = files.is_used() || files.is_in_volume(path) ? files.find(path) : nullptr;
   return file && file->kind != File::Kind::kProgram ? file : nullptr;
+}
+
+// After a script has read a file that nobody knows, a name that is no known program may come from there.
+bool may_be_function(Shell& shell, const std::string& name, const std::string& path) {
+  const Container& container = shell.container();
+  if (name.contains('/') || is_usual_program(name) || find_command(name)) return false;
+  if (path.empty()) return true;
+  const bool is_listed = container.image && container.image->programs.contains(name);
+  const bool is_server = &shell.process() == container.main().get() && !container.is_meant_to_end;
+  return !is_listed && !is_server && !shell.find_file(path);
 }
 
 }  // namespace
@@ -77,6 +88,11 @@ int Shell::exec(const Words& line) {
   descend();
   const std::string& name = line.at(0);
   const std::string path = program_path(name);
+  if (container().has_unknown_functions && may_be_function(*this, name, path)) {
+    if (const auto& output = process_->streams[1]) output->mark_unknown();
+    container().guess(name + " is taken for a function that succeeds");
+    return 0;
+  }
   if (path.empty()) {
     const char* problem = kind_ != ShellKind::kBash ? "not found"
                           : name.contains('/')      ? kNoSuchFile.data()
@@ -98,10 +114,17 @@ int Shell::exec(const Words& line) {
   name_ = base_name(name);
   const auto binary = process_->files->is_used() ? process_->files->find(path) : nullptr;
   if (binary && binary->run) return binary->run(*this, line);
+  // A copy does what its original does. That of busybox, like busybox itself, goes by its name.
+  const bool is_copy = binary && !binary->text().empty() && binary->text() != name_;
+  Words renamed;
+  if (is_copy && (binary->text() != "busybox" || !find_command(name_)) && find_command(binary->text())) {
+    renamed = line;
+    renamed[0] = name_ = binary->text();
+  }
   const auto* image = container().image;
   const bool is_server = image && (image->servers.contains(name) || image->servers.contains(name_));
   const auto command = is_server ? nullptr : find_command(name_);
-  return command ? command(*this, line) : play_program(*this, line);
+  return command ? command(*this, renamed.empty() ? line : renamed) : play_program(*this, line);
 }
 
 // Runs a file with the program that its first line names, or else with a shell.

@@ -25,10 +25,11 @@ const api::Container* container_at_port(const Runtime& runtime, const api::Pod& 
   return containers.empty() ? nullptr : &containers.front();
 }
 
-bool is_container_running(const KubeletSim& sim, const api::Pod& pod, const api::Container& container) {
+// Null if it does not run.
+Container* running_inside(const KubeletSim& sim, const api::Pod& pod, const api::Container& container) {
   const PodRuntime* state = sim.runtime().find(pod.spec.nodeName, identity_of(pod));
   const ContainerRecord* record = state ? state->latest(container.name) : nullptr;
-  return record != nullptr && record->is_running(sim.env().clock.now());
+  return record != nullptr && record->is_running(sim.env().clock.now()) ? record->inside.get() : nullptr;
 }
 
 // As the server of an APIService, a container serves each version, but no resource in it.
@@ -61,18 +62,24 @@ http::Response answer_as_webhook(const std::string& behaviour, const std::string
 
 }  // namespace
 
-http::Response serve_pod_port(const KubeletSim& sim, const http::Request& request) {
-  constexpr std::size_t kOwnSegments = 4;
-  const auto url = http::parse_url(request.target);
-  const auto& segments = url.segments;
-  const auto pod = segments.size() >= kOwnSegments ? sim.find_pod(segments[1] + "/" + segments[2]) : nullptr;
-  const api::Container* container = pod ? container_at_port(sim.runtime(), *pod, segments[3]) : nullptr;
-  if (!container || !is_container_running(sim, *pod, *container)) {
-    return http::Response(502, "text/plain", "no container is running there\n");
+bool has_own_answers(const KubeletSim& sim, const PodTarget& to) {
+  const auto* listener = to.network ? to.network->listener_for(to.port, "", sim.env().clock.now()) : nullptr;
+  if (!listener || !listener->serves_api) return false;
+  const api::Container* container = container_at_port(sim.runtime(), *to.pod, std::to_string(to.port));
+  return container && sim.runtime().behaviour(*to.pod, *container).webhook.empty();
+}
+
+http::Response serve_pod_port(const KubeletSim& sim, const PodTarget& to, const http::Request& request) {
+  const api::Container* container =
+      to.pod ? container_at_port(sim.runtime(), *to.pod, std::to_string(to.port)) : nullptr;
+  Container* inside = container ? running_inside(sim, *to.pod, *container) : nullptr;
+  if (!inside) return {502, "text/plain", "no container is running there\n"};
+  const std::string rules = sim.runtime().behaviour(*to.pod, *container).webhook;
+  if (rules.empty()) {
+    inside->guess(request.method == "POST" ? "as a webhook, it is taken to allow everything and to change nothing"
+                                           : "as the server of an APIService, it is taken to have no resources");
   }
-  std::string_view path = url.path;
-  for (std::size_t i = 0; i < kOwnSegments; ++i) path.remove_prefix(std::min(path.find('/', 1), path.size()));
-  auto response = answer_as_webhook(sim.runtime().behaviour(*pod, *container).webhook, std::string(path), request);
+  auto response = answer_as_webhook(rules, http::parse_url(to.target).path, request);
   response.headers.add("Kubeloop-Dial", "connected");
   return response;
 }

@@ -8,6 +8,8 @@
 #include "simulator/stage/recording.hpp"
 #include "simulator/story/plain_words.hpp"
 
+#include <algorithm>
+
 namespace kubeloop::simulator {
 namespace {
 
@@ -55,6 +57,27 @@ awaitable<Result<nlohmann::json>> ask_kubelet_for_reach(http::Transport& hub, st
 std::string reach_text(const nlohmann::json& answer) {
   std::string text = answer.value("reason", "") + "\n";
   for (const auto& step : answer.value("steps", std::vector<std::string>())) text += "  " + step + "\n";
+  return text;
+}
+
+awaitable<nlohmann::json> ask_kubelet_for_guesses(http::Transport& hub, std::string namespace_, std::string pod) {
+  const auto space = http::url_encode(namespace_), name = http::url_encode(pod);
+  const auto found = co_await fetch_document(hub, api::kPods.path(space, name));
+  const auto node = found ? found->value(nlohmann::json::json_pointer("/spec/nodeName"), "") : "";
+  if (node.empty()) co_return nlohmann::json::array();
+  const auto answer =
+      co_await fetch_document(hub, fmt::format("/api/v1/nodes/{}/proxy/guesses/{}/{}", node, space, name));
+  co_return answer ? answer->value("guesses", nlohmann::json::array()) : nlohmann::json::array();
+}
+
+std::string guesses_text(const nlohmann::json& guesses) {
+  std::string text = guesses.empty() ? "" : "\nGuessed, not simulated:\n";
+  for (const auto& one : guesses) {
+    const std::string container = one.value("container", "");
+    std::string guess = one.value("text", "");
+    std::ranges::replace(guess, '\n', ' ');
+    text += fmt::format("  {}{}{}\n", container, container.empty() ? "" : ": ", guess);
+  }
   return text;
 }
 

@@ -15,6 +15,11 @@ awaitable<Result<nlohmann::json>> ask_kubelet_for_reach(http::Transport& hub, st
                                                         std::string target);
 std::string reach_text(const nlohmann::json& answer);
 
+// What the pod's kubelet takes for granted about it: a list of {container, text}. Empty if no kubelet runs the pod.
+awaitable<nlohmann::json> ask_kubelet_for_guesses(http::Transport& hub, std::string namespace_, std::string pod);
+// "" for an empty list.
+std::string guesses_text(const nlohmann::json& guesses);
+
 // The end of the log. 403 for a pod that reads a Secret, which it might have printed.
 awaitable<Result<std::string>> fetch_shown_log(http::Transport& hub, std::string namespace_, std::string pod,
                                                std::string container);

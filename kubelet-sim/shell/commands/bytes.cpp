@@ -18,12 +18,23 @@ void print_to_file(Shell& shell, const Words& line, const std::string& path, Pro
   shell.process().streams[1] = *stream;
 }
 
+// Returns false if the bytes must really be written.
+bool pad_measured_file(Shell& shell, const std::string& path, std::size_t bytes) {
+  constexpr std::size_t kLeastPadding = 1 << 20;
+  const auto file = bytes < kLeastPadding ? nullptr : shell.find_file(path);
+  if (!file || file->kind != File::Kind::kRegular || !file->disk() || !file->disk()->is_measured) return false;
+  if (file->disk()->padding > kMaxByteCount) return false;
+  file->pad(bytes);
+  return true;
+}
+
 // The same, after cutting the file to `size` bytes, or filling it with zeros.
 void print_to_file_at(Shell& shell, const Words& line, const std::string& path, std::size_t size) {
   print_to_file(shell, line, path, size == 0 ? Process::Open::kTruncate : Process::Open::kAppend);
   const auto file = shell.find_file(path);
   if (!file || file->kind != File::Kind::kRegular) return;
   if (size < file->text().size()) file->set_text(file->text().substr(0, size), shell.process().wall());
+  if (pad_measured_file(shell, path, size - std::min(size, file->size()))) return;
   print_stream(shell, *endless_stream(std::nullopt), size - file->text().size());
   shell.process().work(kCopyCost * std::ssize(file->text()));
 }
@@ -118,7 +129,11 @@ int play_dd(Shell& shell, const Words& line) {
       print_to_file_at(shell, line, options["of"], bytes("seek"));
     }
     for (std::size_t left = bytes("skip"); const auto size = shell.read(stream, left).size();) left -= size;
-    const std::size_t copied = print_stream(shell, stream, options.contains("count") ? bytes("count") : SIZE_MAX);
+    const std::size_t wanted = options.contains("count") ? bytes("count") : SIZE_MAX;
+    const bool is_filler =
+        options["if"].starts_with("/dev/") && options["if"] != "/dev/stdin" && options["if"] != "/dev/null";
+    const bool is_padded = is_filler && wanted != SIZE_MAX && pad_measured_file(shell, options["of"], wanted);
+    const std::size_t copied = is_padded ? wanted : print_stream(shell, stream, wanted);
     if (options["status"] == "none") return;
     shell.write(2, fmt::format("{0}+{1:d} records in\n{0}+{1:d} records out\n{2} bytes copied\n", copied / block,
                                copied % block > 0, copied));
@@ -164,6 +179,29 @@ int play_od(Shell& shell, const Words& line) {
       if (repeats < 2) shell.print(repeats == 0 ? text + "\n" : "*\n");
     }
     if (base != "n") shell.print(fmt::format(fmt::runtime(address), at) + "\n");
+  });
+}
+
+int play_hexdump(Shell& shell, const Words& line) {
+  const CommandLine options(line, "ne");
+  if (options.has('e')) return not_simulated(shell);
+  const bool is_canonical = options.has('C') || base_name(line[0]) == "hd";
+  const std::size_t limit = options.has('n') ? byte_count(options.value('n')) : SIZE_MAX;
+  return for_each_input(shell, line, options.operands, [&](Stream& stream) {
+    std::size_t at = 0;
+    for (std::string row; !(row = shell.read_exactly(stream, std::min(kDumpRowBytes, limit - at))).empty();
+         at += row.size()) {
+      shell.take_step();
+      std::string cells, shown = row;
+      for (std::size_t i = 0; i < row.size(); i += is_canonical ? 1 : 2) {
+        cells += is_canonical ? (i % 8 == 0 ? " " : "") + dump_cell(row.substr(i, 1), 'x', 1)
+                              : dump_cell(row.substr(i, 2), 'x', 2);
+      }
+      std::ranges::replace_if(shown, [](char c) { return c < ' ' || c > '~'; }, '.');
+      shell.print(is_canonical ? fmt::format("{:08x}{:50}  |{}|\n", at, cells, shown)
+                               : fmt::format("{:07x}{}\n", at, cells));
+    }
+    if (at > 0) shell.print(fmt::format("{:0{}x}\n", at, is_canonical ? 8 : 7));
   });
 }
 

@@ -59,6 +59,8 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_editor, "vi vim nano"},
     {play_od, "od"},
     {play_xxd, "xxd"},
+    {play_hexdump, "hexdump hd"},
+    {play_sysctl, "sysctl"},
     {play_shuf, "shuf"},
     {play_envsubst, "envsubst"},
     {play_du, "du"},

@@ -77,7 +77,7 @@ Command play_cat, play_tee, play_wc, play_tac, play_rev, play_nl, play_cut, play
 // head_and_tail.cpp
 Command play_head, play_tail;
 // bytes.cpp
-Command play_dd, play_truncate, play_base64, play_od, play_xxd, play_gzip;
+Command play_dd, play_truncate, play_base64, play_od, play_xxd, play_hexdump, play_gzip;
 // sorting.cpp
 Command play_sort, play_uniq, play_shuf;
 // grep.cpp, sed.cpp, awk.cpp
@@ -107,8 +107,10 @@ std::int64_t first_number(std::string_view text);  // anywhere in it; 0 if there
 // tar.cpp
 Command play_tar;
 // system_commands.cpp
-Command play_true, play_false, play_sleep, play_hostname, play_id, play_whoami, play_nproc, play_uname, play_install,
+Command play_true, play_false, play_sleep, play_hostname, play_id, play_whoami, play_nproc, play_uname, play_sysctl,
     play_top, play_free, play_uptime, play_clear, play_editor, play_which;
+// packages.cpp
+Command play_install;
 // wrappers.cpp: programs that run another command
 Command play_shell, play_env, play_wrapper, play_timeout, play_xargs, play_watch, play_chroot;
 // process_commands.cpp

@@ -70,8 +70,11 @@ int play_date(Shell& shell, const Words& given) {
   std::ranges::replace(line, std::string("-I"), std::string("-Idate"));
   std::ranges::replace(line, std::string("--date"), std::string("-d"));
   const CommandLine options(line, "drIs");
-  if (options.has('s')) return shell.fail("date: can't set date: Operation not permitted");
-  auto time = parse_date(options.value('d', "now"), shell.process().wall());
+  if (options.has('s') && !shell.container().credentials.can(Capability::kSysTime))
+    return shell.fail(
+        fmt::format("date: {} set date: Operation not permitted", shell.has_busybox() ? "can't" : "cannot"));
+  if (options.has('s')) shell.container().guess("date is taken to set the clock, but the cluster's clock goes on");
+  auto time = parse_date(options.value('s', options.value('d', "now")), shell.process().wall());
   if (!time) return shell.fail(fmt::format("date: invalid date '{}'", options.value('d')));
   if (options.has('r')) {
     const auto file = shell.find_file(options.value('r'));

@@ -46,7 +46,8 @@ struct FileCopy {
     if (moves && source && !is_folder && add_name(shell, source, to)) return 0;
     const bool is_new = !shell.find_file(to);
     const Words names = is_folder ? shell.names_in(from) : Words();
-    const auto input = is_folder || is_link ? nullptr : shell.open(from);
+    const bool is_unseen = !source && is_image_program(from);
+    const auto input = is_folder || is_link ? nullptr : is_unseen ? std::make_shared<Stream>() : shell.open(from);
     if (!input) return report_problem(shell, line, "open", from, input.error());
     const auto made = is_folder ? shell.make_folders(to)
                       : is_link ? add_link(shell, std::string(source->text()), to)
@@ -55,7 +56,23 @@ struct FileCopy {
     int status = 0;
     for (const auto& name : names) status |= copy(path_below(from, name), path_below(to, name));
     if (const auto file = shell.find_file(to, false); source && file && !is_link && is_new) inherit(*file, *source);
+    if (source ? source->kind == File::Kind::kProgram : is_image_program(from)) keep_program(from, source.get(), to);
     return status;
+  }
+
+  // One that no file stands for.
+  bool is_image_program(const std::string& path) const {
+    const auto* image = shell.container().image;
+    if (image && !image->has_every_program && path.starts_with('/') && image->has_program(path)) return true;
+    return shell.is_assumed(path) && (!base_name(path).contains('.') || path.contains("bin/"));
+  }
+
+  void keep_program(const std::string& from, const File* source, const std::string& to) const {
+    const auto file = shell.find_file(to);
+    if (!file || file->kind == File::Kind::kDevice || file->kind == File::Kind::kFifo) return;
+    file->kind = File::Kind::kProgram;
+    if (!source) file->mode = 0755 & ~shell.scope().umask;
+    if (file->text().empty()) file->set_text(std::string(base_name(from)), shell.process().wall());
   }
 
   FileResult<void> fill(const std::string& path, Stream& input) const {
@@ -184,7 +201,7 @@ int play_copy(Shell& shell, const Words& line) {
                       options.has('L') || !(is_deep || options.has('P') || options.has('d'))};
   if (options.has('t')) options.operands.push_back(options.value('t'));
   return for_each_destination(shell, line, options.operands, !options.has('T'), [&](const auto& from, const auto& to) {
-    if (!shell.find_file(from, false) && !shell.is_assumed(from))
+    if (!shell.find_file(from, false) && !shell.is_assumed(from) && !copy.is_image_program(from))
       return report_problem(shell, line, "stat", from, kNoSuchFile);
     if (shell.has_folder(from) && !is_deep)
       return shell.fail(fmt::format("{}: -r not specified; omitting directory '{}'", line[0], from));

@@ -114,7 +114,7 @@ class FileSearch {
     }
     if (name != "-size" || value.empty()) refuse(name);
     const std::size_t unit = is_digit(value.back()) ? 512 : byte_count(std::string{'1', value.back()});
-    return fits_amount(static_cast<std::int64_t>((file_->text().size() + unit - 1) / unit), value);
+    return fits_amount(static_cast<std::int64_t>((file_->size() + unit - 1) / unit), value);
   }
 
   bool execute(bool is_live) {

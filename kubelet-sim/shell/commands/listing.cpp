@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t kDiskBlockBytes = 4096, kTerminalColumns = 80;
 
 std::size_t size_of(const File& file) {
-  return file.is_folder() ? kDiskBlockBytes : file.kind == File::Kind::kDevice ? 0 : file.text().size();
+  return file.is_folder() ? kDiskBlockBytes : file.kind == File::Kind::kDevice ? 0 : file.size();
 }
 
 std::size_t bytes_on_disk(const File& file) {
@@ -275,17 +275,25 @@ int play_df(Shell& shell, const Words& line) {
     const auto& [top, mount] = *std::find_if(
         mounts.rbegin(), mounts.rend(), [&](const auto& one) { return is_within(shell.absolute(path), one.first); });
     const Space disk = mount.root->disk() ? *mount.root->disk() : Space(kMaxDiskBytes);
-    shell.print(fmt::format(kRow, top == "/" ? "overlay" : "/dev/vda1", disk_size(shell, options, disk.limit),
-                            disk_size(shell, options, disk.used), disk_size(shell, options, disk.limit - disk.used),
+    shell.print(fmt::format(kRow,
+                            top == "/"           ? "overlay"
+                            : mount.is_in_memory ? "tmpfs"
+                                                 : "/dev/vda1",
+                            disk_size(shell, options, disk.limit), disk_size(shell, options, disk.used),
+                            disk_size(shell, options, disk.limit - disk.used),
                             disk.used * 100 / std::max<std::size_t>(disk.limit, 1), top));
   }
   return 0;
 }
 
 int play_mount(Shell& shell, const Words& line) {
-  if (line.size() > 1) return not_simulated(shell);
+  const CommandLine options(line, "to");
+  if (!options.operands.empty()) {
+    if (shell.container().credentials.can(Capability::kSysAdmin)) return not_simulated(shell);
+    return shell.fail("mount: permission denied (are you root?)");
+  }
   return for_each_line(shell, line, {"/proc/mounts"}, [&](std::string&& row, bool /*has_end*/) {
-    if (const auto cells = split(row, ' '); cells.size() > 3)
+    if (const auto cells = split(row, ' '); cells.size() > 3 && options.value('t', std::string(cells[2])) == cells[2])
       shell.print(fmt::format("{} on {} type {} ({})\n", cells[0], cells[1], cells[2], cells[3]));
   });
 }

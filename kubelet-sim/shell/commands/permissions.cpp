@@ -36,13 +36,16 @@ std::optional<std::int64_t> account_id(Shell& shell, std::string_view table, con
 // `change` returns false if the user may not do it.
 int change_files(Shell& shell, const Words& line, const Words& paths, bool is_deep,
                  const std::function<bool(File&)>& change) {
-  const auto user = shell.container().credentials.user;
-  const auto what = base_name(line[0]) == "chmod" ? "permissions" : "ownership";
+  const Credentials& who = shell.container().credentials;
+  const bool is_mode = base_name(line[0]) == "chmod";
+  const auto what = is_mode ? "permissions" : "ownership";
+  const bool may_change_all = who.can(is_mode ? Capability::kFowner : Capability::kChown);
   int status = 0;
   auto visit = [&](const std::string& path, File& found, int depth) {
     const auto entry = shell.process().files->look_up(shell.absolute(path));
     if (!entry || !entry->file || (depth > 0 && found.kind == File::Kind::kLink)) return false;
-    if (!entry->is_read_only && (user == 0 || user == entry->file->user) && change(*entry->file)) return is_deep;
+    if (!entry->is_read_only && (may_change_all || who.user == entry->file->user) && change(*entry->file))
+      return is_deep;
     status = shell.fail(fmt::format("{}: {}: {}", line[0],
                                     shell.has_busybox() ? path : fmt::format("changing {} of '{}'", what, path),
                                     entry->is_read_only ? kReadOnly : "Operation not permitted"));
@@ -116,7 +119,7 @@ int play_chown(Shell& shell, const Words& line) {
   const Credentials& who = shell.container().credentials;
   const bool is_member = !group || group == who.group || std::ranges::count(who.other_groups, *group) > 0;
   return change_files(shell, line, Words(words.begin() + 1, words.end()), options.has('R'), [&](File& file) {
-    if (who.user != 0 && (user.value_or(who.user) != who.user || !is_member)) return false;
+    if (!who.can(Capability::kChown) && (user.value_or(who.user) != who.user || !is_member)) return false;
     file.user = user.value_or(file.user);
     file.group = group.value_or(file.group);
     return true;

@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
+#include "kubelet-sim/test-images/programs.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
 
@@ -28,15 +29,22 @@ int run_installed_server(Shell& shell, const Words& line) {
   return run_image_server(shell, *image, line);
 }
 
-int run_agnhost(Shell& shell, const Words& line) {
-  const std::string_view what = line.size() > 1 ? std::string_view(line[1]) : "pause";
-  if (what == "pause") return run_server(shell, ServerPlan());
-  Site site;
-  site.texts = server_texts("agnhost", "");
-  if (what == "liveness") site.sick_from = shell.process().now() + 10s;
-  const int usual = what == "netexec" || what == "liveness" ? 8080 : what == "serve-hostname" ? 9376 : 80;
-  return run_site(shell, port_in(line, usual), site);
-}
+// Programs that need a capability for all that they do, and what they say without it.
+struct GuardedProgram {
+  std::string_view name;
+  Capability needed;
+  std::string_view refusal;
+};
+constexpr GuardedProgram kGuardedPrograms[] = {
+    {"iptables", Capability::kNetAdmin, "Could not fetch rule set generation id: Permission denied (you must be root)"},
+    {"tc", Capability::kNetAdmin, "RTNETLINK answers: Operation not permitted"},
+    {"tcpdump", Capability::kNetRaw, "eth0: You don't have permission to perform this capture on that device"},
+    {"modprobe", Capability::kSysAdmin, "Operation not permitted"},
+    {"insmod", Capability::kSysAdmin, "Operation not permitted"},
+    {"umount", Capability::kSysAdmin, "Operation not permitted"},
+    {"nsenter", Capability::kSysAdmin, "Operation not permitted"},
+    {"swapoff", Capability::kSysAdmin, "Operation not permitted"},
+    {"su", Capability::kSetuid, "Operation not permitted"}};
 
 int run_busybox_httpd(Shell& shell, const Words& line) {
   const CommandLine options(line, "phcu");
@@ -96,7 +104,13 @@ int play_program(Shell& shell, const Words& line) {
   const auto* image = shell.container().image;
   const bool is_own = image && (image->servers.contains(name) || image->servers.contains(line[0]));
   if (is_listed(name, kStress)) return run_stress(shell, line);
-  if (name == "agnhost") return run_agnhost(shell, line);
+  if (name == "agnhost" || name == "agnhost-2") return play_agnhost(shell, line);
+  if (name == "nnp") return play_no_new_privileges(shell, line);
+  if (name == "sample-apiserver") return play_sample_api_server(shell, line);
+  for (const auto& guarded : kGuardedPrograms) {
+    if (name == guarded.name && !shell.container().credentials.can(guarded.needed))
+      return shell.fail(fmt::format("{}: {}", name, guarded.refusal));
+  }
   if (name == "httpd" && !is_own && shell.has_busybox()) return run_busybox_httpd(shell, line);
   const bool is_question = line.size() > 1 && is_listed(line[1], kQuestions);
   if (is_question && !(is_own && image->name.ends_with("nginx"))) return not_simulated(shell);
@@ -108,7 +122,10 @@ int play_program(Shell& shell, const Words& line) {
     return 0;
   }
   if (image && image->name == "hello-world") return shell.print(server_texts("", image->name).greeting), 0;
-  if (is_usual_program(name) || (!shell.container().has_every_program && !line[0].contains('/')))
+  // What only an application's image may have is its server, if the container ends with it.
+  const bool is_whole_container =
+      &shell.process() == shell.container().main().get() && image && !image->has_program(name);
+  if (is_usual_program(name) || (!shell.container().has_every_program && !line[0].contains('/') && !is_whole_container))
     return not_simulated(shell);
   return run_installed_server(shell, line);
 }

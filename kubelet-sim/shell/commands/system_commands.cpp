@@ -1,5 +1,5 @@
 // Implements the commands that describe the user and the machine (id, hostname, uname, free, top and others), and
-// sleep, true, false, clear and which. Pretends to install packages, and refuses to run editors.
+// sleep, true, false, clear and which. Refuses to run editors.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -49,7 +49,13 @@ int play_sleep(Shell& shell, const Words& line) {
 
 int play_hostname(Shell& shell, const Words& line) {
   const CommandLine options(line, "");
-  const auto& network = *shell.container().network;
+  auto& network = *shell.container().network;
+  if (!options.operands.empty()) {
+    if (!shell.container().credentials.can(Capability::kSysAdmin))
+      return shell.fail("hostname: sethostname: Operation not permitted");
+    network.hostname = options.operands[0].substr(0, kMaxPathBytes);
+    return 0;
+  }
   std::string name = options.has('i') || options.has('I') ? network.address : network.hostname;
   if (options.has('f') || options.has('d')) {
     for_each_line(shell, line, {"/etc/hosts"}, [&](std::string&& row, bool /*has_end*/) {
@@ -109,15 +115,6 @@ int play_uname(Shell& shell, const Words& line) {
   return 0;
 }
 
-// apt-get install, apk add and the like: afterwards the container contains what it needs.
-int play_install(Shell& shell, const Words& line) {
-  shell.process().sleep(3s);
-  for (const auto& word : line) {
-    if (word == "install" || word == "add" || word == "-i") shell.container().has_every_program = true;
-  }
-  return 0;
-}
-
 // Shows a node of the usual size on which only this container runs.
 int play_free(Shell& shell, const Words& line) {
   constexpr std::int64_t kTotal = std::int64_t{8} << 30, kSystem = 512 << 20;
@@ -148,6 +145,28 @@ int play_top(Shell& shell, const Words& line) {
     shell.process().sleep(sleep_length(options.value('d')).value_or(5s));
   }
   return 0;
+}
+
+int play_sysctl(Shell& shell, const Words& line) {
+  const CommandLine options(line, "");
+  if (options.operands.empty()) return not_simulated(shell);
+  int status = 0;
+  for (const auto& operand : options.operands) {
+    const std::string name = operand.substr(0, operand.find('='));
+    const bool sets = operand.contains('=');
+    if (sets && (!shell.container().is_privileged || shell.container().credentials.user != 0)) {
+      status = shell.fail(fmt::format("sysctl: error setting key '{}': {}", name, kReadOnly));
+    } else if (sets) {
+      auto& values = shell.container().network->sysctls;
+      if (values.size() < kMaxProcesses) values[name] = operand.substr(name.size() + 1, kMaxPathBytes);
+      shell.print(fmt::format("{} = {}\n", name, operand.substr(name.size() + 1)));
+    } else if (const auto value = sysctl_value(*shell.container().network, name)) {
+      shell.print(options.has('n') ? *value + "\n" : fmt::format("{} = {}\n", name, *value));
+    } else {
+      status = shell.fail(fmt::format("sysctl: kubeloop does not know the value of '{}'", name));
+    }
+  }
+  return status;
 }
 
 int play_clear(Shell& shell, const Words& /*line*/) {

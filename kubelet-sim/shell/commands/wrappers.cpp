@@ -131,6 +131,9 @@ int play_chroot(Shell& shell, const Words& line) {
   if (line.size() < 2 || !shell.has_folder(line[1])) {
     return shell.fail(fmt::format("chroot: can't change root directory to '{}': {}", line.back(), kNoSuchFile), 125);
   }
+  if (!shell.container().credentials.can(Capability::kSysChroot))
+    return shell.fail(fmt::format("chroot: can't change root directory to '{}': Operation not permitted", line[1]),
+                      125);
   const auto root = shell.process().files->look_up(shell.absolute(line[1]));
   shell.process().files = std::make_shared<FileSystem>(root->file, root->is_read_only);
   shell.process().files->find("/");  // from now on exec() looks for programs among these files

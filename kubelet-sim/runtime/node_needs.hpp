@@ -1,0 +1,28 @@
+// What a pod needs among the files of its node: host paths, security profiles and a runtime handler. The errors are in
+// the words of the kubelet and of containerd; "" means that all is there.
+#pragma once
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "kubelet-sim/kernel/files.hpp"
+#include "kubelet-sim/runtime/references.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// Finds a file of the node; null if there is none. Most pods never call it, so most nodes need no files.
+using NodeFiles = std::function<FilePointer(const std::string& path)>;
+
+// Each line is a loaded profile: "NAME (enforce)".
+inline constexpr const char* kAppArmorProfiles = "/sys/kernel/security/apparmor/profiles";
+
+std::vector<MissingVolume> missing_host_paths(const api::Pod& pod, const ReferencedObjects* objects,
+                                              const NodeFiles& files);
+std::string runtime_handler_error(const api::Pod& pod, const ReferencedObjects& objects, const NodeFiles& files);
+std::string profile_error(const api::Pod& pod, const api::Container& container, const NodeFiles& files);
+
+// That of the container, else that of the pod. A privileged container has neither.
+api::SecurityProfile seccomp_profile_of(const api::Pod& pod, const api::Container& container);
+api::SecurityProfile apparmor_profile_of(const api::Pod& pod, const api::Container& container);
+
+}  // namespace kubeloop::kubelet_sim

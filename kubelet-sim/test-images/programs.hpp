@@ -1,0 +1,33 @@
+// The programs of the images with which Kubernetes tests itself, and which its documentation uses too: agnhost with its
+// sub-commands, and a few others. A sub-command gets the whole command line.
+#pragma once
+#include "kubelet-sim/servers/servers.hpp"
+#include "kubelet-sim/shell/commands/commands.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// agnhost.cpp
+Command play_agnhost, play_no_new_privileges;
+// mount_test.cpp
+Command play_mounttest;
+// small_servers.cpp
+Command play_test_webserver, play_serve_hostname, play_liveness, play_porter, play_grpc_health, play_nettest,
+    play_guestbook;
+// netexec.cpp
+Command play_netexec, play_connect;
+// webhooks.cpp
+Command play_test_webhook;
+// issuer_discovery.cpp
+Command play_issuer_discovery;
+// sample_api_server.cpp
+Command play_sample_api_server;
+
+// The number after that flag, or `otherwise`.
+std::int64_t flag_number(const Words& line, std::string_view flag, std::int64_t otherwise);
+// A server with these ports, which greets as agnhost does.
+int run_test_server(Shell& shell, std::vector<ServerPlan::Port> ports);
+// One request from a server's process. The error is in the words of Go.
+std::expected<http::Response, std::string> ask_server(Process& process, const std::string& host, std::int64_t port,
+                                                      http::Request request);
+
+}  // namespace kubeloop::kubelet_sim
