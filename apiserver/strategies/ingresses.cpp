@@ -7,16 +7,16 @@
 #include "apiserver/strategies/field_checks.hpp"
 #include "apiserver/strategies/kinds.hpp"
 #include "apiserver/strategies/rule_functions.hpp"
+#include "apiserver/strategies/warnings.hpp"
+#include "libs/api/ingress_rules.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
 namespace field = api::field;
 
-constexpr const char* kClassAnnotation = "kubernetes.io/ingress.class";
-
 const Json& class_annotation(const Json& ingress) {
-  return member(member(member(ingress, "metadata"), "annotations"), kClassAnnotation);
+  return member(member(member(ingress, "metadata"), "annotations"), api::kIngressClassAnnotation);
 }
 
 // Only on creation: older ingresses may have both.
@@ -24,13 +24,28 @@ void validate_ingress(const Json& ingress, FieldErrors& errors) {
   const Json& annotation = class_annotation(ingress);
   const Json& name = member(member(ingress, "spec"), "ingressClassName");
   if (annotation.is_null() || name.is_null() || annotation == name) return;
-  errors.push_back(field::invalid(std::string("annotations.") + kClassAnnotation, annotation,
+  errors.push_back(field::invalid(std::string("annotations.") + api::kIngressClassAnnotation, annotation,
                                   "must match `ingressClassName` when both are specified"));
 }
 
-std::vector<std::string> warn_of_class_annotation(const Json& ingress) {
-  if (class_annotation(ingress).is_null() || member(ingress, "spec").contains("ingressClassName")) return {};
-  return {fmt::format("annotation \"{}\" is deprecated, please use 'spec.ingressClassName' instead", kClassAnnotation)};
+Warnings warn_of_nginx_annotations(const Json& ingress) {
+  Warnings warnings;
+  for (const auto& one : annotations_of(ingress).items()) {
+    const std::string_view key = one.key();
+    if (!key.starts_with(api::kNginxAnnotationPrefix)) continue;
+    if (std::ranges::count(api::kSimulatedNginxAnnotations, key.substr(api::kNginxAnnotationPrefix.size())) > 0)
+      continue;
+    warn_of_annotation(ingress, "", key, "has no effect on the Ingress controller that kubeloop simulates", warnings);
+  }
+  return warnings;
+}
+
+Warnings warn_of_new_ingress(const Json& ingress) {
+  auto warnings = warn_of_nginx_annotations(ingress);
+  if (class_annotation(ingress).is_null() || member(ingress, "spec").contains("ingressClassName")) return warnings;
+  warnings.push_back(fmt::format("annotation \"{}\" is deprecated, please use 'spec.ingressClassName' instead",
+                                 api::kIngressClassAnnotation));
+  return warnings;
 }
 
 }  // namespace
@@ -99,7 +114,8 @@ const Strategy& ingress_strategy() {
       .rechecks_metadata = true,
       .validate = validate_ingress,
       .validate_update = [](const Json&, const Json&, FieldErrors&) {},
-      .warnings_on_create = warn_of_class_annotation,
+      .warnings_on_create = warn_of_new_ingress,
+      .warnings_on_update = warn_of_nginx_annotations,
       .has_generation = true,
   };
   return kStrategy;

@@ -147,6 +147,8 @@ std::expected<WebPage, std::string> fetch_page(Shell& shell, Connection& connect
   connection.in = recorder;
   auto response = exchange_http(shell.process(), connection, request, "", deadline);
   if (!response) return std::unexpected(response.error());
+  if (traffic::is_public_address(connection.peer))
+    shell.container().guess("the page from " + std::string(request.headers.get("Host")) + " is made up");
   return WebPage{response->code, recorder->head(), response->headers, response->text()};
 }
 

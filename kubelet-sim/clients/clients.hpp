@@ -60,7 +60,7 @@ struct WebPage {
 // Of the `headers` ("Name: value"), a later one replaces an earlier one, and one without a value removes it.
 http::Request client_request(std::string method, const traffic::WebAddress& url, const Words& headers,
                              std::string body);
-// Errors: those of exchange_http(). TLS is not simulated: https differs only in its port.
+// Errors: those of exchange_http(). Nothing is encrypted (certificate_check.hpp).
 std::expected<WebPage, std::string> fetch_page(Shell& shell, Connection& connection, const http::Request& request,
                                                Instant deadline);
 std::string url_text(const traffic::WebAddress& url);

@@ -1,7 +1,7 @@
 // curl, with the messages and exit codes of version 8. It shows no progress meter.
 #include <fmt/format.h>
 
-#include "kubelet-sim/clients/clients.hpp"
+#include "kubelet-sim/clients/certificate_check.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/message_encoding.hpp"
@@ -13,7 +13,8 @@ constexpr std::string_view kCurlOptions =
     "s,silent S,show-error f,fail I,head i,include v,verbose L,location O,remote-name G,get V,version o,output= "
     "H,header= X,request= d,data,data-binary,data-raw,data-urlencode= json= w,write-out= m,max-time= connect-timeout= "
     "A,user-agent= u,user= b,cookie= e,referer= D,dump-header= T,upload-file= url= resolve= retry= retry-delay= "
-    "retry-max-time= max-redirs= cacert= E,cert= key= c,cookie-jar= F,form= x,proxy= noproxy= limit-rate= proto=";
+    "retry-max-time= max-redirs= cacert= E,cert= key= c,cookie-jar= F,form= x,proxy= noproxy= limit-rate= proto= "
+    "k,insecure capath=";
 constexpr int kMaxCurlRedirects = 50;
 
 struct CurlResult {
@@ -120,6 +121,28 @@ class CurlTransfer {
             rule};
   }
 
+  std::string ca_file() const {
+    const auto bundle = shell_.variable("CURL_CA_BUNDLE");
+    return options_.value("cacert", bundle.empty() ? shell_.variable("SSL_CERT_FILE") : bundle);
+  }
+
+  CurlResult shake_hands(const Dialed& dialed) {
+    const bool verifies = !options_.has("k");
+    const auto check = check_certificate(shell_, dialed, url_.host, verifies ? ca_file() : "");
+    if (check.is_ca_file_bad) return {77, "error setting certificate file: " + ca_file()};
+    if (verifies && !check.problem.empty()) {
+      return {60,
+              "SSL certificate problem: " + check.problem + "\nMore details here: https://curl.se/docs/sslcerts.html",
+              check.rule};
+    }
+    if (verifies) guess_about_certificate(shell_, check, url_.host);
+    if (check.issuer.empty()) return {};
+    trace(fmt::format("* Server certificate:\n*  subject: {}\n*  issuer: {}\n*  SSL certificate verify {}.\n",
+                      check.subject, check.issuer,
+                      check.problem.empty() ? "ok" : "result: " + check.problem + ", continuing anyway"));
+    return {};
+  }
+
   CurlResult exchange() {
     page_ = WebPage();
     const auto port = url_.port_or_default();
@@ -141,6 +164,7 @@ class CurlTransfer {
     if (!dialed.connection) return connection_error(dialed, *port, limit);
     trace(fmt::format("* Connected to {} ({}) port {}\n", url_.host, ip_, *port));
     if (url_.scheme == "telnet") return {};
+    if (auto result = url_.scheme == "https" ? shake_hands(dialed) : CurlResult(); result.code != 0) return result;
     const auto sent = request();
     std::string head;
     http::append_request_head(head, sent, "");

@@ -4,6 +4,8 @@
 #include "kubelet-sim/clients/clients.hpp"
 #include "libs/api/ip_address.hpp"
 
+#include <algorithm>
+
 namespace kubeloop::kubelet_sim {
 namespace {
 
@@ -52,6 +54,36 @@ std::vector<NetworkDevice> network_devices(const Shell& shell, const Words& line
   return has_word(line, "eth0") ? std::vector{ethernet} : std::vector{loopback, ethernet};
 }
 
+// Whatever its user is: the ping of most images needs no raw socket.
+bool has_raw_sockets(const Container& container) {
+  return Credentials{.capabilities = container.credentials.capabilities}.can(Capability::kNetRaw);
+}
+
+std::string listener_row(const Listener& one, bool is_ss, const std::string& owner) {
+  const char* ip = one.is_loopback_only ? "127.0.0.1" : "0.0.0.0";
+  const auto port = one.port == 0 ? "*" : std::to_string(one.port);
+  if (is_ss) {
+    return fmt::format("{} 0      {:<6} {:>13}:{:<5}      0.0.0.0:*    {}\n", one.is_udp ? "UNCONN" : "LISTEN",
+                       one.is_udp ? 0 : 511, ip, port, owner);
+  }
+  return fmt::format("{}        0      0 {:<23} {:<23} {:<11} {}\n", one.is_udp ? "udp" : "tcp", ip + (":" + port),
+                     "0.0.0.0:*", one.is_udp ? "" : "LISTEN", owner);
+}
+
+// `operands` begin with the object and the verb of `ip`, which may be cut short.
+bool changes_network(const Words& operands) {
+  if (operands.size() < 2 || operands[1].empty() || operands[1] == "s") return false;
+  return std::ranges::any_of(Words{"add", "append", "change", "delete", "flush", "replace", "set"},
+                             [&](const std::string& verb) { return verb.starts_with(operands[1]); });
+}
+
+int change_network(Shell& shell, const Words& operands) {
+  if (!shell.container().credentials.can(Capability::kNetAdmin))
+    return shell.fail(std::string(shell.has_busybox() ? "ip: " : "") + "RTNETLINK answers: Operation not permitted", 2);
+  shell.container().guess(fmt::format("ip {} {} is taken to succeed, and changes nothing", operands[0], operands[1]));
+  return 0;
+}
+
 }  // namespace
 
 int play_ping(Shell& shell, const Words& line) {
@@ -65,6 +97,7 @@ int play_ping(Shell& shell, const Words& line) {
   if (!ips) return fail_by_rule(shell, "ping: " + host + ": Name or service not known", ips.error().rule, 2);
   shell.print(
       fmt::format("PING {} ({}){}\n", host, ips->front(), is_busybox ? ": 56 data bytes" : " 56(84) bytes of data."));
+  if (is_busybox && !has_raw_sockets(shell.container())) return shell.fail("ping: permission denied (are you root?)");
   process.handled.set(SIGINT);
   const Instant end = process.now() + options.seconds("w", kLongestRun);
   auto pause = [&](Duration time) {
@@ -95,24 +128,23 @@ int play_netstat(Shell& shell, const Words& line) {
   const ClientOptions options(line, "l,listening a,all t,tcp u,udp p,program,processes");
   const bool is_ss = base_name(line[0]) == "ss", has_owners = options.has("p");
   const bool has_servers = options.has("l") || options.has("a");
+  const bool has_both = options.has("t") == options.has("u");
   std::string text = is_ss ? "State  Recv-Q Send-Q Local Address:Port  Peer Address:Port Process\n"
                            : fmt::format(
                                  "Active Internet connections ({} servers)\n"
                                  "Proto Recv-Q Send-Q Local Address           Foreign Address         State       {}\n",
                                  has_servers ? "only" : "w/o", has_owners ? "PID/Program name" : "");
+  if (is_ss && has_both) text.insert(0, "Netid ");
   for (const auto& one : shell.container().network->listeners) {
-    if (!has_servers || (options.has("u") && !options.has("t")) || one.from > shell.process().now()) continue;
-    const char* ip = one.is_loopback_only ? "127.0.0.1" : "0.0.0.0";
-    const auto port = one.port == 0 ? "*" : std::to_string(one.port);
+    if (!has_servers || (!has_both && one.is_udp != options.has("u")) || one.from > shell.process().now()) continue;
     std::string owner = has_owners && !is_ss ? "-" : "";
     if (has_owners && !one.owner->line.empty() && one.owner->container().processes == shell.container().processes) {
       const auto name = base_name(std::string_view(one.owner->line[0]).substr(0, one.owner->line[0].find(':')));
       owner = is_ss ? fmt::format("users:((\"{}\",pid={},fd=3))", name, one.owner->id())
                     : fmt::format("{}/{}", one.owner->id(), name);
     }
-    text += is_ss ? fmt::format("LISTEN 0      511    {:>13}:{:<5}      0.0.0.0:*    {}\n", ip, port, owner)
-                  : fmt::format("tcp        0      0 {:<23} {:<23} LISTEN      {}\n", ip + (":" + port), "0.0.0.0:*",
-                                owner);
+    if (is_ss && has_both) text += one.is_udp ? "udp   " : "tcp   ";
+    text += listener_row(one, is_ss, owner);
   }
   shell.print(text);
   return 0;
@@ -121,6 +153,7 @@ int play_netstat(Shell& shell, const Words& line) {
 int play_ip(Shell& shell, const Words& line) {
   const Words operands = ClientOptions(line, "f=").operands;
   if (operands.empty()) return shell.fail("Usage: ip [OPTIONS] address|route|link [ARGS]");
+  if (changes_network(operands)) return change_network(shell, operands);
   auto is = [&](std::string_view object) { return object.starts_with(operands[0]); };
   const bool shows = operands.size() == 1 || operands[1] == "s" || operands[1] == "show" || operands[1] == "list";
   if (!shows || !(is("address") || is("link") || is("route"))) return not_simulated(shell);

@@ -40,7 +40,8 @@ class Netcat {
  public:
   // The words after -e are a program with its arguments.
   Netcat(Shell& shell, const Words& line, Words::const_iterator exec)
-      : shell_(shell), options_(Words(line.begin(), exec), "l,listen k,keep-open w,wait= p= s= q= i= c,sh-exec=") {
+      : shell_(shell),
+        options_(Words(line.begin(), exec), "l,listen u,udp k,keep-open w,wait= p= s= q= i= c,sh-exec=") {
     if (exec != line.end()) program_.assign(exec + 1, line.end());
     if (options_.has("c")) program_ = {"sh", "-c", options_.value("c")};
   }
@@ -78,12 +79,18 @@ class Netcat {
   }
 
   // Nothing tells the sender of a datagram that it was dropped.
-  Dialed dial_udp(traffic::ClusterNetwork& network, const std::string& host, int port) {
+  Dialed dial_udp(const std::string& host, int port) {
     shell_.process().work(kForkCost);
     const auto ips = resolve_host(shell_.process(), host);
     if (!ips) return {"", std::nullopt, ips.error()};
-    auto opened =
-        network.open(network.route_to(network.party_of(*shell_.container().network), ips->front(), {port, "UDP"}));
+    const auto& own = *shell_.container().network;
+    if (const auto& ip = ips->front(); ip == own.address || ip.starts_with("127.") || ip == "0.0.0.0") {
+      auto direct = own.connect(port, ip == own.address ? ip : "127.0.0.1", shell_.process().now(), true);
+      if (direct) return {ip, std::move(*direct)};
+    }
+    auto* network = cluster_network(shell_);
+    if (!network) return {ips->front()};
+    auto opened = network->open(network->route_to(network->party_of(own), ips->front(), {port, "UDP"}));
     if (opened) return {ips->front(), std::move(*opened)};
     Dialed dialed{ips->front(), std::nullopt, opened.error()};
     if (dialed.is_timed_out()) dialed.connection = Connection{std::make_shared<Stream>(), std::make_shared<Stream>()};
@@ -91,9 +98,8 @@ class Netcat {
   }
 
   int connect(const std::string& host, int port) {
-    auto* udp = options_.has("u") ? cluster_network(shell_) : nullptr;
-    auto dialed =
-        udp ? dial_udp(*udp, host, port) : dial(shell_, host, port, options_.seconds("w", kTcpConnectTimeout));
+    const bool is_udp = options_.has("u");
+    auto dialed = is_udp ? dial_udp(host, port) : dial(shell_, host, port, options_.seconds("w", kTcpConnectTimeout));
     const bool is_busybox = shell_.has_busybox();
     const char* text = is_busybox ? "{0} ({1}:{2}) open" : "Connection to {0} ({1}) {2} port [{4}/*] succeeded!";
     if (!dialed.connection)
@@ -103,7 +109,7 @@ class Netcat {
           is_busybox ? "nc: bad address '{0}'" : "nc: getaddrinfo for host \"{0}\" port {2}: Name or service not known";
     if (options_.has("v") || dialed.ip.empty()) {
       fail_by_rule(shell_,
-                   fmt::format(fmt::runtime(text), host, dialed.ip, port, dialed.error_text(), udp ? "udp" : "tcp"),
+                   fmt::format(fmt::runtime(text), host, dialed.ip, port, dialed.error_text(), is_udp ? "udp" : "tcp"),
                    dialed.error.rule);
     }
     if (!dialed.connection) return 1;
@@ -121,12 +127,13 @@ class Netcat {
       process.wake();
     };
     const auto address = options_.value("s", options_.operands.empty() ? "" : options_.operands[0]);
-    if (!network.listen(
-            {*port, address == "localhost" || address.starts_with("127."), process.now(), &process, accept})) {
+    if (!network.listen({*port, address == "localhost" || address.starts_with("127."), process.now(), &process, accept,
+                         options_.has("u")})) {
       return shell_.fail("nc: bind: Address already in use");
     }
     if (options_.has("v")) shell_.fail(fmt::format("listening on [::]:{} ...", *port));
-    const bool stays = options_.has("k") || options_.all("l").size() > 1;
+    // Nothing tells the receiver of datagrams that their sender has finished.
+    const bool stays = options_.has("k") || options_.all("l").size() > 1 || (options_.has("u") && program_.empty());
     for (;;) {
       const Instant deadline = options_.has("w") && shell_.has_busybox()
                                    ? process.now() + options_.seconds("w", kLongestRun)

@@ -1,7 +1,7 @@
 // wget, as busybox has it and as GNU has it. They take the same steps, but differ in every message and exit code.
 #include <fmt/format.h>
 
-#include "kubelet-sim/clients/clients.hpp"
+#include "kubelet-sim/clients/certificate_check.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -10,9 +10,10 @@ namespace {
 constexpr std::string_view kWgetOptions =
     "q,quiet S,server-response spider,s c,continue O,output-document= o,output-file= P,directory-prefix= "
     "T,timeout,connect-timeout= t,tries= U,user-agent= header= post-data,body-data= post-file= method= waitretry= Y= "
-    "n=";
+    "n= ca-certificate=";
 constexpr int kMaxWgetRedirects = 16;
-constexpr int kWgetFileError = 3, kWgetNetworkError = 4, kWgetServerError = 8;  // of GNU; busybox always ends with 1
+// Those of GNU; busybox always ends with 1.
+constexpr int kWgetFileError = 3, kWgetNetworkError = 4, kWgetCertificateError = 5, kWgetServerError = 8;
 
 // The download of one URL.
 class WgetDownload {
@@ -76,6 +77,20 @@ class WgetDownload {
                           has_file ? shell_.text_of_file(options_.value("post-file")) : options_.value("post-data"));
   }
 
+  // The TLS of busybox checks nothing.
+  int shake_hands(const Dialed& dialed) {
+    if (is_busybox_ || options_.has("no-check-certificate")) return 0;
+    const auto check = check_certificate(shell_, dialed, url_.host,
+                                         options_.value("ca-certificate", shell_.variable("SSL_CERT_FILE")));
+    guess_about_certificate(shell_, check, url_.host);
+    if (check.problem.empty()) return 0;
+    return fail("",
+                fmt::format("ERROR: cannot verify {0}'s certificate, issued by '{1}':\n  {2}\n"
+                            "To connect to {0} insecurely, use `--no-check-certificate'.",
+                            url_.host, check.issuer, check.problem),
+                kWgetCertificateError, check.rule);
+  }
+
   int exchange() {
     const auto port = url_.port_or_default();
     const auto url = url_text(url_), host = url_.host, authority = url_.authority();
@@ -100,7 +115,9 @@ class WgetDownload {
       return fail(dialed.is_timed_out() && timeout < kTcpConnectTimeout ? "download timed out" : error,
                   fmt::format("failed: {}.", dialed.error_text()), kWgetNetworkError, dialed.error.rule);
     }
-    say("", "connected.\nHTTP request sent, awaiting response... ");
+    say("", "connected.\n");
+    if (const int code = url_.scheme == "https" ? shake_hands(dialed) : 0) return code;
+    say("", "HTTP request sent, awaiting response... ");
     auto page = fetch_page(shell_, *dialed.connection, request(), shell_.process().now() + timeout);
     if (page) return page_ = std::move(*page), 0;
     is_transient_ = true;

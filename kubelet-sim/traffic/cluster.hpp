@@ -101,6 +101,8 @@ struct Cluster {
   Table<api::EndpointSlice> slices;
   Table<api::NetworkPolicy> policies;
   Table<api::Ingress> ingresses;
+  Table<api::IngressClass> ingress_classes;  // may be empty until there is an Ingress
+  Table<api::DataObject> secrets;            // may be empty until an Ingress has spec.tls
   // Where the processes of a pod listen now. Without this function, they listen everywhere.
   std::function<std::vector<OpenPort>(const api::Pod&)> open_ports;
 };

@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/servers/web_server.hpp"
+#include "kubelet-sim/traffic/ingress.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 namespace {
@@ -26,10 +27,16 @@ http::Response ingress_error_page(int code, std::string rule) {
   return page;
 }
 
+http::Response ingress_redirect_page(const IngressRoute& found) {
+  auto page = error_page(found.status);
+  page.headers.add("Location", found.location.substr(0, found.location.find_first_of("\r\n")));
+  return page;
+}
+
 }  // namespace
 
 ClusterNetwork::ClusterNetwork(Cluster& cluster, Runtime& runtime, Rng rng)
-    : cluster_(cluster), runtime_(runtime), balancer_(rng) {
+    : cluster_(cluster), runtime_(runtime), balancer_(rng), canary_rng_(rng.fork("canaries")) {
   runtime.kernel().network = this;
   cluster.open_ports = [this](const api::Pod& pod) { return ports_of(pod); };
 }
@@ -119,7 +126,15 @@ Connection ClusterNetwork::open_built_in(const Route& route) {
 
 http::Response ClusterNetwork::pass_to_backend(const WebRequest& web) {
   const std::string host(web.request.headers.get("Host"));
-  const auto found = route_request(cluster_, host, web.request.target, balancer_.chooser(web.connection.peer, now()));
+  const IngressRequest asked{.host = host,
+                             .target = web.request.target,
+                             .client_ip = web.connection.peer,
+                             .is_https = web.connection.port == 443,
+                             .can_use_https = web.connection.peer != kHostAddress,
+                             .headers = web.request.headers,
+                             .draw = [this](std::uint64_t total) { return canary_rng_.below(total); }};
+  const auto found = route_request(cluster_, asked, balancer_.chooser(web.connection.peer, now()));
+  if (!found.location.empty()) return ingress_redirect_page(found);
   auto connection = open(found.route);
   if (found.status == 504) web.process.sleep(kIngressConnectTimeout);
   if (!connection) return ingress_error_page(found.status, found.route.reason);
@@ -128,6 +143,7 @@ http::Response ClusterNetwork::pass_to_backend(const WebRequest& web) {
   request.headers.set("X-Real-IP", web.connection.peer);
   request.headers.set("X-Forwarded-For", web.connection.peer);
   request.headers.set("X-Forwarded-Host", host);
+  request.headers.set("X-Forwarded-Proto", asked.is_https ? "https" : "http");
   auto response = exchange_http(web.process, *connection, std::move(request), host, now() + kIngressReadTimeout);
   if (!response)
     return ingress_error_page(response.error() == "timeout" ? 504 : 502, connection->peer + " gives no HTTP response");

@@ -15,6 +15,8 @@ namespace kubeloop::kubelet_sim::traffic {
 
 // In an error page of the Ingress controller, this header names the rule that decided.
 inline constexpr const char* kRuleHeader = "Kubeloop-Rule";
+// The clients of serve_on_loopback(), as the cluster sees them.
+inline constexpr const char* kHostAddress = "172.18.255.1";
 
 class ClusterNetwork final : public Network {
  public:
@@ -46,6 +48,7 @@ class ClusterNetwork final : public Network {
   Cluster& cluster_;
   Runtime& runtime_;
   Balancer balancer_;
+  Rng canary_rng_;
   std::unique_ptr<Container> built_in_;  // made at the first connection
 };
 

@@ -16,8 +16,11 @@ class ClusterWatch {
         slices_(env, client, api::kEndpointSlices, client::ListOptions()),
         policies_(env, client, api::kNetworkPolicies, client::ListOptions()),
         ingresses_(env, client, api::kIngresses, client::ListOptions()),
-        cluster_{pods.objects(),    nodes.objects(),     namespaces_.objects(), services_.objects(),
-                 slices_.objects(), policies_.objects(), ingresses_.objects()} {
+        classes_(env, client, api::kIngressClasses, client::ListOptions()),
+        secrets_(env, client, api::kSecrets, client::ListOptions()),
+        cluster_{pods.objects(),       nodes.objects(),    namespaces_.objects(),
+                 services_.objects(),  slices_.objects(),  policies_.objects(),
+                 ingresses_.objects(), classes_.objects(), secrets_.objects()} {
     keep_index(pods, cluster_.pods);
     keep_index(nodes, cluster_.nodes);
     keep_index(services_, cluster_.services);
@@ -27,6 +30,12 @@ class ClusterWatch {
   ClusterWatch(const ClusterWatch&) = delete;
 
   void start(TaskGroup& tasks) {
+    // Most clusters have no Ingress, and need not pay for these two watches.
+    ingresses_.add_handler([this, &tasks](const auto&, const auto& after, std::uint64_t) {
+      if (!std::exchange(watches_classes_, true)) tasks.spawn("ingressclasses", classes_.run());
+      if (after && !after->spec.tls.empty() && !std::exchange(watches_secrets_, true))
+        tasks.spawn("ingress secrets", secrets_.run());
+    });
     tasks.spawn("namespaces", namespaces_.run());
     tasks.spawn("services", services_.run());
     tasks.spawn("endpointslices", slices_.run());
@@ -39,6 +48,8 @@ class ClusterWatch {
     co_await slices_.wait_until_synced();
     co_await policies_.wait_until_synced();
     co_await ingresses_.wait_until_synced();
+    if (watches_classes_) co_await classes_.wait_until_synced();
+    if (watches_secrets_) co_await secrets_.wait_until_synced();
   }
   Cluster& cluster() { return cluster_; }
 
@@ -57,6 +68,9 @@ class ClusterWatch {
   client::Informer<api::EndpointSlice> slices_;
   client::Informer<api::NetworkPolicy> policies_;
   client::Informer<api::Ingress> ingresses_;
+  client::Informer<api::IngressClass> classes_;
+  client::Informer<api::DataObject> secrets_;
+  bool watches_classes_ = false, watches_secrets_ = false;
   Cluster cluster_;
 };
 

@@ -8,7 +8,7 @@
 #include <span>
 
 #include "kubelet-sim/traffic/dns.hpp"
-#include "kubelet-sim/traffic/routing.hpp"
+#include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
 
@@ -18,9 +18,23 @@ namespace {
 constexpr int kMaxDnsAliases = 8;
 constexpr std::string_view kReverseZone = ".in-addr.arpa";
 constexpr const char* kDnsServiceName = "kube-dns.kube-system.svc.cluster.local";
-// Every name below these exists. Not listed are those that people also give to namespaces, such as dev and app.
-constexpr std::array<std::string_view, 18> kPublicDomains{"com", "org", "net", "io", "edu", "gov", "info", "co", "me",
-                                                          "sh",  "de",  "fr",  "uk", "eu",  "cn",  "in",   "jp", "br"};
+// Every name below these exists.
+constexpr auto kCommonDomains =
+    std::to_array<std::string_view>({"com", "org", "net", "io", "edu", "gov", "info", "co", "me", "sh", "de", "fr",
+                                     "uk", "eu", "cn", "in", "jp", "br"});
+// So does one below these, and below any two letters, unless it looks like a name in the cluster.
+constexpr auto kOtherDomains = std::to_array<std::string_view>(
+    {"academy", "aero",        "africa",     "agency",    "app",  "art",    "asia",       "aws",       "bank",
+     "berlin",  "biz",         "blog",       "build",     "cat",  "center", "chat",       "city",      "cloud",
+     "club",    "codes",       "company",    "community", "coop", "design", "dev",        "digital",   "download",
+     "email",   "engineering", "foundation", "fun",       "fyi",  "games",  "global",     "goog",      "google",
+     "group",   "guru",        "help",       "host",      "int",  "jobs",   "land",       "life",      "link",
+     "live",    "london",      "media",      "microsoft", "mil",  "mobi",   "museum",     "name",      "network",
+     "new",     "news",        "ninja",      "nyc",       "one",  "online", "page",       "pro",       "pub",
+     "rocks",   "run",         "science",    "shop",      "site", "social", "software",   "solutions", "space",
+     "store",   "studio",      "swiss",      "systems",   "team", "tech",   "technology", "today",     "tokyo",
+     "tools",   "top",         "travel",     "website",   "wiki", "work",   "works",      "world",     "xyz",
+     "zone"});
 
 using NameLabels = std::span<const std::string_view>;
 
@@ -167,6 +181,29 @@ DnsAnswer pointer_records(const Cluster& cluster, const std::string& name) {
   return {DnsStatus::kFound, ip + " is " + records[0].data, records};
 }
 
+// SERVICE.NAMESPACE or POD.SERVICE, of which one part is mistyped or not there yet.
+bool looks_like_cluster_name(const Cluster& cluster, NameLabels labels) {
+  const std::string first(labels.front()), last(labels.back());
+  if (cluster.namespaces.find(last)) return true;
+  if (labels.size() > 2) return false;
+  const auto dash = first.rfind('-');
+  if (dash != first.npos && std::ranges::all_of(first.substr(dash + 1), is_digit)) return true;
+  return std::ranges::any_of(cluster.services.all(), [&](const auto& one) {
+    return one.second->metadata.name == first || one.second->metadata.name == last;
+  });
+}
+
+bool is_public_name(const Cluster& cluster, const std::string& name) {
+  const auto labels = split(name, '.');
+  if (labels.size() < 2) return false;
+  const auto domain = labels.back();
+  if (std::ranges::count(kCommonDomains, domain) > 0) return true;
+  const bool is_country =
+      domain.size() == 2 && std::ranges::all_of(domain, [](char c) { return c >= 'a' && c <= 'z'; });
+  const bool is_plausible = is_country || domain.starts_with("xn--") || std::ranges::count(kOtherDomains, domain) > 0;
+  return is_plausible && !looks_like_cluster_name(cluster, labels);
+}
+
 DnsAnswer public_records(const Cluster& cluster, const std::string& name) {
   if (const auto* node = cluster.nodes.find(name)) {
     auto internal = std::ranges::find(node->status.addresses, "InternalIP", &api::NodeAddress::type);
@@ -175,8 +212,7 @@ DnsAnswer public_records(const Cluster& cluster, const std::string& name) {
   if (const auto* ingress = ingress_with_host(cluster, name)) {
     return one_address(name, kIngressAddress, "because Ingress " + full_name(ingress->metadata) + " has this host");
   }
-  const auto labels = split(name, '.');
-  if (labels.size() < 2 || std::ranges::count(kPublicDomains, labels.back()) == 0) {
+  if (!is_public_name(cluster, name)) {
     return no_such_name(name + " is neither the name of a Service nor a public name");
   }
   return one_address(name, fmt::format("203.0.113.{}", 1 + Rng(0).fork(name).below(254)), "in the simulated internet");

@@ -1,5 +1,7 @@
-// The rules of the built-in Ingress controller, which serves the Ingresses of every class. The most specific host wins,
-// and among its rules the longest path. Of the annotations of ingress-nginx it knows rewrite-target and use-regex.
+// The rules of the built-in Ingress controller, which serves the Ingresses of every class that exists. The most
+// specific host wins, and among its rules the longest path. A canary shares the requests of the rule that it repeats.
+#include "kubelet-sim/traffic/ingress.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,7 +9,7 @@
 
 #include "kubelet-sim/shell/patterns.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
-#include "kubelet-sim/traffic/routing.hpp"
+#include "libs/api/ingress_rules.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
@@ -20,11 +22,6 @@ HostFit host_fit(std::string_view rule, std::string_view host) {
   if (rule == host) return HostFit::kExact;
   const bool fits = rule.starts_with("*.") && host.contains('.') && host.substr(host.find('.')) == rule.substr(1);
   return fits ? HostFit::kWildcard : HostFit::kNone;
-}
-
-std::string nginx_annotation(const api::Ingress& ingress, const std::string& name) {
-  auto it = ingress.metadata.annotations.find("nginx.ingress.kubernetes.io/" + name);
-  return it == ingress.metadata.annotations.end() ? "" : it->second;
 }
 
 bool fits_plain_path(const api::IngressPath& rule, std::string_view path) {
@@ -40,7 +37,7 @@ std::optional<std::string> backend_path(const api::Ingress& ingress, const api::
                                         const std::string& path) {
   auto rewrite = nginx_annotation(ingress, "rewrite-target");
   if (rewrite == rule.path) rewrite.clear();
-  if (rewrite.empty() && nginx_annotation(ingress, "use-regex") != "true") {
+  if (rewrite.empty() && !nginx_flag(ingress, "use-regex")) {
     return fits_plain_path(rule, path) ? std::optional(path) : std::nullopt;
   }
   const auto expression = RegularExpression::parse("^" + rule.path, true, true);
@@ -61,17 +58,29 @@ std::optional<std::string> backend_path(const api::Ingress& ingress, const api::
 struct IngressMatch {
   const api::Ingress* ingress = nullptr;
   const api::IngressService* service = nullptr;
-  std::string rule, path;
+  const api::IngressRule* host_rule = nullptr;  // null for a default backend, like `path_rule`
+  const api::IngressPath* path_rule = nullptr;
+  std::string path;
   std::tuple<bool, std::size_t, bool> rank;  // is a path, its length, is exact (a default backend: is for this host)
 };
 
-std::vector<IngressMatch> ingress_matches(const Cluster& cluster, const std::string& host, const std::string& path) {
-  auto best = HostFit::kAnyHost;
+std::vector<const api::Ingress*> served_ingresses(const Cluster& cluster, bool are_canaries) {
+  std::vector<const api::Ingress*> found;
   for (const auto& [key, ingress] : cluster.ingresses.all()) {
+    if (has_existing_class(cluster, *ingress) && nginx_flag(*ingress, "canary") == are_canaries)
+      found.push_back(ingress.get());
+  }
+  return found;
+}
+
+std::vector<IngressMatch> ingress_matches(const std::vector<const api::Ingress*>& ingresses, const std::string& host,
+                                          const std::string& path) {
+  auto best = HostFit::kAnyHost;
+  for (const auto* ingress : ingresses) {
     for (const auto& rule : ingress->spec.rules) best = std::max(best, host_fit(rule.host, host));
   }
   std::vector<IngressMatch> matches;
-  for (const auto& [key, ingress] : cluster.ingresses.all()) {
+  for (const auto* ingress : ingresses) {
     bool has_host = false;
     for (const auto& rule : ingress->spec.rules) {
       if (host_fit(rule.host, host) != best) continue;
@@ -79,16 +88,13 @@ std::vector<IngressMatch> ingress_matches(const Cluster& cluster, const std::str
       for (const auto& one : rule.http.paths) {
         auto sent = backend_path(*ingress, one, path);
         if (!sent) continue;
-        matches.push_back({ingress.get(),
-                           &one.backend.service,
-                           fmt::format("rule {}{}", rule.host, one.path),
-                           *sent,
-                           {true, one.path.size(), one.pathType == "Exact"}});
+        matches.push_back(
+            {ingress, &one.backend.service, &rule, &one, *sent, {true, one.path.size(), one.pathType == "Exact"}});
       }
     }
     if (const auto& backend = ingress->spec.defaultBackend;
         backend && (has_host || best == HostFit::kAnyHost || ingress->spec.rules.empty())) {
-      matches.push_back({ingress.get(), &backend->service, "default backend", path, {false, 0, has_host}});
+      matches.push_back({ingress, &backend->service, nullptr, nullptr, path, {false, 0, has_host}});
     }
   }
   return matches;
@@ -111,34 +117,92 @@ std::expected<Backend, std::string> ingress_backend(const Cluster& cluster, cons
   return backends[choose(*service, backends)];
 }
 
-}  // namespace
-
-const api::Ingress* ingress_with_host(const Cluster& cluster, std::string_view host) {
-  for (const auto& [key, ingress] : cluster.ingresses.all()) {
-    for (const auto& rule : ingress->spec.rules) {
-      if (host_fit(rule.host, host) > HostFit::kAnyHost) return ingress.get();
+// The backend that a canary has for the same host and path, or null.
+const api::IngressService* canary_service(const api::Ingress& canary, const IngressMatch& match) {
+  if (!match.path_rule) return canary.spec.defaultBackend ? &canary.spec.defaultBackend->service : nullptr;
+  for (const auto& rule : canary.spec.rules) {
+    if (rule.host != match.host_rule->host) continue;
+    for (const auto& one : rule.http.paths) {
+      if (one.path == match.path_rule->path && one.pathType == match.path_rule->pathType) return &one.backend.service;
     }
   }
   return nullptr;
 }
 
-IngressRoute route_request(const Cluster& cluster, std::string_view host, const std::string& target,
-                           const Chooser& choose) {
-  const auto name = to_lower(host.substr(0, host.find(':'))), path = target.substr(0, target.find('?'));
-  const auto matches = ingress_matches(cluster, name, path);
-  if (matches.empty()) return {{Outcome::kRejected, fmt::format("no Ingress has a rule for {}{}", name, path)}, 404};
+// Only the first canary of a rule counts, and only while it has an endpoint. Adds a step if it gets the request.
+std::optional<Backend> canary_backend(const Cluster& cluster, const IngressMatch& match, const IngressRequest& request,
+                                      const Chooser& choose, std::vector<std::string>& steps) {
+  for (const auto* canary : served_ingresses(cluster, true)) {
+    const auto* service = canary_service(*canary, match);
+    if (!service) continue;
+    const auto why = why_canary(*canary, request);
+    if (why.empty()) break;
+    const auto key = canary->metadata.namespace_ + "/" + service->name, name = full_name(canary->metadata);
+    const auto backend = ingress_backend(cluster, key, service->port, choose);
+    steps.push_back(backend ? fmt::format("the canary Ingress {} sends it to Service {} instead, {}", name, key, why)
+                            : fmt::format("the canary Ingress {} is passed over: {}", name, backend.error()));
+    return backend ? std::optional(*backend) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
+std::string why_no_ingress_rule(const Cluster& cluster, const std::string& host, const std::string& path) {
+  for (const auto& [key, ingress] : cluster.ingresses.all()) {
+    if (ingress_matches({ingress.get()}, host, path).empty()) continue;
+    if (!has_existing_class(cluster, *ingress)) {
+      return fmt::format("no controller serves Ingress {}: its IngressClass {} does not exist", key,
+                         api::class_of_ingress(ingress->metadata, ingress->spec.ingressClassName));
+    }
+    if (nginx_flag(*ingress, "canary"))
+      return fmt::format("Ingress {} is a canary, and no other Ingress has the same rule", key);
+  }
+  return fmt::format("no Ingress has a rule for {}{}", host, path);
+}
+
+}  // namespace
+
+std::string IngressRequest::host_name() const {
+  return to_lower(host.substr(0, host.find(':')));
+}
+
+bool fits_ingress_host(std::string_view rule, std::string_view host) {
+  return host_fit(rule, host) > HostFit::kAnyHost;
+}
+
+bool has_existing_class(const Cluster& cluster, const api::Ingress& ingress) {
+  const auto name = api::class_of_ingress(ingress.metadata, ingress.spec.ingressClassName);
+  return name == api::kBuiltInIngressClass || cluster.ingress_classes.find(name);
+}
+
+const api::Ingress* ingress_with_host(const Cluster& cluster, std::string_view host) {
+  for (const auto& [key, ingress] : cluster.ingresses.all()) {
+    for (const auto& rule : ingress->spec.rules) {
+      if (fits_ingress_host(rule.host, host)) return ingress.get();
+    }
+  }
+  return nullptr;
+}
+
+IngressRoute route_request(const Cluster& cluster, const IngressRequest& request, const Chooser& choose) {
+  const auto host = request.host_name(), path = request.path();
+  const auto matches = ingress_matches(served_ingresses(cluster, false), host, path);
+  if (auto answer = redirect_from_root(cluster, request)) return *answer;
+  if (matches.empty()) return {{Outcome::kRejected, why_no_ingress_rule(cluster, host, path)}, 404};
   const auto& match = *std::ranges::max_element(matches, {}, &IngressMatch::rank);
+  if (auto answer = answer_by_annotations(*match.ingress, request, is_tls_host(cluster, host))) return *answer;
   const auto service = match.ingress->metadata.namespace_ + "/" + match.service->name;
-  const auto step =
-      fmt::format("the {} of Ingress {} sends {} to Service {}{}", match.rule, full_name(match.ingress->metadata), path,
-                  service, match.path == path ? "" : " as " + match.path);
-  const auto backend = ingress_backend(cluster, service, match.service->port, choose);
-  if (!backend) return {{Outcome::kRejected, backend.error(), {step}}, 503};
+  const auto rule = match.path_rule ? "rule " + match.host_rule->host + match.path_rule->path : "default backend";
+  std::vector<std::string> steps{fmt::format("the {} of Ingress {} sends {} to Service {}{}", rule,
+                                             full_name(match.ingress->metadata), path, service,
+                                             match.path == path ? "" : " as " + match.path)};
+  const auto canary = canary_backend(cluster, match, request, choose, steps);
+  const auto backend = canary ? *canary : ingress_backend(cluster, service, match.service->port, choose);
+  if (!backend) return {{Outcome::kRejected, backend.error(), steps}, 503};
   auto onward = find_route(cluster, Party::of(ingress_pod()), backend->ip, {backend->port}, choose);
-  onward.steps.insert(onward.steps.begin(), step);
+  onward.steps.insert(onward.steps.begin(), steps.begin(), steps.end());
   const int status = onward.is_reached() ? 0 : onward.outcome == Outcome::kRejected ? 502 : 504;
   if (status == 504) onward.reason += " (the client is the Ingress controller, in namespace ingress-nginx)";
-  return {std::move(onward), status, match.path + target.substr(path.size())};
+  return {std::move(onward), status, match.path + request.target.substr(path.size())};
 }
 
 }  // namespace kubeloop::kubelet_sim::traffic

@@ -8,7 +8,6 @@
 namespace kubeloop::kubelet_sim::traffic {
 namespace {
 
-constexpr const char* kHostAddress = "172.18.255.1";  // as the cluster sees it
 constexpr std::size_t kMaxServedNodePorts = 256;
 constexpr Duration kLastAnswerTime = 10s;  // for a server whose client has finished
 

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/traffic/dns.hpp"
-#include "kubelet-sim/traffic/routing.hpp"
+#include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 
@@ -27,26 +27,46 @@ std::expected<Port, std::string> port_of_target(const WebAddress& address, const
   return Port{static_cast<int>((*port)->port), protocol};
 }
 
-Route route_through_ingress(const Cluster& cluster, Route first, const WebAddress& address, const Chooser& choose) {
+// It follows the redirect to https, as a browser would, and stops at any other.
+Route route_through_ingress(const Cluster& cluster, Route first, IngressRequest request, const Chooser& choose) {
   if (!first.is_reached() || first.receiver != Receiver::kIngress) return first;
-  auto onward = route_request(cluster, address.host, address.target, choose).route;
   first.steps.push_back(first.reason);
-  onward.steps.insert(onward.steps.begin(), first.steps.begin(), first.steps.end());
-  return onward;
+  request.client_ip = first.client_ip;
+  request.is_https = first.port.number == 443;
+  auto onward = route_request(cluster, request, choose);
+  if (const auto next = WebAddress::parse(onward.location); !request.is_https && next.scheme == "https" &&
+                                                            next.host == request.host_name() &&
+                                                            next.target == request.target) {
+    first.steps.push_back(onward.route.reason);
+    request.is_https = true;
+    onward = route_request(cluster, request, choose);
+  }
+  if (request.is_https) first.steps.push_back(ingress_certificate(cluster, request.host_name()).reason);
+  onward.route.steps.insert(onward.route.steps.begin(), first.steps.begin(), first.steps.end());
+  return std::move(onward.route);
 }
 
 std::vector<Route> all_routes(const Cluster& cluster, const Party& client, const std::vector<std::string>& ips,
                               const Port& port, const WebAddress& address) {
   std::vector<Route> routes;
-  for (const auto& ip : ips) {
+  bool has_weight = false, prefers_canary = false;
+  IngressRequest request{address.host, address.target};
+  request.draw = [&](std::uint64_t total) -> std::uint64_t {
+    has_weight = true;
+    return prefers_canary ? 0 : total - 1;
+  };
+  auto try_endpoints = [&](const std::string& ip) {
     for (std::size_t index = 0, count = 1; index < count && routes.size() < kMaxTriedEndpoints; ++index) {
       const Chooser choose = [&](const Service&, const std::vector<Backend>& backends) {
         count = std::max(count, backends.size());
         return index % backends.size();
       };
-      routes.push_back(route_through_ingress(cluster, find_route(cluster, client, ip, port, choose), address, choose));
+      routes.push_back(route_through_ingress(cluster, find_route(cluster, client, ip, port, choose), request, choose));
     }
-  }
+  };
+  std::ranges::for_each(ips, try_endpoints);
+  prefers_canary = true;
+  if (has_weight) std::ranges::for_each(ips, try_endpoints);
   return routes;
 }
 

@@ -107,9 +107,7 @@ class RouteFinder {
     if (ip == kIngressAddress && (is_web_port() || is_ping()))
       return arrive(Receiver::kIngress, Party::of(ingress_pod()));
     if (ip == kIngressAddress) return end(Outcome::kRejected, "the Ingress controller listens only on 80 and 443");
-    const bool is_private =
-        ip.contains(':') || std::ranges::any_of(kPrivateNetworks, [&](auto cidr) { return is_in_network(ip, cidr); });
-    if (!is_private || ip == kNodeDnsAddress) return arrive(Receiver::kInternet, {nullptr, ip});
+    if (is_public_address(ip) || ip == kNodeDnsAddress) return arrive(Receiver::kInternet, {nullptr, ip});
     return end(Outcome::kDropped, "no pod, Service or node has the address " + ip);
   }
 
@@ -178,6 +176,11 @@ class RouteFinder {
 };
 
 }  // namespace
+
+bool is_public_address(const std::string& ip) {
+  auto has_it = [&](const char* cidr) { return is_in_network(ip, cidr); };
+  return !ip.contains(':') && !ip.starts_with("127.") && std::ranges::none_of(kPrivateNetworks, has_it);
+}
 
 Route find_route(const Cluster& cluster, const Party& client, const std::string& ip, const Port& port,
                  const Chooser& choose) {

@@ -75,16 +75,7 @@ Permission check_policies(const Cluster& cluster, Direction direction, const Par
 Route find_route(const Cluster& cluster, const Party& client, const std::string& ip, const Port& port,
                  const Chooser& choose);
 
-// What the Ingress controller does with an HTTP request.
-struct IngressRoute {
-  Route route;         // from the controller to the pod
-  int status = 0;      // the controller's own answer if the route fails: 404, 502, 503 or 504
-  std::string target;  // path and query, as the pod gets them
-};
-// `host` is the Host header, `target` the path with the query.
-IngressRoute route_request(const Cluster& cluster, std::string_view host, const std::string& target,
-                           const Chooser& choose);
-// An Ingress that has a rule for this host, or null.
-const api::Ingress* ingress_with_host(const Cluster& cluster, std::string_view host);
+// Whether the address belongs to the simulated internet, unless a Service has claimed it.
+bool is_public_address(const std::string& ip);
 
 }  // namespace kubeloop::kubelet_sim::traffic

@@ -16,7 +16,8 @@ spec:
       inline:
       - {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}},
          spec: {containers: [{name: c, image: "nginx:1.27"}]}}
-      - {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web},
+      - {apiVersion: networking.k8s.io/v1, kind: Ingress,
+         metadata: {name: web, annotations: {nginx.ingress.kubernetes.io/force-ssl-redirect: "true"}},
          spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}}
       - {apiVersion: v1, kind: Service, metadata: {name: web},
          spec: {type: NodePort, selector: {app: web}, ports: [{port: 80, nodePort: 31987}]}}

@@ -287,3 +287,58 @@ rows: |
   client http://api.test/v1/users => reached: on port 8080 // to Service default/web as /users
   client http://api.test/v12 => reached: on port 9090 // the default backend of Ingress default/rewrite
   shop/api http://cart.test => refused: NetworkPolicy shop/own lets only pods of namespace shop in (the client is the Ingress controller
+---
+about: the classes and annotations of Ingresses
+ingressClasses: {traefik: {controller: traefik.io/ingress-controller}}
+ingresses:
+  typo: {ingressClassName: ngnix, rules: [{host: typo.test, http: &toWeb {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}
+  old-typo: {annotations: {kubernetes.io/ingress.class: ngnix}, rules: [{host: old.test, http: *toWeb}]}
+  other: {ingressClassName: traefik, rules: [{host: other.test, http: *toWeb}]}
+  secure: {ingressClassName: nginx, tls: [{hosts: [secure.test], secretName: gone}], rules: [{host: secure.test, http: *toWeb}]}
+  moved: {annotations: {nginx.ingress.kubernetes.io/permanent-redirect: "https://example.com$request_uri"}, rules: [{host: moved.test, http: *toWeb}]}
+  rooted: {annotations: {nginx.ingress.kubernetes.io/app-root: /app}, rules: [{host: rooted.test, http: *toWeb}]}
+  guarded: {annotations: {nginx.ingress.kubernetes.io/whitelist-source-range: "10.128.3.0/24, 10.128.1.3"}, rules: [{host: guarded.test, http: *toWeb}]}
+  main: {rules: [{host: split.test, http: *toWeb}, {host: half.test, http: *toWeb}, {host: whole.test, http: *toWeb}]}
+  lonely: {annotations: {nginx.ingress.kubernetes.io/canary: "true"}, rules: [{host: lonely.test, http: *toWeb}]}
+  whole:
+    annotations: {nginx.ingress.kubernetes.io/canary: "true", nginx.ingress.kubernetes.io/canary-weight: "100"}
+    rules: [{host: whole.test, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 9090}}}}]}}]
+  split:
+    annotations: {nginx.ingress.kubernetes.io/canary: "true", nginx.ingress.kubernetes.io/canary-weight: "100"}
+    rules: [{host: split.test, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: gone, port: {number: 80}}}}]}}]
+  shop/half:
+    annotations: {nginx.ingress.kubernetes.io/canary: "true", nginx.ingress.kubernetes.io/canary-weight: "50"}
+    rules: [{host: half.test, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: cart, port: {number: 80}}}}]}}]
+policies:
+  shop/closed: {policyTypes: [Ingress]}
+rows: |
+  client http://typo.test => refused: no controller serves Ingress default/typo: its IngressClass ngnix does not exist
+  client http://old.test => refused: its IngressClass ngnix does not exist
+  client http://other.test => reached: on port 8080
+  client http://secure.test/a => reached: on port 8080 // Ingress default/secure redirects to https://secure.test/a with 308
+  client https://secure.test => reached: on port 8080 // fake certificate for secure.test: Secret default/gone does not exist
+  client http://moved.test/a?b => reached: redirects to https://example.com/a?b with 301
+  client http://rooted.test => reached: redirects to http://rooted.test/app with 302
+  client http://rooted.test/app => reached: on port 8080
+  client http://guarded.test => refused: allows only 10.128.3.0/24, 10.128.1.3, and the client is 10.128.1.2
+  api http://guarded.test => reached: on port 8080
+  shop/api http://guarded.test => reached: on port 8080
+  client http://lonely.test => refused: Ingress default/lonely is a canary, and no other Ingress has the same rule
+  client http://whole.test => reached: on port 9090 // like 100 of 100 requests
+  client http://split.test => reached: on port 8080 // is passed over: Service default/gone does not exist
+  client http://half.test => refused: (it works with 1 of 2 endpoints)
+---
+about: public names
+namespaces: {qa: {}}
+rows: |
+  client www.example.ch:80 => reached: the simulated internet
+  client pkg.go.dev:443 => reached: the simulated internet
+  client charts.example.cloud:443 => reached: the simulated internet
+  client web.io:443 => reached: the simulated internet
+  client printer.local:80 => refused: neither the name of a Service nor a public name
+  client example.invalid:80 => refused: neither the name of a Service nor a public name
+  client crat.shop:80 => refused: namespace shop has no Service crat
+  client wbe.qa:80 => refused: namespace qa has no Service wbe
+  client web.dev:80 => refused: neither the name of a Service nor a public name
+  client db-2.db:5432 => refused: no ready pod of Service default/db has the hostname db-2
+  client mq-0.mq:5672 => refused: neither the name of a Service nor a public name

@@ -49,6 +49,7 @@ class TableCluster {
     for (auto& [name, spec] : all_["services"].items()) add_service(in_default(name), spec);
     for (auto& [name, spec] : all_["policies"].items()) add(policies_, in_default(name), spec);
     for (auto& [name, spec] : all_["ingresses"].items()) add(ingresses_, in_default(name), spec);
+    for (auto& [name, spec] : all_["ingressClasses"].items()) add(classes_, name, spec);
     cluster.open_ports = [this](const api::Pod& pod) { return open_[full_name(pod.metadata)]; };
   }
 
@@ -108,10 +109,12 @@ class TableCluster {
   Table<api::EndpointSlice>::Objects slices_;
   Table<api::NetworkPolicy>::Objects policies_;
   Table<api::Ingress>::Objects ingresses_;
+  Table<api::IngressClass>::Objects classes_;
+  Table<api::DataObject>::Objects secrets_;
   std::map<std::string, std::vector<OpenPort>> open_;
 
  public:
-  Cluster cluster{pods_, nodes_, namespaces_, services_, slices_, policies_, ingresses_};
+  Cluster cluster{pods_, nodes_, namespaces_, services_, slices_, policies_, ingresses_, classes_, secrets_};
 };
 
 Json ask_model(const Cluster& cluster, std::string_view from, std::string_view target) {

@@ -1,5 +1,6 @@
-// Plays the cloud: gives each Service of type LoadBalancer an address of its own, and each Ingress that of the built-in
-// Ingress controller. kubelet-sim/traffic routes them. An address that somebody else has written stays.
+// Plays the cloud: gives each Service of type LoadBalancer an address of its own, and each Ingress whose class exists
+// that of the built-in Ingress controller. kubelet-sim/traffic routes them. An address that somebody else has written
+// stays.
 #include <fmt/format.h>
 
 #include <set>
@@ -7,15 +8,16 @@
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/plan_controller.hpp"
 #include "controller-manager/references.hpp"
+#include "libs/api/ingress_rules.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/views/network.hpp"
 
 namespace kubeloop::controller_manager {
 
 struct BalancedSpec {
-  std::string loadBalancerClass, loadBalancerIP;
+  std::string loadBalancerClass, loadBalancerIP, ingressClassName;
 };
-BOOST_DESCRIBE_STRUCT(BalancedSpec, (), (loadBalancerClass, loadBalancerIP))
+BOOST_DESCRIBE_STRUCT(BalancedSpec, (), (loadBalancerClass, loadBalancerIP, ingressClassName))
 // A Service or an Ingress.
 struct Balanced {
   api::ObjectMeta metadata;
@@ -93,6 +95,62 @@ class LoadBalancers final : public PlanController {
   std::set<std::string> refused_;  // Services that wait for an address to become free
 };
 
+// The chart of ingress-nginx brings this class too, and Helm takes over only an object that bears its marks.
+Effects plan_built_in_ingress_class() {
+  const api::StringMap labels{{"app.kubernetes.io/managed-by", "Helm"}};
+  const api::StringMap annotations{{"meta.helm.sh/release-name", "ingress-nginx"},
+                                   {"meta.helm.sh/release-namespace", "ingress-nginx"}};
+  return Effects().create(api::kIngressClasses, "", api::kBuiltInIngressClass,
+                          {{"metadata.labels", labels},
+                           {"metadata.annotations", annotations},
+                           {"spec.controller", "k8s.io/ingress-nginx"}});
+}
+
+// Classes are watched, and the built-in one is made, only from the first Ingress on. Until then, anybody can install
+// a class of that name.
+class IngressAddresses final : public PlanController {
+ public:
+  explicit IngressAddresses(const ControllerContext& context)
+      : PlanController(context, {.queue = "ingress", .is_add_on = true}) {
+    classes_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      for (const auto& [key, ingress] : ingresses_.objects()) {
+        if (class_of(*ingress) == (after ? after : before)->metadata.name) queue_.add(key, revision);
+      }
+    });
+  }
+
+ private:
+  static std::string class_of(const Balanced& ingress) {
+    return api::class_of_ingress(ingress.metadata, ingress.spec.ingressClassName);
+  }
+
+  awaitable<Result<Effects>> ask_and_plan(std::string key, client::Cause) override {
+    if (!std::exchange(watches_classes_, true)) context_.tasks.spawn("ingressclasses", classes_.run());
+    co_await classes_.wait_until_synced();
+    co_return plan(key);
+  }
+
+  Effects plan(const std::string& key) override {
+    const auto ingress = ingresses_.find(key);
+    if (!ingress) return {};
+    const auto name = class_of(*ingress);
+    const bool is_served = name == api::kBuiltInIngressClass || classes_.find(name);
+    const auto& addresses = ingress->status.loadBalancer.ingress;
+    if (addresses.empty()) {
+      if (!classes_.find(name) && !classes_.find(api::kBuiltInIngressClass)) return plan_built_in_ingress_class();
+      if (is_served) return publish_address(api::kIngresses, *ingress, api::kIngressAddress);
+    } else if (!is_served && addresses.size() == 1 && addresses[0].ip == api::kIngressAddress) {
+      return Effects().patch(api::kIngresses, ingress->metadata, {{"status.loadBalancer.ingress", nullptr}}, "status");
+    }
+    return {};
+  }
+
+  client::Informer<Balanced>& ingresses_ = control(informers_.of<Balanced>(api::kIngresses));
+  client::Informer<api::IngressClass> classes_{context_.env, context_.client, api::kIngressClasses,
+                                               client::ListOptions()};
+  bool watches_classes_ = false;
+};
+
 }  // namespace
 
 std::unique_ptr<Controller> make_load_balancers(ControllerContext context) {
@@ -100,11 +158,7 @@ std::unique_ptr<Controller> make_load_balancers(ControllerContext context) {
 }
 
 std::unique_ptr<Controller> make_ingress_addresses(ControllerContext context) {
-  const auto plan = [](const Balanced& ingress, WallTime) {
-    return needs_address(ingress) ? publish_address(api::kIngresses, ingress, api::kIngressAddress) : Effects();
-  };
-  return plan_each(context, {.queue = "ingress", .is_add_on = true}, context.informers.of<Balanced>(api::kIngresses),
-                   plan);
+  return std::make_unique<IngressAddresses>(context);
 }
 
 }  // namespace kubeloop::controller_manager
