@@ -12,7 +12,7 @@ namespace {
 // The Services `old` and `new` answer with their names.
 class IngressWorld : public KubeletWorld {
  public:
-  IngressWorld() {
+  explicit IngressWorld(const std::string& client_image = "debian:12") {
     run_for(1s);
     give_network();
     for (const std::string name : {"old", "new"}) {
@@ -25,7 +25,7 @@ class IngressWorld : public KubeletWorld {
       service["metadata"]["name"] = name;
       create(api::kServices, service);
     }
-    start("client", "debian:12", "command", Json::array({"sleep", "1d"}));
+    start("client", client_image, "command", Json::array({"sleep", "1d"}));
     client().has_every_program = true;
   }
 
@@ -159,6 +159,13 @@ TEST_CASE("an annotation of ingress-nginx that has no effect gets a warning") {
   IngressWorld world;
   CHECK(world.ingress("old", {{"rewrite-target", "/"}}).empty());
   CHECK(world.ingress("old", {{"limit-rps", "5"}}).contains("[nginx.ingress.kubernetes.io/limit-rps]: has no effect"));
+}
+
+TEST_CASE("the ping of busybox needs NET_RAW") {
+  IngressWorld world("busybox:1.36");
+  world.expect("ping -c1 localhost", "exit 0");
+  world.client().credentials.capabilities &= ~capabilities_named("NET_RAW").value();
+  world.expect("ping -c1 localhost", "ping: permission denied (are you root?)\nexit 1");
 }
 
 TEST_CASE("with NET_ADMIN, a change of the network is a guess") {
