@@ -42,6 +42,7 @@ awaitable<http::Response> route_subresource(const HubPtr& hub, const RequestPtr&
   const auto& all = endpoint.kind->subresources;
   auto it = std::ranges::find(all, info.subresource, &api::SubresourceInfo::name);
   if (it == all.end()) return refuse_with(*ctx, api::unknown_path());
+  if (info.subresource == "proxy") return connect(hub, ctx, endpoint);  // with any method
   if (!is_listed(it->verbs, info.verb)) return refuse_with(*ctx, api::method_not_allowed());
   if (info.subresource == "binding") return bind(hub, ctx, endpoint);
   if (info.subresource == "eviction") return evict(hub, ctx, endpoint);
@@ -107,7 +108,9 @@ void select_name(RequestContext& ctx) {
 awaitable<http::Response> route_resource(const HubPtr& hub, const RequestPtr& ctx) {
   const auto& info = ctx->info;
   // HEAD is for the other paths, such as /healthz.
-  if (info.verb.empty() || ctx->request.method == "HEAD") return refuse_with(*ctx, api::method_not_allowed());
+  const bool is_proxied = info.subresource == "proxy" && (!info.verb.empty() || ctx->request.method == "OPTIONS");
+  if (!is_proxied && (info.verb.empty() || ctx->request.method == "HEAD"))
+    return refuse_with(*ctx, api::method_not_allowed());
   if (info.group.ends_with(".metrics.k8s.io")) return annotated_metrics(hub, ctx);
   bool is_bindings = info.group.empty() && info.version == "v1" && info.resource == "bindings";
   auto plural = is_bindings ? std::string("pods") : info.resource;

@@ -84,12 +84,14 @@ void add_service_network(std::vector<SystemObject>& all, const ServiceRanges& ra
   all.push_back({"networking.k8s.io", "servicecidrs", std::move(object)});
 }
 
-// One for each group and version that the schema serves, except that of the APIServices themselves.
+// One for each group and version that the schema serves, except that of the APIServices themselves. That of
+// metrics.k8s.io is left for metrics-server to create.
 void add_api_services(std::vector<SystemObject>& all, const api::Schema& schema, WallTime now) {
   constexpr const char* kGroup = "apiregistration.k8s.io";
   std::string last = kGroup + std::string("/v1");
   for (const auto& kind : schema.kinds()) {
     if (!kind->is_served || kind->group == kGroup || kind->api_version() == last) continue;
+    if (kind->group == "metrics.k8s.io") continue;
     auto known = std::ranges::find(kGroupPriorities, kind->group, &GroupPriority::group);
     const auto name = kind->version + "." + kind->group;
     const bool is_added = std::ranges::any_of(all, [&](const SystemObject& one) {

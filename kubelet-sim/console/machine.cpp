@@ -37,6 +37,8 @@ Machine::Machine(const NodeProfile& profile, Runtime& shared, std::function<void
   system->image_name = "debian";
   system->image = find_known_image(system->image_name);
   system->folder = "/root";
+  system->credentials.capabilities = kAllCapabilities;
+  system->is_privileged = true;
   system->variables = {{"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
                        {"HOME", "/root"},
                        {"HOSTNAME", node.name},

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/shell/commands/text_format.hpp"
+#include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 
@@ -79,6 +80,29 @@ void show_log_links(File& folder, const std::vector<NodeContainer>& containers) 
   }
 }
 
+// A pod has a limit if it has one of its own, or if each of its running containers has.
+void add_pod_cgroup(File& folder, const PodRuntime& pod) {
+  CpuShare cpu;
+  std::int64_t memory = 0;
+  bool has_cpu_limit = true, has_memory_limit = true;
+  for (const auto& [name, records] : pod.containers) {
+    if (records.empty() || records.back().inside->has_ended()) continue;
+    const Container& inside = *records.back().inside;
+    cpu = {cpu.least + inside.cpu.least, cpu.most + inside.cpu.most};
+    memory += inside.memory_limit;
+    has_cpu_limit &= inside.cpu.most > 0;
+    has_memory_limit &= inside.memory_limit > 0;
+  }
+  const auto own = pod.spec->spec.resources.value_or(api::ResourceRequirements());
+  if (own.requests.contains("cpu")) cpu.least = api::quantity_milli(own.requests.at("cpu"));
+  if (own.limits.contains("cpu")) cpu.most = api::quantity_milli(own.limits.at("cpu"));
+  if (own.limits.contains("memory")) memory = api::quantity_value(own.limits.at("memory"));
+  File& group = *folder.add("pod" + pod.uid, File::Kind::kFolder);
+  group.add("cpu.weight", File::Kind::kRegular, cpu_weight_text(cpu.least));
+  group.add("cpu.max", File::Kind::kRegular, cpu_limit_text(has_cpu_limit ? cpu.most : 0));
+  group.add("memory.max", File::Kind::kRegular, memory_limit_text(has_memory_limit ? memory : 0));
+}
+
 }  // namespace
 
 std::string NodeContainer::log_path() const {
@@ -103,6 +127,12 @@ std::vector<NodeContainer> containers_on(const Runtime& runtime, const std::stri
 void add_node_files(File& root, const NodeProfile& node, const Runtime& runtime) {
   const auto named = replace_all(std::string(embedded_node_files()[0].text), "{name}", node.name);
   add_listed_files(root, replace_all(named, "{address}", node.address));
+  root.add("/sys/fs/cgroup/kubepods", File::Kind::kFolder)->refresh = [&runtime, name = node.name](File& folder) {
+    folder.entries().clear();
+    for (const auto& identity : runtime.pods_on(name)) {
+      if (const PodRuntime& pod = *runtime.find(name, identity); pod.spec) add_pod_cgroup(folder, pod);
+    }
+  };
   for (auto [path, show] : {std::pair(kPodLogs, &show_pod_logs), {"/var/log/containers", &show_log_links}}) {
     root.add(path, File::Kind::kFolder)->refresh = [&runtime, name = node.name, show = show](File& folder) {
       show(folder, containers_on(runtime, name));

@@ -1,5 +1,5 @@
-// The files that make a machine a node: those that kubeadm writes (the data is in node.files), and the logs of the
-// containers in /var/log. Also finds the containers of a node for the console's commands.
+// The files that make a machine a node: those that kubeadm writes (the data is in node.files), the cgroups of the pods,
+// and the logs of the containers in /var/log. Also finds the containers of a node for the console's commands.
 #pragma once
 #include <string>
 #include <string_view>

@@ -84,6 +84,7 @@ struct ImageTables {
   std::vector<std::pair<std::string_view, std::size_t>> names;         // each name of an image, and its position
   std::vector<std::pair<std::string_view, std::string_view>> mirrors;  // names that begin with the first: the second
   std::set<std::string_view> programs;                                 // of all images
+  std::set<std::string_view> tools;                                    // those of the images that are no servers
   std::vector<std::string> errors;                                     // "servers.images:12: what is wrong"
 };
 

@@ -58,7 +58,11 @@ class TableReader {
       out_.images.push_back(KnownImage(out_.images[i]));
       systems_of_images_.emplace_back("alpine");
     }
-    for (const auto& image : out_.images) out_.programs.insert(image.programs.begin(), image.programs.end());
+    for (const auto& image : out_.images) {
+      out_.programs.insert(image.programs.begin(), image.programs.end());
+      if (image.servers.empty()) out_.tools.insert(image.programs.begin(), image.programs.end());
+    }
+    for (const auto& [name, programs] : systems_) out_.tools.insert(programs.begin(), programs.end());
     std::set<std::string_view> used_systems;
     // After all tables, since a system may stand after its images.
     for (std::size_t i = 0; i < out_.images.size(); ++i) {

@@ -1,56 +1,51 @@
-// The network that simulated processes use. It asks the model where a connection ends, and then joins the client to the
-// listener there, or to a built-in server: the Ingress controller, or the stand-in for the internet.
+// HTTP between simulated processes: servers that answer with a page or with files and write an access log, and the
+// client's side of one request. All functions are for the body of the process that they get.
 #pragma once
-#include "kubelet-sim/kernel/sockets.hpp"
-#include "kubelet-sim/traffic/dns.hpp"
-#include "kubelet-sim/traffic/routing.hpp"
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "kubelet-sim/images/contents.hpp"
+#include "kubelet-sim/kernel/container.hpp"
 #include "libs/http/message.hpp"
 
 namespace kubeloop::kubelet_sim {
-class Runtime;
-struct WebRequest;
-}  // namespace kubeloop::kubelet_sim
 
-namespace kubeloop::kubelet_sim::traffic {
+// Sends the request and reads the whole response. The error is "timeout", "EOF", or what is wrong with the response.
+std::expected<http::Response, std::string> exchange_http(Process& process, Connection& connection,
+                                                         http::Request request, std::string_view host,
+                                                         Instant deadline);
 
-// In an error page of the Ingress controller, this header names the rule that decided.
-inline constexpr const char* kRuleHeader = "Kubeloop-Rule";
+// A request as a server sees it.
+struct WebRequest {
+  Process& process;
+  const Connection& connection;
+  const http::Request& request;
+  std::string path;  // decoded, without the query and ".."
+};
+using WebHandler = std::function<http::Response(const WebRequest&)>;
 
-class ClusterNetwork final : public Network {
- public:
-  // Becomes the network of `runtime`, and tells `cluster` who listens. Both must outlive it.
-  ClusterNetwork(Cluster& cluster, Runtime& runtime, Rng rng);
-  ~ClusterNetwork() override;
+// A Listener::accept that answers each request with `handler`.
+std::function<void(Connection)> serve_http(Process& server, WebHandler handler);
 
-  std::expected<Words, NetworkError> resolve(const NetworkNamespace& from, const std::string& name) override;
-  std::expected<Connection, NetworkError> connect(const NetworkNamespace& from, const std::string& address,
-                                                  std::int64_t port) override;
+// A server that answers as the catalogue says: with its page on the known paths, or with the files below its root.
+struct Site {
+  ServerTexts texts;
+  std::vector<std::string_view> paths = {"*"};
+  std::string root, text;  // `text` replaces {text}
+  bool lists_folders = false;
+  Instant sick_from = Instant::max();  // from then on it answers 500
+  Duration work{};                     // the CPU time of each request, if that is worth waiting for
 
-  // A Party and a Route point into the cluster: do not keep them while you wait.
-  const Cluster& cluster() const { return cluster_; }
-  Party party_of(const NetworkNamespace& network) const;
-  Resolver resolver_of(const NetworkNamespace& network) const;
-  Route route_to(const Party& client, const std::string& ip, const Port& port);
-  std::expected<Connection, NetworkError> open(const Route& route);
-
-  // Answers what arrives at the Service `kubernetes`.
-  std::function<http::Response(const WebRequest&)> api_server;
-
- private:
-  Instant now() const;
-  const NetworkNamespace* network_of(const api::Pod& pod) const;
-  std::vector<OpenPort> ports_of(const api::Pod& pod) const;
-  Connection open_built_in(const Route& route);
-  http::Response pass_to_backend(const WebRequest& web);
-
-  Cluster& cluster_;
-  Runtime& runtime_;
-  Balancer balancer_;
-  std::unique_ptr<Container> built_in_;  // made at the first connection
+  http::Response operator()(const WebRequest& web) const;
 };
 
-// `kubeloop up --serve`: until it is cancelled, the Ingress controller answers at `ingress_port` of the host's
-// 127.0.0.1, and each node port at its own number. Only for real time. Throws if `ingress_port` is taken.
-awaitable<void> serve_on_loopback(const Env& env, ClusterNetwork& network, Signal& services_changed, int ingress_port);
+// The file with that path; for a folder, the first of its `index` files that exists.
+http::Response file_response(Process& process, const std::string& path, const Words& index, bool lists_folders = false);
+http::Response error_page(int code);
 
-}  // namespace kubeloop::kubelet_sim::traffic
+// Replace the names that ServerTexts lists.
+std::string server_text(std::string_view pattern, const Process& process, std::int64_t port);
+std::string request_text(std::string_view pattern, const WebRequest& web, const http::Response& response);
+
+}  // namespace kubeloop::kubelet_sim

@@ -8,6 +8,8 @@
 #include "kubelet-sim/shell/commands/text_format.hpp"
 #include "kubelet-sim/test-images/programs.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/server_chain.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -117,6 +119,30 @@ int run_test_server(Shell& shell, std::vector<ServerPlan::Port> ports) {
   plan.texts = server_texts("agnhost", "");
   plan.ports = std::move(ports);
   return run_server(shell, plan);
+}
+
+int run_tls_server(Shell& shell, const Words& line, std::int64_t port, WebHandler handler) {
+  Words texts;
+  for (const std::string_view flag : {"--tls-cert-file", "--tls-private-key-file"}) {
+    const std::string path(option_value(line, {flag}));
+    if (!path.empty() && !shell.has_file(path)) return shell.fail("open " + path + ": no such file or directory", 255);
+    texts.push_back(shell.text_of_file(path).substr(0, kPipeBytes));
+  }
+  auto checked = [chain = crypto::ServerChain::read(texts[0], texts[1]),
+                  inner = std::move(handler)](const WebRequest& web) {
+    const auto trust = web.request.headers.get("Kubeloop-Trusts");  // "NAME AUTHORITIES"
+    if (!chain || trust.empty()) return inner(web);
+    const auto name = trust.substr(0, trust.find(' '));
+    const auto authorities = crypto::base64_decode(trust.substr(std::min(name.size() + 1, trust.size())));
+    const std::string why = chain->has_name(std::string(name))
+                                ? chain->why_untrusted(authorities.value_or(""), web.process.wall())
+                                : "hostname mismatch";
+    if (why.empty()) return inner(web);
+    http::Response refusal(502, "text/plain", "certificate verify failed: " + why);
+    refusal.headers.add("Kubeloop-Untrusted", "true");
+    return refusal;
+  };
+  return run_test_server(shell, {{port, checked, false, true}});
 }
 
 std::expected<http::Response, std::string> ask_server(Process& process, const std::string& host, std::int64_t port,

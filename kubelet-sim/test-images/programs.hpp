@@ -26,6 +26,9 @@ Command play_sample_api_server;
 std::int64_t flag_number(const Words& line, std::string_view flag, std::int64_t otherwise);
 // A server with these ports, which greets as agnhost does.
 int run_test_server(Shell& shell, std::vector<ServerPlan::Port> ports);
+// The same for one port that the API server calls. Its certificate and key are named by --tls-cert-file and
+// --tls-private-key-file. Nothing is encrypted, but a caller that says whom it trusts is refused as in a handshake.
+int run_tls_server(Shell& shell, const Words& line, std::int64_t port, WebHandler handler);
 // One request from a server's process. The error is in the words of Go.
 std::expected<http::Response, std::string> ask_server(Process& process, const std::string& host, std::int64_t port,
                                                       http::Request request);

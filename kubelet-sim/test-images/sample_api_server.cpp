@@ -116,7 +116,7 @@ class Flunders {
 
 int play_sample_api_server(Shell& shell, const Words& line) {
   auto answer = [kept = std::make_shared<Flunders>()](const WebRequest& web) { return kept->answer(web); };
-  return run_test_server(shell, {{flag_number(line, "--secure-port", 443), answer, false, true}});
+  return run_tls_server(shell, line, flag_number(line, "--secure-port", 443), answer);
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -76,11 +76,7 @@ http::Response test_webhook_page(const WebRequest& web) {
 }  // namespace
 
 int play_test_webhook(Shell& shell, const Words& line) {
-  for (const std::string_view flag : {"--tls-cert-file", "--tls-private-key-file"}) {
-    const std::string path(option_value(line, {flag}));
-    if (!shell.has_file(path)) return shell.fail("open " + path + ": no such file or directory", 255);
-  }
-  return run_test_server(shell, {{flag_number(line, "--port", 443), test_webhook_page, false, true}});
+  return run_tls_server(shell, line, flag_number(line, "--port", 443), test_webhook_page);
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -9,6 +9,7 @@
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -88,9 +89,10 @@ const HandedPort* find_handed_port(const HubOptions& options, const ServiceEndpo
   return nullptr;
 }
 
-// kubelet-sim never waits. It says in headers whether the pod has answered, and how long that took.
+// kubelet-sim says in headers whether the pod has answered, how long that took, and whether its
+// program has a certificate that we would not have trusted.
 awaitable<Result<http::Response>> send_to_simulated_pod(HubPtr hub, ServiceEndpoint endpoint, std::string address,
-                                                        http::Request request) {
+                                                        http::ClientTls tls, http::Request request) {
   const Header& pod = *endpoint.pod->header;
   const Status refused = dial_error(address, "connect: connection refused");
   const auto node = hub->objects.get(builtin_endpoint("", "nodes").key("", header_field(pod, "spec.nodeName")));
@@ -98,8 +100,13 @@ awaitable<Result<http::Response>> send_to_simulated_pod(HubPtr hub, ServiceEndpo
   const auto kubelet = kubelet_url(node->object->document());
   if (!kubelet) co_return failure(refused);
   request.target.insert(0, fmt::format("{}/podPort/{}/{}/{}", *kubelet, pod.namespace_, pod.name, endpoint.port));
+  request.headers.erase("Kubeloop-Trusts");
+  if (!tls.trusts_any_server)
+    request.headers.add("Kubeloop-Trusts", tls.server_name + " " + crypto::base64_encode(tls.ca_pem));
   auto answer = co_await hub->options.nodes->send(std::move(request));
   if (!answer || answer->headers.get("Kubeloop-Dial") != "connected") co_return failure(refused);
+  if (answer->headers.has("Kubeloop-Untrusted"))
+    co_return failure(in_words_of_go(api::plain_error(answer->text()), tls.server_name, address));
   const auto delay = parse_go_duration(answer->headers.get("Kubeloop-Delay"));
   if (delay) co_await sleep_for(hub->env, *delay);
   co_return answer;
@@ -158,8 +165,8 @@ awaitable<Result<http::Response>> send_to_service(HubPtr hub, ServiceAddress ser
   const auto address = fmt::format("{}:{}", endpoint->ip, endpoint->port);
   if (!endpoint->pod) co_return failure(dial_error(address, "connect: connection refused"));
   const HandedPort* handed = find_handed_port(hub->options, *endpoint);
-  if (!handed) co_return co_await send_to_simulated_pod(hub, *endpoint, address, std::move(request));
   tls.server_name = service.host();
+  if (!handed) co_return co_await send_to_simulated_pod(hub, *endpoint, address, tls, std::move(request));
   const auto client = hub->options.webhook_dialer->open_local(*handed, tls);
   if (!client) co_return failure(client.error());
   request.headers.set("Host", fmt::format("{}:{}", service.host(), service.port));

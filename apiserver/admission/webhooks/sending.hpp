@@ -31,7 +31,8 @@ bool is_handed_to_program(const HubState& hub, const ServiceAddress& service);
 
 // Both return the answer, whatever its code is. They have no time limit; the caller cancels them. The message of an
 // error is what Go would say: "dial tcp 10.128.1.2:8443: connect: connection refused". Its code is 400 if `tls` is
-// unusable. The target of `request` is a path with its query. A simulated pod has no TLS, so `tls` is not used for it.
+// unusable. The target of `request` is a path with its query. Of simulated pods, only those whose program reads a
+// certificate are checked with `tls`.
 awaitable<Result<http::Response>> send_to_service(HubPtr hub, ServiceAddress service, http::ClientTls tls,
                                                   http::Request request);
 awaitable<Result<http::Response>> send_to_url(HubPtr hub, http::AbsoluteUrl url, http::ClientTls tls,

@@ -93,7 +93,7 @@ class CustomSchemaWriter {
     spell_out_int_or_string(root);
     if (is_v2_) reduce_to_v2(root);
     complete_embedded(root);
-    add_own_fields(root, "ObjectMeta", "The name, labels and other metadata of the object.");
+    add_own_fields(root, "ObjectMeta", "Standard object's metadata: its name, labels and so on.");
     return named(std::move(root), kind_.kind);
   }
 
