@@ -1,0 +1,241 @@
+// Makes the files of images and volumes when a simulated process first looks at them, and keeps those of ConfigMaps,
+// Secrets and the downward API up to date.
+#include "kubelet-sim/runtime/volumes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/images/contents.hpp"
+#include "kubelet-sim/shell/commands/text_format.hpp"
+#include "kubelet-sim/traffic/dns.hpp"
+#include "libs/api/quantity.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr Duration kVolumeSync = 1min;  // so often a kubelet writes projected volumes again
+constexpr Duration kTokenTimeout = 5s;
+constexpr std::string_view kTokenVolumePrefix = "kube-api-access-";
+
+void add_devices(File& root) {
+  static constexpr std::pair<const char*, const char*> kDevices[] = {
+      {"dev/null", "null"},      {"dev/zero", "zero"},      {"dev/random", "random"},  {"dev/urandom", "random"},
+      {"dev/stdin", "fd0"},      {"dev/stdout", "fd1"},     {"dev/stderr", "fd2"},     {"dev/tty", "fd2"},
+      {"proc/self/fd/0", "fd0"}, {"proc/self/fd/1", "fd1"}, {"proc/self/fd/2", "fd2"}, {"proc/1/fd/1", "log1"},
+      {"proc/1/fd/2", "log2"}};
+  for (const auto& [path, name] : kDevices) root.add(path, File::Kind::kDevice, name);
+  root.add("dev/fd", File::Kind::kLink, "/proc/self/fd");
+}
+
+// The file or folder at `path` below `root`. What is missing is made.
+FilePointer part_of(const FilePointer& root, const std::string& path, File::Kind kind) {
+  const std::string absolute = absolute_path("/", path);
+  if (auto found = FileSystem(root).find(absolute)) return found;
+  auto made = root->add(absolute, kind);
+  if (made->is_folder()) made->mode = root->mode;
+  made->group = root->group;
+  return made;
+}
+
+std::optional<std::int64_t> fs_group_of(const api::Pod& pod) {
+  return pod.spec.securityContext ? pod.spec.securityContext->fsGroup : std::nullopt;
+}
+
+bool is_in_memory(const api::Volume& volume) {
+  return volume.emptyDir ? volume.emptyDir->medium == "Memory" : is_projected(volume) && !volume.configMap;
+}
+
+// The kubelet gives a token to the user of the containers, if they all have the same.
+std::optional<std::int64_t> token_owner(const api::Pod& pod) {
+  constexpr std::int64_t kNotSet = -1;
+  std::set<std::int64_t> users;
+  for (const auto* list : {&pod.spec.containers, &pod.spec.initContainers}) {
+    for (const auto& container : *list) users.insert(credentials_of(pod, container, kNotSet).user);
+  }
+  return users.size() == 1 && !users.contains(kNotSet) ? std::optional(*users.begin()) : std::nullopt;
+}
+
+// For an API server that signs no tokens, as in virtual time.
+std::string unsigned_token(const api::Pod& pod, const api::TokenProjection& token) {
+  const auto claims =
+      fmt::format(R"({{"aud":["{}"],"sub":"system:serviceaccount:{}:{}"}})",
+                  token.audience.empty() ? "https://kubernetes.default.svc.cluster.local" : token.audience,
+                  pod.metadata.namespace_, pod.spec.serviceAccountName);
+  return crypto::base64url_encode(R"({"alg":"none"})") + "." + crypto::base64url_encode(claims) + ".unsigned";
+}
+
+}  // namespace
+
+void add_image_files(File& root, const KnownImage* image) {
+  using enum File::Kind;
+  for (auto folder : split("etc home lib mnt opt root run sbin srv sys usr/lib usr/local/bin usr/sbin usr/share "
+                           "var/lib var/log var/run",
+                           ' '))
+    root.add(folder, kFolder);
+  for (auto folder : {"tmp", "var/tmp", "dev/shm"}) root.add(folder, kFolder)->mode = 01777;
+  add_devices(root);
+  for (auto folder : {"bin", "usr/bin"}) {
+    root.add(folder, kFolder)->fill = [image](File& programs) {
+      for (auto name : (image && !image->has_every_program ? image : find_known_image("debian"))->programs)
+        programs.add(base_name(name), kProgram);
+    };
+  }
+  const std::string port = image && !image->ports.empty() ? std::to_string(image->ports[0].port) : "80";
+  for (const auto& [in, path, text] : files_of(image)) {
+    if (path.ends_with('/')) {
+      root.add(path, kFolder)->user = image ? image->user : 0;
+    } else if (text.starts_with("->")) {
+      root.add(path, kLink, std::string(text.substr(2)));
+    } else {
+      root.add(path, kRegular, replace_all(std::string(text), "{port}", port));
+    }
+  }
+}
+
+std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Container& spec, const Container& inside) {
+  auto root = kernel_.new_disk();
+  root->disk()->is_measured = spec.resources.limits.contains("ephemeral-storage");
+  root->fill = [image = inside.image, network = inside.network, whole = pod.spec, folder = inside.folder,
+                message = termination_path(spec), processes = std::weak_ptr(inside.processes)](File& top) {
+    using enum File::Kind;
+    add_image_files(top, image);
+    add_proc_files(top, processes, network);
+    top.add("etc/hostname", kRegular, network->hostname + "\n");
+    top.add("etc/hosts", kRegular, traffic::hosts_text(*whole, network->address));
+    top.add("etc/resolv.conf", kRegular, traffic::resolv_conf_text(*whole));
+    top.add(message, kRegular)->mode = 0666;
+    top.add(folder, kFolder);
+  };
+  const bool is_read_only = spec.securityContext && spec.securityContext->readOnlyRootFilesystem.value_or(false);
+  auto files = std::make_shared<FileSystem>(std::move(root), is_read_only);
+  const auto& volumes = pod.spec->spec.volumes;
+  for (const auto& mount : spec.volumeMounts) {
+    const auto volume = std::ranges::find(volumes, mount.name, &api::Volume::name);
+    const std::string path = absolute_path("/", mount.mountPath);
+    if (volume == volumes.end() || path == "/") continue;
+    auto& made = pod.volumes[mount.name];
+    if (!made) made = make_volume(pod, *volume);
+    const std::string part = mount.subPath + with_variables(mount.subPathExpr, inside.variables);
+    const auto& claim = volume->persistentVolumeClaim;
+    files->mount(
+        path, part.empty() ? made : part_of(made, part, File::Kind::kFolder),
+        mount.readOnly || is_projected(*volume) || (claim && claim->readOnly) || (volume->nfs && volume->nfs->readOnly),
+        is_in_memory(*volume));
+  }
+  return files;
+}
+
+FilePointer Volumes::machine(const std::string& node) {
+  auto& root = machines_[node];
+  if (root) return root;
+  root = kernel_.new_disk();
+  add_image_files(*root, find_known_image("debian"));
+  if (links_.on_new_machine) links_.on_new_machine(node);
+  return root;
+}
+
+FilePointer Volumes::persistent(const std::string& name, const std::string& node) {
+  const auto& all = links_.objects->volumes;
+  if (!all.contains(name)) return nullptr;
+  const auto& [metadata, spec, status] = *all.at(name);
+  const std::string claim_uid = spec.claimRef ? spec.claimRef->uid : "";
+  auto& content = contents_[name];
+  if (contents_.size() > all.size())
+    std::erase_if(contents_, [&](const auto& one) { return !all.contains(one.first); });
+  if (content.volume_uid != metadata.uid)
+    content = {metadata.uid, claim_uid, spec.nfs ? exported(*spec.nfs) : kernel_.new_disk()};
+  const auto& folder = spec.hostPath ? spec.hostPath : spec.local;
+  auto root = folder && !node.empty() ? folder_on_node(content, folder->path, node) : content.root;
+  const bool has_new_claim = std::exchange(content.claim_uid, claim_uid) != claim_uid;
+  if (has_new_claim && spec.persistentVolumeReclaimPolicy == "Recycle") root->entries().clear();
+  return root;
+}
+
+// What a snapshot has brought for the volume moves to the first node that mounts it.
+FilePointer Volumes::folder_on_node(Content& content, const std::string& path, const std::string& node) {
+  auto folder = part_of(machine(node), path, File::Kind::kFolder);
+  if (!content.node.empty()) return folder;
+  content.node = node;
+  folder->entries().merge(content.root->entries());
+  return content.root = folder;
+}
+
+FilePointer Volumes::exported(const api::NfsVolume& nfs) {
+  auto& server = nfs_servers_[nfs.server];
+  if (!server) server = kernel_.new_disk();
+  server->mode = 0777;
+  return part_of(server, nfs.path, File::Kind::kFolder);
+}
+
+FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volume) {
+  if (const auto& host = volume.hostPath) {
+    return part_of(machine(pod.node), host->path,
+                   host->type.starts_with("File") ? File::Kind::kRegular : File::Kind::kFolder);
+  }
+  const auto* bound = links_.objects ? links_.objects->bound_volume(*pod.spec, volume) : nullptr;
+  auto root = bound        ? persistent(bound->metadata.name, pod.node)
+              : volume.nfs ? exported(*volume.nfs)
+                           : kernel_.new_disk();
+  if (const auto& scratch = volume.emptyDir) {
+    const auto limit = static_cast<std::size_t>(std::max<std::int64_t>(api::quantity_value(scratch->sizeLimit), 0));
+    if (is_in_memory(volume) && limit > 0) root->disk()->limit = std::min(limit, kMaxDiskBytes);
+    root->disk()->is_measured = !is_in_memory(volume) && (limit > 0 || scratch_limit_of(*pod.spec) > 0);
+  }
+  const auto group = fs_group_of(*pod.spec);
+  root->mode = group ? 02777 : 0777;
+  root->group = group.value_or(root->group);
+  if (!is_projected(volume)) return root;
+  // `spec` keeps `volume` alive.
+  root->refresh = [this, spec = pod.spec, &volume, began = kernel_.clock.now(),
+                   round = std::int64_t{-1}](File& folder) mutable {
+    const std::int64_t present = (kernel_.clock.now() - began) / kVolumeSync;
+    if (std::exchange(round, present) != present) project(folder, spec, volume);
+  };
+  if (!volume.name.starts_with(kTokenVolumePrefix)) root->entries();  // every pod has that one, and few read it
+  return root;
+}
+
+// Files that change are replaced, so that one that is mounted with subPath stays as it was.
+void Volumes::project(File& root, const std::shared_ptr<const api::Pod>& first, const api::Volume& volume) const {
+  auto pod = links_.find_pod ? links_.find_pod(first->metadata.namespace_ + "/" + first->metadata.name) : nullptr;
+  if (!pod || pod->metadata.uid != first->metadata.uid) pod = first;
+  const auto missing = links_.objects ? missing_volumes(*pod, *links_.objects) : std::vector<MissingVolume>();
+  if (std::ranges::count(missing, volume.name, &MissingVolume::volume) > 0) return;
+  const auto before = std::exchange(root.entries(), {});
+  root.modified = kernel_.clock.wall();
+  const auto node = links_.find_node ? links_.find_node(pod->spec.nodeName) : nullptr;
+  for (auto& [path, wanted] : projected_files(InputSources{*pod, links_.objects, "", "", node.get()}, volume)) {
+    if (auto old = before.find(path); old != before.end() && (wanted.token || old->second->text() == wanted.text)) {
+      root.entries().insert(*old);
+      continue;
+    }
+    auto file = root.add(path, File::Kind::kRegular, std::move(wanted.text));
+    file->mode = wanted.mode | (fs_group_of(*pod) ? 0440 : 0);
+    file->group = root.group;
+    if (!wanted.token) continue;
+    const auto owner = token_owner(*pod);
+    file->user = owner.value_or(0);
+    if (owner || fs_group_of(*pod)) file->mode = fs_group_of(*pod) ? 0640 : 0600;
+    file->load = [this, pod, token = *wanted.token](File& self, Process& reader) {
+      load_token(self, reader, *pod, token);
+    };
+  }
+}
+
+// As a kubelet does, it takes a new token after 80 % of the old one's life.
+void Volumes::load_token(File& file, Process& reader, const api::Pod& pod, const api::TokenProjection& token) const {
+  if (!file.text().empty() && (reader.wall() - file.modified) / 1s < token.expirationSeconds / 5 * 4) return;
+  std::string text;
+  if (links_.request_token) {
+    const Pipe answer;
+    links_.request_token(pod, token,
+                         [writer = answer.writer](const std::string& got) { writer->put(got, WallTime()); });
+    text = reader.read(*answer.reader, kPipeBytes, reader.now() + kTokenTimeout).value_or("");
+  }
+  file.set_text(text.empty() ? unsigned_token(pod, token) : text, reader.wall());
+}
+
+}  // namespace kubeloop::kubelet_sim
