@@ -6,6 +6,8 @@
 
 #include "apiserver/answer_format.hpp"
 #include "apiserver/audit/auditor.hpp"
+#include "apiserver/authentication/authentication.hpp"
+#include "apiserver/authentication/container_requests.hpp"
 #include "apiserver/catch_up.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/metrics.hpp"
@@ -128,6 +130,11 @@ struct TicketedRequest {
   Ticket ticket{ctx};
 };
 
+http::Request as_its_sender_made_it(const HubState& hub, http::Request request) {
+  unwrap_container_request(request, hub.serving.authentication->service_accounts(), hub.objects);
+  return request;
+}
+
 RequestPtr make_context(http::Request request) {
   auto both = std::make_shared<TicketedRequest>(std::move(request));
   RequestContext* ctx = &both->ctx;
@@ -165,7 +172,8 @@ bool is_sender_refused(ServingState& serving, const http::Request& head) {
 
 }  // namespace
 
-std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Request& head) {
+std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Request& given) {
+  const auto head = as_its_sender_made_it(*hub, given);
   // Another hub may just have made the sender's account or role, and catching up would mean to wait.
   const bool has_credentials =
       head.headers.has("Authorization") || head.peer.certificate || !head.peer.common_name.empty();
@@ -191,7 +199,7 @@ awaitable<std::string> identify_sender(HubPtr hub, http::Request head) {
 }
 
 awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
-  auto ctx = make_context(std::move(request));
+  auto ctx = make_context(as_its_sender_made_it(*hub, std::move(request)));
   InFlight in_flight(ctx);
   http::Response response;
   std::size_t next = 0;

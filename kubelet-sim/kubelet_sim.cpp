@@ -107,7 +107,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
-    network.api_server = traffic::api_server_page;
+    network.api_server = traffic::api_gateway(env, transport, tasks);
     for (auto& profile : o.nodes) add_profile(std::move(profile));
     if (!o.snapshot.empty()) resume_from(nlohmann::json::from_cbor(o.snapshot));
   }
