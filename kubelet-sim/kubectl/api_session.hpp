@@ -1,0 +1,56 @@
+// How a simulated program talks to the API server: over the simulated network, with the token of its pod or of a
+// kubeconfig. Also reads JSON of any form, and the files of the container.
+#pragma once
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/kubectl/flags.hpp"
+#include "kubelet-sim/shell/shell.hpp"
+
+namespace kubeloop::kubelet_sim::kubectl {
+
+using Json = nlohmann::json;
+
+// `path` is "spec.template.spec". They give null, "" and 0 for what is absent or has another type.
+const Json& json_at(const Json& object, std::string_view path);
+std::string text_at(const Json& object, std::string_view path);
+std::int64_t integer_at(const Json& object, std::string_view path);
+std::string json_text(const Json& value, int indent = -1);
+
+// Both give up if they cannot. "-" is the input.
+std::string read_file(Shell& shell, const std::string& path);
+std::vector<Json> read_yaml(Shell& shell, std::string_view text, const std::string& name);
+
+// Runs `work`, and returns why it has given up, if it has.
+std::optional<Refusal> refusal_of(const std::function<void()>& work);
+
+class ApiSession {
+ public:
+  // The flags that it reads.
+  static constexpr std::string_view kFlags = "kubeconfig= context= server,s= token= as= as-group= request-timeout=";
+
+  ApiSession(Shell& shell, const Flags& flags);
+
+  // All throw a Refusal unless the answer is a success. A patch's `type` is "merge", "json", "strategic-merge" or
+  // "apply".
+  std::string send(const std::string& method, const std::string& target, std::string body = "", Words headers = {});
+  Json get(const std::string& target, const std::string& accept = "application/json");
+  Json find(const std::string& target);  // null if it is not found
+  Json write(const std::string& method, const std::string& target, const Json& body);
+  Json patch(const std::string& target, const std::string& type, const Json& body);
+
+  // Whether the command runs again after a restart of kubelet-sim (Process::lag). Its writes are then not sent.
+  bool is_repeating() const;
+
+  std::string own_namespace = "default";
+
+ private:
+  void read_kubeconfig(const std::string& path, const std::string& context);
+  Json parsed(const std::string& text);
+
+  Shell& shell_;
+  std::string server_, token_, missing_;  // `missing_`: why no request can be sent
+  std::vector<std::pair<std::string, std::string>> impersonation_;
+  Duration timeout_;
+};
+
+}  // namespace kubeloop::kubelet_sim::kubectl
