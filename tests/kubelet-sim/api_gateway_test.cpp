@@ -1,0 +1,125 @@
+// What containers send to the API server arrives with their own rights, and never with those of kubelet-sim.
+#include "apiserver/authentication/authentication.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "tests/kubelet-sim/kubelet_world.hpp"
+
+using namespace kubeloop;
+using namespace kubeloop::kubelet_sim;
+
+namespace {
+
+const std::string kPassedOn = "/kubeloop/v1/container";
+
+std::string bearer_without_signature(const std::string& user,
+                                     const std::string& audience = "https://kubernetes.default.svc.cluster.local") {
+  const nlohmann::json claims{{"aud", audience}, {"sub", user}};
+  return "Bearer " + crypto::base64url_encode(R"({"alg":"none"})") + "." + crypto::base64url_encode(claims.dump()) +
+         ".unsigned";
+}
+
+// The user as whom the hub takes a request, or the code of its refusal.
+std::string user_of_request(apiserver::HubFixture& hub, const std::string& prefix, const std::string& header,
+                            const std::string& value) {
+  const auto answer =
+      hub.request("POST", prefix + "/apis/authentication.k8s.io/v1/selfsubjectreviews", "{}", {{header, value}});
+  return answer.code == 201 ? answer.json()["status"]["userInfo"]["username"].get<std::string>()
+                            : std::to_string(answer.code);
+}
+
+// Runs a script in a pod. In it, `ask PATH [OPTION...]` prints the code of the answer, and $own is the pod's token.
+void start_api_script(KubeletWorld& world, const std::string& script) {
+  world.run_for(2s);
+  world.give_network();
+  const nlohmann::json ca{{"metadata", {{"name", "kube-root-ca.crt"}}}, {"data", {{"ca.crt", "x"}}}};
+  world.hub.post("/api/v1/namespaces/default/configmaps", ca);
+  auto pod = world.pod_body("asker", "bitnami/kubectl:1.33", "node-1");
+  pod["spec"]["restartPolicy"] = "Never";
+  pod["spec"]["containers"][0]["command"] = {"sh", "-c", R"sh(
+    own="Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"
+    ask() { p=$1; shift; curl -sk -o /tmp/answer -w '%{http_code} ' "$@" "https://$KUBERNETES_SERVICE_HOST$p"; }
+  )sh" + script};
+  world.create_pod(pod);
+}
+
+void allow_pods_everything(KubeletWorld& world) {
+  const auto binding = nlohmann::json::parse(R"({"metadata": {"name": "all"},
+    "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin"},
+    "subjects": [{"kind": "ServiceAccount", "namespace": "default", "name": "default"}]})");
+  REQUIRE(world.hub.post("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", binding).code == 201);
+}
+
+std::string log_of_api_script(KubeletWorld& world, const std::string& script) {
+  start_api_script(world, script);
+  CHECK(world.run_until(5min, [&] { return world.has_phase("asker", "Succeeded"); }));
+  return world.hub.get("/api/v1/namespaces/default/pods/asker/log").body;
+}
+
+}  // namespace
+
+TEST_CASE("a container does not get the rights of kubelet-sim") {
+  KubeletWorld world;
+  const auto log = log_of_api_script(world, R"sh(
+    ask /version
+    ask /api/v1/pods; grep -c system:anonymous /tmp/answer
+    ask /api/v1/pods -H "$own"; grep -c system:serviceaccount:default:default /tmp/answer
+    ask /api/v1/pods -H "$own" -H 'Impersonate-User: system:node:node-1' -H 'Impersonate-Group: system:nodes'
+    ask /api/v1/pods -H 'X-Remote-User: admin' -H 'X-Remote-Group: system:masters'
+    ask /api -H "Kubeloop-Container-$own"
+    ask /kubeloop/v1/container/api/v1/pods
+    ask /../../../api/v1/pods --path-as-is
+    ask /api -H 'Authorization: Bearer wrong'
+    ask /api -H "$own"
+    ask /api/v1/namespaces/default/pods/asker/exec -H "$own" -H 'Upgrade: websocket')sh");
+  CHECK(log == "200 403 1\n403 1\n403 403 403 403 403 401 200 501 ");
+}
+
+TEST_CASE("the watch of a container is returned after a while") {
+  KubeletWorld world;
+  allow_pods_everything(world);
+  const auto log = log_of_api_script(world, R"sh(
+    began=$(date +%s); ask '/api/v1/nodes?watch=true' -H "$own"; grep -c ADDED /tmp/answer
+    echo $((($(date +%s) - began) / 10))
+    for i in $(seq 20); do ask /api/v1/nodes -H "$own" >>/tmp/codes & done; wait; grep -o 200 /tmp/codes | wc -l)sh");
+  CHECK(log == "200 1\n3\n20\n");
+}
+
+TEST_CASE("kubectl does not repeat its writes when kubelet-sim restarts") {
+  KubeletWorld world;
+  allow_pods_everything(world);
+  start_api_script(world, "kubectl create configmap early; sleep 60; kubectl create configmap late; sleep 3600");
+  const std::string maps = "/api/v1/namespaces/default/configmaps/";
+  world.run_for(30s);
+  REQUIRE(world.hub.request("DELETE", maps + "early").code == 200);
+  world.stop_sim();
+  world.start_sim();
+  CHECK(world.run_until(1min, [&] { return world.hub.get(maps + "late").code == 200; }));
+  CHECK(world.hub.get(maps + "early").code == 404);
+}
+
+TEST_CASE("an unsigned token counts only for a container, within the process, in a hub without a key") {
+  const std::string account = "system:serviceaccount:default:bot", header = "Kubeloop-Container-Authorization";
+  const auto token = bearer_without_signature(account);
+  const nlohmann::json bot{{"metadata", {{"name", "bot"}}}};
+  apiserver::HubFixture hub;
+  CHECK(user_of_request(hub, kPassedOn, header, token) == "401");
+  REQUIRE(hub.post("/api/v1/namespaces/default/serviceaccounts", bot).code == 201);
+  CHECK(user_of_request(hub, kPassedOn, header, token) == account);
+  CHECK(user_of_request(hub, kPassedOn, "Authorization", token) == "403");  // that is the passer's
+  CHECK(user_of_request(hub, kPassedOn, header, bearer_without_signature(account, "vault")) == "401");
+  CHECK(user_of_request(hub, kPassedOn, header, bearer_without_signature("system:kubeloop:default:bot")) == "401");
+  hub.peer = http::Peer();
+  CHECK(user_of_request(hub, kPassedOn, header, token) == "401");
+  CHECK(user_of_request(hub, "", "Authorization", token) == "401");
+
+  auto options = apiserver::HubFixture::default_options();
+  auto authentication = std::make_shared<apiserver::AuthenticationOptions>();
+  authentication->service_accounts.keys = {crypto::SigningKey::make().value()};
+  options.authentication = authentication;
+  apiserver::HubFixture signing(1, options);
+  REQUIRE(signing.post("/api/v1/namespaces/default/serviceaccounts", bot).code == 201);
+  CHECK(user_of_request(signing, kPassedOn, header, token) == "401");
+  const auto issued =
+      signing.post("/api/v1/namespaces/default/serviceaccounts/bot/token", {{"spec", nlohmann::json::object()}});
+  CHECK(user_of_request(signing, kPassedOn, header, "Bearer " + issued.json()["status"]["token"].get<std::string>()) ==
+        account);
+}
