@@ -77,7 +77,7 @@ CustomColumns::CustomColumns(const json& additional_printer_columns) {
   definitions_.push_back(custom_column_definition(
       {{"name", "Name"}, {"type", "string"}, {"format", "name"}, {"description", cells::kNameText}}));
   for (const json& column : additional_printer_columns.empty() ? kAgeOnly : additional_printer_columns) {
-    auto path = JsonPath::parse(cells::text(column, {"jsonPath"}));
+    auto path = api::JsonPath::parse(cells::text(column, {"jsonPath"}));
     if (!path) break;
     columns_.push_back(Column{cells::text(column, {"type"}), std::move(*path)});
     definitions_.push_back(custom_column_definition(column));

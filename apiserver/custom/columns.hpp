@@ -6,8 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "apiserver/custom/json_path.hpp"
 #include "apiserver/printers/table.hpp"
+#include "libs/api/json_path.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -24,7 +24,7 @@ class CustomColumns {
  private:
   struct Column {
     std::string type;
-    JsonPath path;
+    api::JsonPath path;
   };
   std::vector<Column> columns_;  // after the name
   nlohmann::json definitions_;   // a Table's columnDefinitions

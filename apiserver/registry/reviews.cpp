@@ -1,5 +1,6 @@
 // Handles POST of the reviews, which ask who somebody is and what they may do. Answers TokenReview and
 // SelfSubjectReview. Validates the access and rules reviews, which access_reviews.cpp then answers.
+#include "apiserver/negotiation.hpp"
 #include "apiserver/registry/verbs.hpp"
 
 #include <algorithm>
@@ -132,6 +133,8 @@ bool is_review(const api::KindInfo& kind) {
 awaitable<http::Response> review(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
   auto output = negotiate_output(*ctx, false);
   if (!output) co_return status_response(*ctx, output.error());
+  if (!negotiate(ctx->request.headers.get("Accept"), /*may_transform=*/false))  // a review is no row of a table
+    co_return status_response(*ctx, api::not_acceptable(media_types()));
   if (auto ok = check_write_options(*ctx, "CreateOptions"); !ok) co_return status_response(*ctx, ok.error());
   auto answer = [&] { return answer_review(hub, ctx, *endpoint.kind); };
   auto answered = co_await run_aside(hub->options.worker, ctx->request.body.size(), answer);

@@ -172,16 +172,8 @@ void ApiSession::read_kubeconfig(const std::string& path, const std::string& wan
     missing_ = "kubeloop: of the credentials in a kubeconfig, only tokens are simulated";
 }
 
-bool ApiSession::is_repeating() const {
-  return shell_.process().lag > 1s || shell_.process().session->ends_ago > 0s;
-}
-
 std::string ApiSession::send(const std::string& method, const std::string& target, std::string body, Words headers) {
   if (token_.empty() && !missing_.empty()) give_up(missing_);
-  if (method != "GET" && is_repeating() && !target.ends_with("reviews")) {
-    shell_.container().guess("kubelet-sim has restarted; earlier writes to the API server are taken to have succeeded");
-    return body;
-  }
   auto url = traffic::WebAddress::parse(server_);
   if (url.scheme.empty()) url.scheme = "https";
   url.target = target;

@@ -38,9 +38,6 @@ class ApiSession {
   Json write(const std::string& method, const std::string& target, const Json& body);
   Json patch(const std::string& target, const std::string& type, const Json& body);
 
-  // Whether the command runs again after a restart of kubelet-sim (Process::lag). Its writes are then not sent.
-  bool is_repeating() const;
-
   std::string own_namespace = "default";
 
  private:

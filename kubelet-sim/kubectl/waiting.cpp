@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/clients/clients.hpp"
 #include "kubelet-sim/kubectl/verbs.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
@@ -178,7 +179,8 @@ void delete_objects(Invocation& run, const Words& words) {
     });
   }
   if (!has_any && run.exit_code == 0) run.shell.print("No resources found\n");
-  if (!run.flags.is_on("wait", true) || run.is_dry_run("client") || run.is_dry_run("server") || run.api.is_repeating())
+  if (!run.flags.is_on("wait", true) || run.is_dry_run("client") || run.is_dry_run("server") ||
+      is_repeated_run(run.shell))
     return;
   const Instant deadline = end_of_patience(run);
   for (const auto& one : deleted) {

@@ -61,15 +61,18 @@ int play_test_webserver(Shell& shell, const Words& line) {
 }
 
 int play_serve_hostname(Shell& shell, const Words& line) {
-  ServerPlan::Port port{flag_number(line, "--port", 9376)};
+  const std::int64_t number = flag_number(line, "--port", 9376);
   auto is_on = [&](const std::string& flag) { return has_word(line, flag) && !has_word(line, flag + "=false"); };
-  port.is_udp = is_on("--udp");
-  if (!port.is_udp && !is_on("--tcp")) port.handler = host_name_site();
-  port.talk = [waits = port.is_udp](Process& self, Connection& connection) {
-    if (waits) self.read(*connection.in, kPipeBytes, self.now() + 1min);
-    self.write(*connection.out, self.container().network->hostname);
-  };
-  return run_test_server(shell, {port});
+  std::vector<ServerPlan::Port> ports;
+  for (const bool is_udp : {false, true}) {
+    auto tell = [is_udp](Process& self, Connection& connection) {
+      if (is_udp) self.read(*connection.in, kPipeBytes, self.now() + 1min);
+      self.write(*connection.out, self.container().network->hostname);
+    };
+    if (is_on(is_udp ? "--udp" : "--tcp")) ports.push_back({number, nullptr, false, false, is_udp, tell});
+  }
+  if (ports.empty()) ports.push_back({number, host_name_site()});
+  return run_test_server(shell, std::move(ports));
 }
 
 int play_liveness(Shell& shell, const Words& line) {

@@ -83,7 +83,7 @@ TEST_CASE("custom columns: a path that multiplies its values is given up") {
     value = json::array({value});
   }
   const json object = {{"spec", {{"list", json::array({value})}}}};
-  const auto parsed = JsonPath::parse(path);
+  const auto parsed = api::JsonPath::parse(path);
   CHECK((parsed && parsed->find_first(object) == nullptr));
 }
 

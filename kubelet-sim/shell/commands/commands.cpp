@@ -95,6 +95,7 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_kill, "kill"},
     {play_chroot, "chroot"},
     {play_kubectl, "kubectl"},
+    {play_argocd, "argocd"},
     {play_webhook_certgen, "kube-webhook-certgen"},
     {play_cluster_installer, "helm kubeadm"},
     {play_curl, "curl"},

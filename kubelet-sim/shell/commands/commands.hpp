@@ -119,7 +119,7 @@ Command play_ps, play_kill, play_find_process;
 Command play_curl, play_wget, play_netcat, play_telnet, play_nslookup, play_dig, play_host, play_getent, play_ping,
     play_netstat, play_ip, play_ifconfig, play_database_client;
 // kubelet-sim/kubectl/, kubelet-sim/addons/
-Command play_kubectl, play_webhook_certgen, play_cluster_installer;
+Command play_kubectl, play_argocd, play_webhook_certgen, play_cluster_installer;
 // programs.cpp: any program that find_command() does not know
 Command play_program;
 
