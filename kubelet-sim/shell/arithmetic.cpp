@@ -88,6 +88,7 @@ class Expression {
     for (auto sign : kAssignments) {
       if (name.empty() || !text_.substr(at_).starts_with(sign) || text_.substr(at_).starts_with("==")) continue;
       at_ += sign.size();
+      name = settled(name);
       std::int64_t value = assignment();
       if (sign != "=") value = divided(number_in(name), sign.substr(0, sign.size() - 1), value);
       set(name, value);
@@ -142,7 +143,10 @@ class Expression {
     if (depth_ > kMaxNesting) fail("expression too deep");
     if (!error_.empty()) return 0;
     for (std::string_view step : {"++", "--"}) {
-      if (variables_.has_steps && take(step)) return stepped(take_name(), step[0], true);
+      const std::size_t start = at_;
+      if (!variables_.has_steps || !take(step)) continue;
+      if (const std::string name = take_name(); !name.empty()) return stepped(name, step[0], true);
+      at_ = start;  // two signs of a number
     }
     if (take("-")) return calculate(0, '-', operand());
     if (take("+")) return operand();
@@ -167,7 +171,12 @@ class Expression {
     return number(word);
   }
 
-  std::int64_t stepped(const std::string& name, char sign, bool is_before) {
+  std::string settled(const std::string& name) const {
+    return skips_ == 0 && name.ends_with(']') ? variables_.element(name) : name;
+  }
+
+  std::int64_t stepped(const std::string& given, char sign, bool is_before) {
+    const std::string name = settled(given);
     std::int64_t old = number_in(name), value = calculate(old, sign, 1);
     set(name, value);
     return is_before ? value : old;
@@ -191,6 +200,7 @@ class Expression {
   }
 
   std::int64_t number_in(const std::string& name) {
+    if (skips_ > 0) return 0;
     std::string value = variables_.get(name);
     // Except in dash, a variable may hold the name of another one.
     for (int i = 0; variables_.has_steps && i < kMaxNesting && is_variable_name(value); ++i)
@@ -225,6 +235,10 @@ class Expression {
     skip_spaces();
     std::string name(leading_name(text_.substr(at_)));
     at_ += name.size();
+    if (name.empty() || !variables_.element || !text_.substr(at_).starts_with('[')) return name;
+    for (int depth = 0; at_ < text_.size() && (depth > 0 || !name.ends_with(']')); name += text_[at_++])
+      depth += static_cast<int>(text_[at_] == '[') - static_cast<int>(text_[at_] == ']');
+    if (!name.ends_with(']')) fail("expecting ']'");
     return name;
   }
 

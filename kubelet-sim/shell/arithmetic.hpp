@@ -13,6 +13,8 @@ namespace kubeloop::kubelet_sim {
 struct ArithmeticVariables {
   std::function<std::string(std::string_view)> get;
   std::function<void(const std::string&, std::int64_t)> set;
+  // Null if there are no arrays. Makes "a[3]" of "a[i++]", so that a subscript is calculated once.
+  std::function<std::string(const std::string&)> element;
   bool has_steps = false;  // ++, --, ** and the comma, which dash does not know
 };
 

@@ -6,54 +6,32 @@
 #include <charconv>
 #include <unordered_map>
 
+#include "kubelet-sim/shell/bash_builtins.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
+#include "kubelet-sim/shell/declarations.hpp"
+#include "kubelet-sim/shell/quoting.hpp"
+#include "kubelet-sim/shell/reading.hpp"
 #include "kubelet-sim/shell/scanning.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
-namespace {
-
-// Splits a line for `read`: the last variable gets all that is left.
-Words fields_of_line(const std::string& text, const std::vector<bool>& is_escaped, const std::string& separators,
-                     std::size_t count) {
-  auto is_separator = [&](std::size_t i) { return !is_escaped[i] && separators.contains(text[i]); };
-  auto is_blank = [&](std::size_t i) { return is_separator(i) && is_space(text[i]); };
-  std::size_t at = 0, end = text.size();
-  while (at < end && is_blank(at)) ++at;
-  while (end > at && is_blank(end - 1)) --end;
-  Words fields;
-  while (fields.size() + 1 < count && at < end) {
-    std::size_t stop = at;
-    while (stop < end && !is_separator(stop)) ++stop;
-    fields.push_back(text.substr(at, stop - at));
-    while (stop < end && is_blank(stop)) ++stop;
-    if (stop < end && is_separator(stop)) ++stop;
-    while (stop < end && is_blank(stop)) ++stop;
-    at = stop;
-  }
-  std::string rest = text.substr(at, end - at);
-  // A single separator at the very end does not belong to the last field.
-  auto other = std::ranges::count_if(rest, [&](char c) { return separators.contains(c); });
-  if (other == 1 && is_separator(end - 1)) rest.pop_back();
-  fields.push_back(std::move(rest));
-  fields.resize(count);
-  return fields;
-}
-
-}  // namespace
 
 struct Builtins {
   // The number after `exit`, `return`, `break` or `shift`; nothing after an error.
   static std::optional<int> number(Shell& shell, const Words& line, int otherwise) {
     if (line.size() == 1) return otherwise;
     int value = 0;
+    const bool is_code = shell.is_bash() && (line[0] == "exit" || line[0] == "return");
     const char* end = line[1].data() + line[1].size();
-    if (std::from_chars(line[1].data(), end, value).ptr == end && value >= 0 && !line[1].empty()) return value;
+    if (std::from_chars(line[1].data(), end, value).ptr == end && (value >= 0 || is_code) && !line[1].empty())
+      return value;
     shell.abort(fmt::format("{}: Illegal number: {}", line[0], line[1]));
     return std::nullopt;
   }
 
   static int exit(Shell& shell, const Words& line) {
+    if (shell.is_bash() && line[0] == "return" && shell.calls_.empty())
+      return shell.fail(shell.error_prefix() + "return: can only `return' from a function or sourced script", 2);
     if (auto status = number(shell, line, shell.status_)) {
       shell.status_ = *status & 0xff;
       shell.jump_ = line[0] == "exit" ? Shell::Jump::kExit : Shell::Jump::kReturn;
@@ -73,7 +51,7 @@ struct Builtins {
   static int eval(Shell& shell, const Words& line) {
     std::string text;
     for (std::size_t i = 1; i < line.size(); ++i) text += line[i] + " ";
-    shell.status_ = 0;
+    if (std::ranges::all_of(text, is_space)) return 0;
     shell.play_text(text);
     return shell.status_;
   }
@@ -96,14 +74,24 @@ struct Builtins {
       shell.container().has_unknown_functions = true;
       shell.container().guess(fmt::format("{} is taken to define the functions that the script calls", line[1]));
     }
-    shell.play_text(shell.text_of_file(line[1]));
+    const bool has_arguments = line.size() > 2 && shell.kind_ != ShellKind::kDash;
+    Words parameters(line.begin() + 1, line.end());
+    parameters[0] = shell.variable("0");
+    if (has_arguments) std::swap(shell.scope_.parameters, parameters);
+    if (shell.is_bash()) shell.calls_.push_back({"source", line[1].substr(0, kMaxPathBytes), shell.line_});
+    shell.play_text(shell.text_of_file(line[1]), Shell::Text::kFile);
+    if (shell.is_bash() && !shell.calls_.empty()) shell.calls_.pop_back();
+    if (has_arguments) std::swap(shell.scope_.parameters, parameters);
     if (shell.jump_ == Shell::Jump::kReturn) shell.jump_ = Shell::Jump::kNone;
     return shell.status_;
   }
 
   static int exec(Shell& shell, const Words& line) {
-    if (line.size() == 1) return 0;
     Words command(line.begin() + 1, line.end());
+    if (shell.is_bash() && command.size() > 2 && command[0] == "-a")
+      command.erase(command.begin(), command.begin() + 2);
+    if (shell.is_bash() && !command.empty() && command[0] == "--") command.erase(command.begin());
+    if (command.empty()) return 0;
     if (!shell.has_program(command[0])) {
       shell.abort(fmt::format("exec: {}: not found", command[0]), 127);
       return 127;
@@ -115,7 +103,13 @@ struct Builtins {
   static int set(Shell& shell, const Words& line) {
     auto& scope = shell.scope_;
     if (line.size() == 1) {
-      for (const auto& [name, one] : scope.variables) shell.print(fmt::format("{}='{}'\n", name, one.value));
+      for (const auto& [name, one] : scope.variables) {
+        const bool is_bare = shell.is_bash() && (one.value.empty() || with_backslashes(one.value) == one.value);
+        const std::string text = one.array ? declaration_of(name, one) : "";
+        if (one.array && !one.is_unset) shell.print(text.substr(text.find(' ', sizeof "declare") + 1) + "\n");
+        if (!one.array && !one.is_unset)
+          shell.print(fmt::format("{0}={1}{2}{1}\n", name, is_bare ? "" : "'", one.value));
+      }
     }
     for (std::size_t i = 1; i < line.size(); ++i) {
       const std::string& word = line[i];
@@ -140,6 +134,7 @@ struct Builtins {
   }
 
   static int unset(Shell& shell, const Words& line) {
+    if (shell.is_bash()) return play_bash_unset(shell, line);
     bool is_function = line.size() > 1 && line[1] == "-f";
     for (std::size_t i = 1; i < line.size(); ++i) {
       if (is_function) {
@@ -167,6 +162,7 @@ struct Builtins {
 
   // export, readonly, local and declare.
   static int declare(Shell& shell, const Words& line) {
+    if (shell.is_bash()) return play_declaration(shell, line);
     bool is_export = line[0] == "export", is_fixed = line[0] == "readonly";
     if (line.size() == 1 || line[1] == "-p") {
       for (const auto& [name, one] : shell.scope_.variables) {
@@ -193,67 +189,43 @@ struct Builtins {
       }
       if (equals != std::string::npos) shell.assign(name, line[i].substr(equals + 1));
       if (!shell.is_live()) return 2;
-      if (!is_known && equals == std::string::npos) continue;
-      shell.scope_.variables[name].is_exported |= is_export;
-      shell.scope_.variables[name].is_fixed |= is_fixed;
+      ShellVariable& variable = shell.scope_.variables.try_emplace(name, ShellVariable{.is_unset = true}).first->second;
+      (variable.is_unset ? variable.is_for_export : variable.is_exported) |= is_export;
+      variable.is_fixed |= is_fixed;
+      shell.count_added_bytes(name.size());
     }
     return 0;
   }
 
-  static int read(Shell& shell, const Words& line) {
-    CommandLine options(line, "ptndu");
-    Words names = options.operands;
-    if (options.has('p')) shell.write(2, options.value('p'));
-    if (names.empty()) names.emplace_back("REPLY");
-    std::string text;
-    std::vector<bool> is_escaped;
-    bool has_end = false;
-    Process& process = shell.process();
-    const auto timeout = sleep_length(options.value('t'));
-    const Instant deadline = timeout ? process.now() + *timeout : Instant::max();
-    while (!has_end) {
-      process.is_interruptible = true;
-      auto row = process.read_line(*shell.input(), deadline);
-      process.is_interruptible = false;
-      if (!row || row->empty()) break;
-      shell.use_memory(row->size());
-      has_end = row->ends_with('\n');
-      if (has_end) row->pop_back();
-      for (std::size_t i = 0; i < row->size(); ++i) {
-        shell.scan(1);
-        bool is_escape = (*row)[i] == '\\' && !options.has('r');
-        if (is_escape && ++i == row->size()) {
-          has_end = false;  // the line goes on
-          break;
-        }
-        text += (*row)[i];
-        is_escaped.push_back(is_escape);
-      }
-    }
-    std::string separators =
-        shell.scope_.variables.contains("IFS") ? shell.variable("IFS").substr(0, kMaxSeparators) : " \t\n";
-    Words fields = fields_of_line(text, is_escaped, separators, names.size());
-    for (std::size_t i = 0; i < names.size(); ++i) shell.assign(names[i], fields[i]);
-    return has_end ? 0 : 1;
-  }
-
   static int trap(Shell& shell, const Words& line) {
     auto& traps = shell.scope_.traps;
-    if (line.size() == 1) {
-      for (const auto& [number, action] : traps)
-        shell.print(fmt::format("trap -- '{}' {}\n", action, signal_name(number)));
+    if (line.size() == 1 || (shell.is_bash() && line[1] == "-p")) {
+      for (const auto& [number, action] : traps) {
+        const std::string_view name = signal_name(number);
+        auto is_meant = [&](const std::string& word) { return word == name || signal_number(word) == number; };
+        if (line.size() > 2 && std::ranges::none_of(line, is_meant)) continue;
+        const bool has_prefix = shell.is_bash() && number > 0 && number < kErrorTrap;
+        shell.print(fmt::format("trap -- '{}' {}{}\n", action, has_prefix ? "SIG" : "", name));
+      }
       return 0;
     }
     std::size_t first = line[1] == "--" ? 2 : 1;
     if (first == line.size()) return 0;
     bool is_reset = line.size() == first + 1 || line[first] == "-";
     for (std::size_t i = first + (line.size() == first + 1 ? 0 : 1); i < line.size(); ++i) {
-      const auto number = signal_number(line[i]);
+      auto number = signal_number(line[i]);
+      if (shell.is_bash() && (line[i] == "ERR" || line[i] == "RETURN"))
+        number = line[i] == "ERR" ? kErrorTrap : kReturnTrap;
+      if (shell.is_bash() && line[i] == "DEBUG") {
+        shell.container().guess("the trap for DEBUG is taken to have no effect");
+        continue;
+      }
       if (!number && line[i] == "ERR" && shell.kind_ != ShellKind::kDash) continue;
       if (!number) return shell.fail(fmt::format("trap: {}: bad trap", line[i]));
       traps.erase(*number);
       if (!is_reset) traps[*number] = line[first];
       shell.count_scope_bytes();
+      if (*number >= kErrorTrap) continue;
       shell.process().handled[static_cast<std::size_t>(*number)] = !is_reset && !line[first].empty();
       shell.process().ignored[static_cast<std::size_t>(*number)] = !is_reset && line[first].empty();
     }
@@ -274,7 +246,8 @@ struct Builtins {
   }
 
   static int change_folder(Shell& shell, const Words& line) {
-    std::string target = line.size() > 1 ? line[1] : shell.variable("HOME");
+    const Words operands = CommandLine(line, "").operands;
+    std::string target = operands.empty() ? shell.variable("HOME") : operands[0];
     if (target == "-") target = shell.variable("OLDPWD");
     if (!shell.has_folder(target) && !shell.is_assumed(target)) {
       if (shell.kind_ == ShellKind::kBash)
@@ -298,6 +271,7 @@ struct Builtins {
   // command, type.
   static int command(Shell& shell, const Words& line) {
     bool is_type = line[0] == "type";
+    if (is_type && shell.is_bash()) return play_bash_type(shell, line);
     if (!is_type && (line.size() < 2 || (line[1] != "-v" && line[1] != "-V"))) {
       return line.size() < 2 ? 0 : shell.run_without_functions({line.begin() + 1, line.end()});
     }
@@ -319,7 +293,7 @@ struct Builtins {
         shell.print(!is_long ? path + "\n" : name + " is " + path + "\n");
       } else {
         if (is_long) shell.print(name + ": not found\n");
-        status = 127;
+        status = shell.is_bash() ? 1 : 127;
       }
     }
     return status;
@@ -393,7 +367,7 @@ CommandFunction find_builtin(std::string_view name, ShellKind kind) {
   static const std::unordered_map<std::string_view, CommandFunction> kAll = {{"local", Builtins::declare},
                                                                              {"declare", Builtins::declare},
                                                                              {"typeset", Builtins::declare},
-                                                                             {"read", Builtins::read},
+                                                                             {"read", play_read},
                                                                              {"wait", Builtins::wait},
                                                                              {"kill", Builtins::kill},
                                                                              {"cd", Builtins::change_folder},
@@ -417,7 +391,7 @@ CommandFunction find_builtin(std::string_view name, ShellKind kind) {
                                                                              {"false", play_false}};
   if (kind == ShellKind::kDash && std::ranges::find(kUnknownToDash, name) != kUnknownToDash.end()) return nullptr;
   auto it = kAll.find(name);
-  return it == kAll.end() ? nullptr : it->second;
+  return it != kAll.end() ? it->second : kind == ShellKind::kBash ? find_bash_builtin(name) : nullptr;
 }
 
 }  // namespace kubeloop::kubelet_sim

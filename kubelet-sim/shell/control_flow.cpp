@@ -1,6 +1,9 @@
 // Runs the lists, conditions and loops of a script in the simulated shell.
+#include <fmt/format.h>
+
 #include <algorithm>
 
+#include "kubelet-sim/shell/conditions.hpp"
 #include "kubelet-sim/shell/expansion.hpp"
 #include "kubelet-sim/shell/patterns.hpp"
 #include "kubelet-sim/shell/shell.hpp"
@@ -17,7 +20,7 @@ void Shell::play(const ShellNode& node) {
   if (!is_live()) return;
   descend();
   process_->work(kCommandCost / 10);
-  const std::size_t bytes = command_bytes_;
+  const std::size_t bytes = command_bytes_, substitutions = substitutions_.size();
   if (node.kind == ShellNode::Kind::kSimple || node.redirects.empty()) {
     play_block(node);
   } else {
@@ -26,6 +29,7 @@ void Shell::play(const ShellNode& node) {
     redirect(node.redirects) ? play_block(node) : check_status();
     if (!is_program_) process_->streams = std::move(streams);
   }
+  if (substitutions_.size() > substitutions) substitutions_.resize(substitutions);
   run_traps();
   command_bytes_ = bytes;
   --depth_;
@@ -63,9 +67,9 @@ void Shell::play_block(const ShellNode& node) {
       play(*node.parts[0]);
       break;
     case ShellNode::Kind::kSubshell:
-      if (&node == last_ && scope_.traps.empty()) return play_last(*node.parts[0]);
+      if (&node == last_ && scope_.traps.empty() && substitutions_.empty()) return play_last(*node.parts[0]);
       status_ = run_child(fork_subshell(node.parts[0]));
-      check_status();
+      end_command();
       break;
     case ShellNode::Kind::kIf:
       play_if(node);
@@ -81,14 +85,67 @@ void Shell::play_block(const ShellNode& node) {
       break;
     case ShellNode::Kind::kFunction:
       scope_.functions[node.name] = ShellTree(node.parts[0].get(), [tree = node.parts[0], code = code_](auto*) {});
+      if (!calls_.empty()) {
+        scope_.function_files[node.name] = calls_.back().file;
+        count_added_bytes(node.name.size() + calls_.back().file.size());
+      }
       status_ = 0;
+      break;
+    case ShellNode::Kind::kArithmetic:
+    case ShellNode::Kind::kTest:
+      play_calculation(node);
+      break;
+    case ShellNode::Kind::kCounting:
+      play_counting(node);
+      break;
+    case ShellNode::Kind::kTimed:
+      play_timed(node);
       break;
   }
 }
 
+void Shell::begin_command(const ShellNode& node) {
+  line_ = node.line;
+  if (is_bash() && !is_in_trap_ && !scope_.traps.empty()) command_text_ = node.source.substr(0, kMaxPathBytes);
+}
+
+// After a command that is no pipe.
+void Shell::end_command() {
+  if (is_bash()) pipe_statuses_.assign(1, status_);
+  check_status();
+}
+
 // With `set -e`, a command that fails ends the shell.
 void Shell::check_status() {
-  if (status_ != 0 && scope_.stops_at_errors && tested_ == 0 && is_live()) jump_ = Jump::kExit;
+  if (status_ == 0 || tested_ != 0 || !is_live()) return;
+  if (!is_in_trap_) run_trap(kErrorTrap);
+  if (scope_.stops_at_errors && is_live()) jump_ = Jump::kExit;
+}
+
+// ((...)) and [[ ... ]].
+void Shell::play_calculation(const ShellNode& node) {
+  if (!take_step()) return;
+  begin_command(node);
+  int status = 0;
+  if (node.kind == ShellNode::Kind::kTest) {
+    status = status_of_test(*this, node);
+  } else {
+    const std::string expression = Expander(*this).text(node.words[0]);
+    if (!is_live()) return;
+    if (scope_.shows_commands) write(2, "+ (( " + expression + " ))\n");
+    status = calculated(expression) != 0 ? 0 : 1;
+  }
+  status = recovered(status);
+  if (is_live()) status_ = status;
+  end_command();
+}
+
+void Shell::play_timed(const ShellNode& node) {
+  const WallTime began = process_->wall();
+  play(*node.parts[0]);
+  const auto time = process_->wall() - began;
+  write(2, fmt::format("\nreal\t{}m{}.{:03}s\nuser\t0m0.000s\nsys\t0m0.000s\n", time / 1min, time % 1min / 1s,
+                       time % 1s / 1ms));
 }
 
 void Shell::play_list(const ShellNode& node) {
@@ -137,7 +194,24 @@ void Shell::play_loop(const ShellNode& node) {
     play(*node.parts[1]);
     status = status_;
     if (leaves_loop()) break;
-    if (node.parts.size() > 2) play_condition(*node.parts[2]);
+  }
+  --loops_;
+  if (is_live()) status_ = status;
+}
+
+void Shell::play_counting(const ShellNode& node) {
+  const std::size_t bytes = command_bytes_;
+  auto value = [&](std::size_t i) {
+    line_ = node.line;
+    command_bytes_ = bytes;
+    return calculated(Expander(*this).text(node.words[i]));
+  };
+  int status = 0;
+  ++loops_;
+  for (value(0); take_step() && value(1) != 0 && is_live(); value(2)) {
+    play(*node.parts[0]);
+    status = status_;
+    if (leaves_loop()) break;
   }
   --loops_;
   if (is_live()) status_ = status;
@@ -155,7 +229,13 @@ void Shell::play_for(const ShellNode& node) {
   ++loops_;
   for (const auto& value : values) {
     if (!take_step()) break;
-    assign(node.name, value);
+    const auto old = is_bash() ? scope_.variables.find(node.name) : scope_.variables.end();
+    if (old != scope_.variables.end() && old->second.is_reference) {  // it refers to each of the words in turn
+      old->second.value = value;
+      count_added_bytes(value.size());
+    } else {
+      assign(node.name, value);
+    }
     play(*node.parts[0]);
     status = status_;
     if (leaves_loop()) break;
@@ -166,13 +246,17 @@ void Shell::play_for(const ShellNode& node) {
 
 void Shell::play_case(const ShellNode& node) {
   std::string text = Expander(*this).text(node.words[0]);
-  status_ = 0;
+  const PatternMatcher matcher{process_, has_option("extglob"), has_option("nocasematch")};
+  auto is_match = [&](const ShellWord& word) { return matcher.matches(Expander(*this).pattern(word), text); };
+  bool falls_through = false, has_played = false;
   for (std::size_t i = 0; i < node.patterns.size() && is_live(); ++i) {
-    bool is_match = std::ranges::any_of(node.patterns[i], [&](const ShellWord& word) {
-      return matches_pattern(Expander(*this).pattern(word), text, process_);
-    });
-    if (is_match) return play(*node.parts[i]);
+    if (!falls_through && !std::ranges::any_of(node.patterns[i], is_match)) continue;
+    has_played |= !node.parts[i]->parts.empty();
+    play(*node.parts[i]);
+    if (node.joints[i] == ";;") break;
+    falls_through = node.joints[i] == ";&";
   }
+  if (!has_played && is_live()) status_ = 0;
 }
 
 }  // namespace kubeloop::kubelet_sim

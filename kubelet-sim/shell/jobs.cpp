@@ -24,19 +24,27 @@ std::optional<int> signal_number(std::string_view text) {
 }
 
 std::string_view signal_name(int number) {
+  if (number == kErrorTrap || number == kReturnTrap) return number == kErrorTrap ? "ERR" : "RETURN";
   return kSignalNames.at(static_cast<std::size_t>(number));
 }
 
 ProcessPointer Shell::fork(std::function<int(Shell&)> body) {
   use_memory(0);
-  scan(scope_bytes_ + kTreeBytes * scope_.functions.size());
+  scan(scope_bytes_ + kTreeBytes * (scope_.functions.size() + calls_.size()));
   Shell copy = *this;
   copy.locals_ = nullptr;
   copy.last_ = nullptr;
   copy.scope_.traps.clear();
+  if (const auto trap = scope_.traps.find(kErrorTrap); trap != scope_.traps.end() && has_option("errtrace"))
+    copy.scope_.traps.insert(*trap);
   copy.jobs_.clear();
+  copy.substitutions_.clear();
+  copy.substituted_ = nullptr;
+  copy.has_listeners_ = false;
   copy.is_interactive_ = false;
-  copy.command_bytes_ = copy.local_bytes_ = 0;
+  copy.command_bytes_ = 0;
+  copy.local_bytes_ = 0;
+  for (const auto& call : calls_) copy.local_bytes_ += sizeof call + call.name.size() + call.file.size();
   auto child = process_->fork([shell = std::move(copy), body = std::move(body)](Process& self) mutable {
     shell.process_ = &self;
     shell.use_memory(0);
@@ -59,8 +67,17 @@ int Shell::run_child(const ProcessPointer& child) {
 }
 
 std::string Shell::output_of(ShellTree command) {
-  const int tested = std::exchange(tested_, kind_ == ShellKind::kDash ? 0 : 1);  // only dash keeps `set -e`
-  auto child = fork_subshell(std::move(command));
+  // Only dash keeps `set -e`. In bash, the command can turn it on again.
+  const int tested = std::exchange(tested_, is_bash() ? tested_ : kind_ == ShellKind::kDash ? 0 : 1);
+  const bool stops_at_errors = scope_.stops_at_errors;
+  if (is_bash() && !has_option("inherit_errexit")) scope_.stops_at_errors = false;
+  const ShellNode* only = is_bash() && command->parts.size() == 1 ? command->parts[0].get() : nullptr;
+  const bool is_file = only && only->kind == ShellNode::Kind::kSimple && only->words.empty() &&
+                       only->assignments.empty() && only->redirects.size() == 1 && only->redirects[0].arrow == "<";
+  auto child = !is_file ? fork_subshell(std::move(command)) : fork([command, only](Shell& shell) {  // $(<file)
+    return shell.redirect(only->redirects) ? (print_stream(shell, *shell.input()), 0) : 1;
+  });
+  scope_.stops_at_errors = stops_at_errors;
   tested_ = tested;
   Pipe pipe;
   child->streams[1] = std::move(pipe.writer);
@@ -75,7 +92,15 @@ std::string Shell::output_of(ShellTree command) {
 void Shell::play_pipe(const ShellNode& node) {
   std::vector<ProcessPointer> children;
   StreamPointer input = process_->streams[0];
+  std::optional<int> own_status;
   for (const auto& part : node.parts) {
+    if (part == node.parts.back() && has_option("lastpipe")) {
+      std::swap(process_->streams[0], input);
+      play_condition(*part);
+      process_->streams[0] = std::move(input);
+      own_status = status_;
+      break;
+    }
     auto child = fork_subshell(part);
     child->streams[0] = std::move(input);
     if (part != node.parts.back()) {
@@ -86,11 +111,15 @@ void Shell::play_pipe(const ShellNode& node) {
     child->run_now();
     children.push_back(std::move(child));
   }
+  if (!is_live()) return;
   status_ = 0;
-  for (const auto& child : children) {
-    const int code = process_->join(*child).value_or(0);
+  pipe_statuses_.clear();
+  for (std::size_t i = 0; i < node.parts.size(); ++i) {
+    const int code = (i < children.size() ? process_->join(*children[i]) : own_status).value_or(0);
     if (code != 0 || !scope_.fails_with_any) status_ = code;
+    if (is_bash()) pipe_statuses_.push_back(code);
   }
+  if (is_bash()) begin_command(*node.parts.back());
 }
 
 void Shell::play_background(ShellTree command) {
@@ -109,7 +138,7 @@ ProcessPointer Shell::find_job(std::string_view id) const {
   for (std::size_t i = 0; i < jobs_.size(); ++i) {
     if (id == std::to_string(jobs_[i]->id()) || id == "%" + std::to_string(i + 1)) return jobs_[i];
   }
-  return nullptr;
+  return substituted_ && id == std::to_string(substituted_->id()) ? substituted_ : nullptr;
 }
 
 // No ids: all jobs. A signal with a trap ends the wait.
@@ -137,11 +166,10 @@ int Shell::wait_for(const Words& ids, bool is_any_enough) {
 // A shell handles signals between two commands.
 void Shell::run_traps() {
   while (process_->pending.any() && is_live()) {
-    const int number = std::countr_zero(process_->pending.to_ulong()), status = status_;
+    const int number = std::countr_zero(process_->pending.to_ulong());
     process_->pending.reset(static_cast<std::size_t>(number));
-    if (auto trap = scope_.traps.find(number); trap != scope_.traps.end()) {
-      play_text(std::string(trap->second));
-      if (is_live()) status_ = status;
+    if (scope_.traps.contains(number)) {
+      run_trap(number);
     } else if (is_interactive_) {
       status_ = 128 + number;
       jump_ = Jump::kToPrompt;
@@ -149,12 +177,32 @@ void Shell::run_traps() {
   }
 }
 
+// If there is one.
+void Shell::run_trap(int number) {
+  const auto trap = scope_.traps.find(number);
+  if (trap == scope_.traps.end()) return;
+  const int status = status_, line = line_;
+  const std::vector<int> statuses = pipe_statuses_;
+  const bool was_in_trap = std::exchange(is_in_trap_, true);
+  play_text(std::string(trap->second));
+  is_in_trap_ = was_in_trap;
+  line_ = line;
+  pipe_statuses_ = statuses;
+  if (is_live()) status_ = status;
+}
+
 // Runs the trap for EXIT, and returns the exit code of the shell.
 int Shell::finish() {
   const int status = status_;
   auto trap = scope_.traps.extract(0);
   jump_ = Jump::kNone;
+  is_in_trap_ = true;
   if (!trap.empty()) play_text(trap.mapped());
+  if (std::exchange(has_listeners_, false) && !is_program_) {
+    constexpr Duration kTimeToEnd = 10ms;  // what a real shell needs, and in which `tee` prints its last lines
+    process_->streams = Streams();
+    process_->sleep(kTimeToEnd);
+  }
   return std::exchange(jump_, Jump::kExit) == Jump::kExit ? status_ : status;
 }
 

@@ -10,17 +10,27 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr std::string_view kWordEnds = " \t\r\n;|&()<>";
+// The arguments of these commands may be assignments, whose values are not split.
+bool is_declaring(const ShellWord& command) {
+  const std::string name = literal_text(command);
+  return name == "local" || name == "export" || name == "readonly" || name == "declare" || name == "typeset";
+}
 
-std::string literal_text(const ShellWord& word) {
-  bool is_literal = word.size() == 1 && word[0].kind == WordPart::Kind::kText && !word[0].is_quoted;
-  return is_literal ? word[0].text : "";
+ShellWord word_of_assignment(Assignment assignment) {
+  ShellWord word(1);
+  word[0].kind = WordPart::Kind::kAssignment;
+  word[0].assignment = std::make_shared<Assignment>(std::move(assignment));
+  return word;
 }
 
 }  // namespace
 
-ParsedScript parse_script(std::string_view text, ShellKind kind) {
-  return ScriptParser(text, kind).run();
+ParsedScript parse_script(std::string_view text, ShellKind kind, int first_line) {
+  return ScriptParser(text, kind, first_line).run();
+}
+
+ShellWord parse_word(std::string_view text) {
+  return ScriptParser(text, ShellKind::kBash).whole_word();
 }
 
 ParsedScript ScriptParser::run() {
@@ -47,7 +57,7 @@ ScriptParser::Node ScriptParser::list(bool is_line) {
     node->joints.emplace_back(is_background ? "&" : ";");
     if (is_background) {
       ++at_;
-    } else if (next() == ';' && next(1) != ';') {
+    } else if (next() == ';' && !is_at_closing()) {
       ++at_;
     } else if (next() != '\n') {
       break;
@@ -88,6 +98,7 @@ ScriptParser::Node ScriptParser::pipe() {
     --depth_;
     return node;
   }
+  if (kind_ == ShellKind::kBash && take_reserved("time")) return timed();
   Node first = command();
   skip_blanks();
   if (next() != '|' || next(1) == '|') return first;
@@ -95,6 +106,11 @@ ScriptParser::Node ScriptParser::pipe() {
   node->parts.push_back(std::move(first));
   while (next() == '|' && next(1) != '|' && !has_failed()) {
     ++at_;
+    if (kind_ == ShellKind::kBash && take("&")) {
+      auto both = std::make_shared<ShellNode>(*node->parts.back());
+      both->redirects.push_back({2, "", ">&", std::make_shared<ShellWord>(word_of_text("1"))});
+      node->parts.back() = std::move(both);
+    }
     skip_lines();
     node->parts.push_back(command());
     skip_blanks();
@@ -121,9 +137,11 @@ ScriptParser::Node ScriptParser::command() {
 // Returns null if this is a simple command.
 ScriptParser::Node ScriptParser::block(std::string_view word) {
   if (kind_ == ShellKind::kBash && is_at("((")) {
-    Node node = make(ShellNode::Kind::kSimple);
-    node->words = {word_of_text("let"), ShellWord()};
-    if (take_arithmetic(node->words[1], true)) return node;  // else two subshells begin here
+    Node node = make(ShellNode::Kind::kArithmetic);
+    if (ShellWord whole; take_arithmetic(whole, true)) {  // else two subshells begin here
+      node->words.push_back(std::move(whole[0].argument));
+      return node;
+    }
   }
   if (take("(")) {
     Node node = make(ShellNode::Kind::kSubshell);
@@ -131,7 +149,8 @@ ScriptParser::Node ScriptParser::block(std::string_view word) {
     if (!take(")")) fail(token_name(), "\")\"");
     return node;
   }
-  if (kind_ != ShellKind::kDash && word == "[[") return test();
+  if (kind_ == ShellKind::kBash && take_reserved("[[")) return whole_test();
+  if (kind_ == ShellKind::kBusybox && word == "[[") return test();
   if (take_reserved("{")) {
     Node node = make(ShellNode::Kind::kGroup);
     node->parts.push_back(body());
@@ -198,30 +217,6 @@ ScriptParser::Node ScriptParser::for_loop() {
   return node;
 }
 
-// for ((i = 0; i < 5; i++)); do ...; done, as bash has it.
-ScriptParser::Node ScriptParser::counting_loop() {
-  std::size_t end = std::min(text_.find("))", at_), text_.size());
-  auto parts = split(text_.substr(at_ + 2, end - std::min(end, at_ + 2)), ';');
-  parts.resize(3);
-  at_ = std::min(text_.size(), end + 2);
-  auto calculation = [&](std::string_view text) {
-    Node node = make(ShellNode::Kind::kSimple);
-    node->words = {word_of_text("let"), expression(text.empty() ? "1" : text)};
-    return node;
-  };
-  skip_blanks();
-  take(";");
-  skip_lines();
-  expect_reserved("do");
-  Node node = make(ShellNode::Kind::kLoop);
-  node->parts = {calculation(parts[1]), body(), calculation(parts[2])};
-  expect_reserved("done");
-  Node both = make(ShellNode::Kind::kList);
-  both->parts = {calculation(parts[0]), std::move(node)};
-  both->joints = {";", ";"};
-  return both;
-}
-
 ScriptParser::Node ScriptParser::cases() {
   Node node = make(ShellNode::Kind::kCase);
   skip_blanks();
@@ -245,13 +240,15 @@ ScriptParser::Node ScriptParser::cases() {
     if (patterns.back().empty() || !take(")")) fail(token_name(), "\")\"");
     node->patterns.push_back(std::move(patterns));
     node->parts.push_back(list());
-    if (take(";;")) continue;
+    const bool is_bash = kind_ == ShellKind::kBash;
+    node->joints.emplace_back(is_bash && is_at(";;&") ? ";;&" : is_bash && is_at(";&") ? ";&" : ";;");
+    if (take(node->joints.back())) continue;
     expect_reserved("esac");
     return node;
   }
 }
 
-// [[ ... ]]: the signs between the brackets have another meaning.
+// [[ ... ]] of busybox, which is a command: the signs between the brackets have another meaning.
 ScriptParser::Node ScriptParser::test() {
   Node node = make(ShellNode::Kind::kSimple);
   while (true) {
@@ -271,13 +268,20 @@ ScriptParser::Node ScriptParser::function(const std::string& name) {
   Node node = make(ShellNode::Kind::kFunction);
   node->name = name;
   skip_lines();
-  node->parts.push_back(command());
+  const std::size_t from = std::min(at_, text_.size());
+  Node body = command();
+  if (kind_ == ShellKind::kBash) body->source = text_.substr(from, at_ - from);
+  node->parts.push_back(std::move(body));
   return node;
 }
 
 ScriptParser::Node ScriptParser::simple() {
+  constexpr std::size_t kMaxSourceBytes = 200;
   Node node = make(ShellNode::Kind::kSimple);
+  const std::size_t from = std::min(at_, text_.size());
+  std::size_t to = from;
   while (true) {
+    to = at_;
     skip_blanks();
     if (is_at_end()) break;
     if (take_redirect(*node)) continue;
@@ -290,32 +294,40 @@ ScriptParser::Node ScriptParser::simple() {
       }
     }
     if (next() == '(') fail(token_name());
-    if (kWordEnds.contains(next())) break;
-    if (node->words.empty() && take_assignment(*node)) continue;
-    node->words.push_back(word(kWordEnds));
+    if (kWordEnds.contains(next()) && !is_at_process()) break;
+    auto assigned = node->words.empty() || is_declaring(node->words[0]) ? assignment() : std::nullopt;
+    if (assigned && node->words.empty()) {
+      node->assignments.push_back(std::move(*assigned));
+    } else {
+      node->words.push_back(assigned ? word_of_assignment(std::move(*assigned)) : word(kWordEnds));
+    }
   }
+  if (kind_ == ShellKind::kBash) node->source = text_.substr(from, std::min(to - from, kMaxSourceBytes));
   bool is_empty = node->words.empty() && node->assignments.empty() && node->redirects.empty();
   if (is_empty) fail(token_name());
   return node;
 }
 
-bool ScriptParser::take_assignment(ShellNode& node) {
-  std::size_t end = at_;
-  while (end < text_.size() && is_name_character(text_[end])) ++end;
-  auto name = text_.substr(at_, end - at_);
-  bool is_added = kind_ == ShellKind::kBash && text_.substr(end).starts_with("+=");
-  if (!is_variable_name(name) || (!is_added && !text_.substr(end).starts_with('='))) return false;
-  at_ = end + (is_added ? 2 : 1);
-  ShellWord value = word(kWordEnds);
-  if (is_added) {
-    WordPart before;
-    before.kind = WordPart::Kind::kVariable;
-    before.is_quoted = true;
-    before.text = name;
-    value.insert(value.begin(), std::move(before));
+// Nothing if none stands here.
+std::optional<Assignment> ScriptParser::assignment() {
+  const bool is_bash = kind_ == ShellKind::kBash;
+  const auto name = leading_name(text_.substr(at_));
+  const auto rest = text_.substr(at_ + name.size());
+  const bool has_subscript = is_bash && !name.empty() && is_at_assigned_subscript(at_ + name.size());
+  if (name.empty() || !(has_subscript || rest.starts_with('=') || (is_bash && rest.starts_with("+="))))
+    return std::nullopt;
+  Assignment one;
+  one.name = name;
+  at_ += name.size();
+  if (has_subscript) one.subscript = subscript();
+  one.is_added = take("+");
+  if (!take("=")) fail(token_name());
+  if (is_bash && !has_subscript && take("(")) {
+    take_elements(one);
+  } else {
+    one.value = word(kWordEnds);
   }
-  node.assignments.emplace_back(name, std::move(value));
-  return true;
+  return one;
 }
 
 bool ScriptParser::take_redirect(ShellNode& node) {
@@ -323,11 +335,15 @@ bool ScriptParser::take_redirect(ShellNode& node) {
                                                                ">>",  ">&",  ">|", ">",  "&>>", "&>"};
   Redirect redirect;
   std::size_t start = at_;
-  if (is_digit(next()) && (next(1) == '<' || next(1) == '>')) redirect.from = text_[at_++] - '0';
+  if (is_digit(next()) && (next(1) == '<' || next(1) == '>')) {
+    redirect.from = text_[at_++] - '0';
+  } else if (kind_ == ShellKind::kBash) {
+    take_descriptor(redirect);
+  }
   const auto* arrow = std::ranges::find_if(kArrows, [&](auto one) { return is_at(one); });
   bool is_known = arrow != kArrows.end() && (*arrow != "<<<" || kind_ != ShellKind::kDash) &&
                   ((*arrow)[0] != '&' || kind_ != ShellKind::kDash);
-  if (!is_known) {
+  if (!is_known || is_at_process()) {
     at_ = start;
     return false;
   }

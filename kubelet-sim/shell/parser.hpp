@@ -1,5 +1,7 @@
-// Reads a script from left to right and builds its tree: commands in parser.cpp, words in word_parser.cpp.
+// Reads a script from left to right and builds its tree: commands in parser.cpp, words in word_parser.cpp, and what
+// only bash has in bash_parser.cpp.
 #pragma once
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +16,7 @@ class ScriptParser {
       : text_(text), kind_(kind), depth_(depth), line_(line) {}
 
   ParsedScript run();
+  ShellWord whole_word() { return word(""); }
 
  private:
   using Node = std::shared_ptr<ShellNode>;
@@ -32,18 +35,36 @@ class ScriptParser {
   Node block(std::string_view word);
   Node loop(bool is_until);
   Node for_loop();
-  Node counting_loop();
   Node conditions();
   Node cases();
   Node simple();
   Node function(const std::string& name);
   Node test();
   bool take_redirect(ShellNode& node);
-  bool take_assignment(ShellNode& node);
+  std::optional<Assignment> assignment();
   void take_pending_texts();
+
+  // What only bash has.
+  Node counting_loop();
+  Node timed();
+  Node whole_test();
+  Node joined_tests(std::string_view joint);
+  Node single_test();
+  Node comparison();
+  ShellWord test_operand();
+  ShellWord regular_expression();
+  bool is_at_assigned_subscript(std::size_t at) const;
+  ShellWord subscript();
+  void take_elements(Assignment& list);
+  bool is_at_process() const { return kind_ == ShellKind::kBash && (is_at("<(") || is_at(">(")); }
+  void take_brackets(ShellWord& word);
+  void take_descriptor(Redirect& redirect);
 
   // Words.
   ShellWord word(std::string_view ends);
+  void take_unquoted(ShellWord& word, std::string_view ends);
+  void take_command(ShellWord& word, WordPart::Kind kind, bool is_quoted);
+  std::string take_change();
   void take_quoted(ShellWord& word, char end);
   void take_dollar(ShellWord& word, bool is_quoted);
   void take_variable(ShellWord& word, bool is_quoted);
@@ -82,7 +103,12 @@ class ScriptParser {
   ParsedScript result_;
 };
 
+inline constexpr std::string_view kWordEnds = " \t\r\n;|&()<>";
+
 // A word with exactly this text.
 ShellWord word_of_text(std::string_view text);
+void add_text(ShellWord& word, std::string_view text, bool is_quoted);
+// Empty if the word has quotes or variables.
+std::string literal_text(const ShellWord& word);
 
 }  // namespace kubeloop::kubelet_sim

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "kubelet-sim/kernel/process.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -47,7 +48,80 @@ bool matches_sign(std::string_view pattern, std::size_t& at, char c) {
   return sign == c;
 }
 
+// A group such as "+(a|b)" at the beginning of a pattern.
+struct PatternGroup {
+  char sign;
+  std::vector<std::string_view> choices;
+  std::string_view rest;  // of the pattern
+};
+
+std::optional<PatternGroup> leading_group(std::string_view pattern, Process& payer) {
+  if (pattern.size() < 3 || pattern[1] != '(' || !std::string_view("@?*+!").contains(pattern[0])) return std::nullopt;
+  payer.work(kScanCost * std::ssize(pattern));
+  PatternGroup group{pattern[0]};
+  int depth = 0;
+  for (std::size_t from = 2, i = 2; i < pattern.size(); i += pattern[i] == '\\' ? 2 : 1) {
+    depth += static_cast<int>(pattern[i] == '(') - static_cast<int>(pattern[i] == ')');
+    if (depth >= 0 && (depth > 0 || pattern[i] != '|')) continue;
+    group.choices.push_back(pattern.substr(from, i - from));
+    from = i + 1;
+    group.rest = pattern.substr(from);
+    if (depth < 0) return group;
+  }
+  return std::nullopt;
+}
+
+bool matches_with_groups(std::string_view pattern, std::string_view text, Process& payer, int depth);
+
+bool matches_group(const PatternGroup& group, std::string_view text, Process& payer, int depth) {
+  auto is_choice = [&](std::string_view part) {
+    return std::ranges::any_of(group.choices, [&](auto one) { return matches_with_groups(one, part, payer, depth); });
+  };
+  const bool repeats = group.sign == '*' || group.sign == '+';
+  std::vector<bool> is_reached(text.size() + 1);  // the group can end there
+  for (std::size_t end = 0; end <= text.size(); ++end) {
+    is_reached[end] = is_reached[end] || (end == 0 && (group.sign == '*' || group.sign == '?')) ||
+                      is_choice(text.substr(0, end)) != (group.sign == '!');
+    if (!is_reached[end]) continue;
+    if (matches_with_groups(group.rest, text.substr(end), payer, depth)) return true;
+    payer.work(kScanCost * std::ssize(text));
+    for (std::size_t next = end + 1; repeats && next <= text.size(); ++next)
+      is_reached[next] = is_reached[next] || is_choice(text.substr(end, next - end));
+  }
+  return false;
+}
+
+bool matches_with_groups(std::string_view pattern, std::string_view text, Process& payer, int depth) {
+  constexpr int kMaxGroupDepth = 100;
+  constexpr std::size_t kMaxGroupPatternBytes = 4096;
+  payer.work(kScanCost * (10 + std::ssize(pattern)));
+  if (!pattern.contains('(')) return matches_pattern(pattern, text, &payer);
+  if (depth > kMaxGroupDepth || pattern.size() > kMaxGroupPatternBytes) payer.run_out_of_memory();
+  for (std::size_t at = 0; at < pattern.size(); text.remove_prefix(1)) {
+    if (const auto group = leading_group(pattern.substr(at), payer))
+      return matches_group(*group, text, payer, depth + 1);
+    for (std::size_t skipped = 0; pattern[at] == '*' && skipped <= text.size(); ++skipped) {
+      if (matches_with_groups(pattern.substr(at + 1), text.substr(skipped), payer, depth + 1)) return true;
+    }
+    if (pattern[at] == '*' || text.empty() || !matches_sign(pattern, at, text[0])) return false;
+  }
+  return text.empty();
+}
+
 }  // namespace
+
+bool PatternMatcher::matches(std::string_view pattern, std::string_view text) const {
+  if (ignores_case) {
+    payer->work(kScanCost * static_cast<std::int64_t>(pattern.size() + text.size()));
+    return PatternMatcher{payer, has_groups}.matches(to_lower(pattern), to_lower(text));
+  }
+  return has_groups ? matches_with_groups(pattern, text, *payer, 0) : matches_pattern(pattern, text, payer);
+}
+
+bool PatternMatcher::is_plain(std::string_view pattern) const {
+  const auto is_in_pattern = [&](const char* opening) { return pattern.contains(opening); };
+  return !has_wildcards(pattern) && !(has_groups && std::ranges::any_of(std::array{"@(", "+(", "!("}, is_in_pattern));
+}
 
 bool is_in_set(std::string_view pattern, std::size_t& at, char c, bool is_regular_expression) {
   bool is_negated = at < pattern.size() && ((pattern[at] == '!' && !is_regular_expression) || pattern[at] == '^'),
@@ -114,12 +188,12 @@ bool has_wildcards(std::string_view pattern) {
   return false;
 }
 
-std::string with_escaped_signs(std::string_view text) {
-  if (std::ranges::none_of(kSigns, [&](char c) { return text.contains(c); })) return std::string(text);
+std::string with_escaped_signs(std::string_view text, std::string_view signs) {
+  if (std::ranges::none_of(signs, [&](char c) { return text.contains(c); })) return std::string(text);
   std::string result;
   result.reserve(text.size());
   for (char c : text) {
-    if (kSigns.contains(c)) result += '\\';
+    if (signs.contains(c)) result += '\\';
     result += c;
   }
   return result;

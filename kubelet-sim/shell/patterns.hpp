@@ -19,8 +19,18 @@ bool is_in_set(std::string_view pattern, std::size_t& at, char c, bool is_regula
 // Whether it has signs that stand for other text.
 bool has_wildcards(std::string_view pattern);
 // Puts backslashes before everything that has a meaning in patterns; without_escapes() removes them.
-std::string with_escaped_signs(std::string_view text);
+std::string with_escaped_signs(std::string_view text, std::string_view signs = "*?[\\");
 std::string without_escapes(std::string_view pattern);
+
+// Matches as the options of bash say.
+struct PatternMatcher {
+  bool matches(std::string_view pattern, std::string_view text) const;
+  bool is_plain(std::string_view pattern) const;  // it matches only its own text
+
+  Process* payer;
+  bool has_groups = false;  // @(a|b), ?(a), *(a), +(a) and !(a)
+  bool ignores_case = false;
+};
 
 // A regular expression as POSIX defines it, with the additions of GNU ("\+", "\w").
 class RegularExpression {

@@ -1,8 +1,12 @@
 // Where the commands of a script print, and what they read: the container's output, files, pipes and texts.
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/expansion.hpp"
 #include "kubelet-sim/shell/shell.hpp"
+#include "kubelet-sim/shell/socket_paths.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -60,28 +64,55 @@ std::string Shell::read_all(Stream& stream) {
   }
 }
 
+StreamPointer Shell::stream_of(std::string_view descriptor) const {
+  if (descriptor.empty() || descriptor.size() > 3 || !std::ranges::all_of(descriptor, is_digit)) return nullptr;
+  const auto number = static_cast<std::size_t>(whole_number(descriptor));
+  if (number < process_->streams.size()) return process_->streams[number];
+  const auto high = high_descriptors_.find(static_cast<int>(number));
+  return high == high_descriptors_.end() ? nullptr : process_->streams[high->second];
+}
+
+// What a redirection changes. Null if no descriptor is free.
+StreamPointer* Shell::descriptor_of(const Redirect& redirect, bool is_closing) {
+  Streams& streams = process_->streams;
+  int number = redirect.from >= 0 ? redirect.from : redirect.arrow.starts_with('<') ? 0 : 1;
+  if (!redirect.variable.empty() && is_closing) {
+    number = static_cast<int>(std::clamp<std::int64_t>(whole_number(variable(redirect.variable)), 0, 999));
+  } else if (!redirect.variable.empty()) {
+    for (number = 10; stream_of(std::to_string(number));) ++number;
+    assign(redirect.variable, std::to_string(number));
+  }
+  if (number < std::ssize(streams)) return &streams[static_cast<std::size_t>(number)];
+  std::erase_if(high_descriptors_, [&](const auto& high) { return !streams[high.second]; });
+  if (const auto high = high_descriptors_.find(number); high != high_descriptors_.end()) return &streams[high->second];
+  for (std::size_t free = streams.size() - 1; free > 2; --free) {
+    if (!streams[free]) return &streams[high_descriptors_[number] = free];
+  }
+  return nullptr;
+}
+
 // Returns false if a file cannot be opened; then the error is printed.
 bool Shell::redirect(const std::vector<Redirect>& redirects) {
   for (const auto& one : redirects) {
     std::string target = Expander(*this).text(*one.target);
     if (!is_live()) return false;
-    bool is_input = one.arrow.starts_with('<');
-    auto from = static_cast<std::size_t>(one.from >= 0 ? one.from : is_input ? 0 : 1);
-    if (one.arrow == ">&" || one.arrow == "<&") {
-      if (target == "-") {
-        process_->streams[from] = nullptr;
-        continue;
-      }
-      if (target.size() == 1 && is_digit(target[0])) {
-        const StreamPointer other = process_->streams[static_cast<std::size_t>(target[0] - '0')];
-        if (!other) return abort(target + ": Bad file descriptor"), false;
-        process_->streams[from] = other;
-        continue;
-      }
+    const bool is_copy = one.arrow == ">&" || one.arrow == "<&";
+    StreamPointer* from = descriptor_of(one, is_copy && target == "-");
+    if (!from) return status_ = fail(error_prefix() + "redirection error: Too many open files"), false;
+    if (is_copy && target == "-") {
+      *from = nullptr;
+      continue;
+    }
+    if (is_copy && !target.empty() && std::ranges::all_of(target, is_digit)) {
+      const StreamPointer other = stream_of(target);
+      if (!other && is_bash()) return status_ = fail(error_prefix() + target + ": Bad file descriptor"), false;
+      if (!other) return abort(target + ": Bad file descriptor"), false;
+      *from = other;
+      continue;
     }
     StreamPointer stream = open_target(one.arrow, target);
     if (!stream) return false;
-    process_->streams[from] = stream;
+    *from = stream;
     if (one.arrow.starts_with('&') || (one.arrow == ">&" && one.from < 0)) process_->streams[2] = stream;
   }
   return true;
@@ -94,6 +125,15 @@ StreamPointer Shell::open_target(const std::string& arrow, const std::string& ta
     const auto file = std::make_shared<File>(File::Kind::kRegular, container().memory(), WallTime());
     if (!file->set_text(arrow == "<<<" ? target + "\n" : target, WallTime())) process_->run_out_of_memory();
     return file_stream(file);
+  }
+  if (is_bash() && target.starts_with("/dev/fd/")) {
+    if (auto own = substituted_stream(base_name(target))) return own;
+    if (auto own = stream_of(base_name(target))) return own;
+  }
+  if (is_bash() && is_socket_path(target)) {
+    auto socket = open_socket_path(*this, target);
+    if (!socket) status_ = 1;
+    return socket;
   }
   const auto how = arrow.ends_with(">>") || arrow == "<>" ? kAppend : arrow.starts_with('<') ? kRead : kTruncate;
   const auto stream = open(target, how);

@@ -9,11 +9,6 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
-namespace {
-
-constexpr std::size_t kVariableBytes = 100;  // beside its name and value
-
-}  // namespace
 
 Shell::Shell(Process& process, std::string name) : process_(&process), name_(std::move(name)), kind_(kind_of(name_)) {
   scope_.folder = container().folder;
@@ -42,6 +37,11 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
   for (auto& [key, one] : scope_.variables) {
     if (one.is_exported) inherited.variables[key] = ShellVariable{std::move(one.value), true};
   }
+  kind_ = kind_of(name);
+  for (const auto& function : is_bash() ? scope_.exported_functions : inherited.exported_functions) {
+    if (auto found = scope_.functions.extract(function)) inherited.functions.insert(std::move(found));
+  }
+  if (is_bash()) inherited.exported_functions = std::move(scope_.exported_functions);
   inherited.folder = scope_.folder;
   inherited.umask = scope_.umask;
   inherited.variables["PWD"] = ShellVariable{scope_.folder, true};
@@ -49,7 +49,9 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
   scope_ = std::move(inherited);
   count_scope_bytes();
   name_ = scope_.parameters.at(0);
-  kind_ = kind_of(name);
+  script_file_ = is_bash() && text && !options.contains('c') ? name_.substr(0, kMaxPathBytes) : "";
+  calls_.clear();
+  is_in_trap_ = false;
   shell_id_ = process_->id();
   began_ = process_->wall();
   status_ = loops_ = tested_ = 0;
@@ -57,23 +59,26 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
   jobs_.clear();
   is_program_ = false;
   for (char letter : options) set_option(letter == 'P' ? "pipefail" : std::string(1, letter), true);
-  text ? play_text(*text, true) : play_input();
+  text ? play_text(*text, Text::kWholeProcess) : play_input();
   return finish();
 }
 
-void Shell::play_text(std::string_view text, bool is_whole_process) {
+void Shell::play_text(std::string_view text, Text origin) {
   const auto outer = std::exchange(code_, std::make_shared<Allocation>(container().memory()));
   if (!code_->resize(text.size() * kTreeBytes)) process_->run_out_of_memory();
   process_->work(40 * kScanCost * std::ssize(text));
-  const ParsedScript script = parse_script(text, kind_);
+  const ParsedScript script = parse_script(text, kind_, is_bash() && origin == Text::kEvaluated ? line_ : 1);
   const bool is_valid = !script.is_too_deep && script.unexpected.empty();
   for (const auto& line : script.lines) {
-    const bool is_last = is_whole_process && is_valid && line == script.lines.back();
+    const bool is_last = origin == Text::kWholeProcess && is_valid && line == script.lines.back();
     is_last ? play_last(*line) : play(*line);
+    if (jump_ == Jump::kToNextLine) jump_ = Jump::kNone;
   }
   code_ = outer;
+  if (!is_live()) return;
   if (script.is_too_deep) abort("the script is nested too deeply");
   if (!is_valid) report_syntax(script);
+  if (is_bash() && (origin == Text::kFile || origin == Text::kEvaluated)) jump_ = Jump::kNone;
 }
 
 // Runs each command as soon as it has been read. At a terminal, errors and Ctrl-C lead back to the prompt.
@@ -93,10 +98,10 @@ void Shell::play_input() {
     if (text.size() >= kMaxCommandBytes) return abort("the command is too long");
     if (text.ends_with("\\\n") || parse_script(text, kind_).is_unfinished) continue;
     run_traps();
-    play_text(std::exchange(text, ""));
+    play_text(std::exchange(text, ""), Text::kInput);
     if (jump_ != Jump::kExit) jump_ = Jump::kNone;
   }
-  if (is_live()) play_text(text);
+  if (is_live()) play_text(text, Text::kInput);
 }
 
 std::string Shell::prompt() const {
@@ -117,7 +122,10 @@ void Shell::report_syntax(const ParsedScript& script) {
   if (kind_ == ShellKind::kBusybox) {
     return abort("syntax error: " + (is_token ? "unexpected " + script.unexpected : script.unexpected) + expected);
   }
-  abort("syntax error near unexpected token `" + script.unexpected + "'");
+  if (script.unexpected == "end of file") return abort("syntax error: unexpected end of file");
+  std::string token = script.unexpected;
+  std::erase(token, '"');
+  abort("syntax error near unexpected token `" + token + "'");
 }
 
 std::string Shell::error_prefix() const {
@@ -130,6 +138,25 @@ void Shell::abort(std::string_view text, int code) {
   write(2, error_prefix() + std::string(text) + "\n");
   status_ = code;
   jump_ = is_interactive_ ? Jump::kToPrompt : Jump::kExit;
+}
+
+void Shell::drop_line(std::string_view text) {
+  if (!is_live()) return;
+  abort(text, is_bash() ? 1 : 2);
+  if (is_bash()) jump_ = Jump::kToNextLine;
+}
+
+// `text`: that of ${X?text}.
+void Shell::abort_for_unset(const std::string& name, std::string_view text) {
+  const bool is_command_line = script_file_.empty() && process_->id() == shell_id_ && !scope_.stops_at_errors;
+  if (text.empty()) text = is_bash() ? "unbound variable" : "parameter not set";
+  abort(concatenated({name, ": ", text}), !is_bash() ? 2 : is_command_line ? 127 : 1);
+}
+
+int Shell::recovered(int status) {
+  if (jump_ != Jump::kToNextLine) return status;
+  jump_ = Jump::kNone;
+  return 1;
 }
 
 bool Shell::take_step() {
@@ -148,21 +175,15 @@ void Shell::set_memory(std::size_t bytes) {
   use_memory(0);
 }
 
-void Shell::assign(const std::string& name, std::string value) {
-  auto& variable = scope_.variables[name];
-  if (variable.is_fixed) return abort(name + ": is read only");
-  added_bytes_ += kVariableBytes + name.size() + value.size();
-  variable.value.swap(value);
-  variable.is_exported |= scope_.exports_all;
-  if (added_bytes_ > scope_bytes_ / 2 + kPipeBytes) count_scope_bytes();
-}
-
 void Shell::count_scope_bytes() {
   scope_bytes_ = added_bytes_ = 0;
-  for (const auto& [name, one] : scope_.variables) scope_bytes_ += kVariableBytes + name.size() + one.value.size();
+  for (const auto& [name, one] : scope_.variables) scope_bytes_ += name.size() + one.bytes();
   for (const auto& parameter : scope_.parameters) scope_bytes_ += kVariableBytes + parameter.size();
+  for (const auto& folder : scope_.pushed_folders) scope_bytes_ += kVariableBytes + folder.size();
+  for (const auto& [name, file] : scope_.function_files) scope_bytes_ += kVariableBytes + name.size() + file.size();
+  for (const auto& name : scope_.exported_functions) scope_bytes_ += kVariableBytes + name.size();
   for (const auto& trap : scope_.traps) scope_bytes_ += trap.second.size();
-  scan(scope_.variables.size() + scope_.parameters.size());
+  scan(scope_.variables.size() + scope_.parameters.size() + scope_.pushed_folders.size() + scope_.functions.size());
   use_memory(0);
 }
 
@@ -186,34 +207,20 @@ bool Shell::set_option(std::string_view name, bool is_on) {
   if (name == "f" || name == "noglob") scope_.has_no_globs = is_on;
   if (name == "a" || name == "allexport") scope_.exports_all = is_on;
   if (name == "pipefail") scope_.fails_with_any = is_on;
+  if (is_bash() && (name == "E" || name == "errtrace")) {
+    is_on ? void(scope_.options.emplace("errtrace")) : void(scope_.options.erase("errtrace"));
+  }
   return true;
 }
 
-std::string Shell::variable(std::string_view name) const {
-  if (!name.empty() && is_digit(name[0])) {
-    std::size_t number = 0;
-    for (char c : name.substr(0, 5)) number = number * 10 + static_cast<std::size_t>(c - '0');
-    return number < scope_.parameters.size() ? scope_.parameters[number] : "";
-  }
-  if (auto it = scope_.variables.find(name); it != scope_.variables.end())
-    return scan(it->second.value.size() / 10), it->second.value;
-  if (name == "?") return std::to_string(status_);
-  if (name == "#") return std::to_string(scope_.parameters.size() - 1);
-  if (name == "$") return std::to_string(shell_id_);
-  if (name == "!") return last_job_ == 0 ? "" : std::to_string(last_job_);
-  if (name == "-") return std::string(scope_.stops_at_errors ? "e" : "") + (scope_.stops_at_unset ? "u" : "");
-  if (name == "RANDOM" && kind_ != ShellKind::kDash) return std::to_string(container().rng.below(32768));
-  if (name == "SECONDS" && kind_ == ShellKind::kBash) return std::to_string((process_->wall() - began_) / 1s);
-  return "";
-}
-
-bool Shell::has_variable(std::string_view name) const {
-  if (scope_.variables.contains(name)) return true;
-  if (name == "?" || name == "#" || name == "$" || name == "-") return true;
-  if (!name.empty() && is_digit(name[0])) {
-    return name.size() < 5 && std::stoul(std::string(name)) < scope_.parameters.size();
-  }
-  return !variable(name).empty();
+bool Shell::has_option(std::string_view name) const {
+  if (name == "errexit") return scope_.stops_at_errors;
+  if (name == "nounset") return scope_.stops_at_unset;
+  if (name == "xtrace") return scope_.shows_commands;
+  if (name == "noglob") return scope_.has_no_globs;
+  if (name == "allexport") return scope_.exports_all;
+  if (name == "pipefail") return scope_.fails_with_any;
+  return scope_.options.contains(name);
 }
 
 }  // namespace kubeloop::kubelet_sim

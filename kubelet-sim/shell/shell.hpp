@@ -6,12 +6,14 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "kubelet-sim/kernel/container.hpp"
 #include "kubelet-sim/shell/syntax.hpp"
+#include "kubelet-sim/shell/variables.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -20,16 +22,17 @@ Process::Body command_body(Words line);
 // Why the container runtime cannot start that program, in its words: `exec: "x": ...`. Empty if it can.
 std::string exec_error(Container& container, const std::string& program);
 
-struct ShellVariable {
-  std::string value;
-  bool is_exported = false, is_fixed = false;
-};
+inline constexpr int kErrorTrap = 32, kReturnTrap = 33;
 
 // What a script can set.
 struct ShellScope {
   std::map<std::string, ShellVariable, std::less<>> variables;
   std::map<std::string, ShellTree, std::less<>> functions;
-  std::map<int, std::string> traps;  // by signal; 0: EXIT
+  std::map<int, std::string> traps;            // by signal; 0: EXIT; also kErrorTrap and kReturnTrap
+  std::set<std::string, std::less<>> options;  // those of `shopt` and `set -o` that are on and have no member below
+  std::set<std::string, std::less<>> exported_functions;
+  std::map<std::string, std::string, std::less<>> function_files;  // of those that `source` has defined
+  Words pushed_folders;
   Words parameters;
   std::string folder = "/";
   int umask = 022;
@@ -50,8 +53,12 @@ class Shell {
   // Whether it descends from the container's own command, rather than from a probe, a hook or `kubectl exec`.
   bool is_in_main_session() const;
   std::string error_prefix() const;  // "sh: 1: "
-  std::string variable(std::string_view name) const;
-  bool has_variable(std::string_view name) const;
+  bool is_bash() const { return kind_ == ShellKind::kBash; }
+  bool has_option(std::string_view name) const;  // "errexit", "nullglob"
+  std::string variable(std::string_view name) const { return value_of(name).value_or(""); }
+  bool has_variable(std::string_view name) const { return value_of(name).has_value(); }
+  std::optional<std::string> value_of(std::string_view name) const;  // of an array: its element 0
+  std::string separators() const;                                    // $IFS
   void set_variable(const std::string& name, std::string value) { assign(name, std::move(value)); }
   std::int64_t calculated(std::string_view expression);
 
@@ -95,6 +102,7 @@ class Shell {
   std::string read_all() { return read_all(*input()); }
   std::string read_all(Stream& stream);
   StreamPointer input() const;
+  StreamPointer stream_of(std::string_view descriptor) const;  // null if it is not open
 
   // Files (file_access.cpp). Relative paths begin in the current folder. What changes a file prints an error and
   // returns false if it fails.
@@ -120,21 +128,38 @@ class Shell {
 
  private:
   friend struct Builtins;
+  friend struct BashBuiltins;
+  friend class Declaration;
   friend class Expander;
-  enum class Jump { kNone, kBreak, kContinue, kReturn, kExit, kToPrompt };
+  friend class VariableAccess;
+  enum class Jump { kNone, kBreak, kContinue, kReturn, kExit, kToPrompt, kToNextLine };
+  struct Call {  // of a function, or of `source`
+    std::string name, file;
+    int line = 0;
+  };
+  struct Substitution;
   using Locals = std::vector<std::pair<std::string, std::optional<ShellVariable>>>;  // with their outer values
 
   // shell.cpp
   ShellKind kind_of(std::string_view name) const;
-  void play_text(std::string_view text, bool is_whole_process = false);
+  enum class Text { kWholeProcess, kInput, kFile, kEvaluated };
+  void play_text(std::string_view text, Text origin = Text::kEvaluated);
   void play_input();
   std::string prompt() const;
   void report_syntax(const ParsedScript& script);
   void abort(std::string_view text, int code = 2);  // an error that ends the script
+  void drop_line(std::string_view text);            // the same, but bash goes on with the next line
+  void abort_for_unset(const std::string& name, std::string_view text = "");
+  int recovered(int status);  // after a builtin, bash goes on at once
   void assign(const std::string& name, std::string value);
+  void count_added_bytes(std::size_t bytes);
   void restore(Locals& locals);
   bool set_option(std::string_view name, bool is_on);
   void count_scope_bytes();
+
+  // special_variables.cpp
+  std::optional<std::string> special_value(std::string_view name) const;
+  std::shared_ptr<const ShellArray> special_array(std::string_view name) const;
 
   // control_flow.cpp
   void play(const ShellNode& node);
@@ -145,9 +170,14 @@ class Shell {
   void play_if(const ShellNode& node);
   void play_loop(const ShellNode& node);
   void play_for(const ShellNode& node);
+  void play_counting(const ShellNode& node);
+  void play_calculation(const ShellNode& node);
+  void play_timed(const ShellNode& node);
   void play_case(const ShellNode& node);
   void play_condition(const ShellNode& node);
   bool leaves_loop();
+  void begin_command(const ShellNode& node);
+  void end_command();
   void check_status();
   void descend();
 
@@ -160,17 +190,24 @@ class Shell {
   int wait_for(const Words& ids, bool is_any_enough);
   ProcessPointer find_job(std::string_view id) const;
   void run_traps();
+  void run_trap(int number);
   int finish();
 
   // simple_command.cpp, redirection.cpp, file_access.cpp
   void play_simple(const ShellNode& node);
+  std::string play_assignment(const Assignment& assignment);
   int run(const Words& line, bool is_last);
   int call_function(ShellTree function, const Words& line);
   int run_without_functions(const Words& line);
   int exec_script(const std::string& path, Words line);
   bool redirect(const std::vector<Redirect>& redirects);
   StreamPointer open_target(const std::string& arrow, const std::string& target);
+  StreamPointer* descriptor_of(const Redirect& redirect, bool is_closing);
   void make_assumed_parent(const std::string& path);
+
+  // substitution.cpp
+  std::string substitute_process(const WordPart& part);
+  StreamPointer substituted_stream(std::string_view name) const;
 
   Process* process_;
   std::string name_;
@@ -193,6 +230,18 @@ class Shell {
   bool is_program_ = false;  // exec() has replaced the shell
   bool has_write_error_ = false;
   std::vector<ProcessPointer> jobs_;
+
+  // Only bash fills these.
+  std::vector<Call> calls_;  // the innermost is last
+  std::vector<int> pipe_statuses_;
+  std::string script_file_, last_word_, command_text_;        // $BASH_SOURCE, $_ and $BASH_COMMAND
+  std::map<std::size_t, AssignedList> declared_lists_;        // of `declare a=(1 2)`, by the number of the argument
+  std::map<int, std::size_t> high_descriptors_;               // a process has ten, so "200" stands for a free one
+  std::vector<std::shared_ptr<Substitution>> substitutions_;  // of the commands that run
+  ProcessPointer substituted_;                                // the last one, for `wait $!`
+  bool has_listeners_ = false;                                // >(command) may still have something to print
+  bool is_in_trap_ = false;
+  int calculations_ = 0;  // in each other
 
   std::size_t scope_bytes_ = 0, added_bytes_ = 0;    // of the variables when they were last counted, and since then
   std::size_t local_bytes_ = 0, command_bytes_ = 0;  // of the values that `local` hides, and of the commands that run

@@ -8,6 +8,7 @@
 #include "kubelet-sim/shell/arithmetic.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/expansion.hpp"
+#include "kubelet-sim/shell/scanning.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -27,9 +28,10 @@ std::string quoted_word(const std::string& word) {
 
 void Shell::play_simple(const ShellNode& node) {
   if (!take_step()) return;
-  line_ = node.line;
+  begin_command(node);
   substituted_status_ = 0;
-  Words line = Expander(*this).fields(node.words);
+  Expander expander(*this);
+  Words line = expander.fields(node.words);
   if (!is_live()) return;
   std::optional<Streams> streams;
   if (!node.redirects.empty()) streams = process_->streams;
@@ -37,21 +39,24 @@ void Shell::play_simple(const ShellNode& node) {
     process_->streams = std::move(*streams);
     bool is_own = !line.empty() && std::ranges::find(kKeepAssignments, line[0]) != kKeepAssignments.end();
     if (is_own && kind_ == ShellKind::kDash && !is_interactive_) jump_ = Jump::kExit;
-    return check_status();
+    return end_command();
   }
   std::string shown;
   Locals changed;
-  for (const auto& [name, word] : node.assignments) {
-    std::string value = Expander(*this).text(word);
-    if (!is_live()) return;
-    if (scope_.shows_commands) shown += name + "=" + quoted_word(value) + " ";
+  for (const auto& one : node.assignments) {
     if (!line.empty()) {
-      auto old = scope_.variables.find(name);
-      use_memory(variable(name).size());
-      changed.emplace_back(name, old == scope_.variables.end() ? std::nullopt : std::optional(old->second));
+      auto old = scope_.variables.find(one.name);
+      use_memory(old == scope_.variables.end() ? 0 : old->second.bytes());
+      changed.emplace_back(one.name, old == scope_.variables.end() ? std::nullopt : std::optional(old->second));
     }
-    assign(name, std::move(value));
-    if (!line.empty()) scope_.variables[name].is_exported = true;
+    shown += play_assignment(one);
+    if (!is_live()) break;
+    if (!line.empty()) scope_.variables[one.name].is_exported = true;
+  }
+  if (!is_live()) {
+    restore(changed);
+    if (streams) process_->streams = std::move(*streams);
+    return;
   }
   if (scope_.shows_commands) {
     for (const auto& word : line) shown += quoted_word(word) + " ";
@@ -61,17 +66,42 @@ void Shell::play_simple(const ShellNode& node) {
   if (line.empty()) {
     if (is_live()) status_ = substituted_status_;
     if (streams) process_->streams = std::move(*streams);
-    return check_status();
+    return end_command();
   }
   has_write_error_ = false;
-  const bool is_last = &node == last_ && scope_.traps.empty();
+  const bool is_last = &node == last_ && scope_.traps.empty() && substitutions_.empty() && !has_listeners_;
   if (is_last || line[0] == "exec") streams.reset();  // so that a pipe that nobody writes any more is closed
+  declared_lists_ = expander.take_lists();
   const int status = run(line, is_last);
   if (is_program_) return;
   if (is_live()) status_ = std::exchange(has_write_error_, false) ? 1 : status;
-  if (std::ranges::find(kKeepAssignments, line[0]) == kKeepAssignments.end()) restore(changed);
+  const bool keeps = std::ranges::find(kKeepAssignments, line[0]) != kKeepAssignments.end();
+  if (!keeps || (is_bash() && line[0] != "export" && line[0] != "readonly")) restore(changed);
   if (streams) process_->streams = std::move(*streams);
-  check_status();
+  if (is_bash()) last_word_.assign(line.back(), 0, kMaxPathBytes);
+  line_ = node.line;
+  end_command();
+}
+
+// Returns what `set -x` shows of it, if that is on.
+std::string Shell::play_assignment(const Assignment& assignment) {
+  if (assignment.is_list) {
+    const AssignedList list = Expander(*this).list(assignment);
+    if (is_live()) VariableAccess(*this).set_list(assignment.name, list, assignment.is_added);
+    if (!scope_.shows_commands) return "";
+    std::string shown;
+    for (const auto& element : list) shown += (shown.empty() ? "" : " ") + quoted_word(element.value);
+    return assignment.name + (assignment.is_added ? "+=(" : "=(") + shown + ") ";
+  }
+  VariablePlace place{assignment.name};
+  std::string value = Expander(*this).text(assignment.value), shown;
+  if (!assignment.subscript.empty()) place.subscript = Expander(*this).text(assignment.subscript);
+  if (scope_.shows_commands) {
+    shown = concatenated({place.name, place.subscript ? "[" + *place.subscript + "]" : "",
+                          assignment.is_added ? "+=" : "=", quoted_word(value), " "});
+  }
+  if (is_live()) VariableAccess(*this).set(place, std::move(value), assignment.is_added);
+  return shown;
 }
 
 int Shell::call_function(ShellTree function, const Words& line) {
@@ -82,9 +112,24 @@ int Shell::call_function(ShellTree function, const Words& line) {
   auto* outer = std::exchange(locals_, &locals);
   int loops = std::exchange(loops_, 0);
   const std::size_t local_bytes = local_bytes_;
-  status_ = 0;
+  // A function has traps of its own for ERR and RETURN. If it sets none, those of the caller come back.
+  decltype(scope_.traps)::node_type error_trap, return_trap = scope_.traps.extract(kReturnTrap);
+  if (is_bash()) {
+    const auto file = scope_.function_files.find(line[0]);
+    calls_.push_back({line[0], file == scope_.function_files.end() ? script_file_ : file->second, line_});
+    if (calls_.back().file.empty()) calls_.back().file = "environment";
+    if (!has_option("errtrace")) error_trap = scope_.traps.extract(kErrorTrap);
+    for (const auto* trap : {&error_trap, &return_trap}) local_bytes_ += *trap ? trap->mapped().size() : 0;
+    local_bytes_ += sizeof(Call) + line[0].size() + calls_.back().file.size();
+  } else {
+    status_ = 0;
+  }
   play(*function);
   if (jump_ == Jump::kReturn) jump_ = Jump::kNone;
+  if (is_live() && !is_in_trap_) run_trap(kReturnTrap);
+  if (is_bash() && !calls_.empty()) calls_.pop_back();
+  scope_.traps.insert(std::move(error_trap));
+  scope_.traps.insert(std::move(return_trap));
   loops_ = loops;
   locals_ = outer;
   local_bytes_ = local_bytes;
@@ -103,9 +148,9 @@ int Shell::run(const Words& line) {
 int Shell::run(const Words& line, bool is_last) {
   if (line.empty() || !is_live()) return status_;
   if (!is_program_) {
-    if (auto builtin = find_special_builtin(line[0], kind_)) return builtin(*this, line);
+    if (auto builtin = find_special_builtin(line[0], kind_)) return recovered(builtin(*this, line));
     if (auto it = scope_.functions.find(line[0]); it != scope_.functions.end()) return call_function(it->second, line);
-    if (auto builtin = find_builtin(line[0], kind_)) return builtin(*this, line);
+    if (auto builtin = find_builtin(line[0], kind_)) return recovered(builtin(*this, line));
   }
   if (!is_last) return run_child(fork([line](Shell& child) { return child.exec(line); }));
   status_ = exec(line);
@@ -122,13 +167,35 @@ int Shell::run_without_functions(const Words& line) {
 }
 
 std::int64_t Shell::calculated(std::string_view expression) {
+  constexpr int kMaxCalculations = 16;  // variables and subscripts that hold further expressions
   scan(10 * expression.size());
+  const NestingLevel level(calculations_);
+  if (calculations_ > kMaxCalculations) drop_line("expression recursion level exceeded");
+  if (!is_live()) return 0;
   ArithmeticVariables variables;
-  variables.get = [this](std::string_view name) { return variable(name); };
-  variables.set = [this](const std::string& name, std::int64_t value) { assign(name, std::to_string(value)); };
+  variables.get = [this](std::string_view name) {
+    if (!is_bash()) return variable(name);
+    VariableAccess access(*this);
+    const auto place = access.place_of(name);
+    const auto value = place ? access.get(*place) : std::nullopt;
+    if (!value && scope_.stops_at_unset && !name.contains('[')) abort_for_unset(std::string(name));
+    if (!value) return std::string();
+    return std::ranges::all_of(*value, is_digit) ? *value : std::to_string(calculated(*value));
+  };
+  variables.set = [this](const std::string& name, std::int64_t value) {
+    if (is_live()) VariableAccess(*this).set_named("let", name, std::to_string(value));
+  };
+  if (is_bash()) {
+    variables.element = [this](const std::string& text) {
+      const auto place = VariableAccess(*this).place_of(text);
+      if (!place || !place->subscript) return text;
+      if (const auto array = VariableAccess(*this).array(place->name); array && array->is_associative) return text;
+      return fmt::format("{}[{}]", place->name, calculated(*place->subscript));
+    };
+  }
   variables.has_steps = kind_ != ShellKind::kDash;
   auto result = calculate(expression, variables);
-  if (!result.error.empty()) abort(result.error);
+  if (!result.error.empty()) drop_line(result.error);
   return result.value;
 }
 

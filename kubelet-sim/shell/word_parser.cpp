@@ -7,7 +7,6 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
-namespace {
 
 void add_text(ShellWord& word, std::string_view text, bool is_quoted) {
   if (word.empty() || word.back().kind != WordPart::Kind::kText || word.back().is_quoted != is_quoted) {
@@ -18,7 +17,10 @@ void add_text(ShellWord& word, std::string_view text, bool is_quoted) {
   word.back().text += text;
 }
 
-}  // namespace
+std::string literal_text(const ShellWord& word) {
+  bool is_literal = word.size() == 1 && word[0].kind == WordPart::Kind::kText && !word[0].is_quoted;
+  return is_literal ? word[0].text : "";
+}
 
 bool is_name_character(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || is_digit(c);
@@ -40,6 +42,23 @@ ShellWord ScriptParser::word(std::string_view ends) {
     word.push_back(std::move(home));
     ++at_;
   }
+  take_unquoted(word, ends);
+  while (kind_ == ShellKind::kBash && ends == kWordEnds && !is_at_end()) {
+    const bool is_after_sign = !word.empty() && word.back().kind == WordPart::Kind::kText && !word.back().is_quoted &&
+                               std::string_view("?*+@!").contains(word.back().text.back());
+    if (is_at_process()) {
+      take_command(word, next() == '<' ? WordPart::Kind::kInput : WordPart::Kind::kOutput, true);
+    } else if (next() == '(' && is_after_sign) {
+      take_brackets(word);
+    } else {
+      break;
+    }
+    take_unquoted(word, ends);
+  }
+  return word;
+}
+
+void ScriptParser::take_unquoted(ShellWord& word, std::string_view ends) {
   while (!is_at_end() && !ends.contains(next())) {
     char c = next();
     if (c == '\\') {
@@ -68,7 +87,18 @@ ShellWord ScriptParser::word(std::string_view ends) {
       at_ = end;
     }
   }
-  return word;
+}
+
+// $(command), <(command) or >(command).
+void ScriptParser::take_command(ShellWord& word, WordPart::Kind kind, bool is_quoted) {
+  WordPart part;
+  part.kind = kind;
+  part.is_quoted = is_quoted;
+  at_ += 2;
+  if (enter()) part.command = list();
+  --depth_;
+  if (!has_failed() && !take(")")) fail(token_name(), "\")\"");
+  word.push_back(std::move(part));
 }
 
 // What stands between double quotes, or until `end`; '\0': until the end of the text.
@@ -104,16 +134,9 @@ void ScriptParser::take_dollar(ShellWord& word, bool is_quoted) {
   if (c == '{') return take_variable(word, is_quoted);
   if (c == '(') {
     if (next(2) == '(' && take_arithmetic(word, is_quoted)) return;
-    WordPart part;
-    part.kind = WordPart::Kind::kCommand;
-    part.is_quoted = is_quoted;
-    at_ += 2;
-    if (enter()) part.command = list();
-    --depth_;
-    if (!has_failed() && !take(")")) fail(token_name(), "\")\"");
-    word.push_back(std::move(part));
-    return;
+    return take_command(word, WordPart::Kind::kCommand, is_quoted);
   }
+  if (c == '"' && !is_quoted && kind_ == ShellKind::kBash) return void(++at_);  // $"text" is not translated
   if (c == '\'' && !is_quoted && kind_ != ShellKind::kDash) {
     std::size_t end = at_ + 2;
     while (end < text_.size() && text_[end] != '\'') end += text_[end] == '\\' ? 2 : 1;
@@ -140,44 +163,52 @@ void ScriptParser::take_dollar(ShellWord& word, bool is_quoted) {
   at_ = end;
 }
 
+// The ":-" in ${X:-word}; "bad" if this shell does not know it.
+std::string ScriptParser::take_change() {
+  // dash knows the first 12, busybox 3 more.
+  static constexpr std::array<std::string_view, 20> kChanges = {
+      ":-", ":=", ":?", ":+", "-", "=", "?", "+", "%%", "%", "##", "#", ":", "//", "/", "^^", "^", ",,", ",", "@"};
+  if (kind_ == ShellKind::kBash && (take("/#") || take("/%"))) return std::string(text_.substr(at_ - 2, 2));
+  const std::size_t known = kind_ == ShellKind::kDash ? 12 : kind_ == ShellKind::kBusybox ? 15 : kChanges.size();
+  for (std::size_t i = 0; i < known; ++i) {
+    if (take(kChanges[i])) return std::string(kChanges[i]);
+  }
+  return "bad";
+}
+
 // ${X}, ${#X}, ${X:-word} and the like.
 void ScriptParser::take_variable(ShellWord& word, bool is_quoted) {
-  static constexpr std::array<std::string_view, 12> kChanges = {":-", ":=", ":?", ":+", "-",  "=",
-                                                                "?",  "+",  "%%", "%",  "##", "#"};
-  static constexpr std::array<std::string_view, 7> kMoreChanges = {":", "//", "/", "^^", "^", ",,", ","};
+  const bool is_bash = kind_ == ShellKind::kBash;
   WordPart part;
   part.kind = WordPart::Kind::kVariable;
   part.is_quoted = is_quoted;
   at_ += 2;
   bool is_length = next() == '#' && next(1) != '}' && (is_name_character(next(1)) || next(2) == '}');
-  if (is_length) ++at_;
+  part.is_indirect = is_bash && next() == '!' && (is_name_character(next(1)) || next(1) == '#');
+  if (is_length || part.is_indirect) ++at_;
   std::size_t end = at_;
   while (end < text_.size() && is_name_character(text_[end])) ++end;
   if (end == at_ && std::string_view("?#@*$!-").contains(next())) ++end;
   end = std::min(end, text_.size());
   part.text = text_.substr(at_, end - at_);
   at_ = end;
+  if (enter() && is_bash && next() == '[') part.subscript = subscript();
   if (is_length) part.change = "length";
-  if (next() != '}') {
-    const auto* change = std::ranges::find_if(kChanges, [&](auto one) { return is_at(one); });
-    const auto* other = std::ranges::find_if(kMoreChanges, [&](auto one) { return is_at(one); });
-    if (is_length || part.text.empty()) {
-      part.change = "bad";
-    } else if (change != kChanges.end()) {
-      part.change = *change;
-    } else {
-      part.change = kind_ == ShellKind::kDash || other == kMoreChanges.end() ? "bad" : *other;
-    }
-    if (part.change != "bad") at_ += part.change.size();
+  if (part.is_indirect && (is_at("@}") || is_at("*}"))) {
+    part.change = "names";
+    add_text(part.subscript, text_.substr(at_++, 1), false);
   }
-  bool is_pattern = part.change.find_first_of("%#/^,") != std::string::npos;
-  if (enter()) {
-    if (is_quoted && !is_pattern) {
-      take_quoted(part.argument, '}');
-    } else {
-      part.argument = this->word("}");
-      if (!has_failed() && !take("}")) fail("Missing '}'");
-    }
+  if (next() != '}') part.change = is_length || part.text.empty() ? "bad" : take_change();
+  if (has_failed()) {
+    part.change = "bad";
+  } else if (is_quoted && part.change.find_first_of("%#/^,") == std::string::npos) {
+    take_quoted(part.argument, '}');
+  } else {
+    if (part.change == "//" && take("/")) add_text(part.argument, "/", true);
+    const bool is_replacing = part.change.starts_with('/');
+    std::ranges::move(this->word(is_replacing ? "/}" : "}"), std::back_inserter(part.argument));
+    if (is_replacing && take("/")) part.replacement = this->word("}");
+    if (!has_failed() && !take("}")) fail("Missing '}'");
   }
   --depth_;
   word.push_back(std::move(part));
@@ -264,7 +295,8 @@ void ScriptParser::expect_reserved(std::string_view word) {
 
 bool ScriptParser::is_at_closing() const {
   static constexpr std::array<std::string_view, 8> kWords = {"then", "do", "done", "fi", "else", "elif", "}", "esac"};
-  return next() == ')' || is_at(";;") || std::ranges::find(kWords, reserved_word()) != kWords.end();
+  return next() == ')' || is_at(";;") || (kind_ == ShellKind::kBash && is_at(";&")) ||
+         std::ranges::find(kWords, reserved_word()) != kWords.end();
 }
 
 void ScriptParser::skip_blanks() {

@@ -1,6 +1,7 @@
 // The fuzzer of the simulated shell. For each seed it runs a random script twice in a container, with signals and
 // `kubectl exec` sessions at random times. The kernel of the host ends it if it touches a file, a socket or a process.
 // usage: fuzz_shell SCRIPTS FIRST_SEED SECONDS      with 0 seconds, it runs that one seed and prints its scripts
+// The examples for bash come from bash.txt in the folder of SCRIPTS.
 #include <fmt/format.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
@@ -25,6 +26,10 @@ constexpr int kMaxTurnSeconds = 5;
 constexpr int kParsedTexts = 30;  // for each seed
 constexpr int kEvents = 6, kTurnsBetweenEvents = 12;
 constexpr int kLongRunEvery = 200, kLongRunFactor = 30;  // some seeds get the time to reach the limits
+
+struct Examples {
+  std::vector<std::string_view> for_all, for_bash;
+};
 
 std::uint64_t present_seed = 0;
 std::clock_t longest_turn = 0;
@@ -94,17 +99,19 @@ void parse_nonsense(bool shows_scripts) {
 }
 
 // Returns all that was printed.
-std::string run_seed(const std::vector<std::string_view>& examples, bool shows_scripts) {
+std::string run_seed(const Examples& examples, bool shows_scripts) {
   Rng rng(present_seed);
+  const std::string shell = rng.below(2) == 0 ? "bash" : "sh";
   auto script = [&] {
-    std::string text = ScriptMaker{rng, examples}.script();
+    const bool is_bash = rng.below(10) < (shell == "bash" ? 8U : 1U);
+    std::string text = ScriptMaker{rng, is_bash ? examples.for_bash : examples.for_all, is_bash}.script();
     if (shows_scripts) fmt::print(stderr, "{}\n----\n", text);
     return text;
   };
   simulator::SimLoop loop;
   Kernel kernel(loop);
   auto container = random_container(kernel, rng);
-  container->start(command_body({rng.below(3) == 0 ? "bash" : "sh", "-c", script() + "\nsleep 9"}));
+  container->start(command_body({shell, "-c", script() + "\nsleep 9"}));
   std::unique_ptr<UserSession> session;
   std::string output;
   for (int i = 0; i < kEvents && !container->has_ended(); ++i) {
@@ -116,7 +123,7 @@ std::string run_seed(const std::vector<std::string_view>& examples, bool shows_s
       const auto victim = std::next(all.begin(), static_cast<int>(rng.below(all.size())))->second;
       victim->signal(std::array{SIGTERM, SIGINT, SIGUSR1, SIGKILL}[rng.below(4)]);
     }
-    if (event == 1 || event == 2) session = UserSession::exec(container, {"sh"}, {true, true, true, event == 1});
+    if (event == 1 || event == 2) session = UserSession::exec(container, {shell}, {true, true, true, event == 1});
     if (session && event >= 1 && event <= 3) session->receive(script() + "\n");
     if (session && event == 4) session->receive(rng.word(1, "\x03\x04"));
   }
@@ -135,9 +142,11 @@ std::string run_seed(const std::vector<std::string_view>& examples, bool shows_s
 
 int main(int argc, char** argv) {
   using namespace kubeloop::kubelet_sim;
-  const auto text = kubeloop::read_text_file(argc == 4 ? argv[1] : "");
-  if (!text) return fmt::print(stderr, "usage: fuzz_shell SCRIPTS FIRST_SEED SECONDS\n"), 2;
-  const auto examples = parts_between(*text, "\n----\n");
+  const std::string path = argc == 4 ? argv[1] : "";
+  const auto text = kubeloop::read_text_file(path);
+  const auto for_bash = kubeloop::read_text_file(path.substr(0, path.rfind('/') + 1) + "bash.txt");
+  if (!text || !for_bash) return fmt::print(stderr, "usage: fuzz_shell SCRIPTS FIRST_SEED SECONDS\n"), 2;
+  const Examples examples{parts_between(*text, "\n----\n"), parts_between(*for_bash, "\n----\n")};
   const std::uint64_t first = present_seed = std::stoull(argv[2]);
   const auto seconds = static_cast<unsigned>(std::stoul(argv[3]));
   static volatile std::sig_atomic_t is_over = seconds == 0;

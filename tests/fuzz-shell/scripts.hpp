@@ -10,6 +10,7 @@
 namespace kubeloop::kubelet_sim {
 
 // "@X" is replaced by one of the choices of rule X, which "§" separates. The first choice needs no further rule.
+// "@@" is the sign itself. Rules with small letters are the syntax of bash.
 inline const std::map<char, std::string_view> kScriptGrammar = {
     {'S',
      "echo a§@C§@C§@C§@C§@S; @S§@S\n@S§@S | @S§@C | @C§@S && @S§@S || @S§@S & @S§(@S)§{ @S; } @R§! @S§if @S; then @S; "
@@ -38,7 +39,7 @@ inline const std::map<char, std::string_view> kScriptGrammar = {
     {'N', "1§0§2§7§8§-1§+3§0.1§100§70000§1M§1G§2147483648§9223372036854775807§-9223372036854775808§1e308§nan"},
     {'G', "TERM§EXIT§INT§USR1§PIPE§KILL"},
     {'T',
-     "a§ §\n§;§;;§&§|§(§)§((§))§$§${§{ §}§[[ § ]]§'§\"§`§\\§<§>§<<§=§#§! §if §for §case § in §do §done§esac§function "},
+     "a§ §\n§;§;;§&§|§(§)§((§))§$§${§{ §}§[[ § ]]§'§\"§`§\\§<§>§<<§=§#§! §if §for §case § in §do §done§esac§function §[§]§=(§+=§<(§>(§|&§;&§ =~ §@(§${!§${a[§local §time §{a}"},
     {'Z', "§z§v"},
     {'E', "x§@N§@N§@E+@E§@E*@E§@E/@E§@E%@E§@E^@E§@E**@E§-@E§(@E)§x=@E§x++§@E<@E§@E?@E:@E§sqrt(@E)§a(@E)"},
     {'X', "a§.§1§@X@X§@X@X§@X*§@X+§@X|@X§(@X)§(@X)\\1§@X{@N}§@X{2,9}§[^a]§^§$§\\b§()"},
@@ -46,6 +47,30 @@ inline const std::map<char, std::string_view> kScriptGrammar = {
     {'A',
      "print§@A;@A§while (1) {@A}§for (k in a) {@A}§x = x x 1§a[i++] = x§$(@E) = x§print @E > \"@F\"§gsub(/@X/, "
      "\"&&\")§split(x, a, \"@X\")§printf \"%c%*d\", @E, @E§print substr($0, @E, @E)§exit @E§delete a"},
+    {'s',
+     "a=(1 2)§@c§@c§@c§@c§@s; @s§@s\n@s§@S§@s |& @s§@s & @s§(@s)§@v=(@w @w [@k]=@w)§@v+=(@w @w)§@v[@k]=@w§@v[@k]+=@w§"
+     "@v=@w§[[ @t ]]§[[ @t ]] && @s§((@e))§for ((@e; @e; @e)); do @s; done§for ((;;)); do @s; done§for @v in @w; do @s; "
+     "done§case @w in @p) @s;& @p) @s;;& *) @s;; esac§f() { local @o @v=@w; @s; }; f @w§f§trap '@s' @g§eval '@s'§"
+     "time @s§@s < <(@s)§@s > >(@s)§exec {x}<>@F§@s 200>@F§@s <>/dev/tcp/localhost/@N§export -f f; bash -c f"},
+    {'c',
+     "echo @w§echo @w @w§declare @o @v§declare @o @o @v=@w§declare @o @v=(@w [@k]=@w)§declare -n @v='@l'§declare -p§"
+     "readonly @v§export @v=@w§unset '@l'§unset @o @v§read @o @w @v <<< @w§read -a @v <@F§read -d @w -n @N '@l' <@F§"
+     "mapfile @O @N @v <@F§mapfile -t @v < <(@s)§printf -v '@l' '%q%(%s)T' @w @N§shopt -s @h§set -@y§pushd @F§popd§"
+     "builtin @c§caller @N§compgen -G @w§type @O f§let '@e'§set -- @w @w§source <(echo '@s') @w§wait $!§@P <(@s) >(@s)"},
+    {'w',
+     "a§@W§@w@w§\"@w\"§${@l}§\"${@v[@@]}\"§${#@l}§${!@l}§${!@v@@}§${@l:@e:@e}§${@l: -@N}§${@l:-@w}§${@l:=@w}§${@l+@w}§"
+     "${@l/#@p/@w}§${@l/%@p/&}§${@l//@p/@w}§${@l##@p}§${@l^^@p}§${@l@@Q}§${@l@@A}§${@@:@N}§$((@e))§$(@s)§$(<@F)§"
+     "{@N..@N..@N}§{a..z}§{@w,@w}§@p§**"},
+    {'v', "a§a§a§b§x§IFS§BASH_REMATCH§PIPESTATUS§FUNCNAME§SECONDS"},
+    {'l', "a§@v§@v[@k]§@v[@k]§@v[@@]§@v[*]"},
+    {'k', "0§@N§@e§@w§k"},
+    {'e', "1§@E§@l§@l++§--@l§@l=@e§@l+=@e§@e,@e§@e<@e§@e?@e:@e§${#@v[@@]}"},
+    {'t', "a§@w§@w == @p§@w =~ @X§@w < @w§@e -lt @e§-v @l§@O @F§! @t§( @t )§@t && @t§@t || @t"},
+    {'p', "a§*§?§[a-z]§@p@p§@@(@p|@p)§+(@p)§*(@p|)§!(@p)§?(@p)"},
+    {'o', "-a§-A§-i§-n§-r§-x§-g§-l§-p§-f§-F§+n§+x"},
+    {'g', "ERR§ERR§RETURN§@G"},
+    {'h', "extglob§nullglob§nocasematch§lastpipe§globstar§failglob§inherit_errexit"},
+    {'y', "e§u§E§x§a"},
     {'I', "-print§-delete§-name @W§-size @N§-mmin @N§! @I§@I -o @I§-exec @C {} \\;§-exec @P {} +"}};
 
 inline std::vector<std::string_view> parts_between(std::string_view text, std::string_view separator) {
@@ -60,8 +85,10 @@ struct ScriptMaker {
     const auto choices = parts_between(kScriptGrammar.at(rule), "§");
     const auto choice = choices[depth > 0 ? rng.below(choices.size()) : 0];
     std::string text;
-    for (std::size_t i = 0; i < choice.size(); ++i)
-      text += choice[i] == '@' ? derive(choice[++i], depth - 1) : std::string(1, choice[i]);
+    for (std::size_t i = 0; i < choice.size(); ++i) {
+      const bool is_rule = choice[i] == '@' && choice[++i] != '@';
+      text += is_rule ? derive(choice[i], depth - 1) : std::string(1, choice[i]);
+    }
     return text;
   }
 
@@ -83,7 +110,7 @@ struct ScriptMaker {
         text.insert(word, derive('O') + " ");
         break;
       default:
-        text.replace(word, text.find_first_of(" ;", word) - word, derive("WNFPS"[rng.below(5)]));
+        text.replace(word, text.find_first_of(" ;", word) - word, derive((is_bash ? "wNlcs" : "WNFPS")[rng.below(5)]));
     }
   }
 
@@ -98,13 +125,14 @@ struct ScriptMaker {
   std::string script() {
     const bool is_example = rng.below(3) == 0;
     std::string text = is_example ? std::string(examples[rng.below(examples.size())]) : "";
-    for (int i = 0; i < 4 && !is_example; ++i) text += derive('S') + "\n";
+    for (int i = 0; i < 4 && !is_example; ++i) text += derive(is_bash ? 's' : 'S') + "\n";
     for (auto count = rng.below(is_example ? 5 : 2); count > 0; --count) mutate(text);
     return text;
   }
 
   Rng& rng;
   const std::vector<std::string_view>& examples;
+  bool is_bash = false;
 };
 
 }  // namespace kubeloop::kubelet_sim

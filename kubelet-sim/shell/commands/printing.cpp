@@ -7,9 +7,48 @@
 
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
+#include "kubelet-sim/shell/quoting.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
+namespace {
+
+// Makes a %s of each %q and %(FORMAT)T, which only bash knows, and changes their arguments accordingly.
+void resolve_bash_directives(Shell& shell, std::string& format, Words& arguments) {
+  Words uses;  // for each argument of a round: "q", the format of a time in its brackets, or ""
+  std::string plain;
+  shell.use_memory(sizeof format *
+                   static_cast<std::size_t>(std::ranges::count(format, '%') + std::ranges::count(format, '*')));
+  for (std::size_t at = 0; at < format.size(); ++at) {
+    plain += format[at];
+    if (format[at] != '%') continue;
+    for (++at; at < format.size() && std::string_view("-+ #0123456789.*").contains(format[at]); plain += format[at++]) {
+      if (format[at] == '*') uses.emplace_back();
+    }
+    if (at == format.size()) break;
+    const std::size_t end = format[at] == '(' ? format.find(")T", at) : at;
+    if (end == std::string::npos) return;
+    const bool is_own = format[at] == 'q' || end > at;
+    if (format[at] != '%') uses.push_back(is_own ? format.substr(at, end + 1 - at) : "");
+    plain += is_own ? 's' : format[at];
+    at = end > at ? end + 1 : at;
+  }
+  format = std::move(plain);
+  if (uses.empty()) return;
+  for (std::size_t i = 0; i < arguments.size() || i < uses.size(); ++i) {
+    const std::string& use = uses[i % uses.size()];
+    if (use.empty()) continue;
+    if (i >= arguments.size()) arguments.resize(i + 1);
+    const std::int64_t seconds =
+        arguments[i].empty() ? -1 : std::min<std::int64_t>(whole_number(arguments[i]), UINT32_MAX);
+    const WallTime time = seconds < 0 ? shell.process().wall() : WallTime(std::chrono::seconds(seconds));
+    arguments[i] = use == "q" ? with_backslashes(arguments[i])
+                              : format_date(time, use.substr(1, std::min(use.size() - 2, kMaxPathBytes)));
+    shell.use_memory(10 * use.size() + arguments[i].size());
+  }
+}
+
+}  // namespace
 
 int play_echo(Shell& shell, const Words& line) {
   bool is_dash = shell.kind() == ShellKind::kDash, has_end = true, has_escapes = is_dash;
@@ -34,11 +73,20 @@ int play_echo(Shell& shell, const Words& line) {
 }
 
 int play_printf(Shell& shell, const Words& line) {
-  std::size_t first = line.size() > 1 && line[1] == "--" ? 2 : 1;
+  const bool is_assigned = shell.is_bash() && line.size() > 2 && line[1] == "-v";
+  std::size_t first = is_assigned ? 3 : 1;
+  if (first < line.size() && line[first] == "--") ++first;
   if (line.size() <= first) return shell.fail("printf: usage: printf format [arg ...]", 2);
-  auto result = format_text(line[first], {line.begin() + static_cast<std::ptrdiff_t>(first) + 1, line.end()}, false,
-                            shell.kind() != ShellKind::kDash);
-  shell.print(result.text);
+  std::string format = line[first];
+  Words arguments(line.begin() + static_cast<std::ptrdiff_t>(first) + 1, line.end());
+  if (shell.is_bash()) resolve_bash_directives(shell, format, arguments);
+  auto result = format_text(format, arguments, false, shell.kind() != ShellKind::kDash);
+  if (is_assigned) {
+    shell.use_memory(result.text.size());
+    if (!VariableAccess(shell).set_named("printf", line[2], std::move(result.text))) return 2;
+  } else {
+    shell.print(result.text);
+  }
   return result.error.empty() ? 0 : shell.fail("printf: " + result.error);
 }
 

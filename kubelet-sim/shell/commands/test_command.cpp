@@ -1,4 +1,4 @@
-// test, [ ... ], [[ ... ]] and expr.
+// test, [ ... ], the [[ ... ]] of busybox, and expr.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -90,6 +90,7 @@ class Condition {
     }
     const std::string& word = words_[at_];
     bool is_unary = word.size() == 2 && word[0] == '-' && std::string_view("zndefgGhkLOprsStuwxbcv").contains(word[1]);
+    is_unary |= shell_.is_bash() && (word == "-o" || word == "-R") && left() == 2;
     if (is_unary && left() > 1) {
       at_ += 2;
       return examine(word[1], words_[at_ - 1]);
@@ -105,7 +106,13 @@ class Condition {
       case 'n':
         return !word.empty();
       case 'v':
-        return shell_.has_variable(word);
+        return VariableAccess(shell_).is_set(word);
+      case 'o':
+        return shell_.has_option(word);
+      case 'R': {
+        const auto found = shell_.scope().variables.find(word);
+        return found != shell_.scope().variables.end() && found->second.is_reference;
+      }
       case 't': {
         const auto& streams = shell_.process().streams;
         const auto descriptor = static_cast<std::size_t>(number(word));
@@ -155,7 +162,8 @@ class Condition {
     if (text.starts_with('+')) text.remove_prefix(1);
     std::int64_t value = 0;
     bool is_whole = std::from_chars(text.data(), text.data() + text.size(), value).ptr == text.data() + text.size();
-    if ((!is_whole || text.empty()) && error_.empty()) error_ = "Illegal number: " + word;
+    if ((!is_whole || text.empty()) && error_.empty())
+      error_ = shell_.is_bash() ? word + ": integer expression expected" : "Illegal number: " + word;
     return value;
   }
 
@@ -182,13 +190,7 @@ class Condition {
 
   bool matches_expression(const std::string& text, const std::string& pattern) {
     auto expression = RegularExpression::parse(pattern, true, false, &shell_.process());
-    auto groups = expression ? expression->find(text) : std::vector<RegularExpression::Range>();
-    for (std::size_t i = 0; i < groups.size(); ++i) {
-      std::string value =
-          groups[i].from == std::string::npos ? "" : text.substr(groups[i].from, groups[i].to - groups[i].from);
-      shell_.set_variable(fmt::format("BASH_REMATCH[{}]", i), value);
-    }
-    return !groups.empty();
+    return expression && expression->matches(text);
   }
 
   Shell& shell_;
