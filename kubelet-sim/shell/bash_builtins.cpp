@@ -1,7 +1,8 @@
-// Plays shopt, pushd, popd, dirs, builtin, caller, compgen and disown, and the unset and type of bash.
+// Plays shopt, pushd, popd, dirs, builtin, caller, compgen, disown, jobs and hash, and the unset and type of bash.
 #include "kubelet-sim/shell/bash_builtins.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <unordered_map>
@@ -160,6 +161,30 @@ struct BashBuiltins {
     return names.empty() ? 1 : 0;
   }
 
+  // Lists those that run. A subshell sees the jobs of its parent, for `kill $(jobs -p)`.
+  static int jobs(Shell& shell, const Words& line) {
+    const bool shows_ids = CommandLine(line, "").has('p');
+    int number = 0;
+    for (const auto& job : std::vector(shell.jobs_.empty() ? shell.outer_jobs_ : shell.jobs_)) {
+      shell.scan(10);
+      ++number;
+      if (job->exit_code()) continue;
+      shell.print(shows_ids ? fmt::format("{}\n", job->id())
+                            : fmt::format("[{}]   {:<24}{} &\n", number, "Running", fmt::join(job->line, " ")));
+    }
+    return 0;
+  }
+
+  static int hash(Shell& shell, const Words& line) {
+    int status = 0;
+    const CommandLine options(line, "");
+    for (const auto& name : options.operands) {
+      if (!shell.has_program(name) && !shell.scope_.functions.contains(name) && !find_builtin(name, shell.kind_))
+        status = builtin_complaint(shell, line, name + ": not found");
+    }
+    return status;
+  }
+
   static int disown(Shell& shell, const Words& line) {
     const CommandLine options(line, "");
     if (options.has('a')) shell.jobs_.clear();
@@ -210,6 +235,8 @@ CommandFunction find_bash_builtin(std::string_view name) {
                                                                              {"builtin", BashBuiltins::builtin},
                                                                              {"caller", BashBuiltins::caller},
                                                                              {"compgen", BashBuiltins::compgen},
+                                                                             {"jobs", BashBuiltins::jobs},
+                                                                             {"hash", BashBuiltins::hash},
                                                                              {"disown", BashBuiltins::disown}};
   const auto found = kAll.find(name);
   return found == kAll.end() ? nullptr : found->second;

@@ -34,13 +34,7 @@ ScriptParser::Node ScriptParser::counting_loop() {
     from = at_ + 1;
   }
   if (node->words.size() != 3 || !take(")")) fail(token_name());
-  skip_blanks();
-  take(";");
-  skip_lines();
-  const bool has_braces = take_reserved("{");
-  if (!has_braces) expect_reserved("do");
-  node->parts.push_back(body());
-  expect_reserved(has_braces ? "}" : "done");
+  node->parts.push_back(body_of_for());
   return node;
 }
 
@@ -53,13 +47,18 @@ ScriptParser::Node ScriptParser::timed() {
   return node;
 }
 
+// For $BASH_COMMAND.
+void ScriptParser::keep_source(ShellNode& node, std::size_t from, std::size_t to) const {
+  constexpr std::size_t kMaxSourceBytes = 200;
+  if (kind_ == ShellKind::kBash) node.source = text_.substr(from, std::min(to - from, kMaxSourceBytes));
+}
+
 // What follows "[[".
 ScriptParser::Node ScriptParser::whole_test() {
-  constexpr std::size_t kMaxSourceBytes = 200;
   const std::size_t from = at_ - 2;
   Node node = joined_tests("||");
   expect_reserved("]]");
-  node->source = text_.substr(from, std::min(at_ - from, kMaxSourceBytes));
+  keep_source(*node, from, at_);
   return node;
 }
 

@@ -111,6 +111,11 @@ struct Builtins {
           shell.print(fmt::format("{0}={1}{2}{1}\n", name, is_bare ? "" : "'", one.value));
       }
     }
+    if (shell.is_bash() && line.size() == 2 && (line[1] == "-o" || line[1] == "+o")) {
+      Words listing = {"shopt", line[1] == "-o" ? "-o" : "-op"};
+      listing.insert(listing.end(), kSetOptions.begin(), kSetOptions.end());
+      return find_bash_builtin("shopt")(shell, listing), 0;
+    }
     for (std::size_t i = 1; i < line.size(); ++i) {
       const std::string& word = line[i];
       bool is_option = word.size() > 1 && (word[0] == '-' || word[0] == '+') && word != "--";
@@ -273,7 +278,8 @@ struct Builtins {
     bool is_type = line[0] == "type";
     if (is_type && shell.is_bash()) return play_bash_type(shell, line);
     if (!is_type && (line.size() < 2 || (line[1] != "-v" && line[1] != "-V"))) {
-      return line.size() < 2 ? 0 : shell.run_without_functions({line.begin() + 1, line.end()});
+      const int first = line.size() > 1 && (line[1] == "-p" || line[1] == "--") ? 2 : 1;
+      return std::ssize(line) <= first ? 0 : shell.run_without_functions({line.begin() + first, line.end()});
     }
     int status = 0;
     for (std::size_t i = is_type ? 1 : 2; i < line.size(); ++i) {
@@ -390,8 +396,9 @@ CommandFunction find_builtin(std::string_view name, ShellKind kind) {
                                                                              {"true", play_true},
                                                                              {"false", play_false}};
   if (kind == ShellKind::kDash && std::ranges::find(kUnknownToDash, name) != kUnknownToDash.end()) return nullptr;
+  if (const auto own = kind == ShellKind::kBash ? find_bash_builtin(name) : nullptr) return own;
   auto it = kAll.find(name);
-  return it != kAll.end() ? it->second : kind == ShellKind::kBash ? find_bash_builtin(name) : nullptr;
+  return it == kAll.end() ? nullptr : it->second;
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -23,7 +23,11 @@ int status_of_regex_match(Shell& shell, const std::string& text, const std::stri
   if (!expression) return 2;
   auto ranges = expression->find(text);
   const std::size_t count = ranges.empty() ? 0 : 1 + count_of_regex_groups(pattern);
-  if (count > ranges.size()) shell.container().guess("BASH_REMATCH is taken to be empty after its ninth group");
+  while (ranges.size() < count) {
+    const auto more = expression->find(text, 0, ranges.size() - 1);
+    if (more.empty()) break;
+    ranges.insert(ranges.end(), more.begin() + 1, more.end());
+  }
   ranges.resize(count);
   Words groups;
   for (const auto& [from, to] : ranges) {

@@ -67,7 +67,10 @@ void Shell::play_block(const ShellNode& node) {
       play(*node.parts[0]);
       break;
     case ShellNode::Kind::kSubshell:
-      if (&node == last_ && scope_.traps.empty() && substitutions_.empty()) return play_last(*node.parts[0]);
+      if (&node == last_ && scope_.traps.empty() && substitutions_.empty() &&
+          (!is_bash() || process_->id() != shell_id_))
+        return play_last(*node.parts[0]);
+      if (is_bash()) begin_command(node);
       status_ = run_child(fork_subshell(node.parts[0]));
       end_command();
       break;

@@ -39,7 +39,8 @@ ProcessPointer Shell::fork(std::function<int(Shell&)> body) {
     copy.scope_.traps.insert(*trap);
   copy.jobs_.clear();
   copy.substitutions_.clear();
-  copy.substituted_ = nullptr;
+  copy.past_jobs_.clear();
+  if (is_bash() && !jobs_.empty()) copy.outer_jobs_ = jobs_;
   copy.has_listeners_ = false;
   copy.is_interactive_ = false;
   copy.command_bytes_ = 0;
@@ -138,7 +139,15 @@ ProcessPointer Shell::find_job(std::string_view id) const {
   for (std::size_t i = 0; i < jobs_.size(); ++i) {
     if (id == std::to_string(jobs_[i]->id()) || id == "%" + std::to_string(i + 1)) return jobs_[i];
   }
-  return substituted_ && id == std::to_string(substituted_->id()) ? substituted_ : nullptr;
+  scan(10 * past_jobs_.size());
+  const auto past = std::ranges::find(past_jobs_, id, [](const auto& job) { return std::to_string(job->id()); });
+  return past == past_jobs_.end() ? nullptr : *past;
+}
+
+void Shell::keep_past_job(ProcessPointer job) {
+  constexpr std::size_t kMaxPastJobs = 32;
+  if (past_jobs_.size() == kMaxPastJobs) past_jobs_.erase(past_jobs_.begin());
+  past_jobs_.push_back(std::move(job));
 }
 
 // No ids: all jobs. A signal with a trap ends the wait.
@@ -157,10 +166,10 @@ int Shell::wait_for(const Words& ids, bool is_any_enough) {
   for (const auto& job : awaited) {
     if (!has_ended(job)) continue;
     status = job ? *process_->join(*job) : 127;
-    if (ids.empty()) std::erase(jobs_, job);
+    if ((ids.empty() || is_bash()) && std::erase(jobs_, job) > 0 && is_bash()) keep_past_job(job);
     if (is_any_enough) return status;
   }
-  return ids.empty() ? 0 : status;
+  return is_any_enough && is_bash() ? 127 : ids.empty() ? 0 : status;
 }
 
 // A shell handles signals between two commands.

@@ -144,9 +144,11 @@ ScriptParser::Node ScriptParser::block(std::string_view word) {
     }
   }
   if (take("(")) {
+    const std::size_t from = at_ - 1;
     Node node = make(ShellNode::Kind::kSubshell);
     node->parts.push_back(body());
     if (!take(")")) fail(token_name(), "\")\"");
+    keep_source(*node, from, at_);
     return node;
   }
   if (kind_ == ShellKind::kBash && take_reserved("[[")) return whole_test();
@@ -166,7 +168,10 @@ ScriptParser::Node ScriptParser::block(std::string_view word) {
   skip_blanks();
   std::string name = literal_text(this->word(kWordEnds));
   skip_blanks();
-  if (take("(")) take(")");
+  if (const std::size_t start = at_; take("(")) {
+    skip_blanks();
+    if (!take(")")) at_ = start;  // the body is a subshell
+  }
   return function(name);
 }
 
@@ -209,11 +214,18 @@ ScriptParser::Node ScriptParser::for_loop() {
       node->words.push_back(word(kWordEnds));
     }
   }
+  node->parts.push_back(body_of_for());
+  return node;
+}
+
+ScriptParser::Node ScriptParser::body_of_for() {
+  skip_blanks();
   take(";");
   skip_lines();
-  expect_reserved("do");
-  node->parts.push_back(body());
-  expect_reserved("done");
+  const bool has_braces = kind_ == ShellKind::kBash && take_reserved("{");
+  if (!has_braces) expect_reserved("do");
+  Node node = body();
+  expect_reserved(has_braces ? "}" : "done");
   return node;
 }
 
@@ -276,7 +288,6 @@ ScriptParser::Node ScriptParser::function(const std::string& name) {
 }
 
 ScriptParser::Node ScriptParser::simple() {
-  constexpr std::size_t kMaxSourceBytes = 200;
   Node node = make(ShellNode::Kind::kSimple);
   const std::size_t from = std::min(at_, text_.size());
   std::size_t to = from;
@@ -302,7 +313,7 @@ ScriptParser::Node ScriptParser::simple() {
       node->words.push_back(assigned ? word_of_assignment(std::move(*assigned)) : word(kWordEnds));
     }
   }
-  if (kind_ == ShellKind::kBash) node->source = text_.substr(from, std::min(to - from, kMaxSourceBytes));
+  keep_source(*node, from, to);
   bool is_empty = node->words.empty() && node->assignments.empty() && node->redirects.empty();
   if (is_empty) fail(token_name());
   return node;

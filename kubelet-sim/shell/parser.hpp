@@ -35,6 +35,7 @@ class ScriptParser {
   Node block(std::string_view word);
   Node loop(bool is_until);
   Node for_loop();
+  Node body_of_for();
   Node conditions();
   Node cases();
   Node simple();
@@ -47,6 +48,7 @@ class ScriptParser {
   // What only bash has.
   Node counting_loop();
   Node timed();
+  void keep_source(ShellNode& node, std::size_t from, std::size_t to) const;
   Node whole_test();
   Node joined_tests(std::string_view joint);
   Node single_test();
@@ -56,7 +58,6 @@ class ScriptParser {
   bool is_at_assigned_subscript(std::size_t at) const;
   ShellWord subscript();
   void take_elements(Assignment& list);
-  bool is_at_process() const { return kind_ == ShellKind::kBash && (is_at("<(") || is_at(">(")); }
   void take_brackets(ShellWord& word);
   void take_descriptor(Redirect& redirect);
 
@@ -81,6 +82,7 @@ class ScriptParser {
   bool take_reserved(std::string_view word);
   void expect_reserved(std::string_view word);
   bool is_at_closing() const;
+  bool is_at_process() const { return kind_ != ShellKind::kDash && (is_at("<(") || is_at(">(")); }
   void skip_blanks();
   void skip_lines();
   void end_line();

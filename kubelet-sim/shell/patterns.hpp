@@ -42,7 +42,8 @@ class RegularExpression {
   static std::optional<RegularExpression> parse(const std::string& text, bool is_extended, bool ignores_case,
                                                 Process* payer = nullptr);
   // The first and longest match at or after `from`, and nine groups; empty if there is none.
-  std::vector<Range> find(const std::string& text, std::size_t from = 0) const;
+  // With `skipped`, the nine are those after so many; a back reference needs it to be 0.
+  std::vector<Range> find(const std::string& text, std::size_t from = 0, std::size_t skipped = 0) const;
   bool matches(const std::string& text) const { return !find(text).empty(); }
 
   struct Program;

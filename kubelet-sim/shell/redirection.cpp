@@ -103,10 +103,13 @@ bool Shell::redirect(const std::vector<Redirect>& redirects) {
       *from = nullptr;
       continue;
     }
+    const bool is_moved = is_copy && is_bash() && target.size() == 2 && is_digit(target[0]) && target[1] == '-';
+    if (is_moved) target.pop_back();
     if (is_copy && !target.empty() && std::ranges::all_of(target, is_digit)) {
       const StreamPointer other = stream_of(target);
       if (!other && is_bash()) return status_ = fail(error_prefix() + target + ": Bad file descriptor"), false;
       if (!other) return abort(target + ": Bad file descriptor"), false;
+      if (is_moved) process_->streams[static_cast<std::size_t>(target[0] - '0')] = nullptr;
       *from = other;
       continue;
     }
@@ -126,7 +129,7 @@ StreamPointer Shell::open_target(const std::string& arrow, const std::string& ta
     if (!file->set_text(arrow == "<<<" ? target + "\n" : target, WallTime())) process_->run_out_of_memory();
     return file_stream(file);
   }
-  if (is_bash() && target.starts_with("/dev/fd/")) {
+  if (kind_ != ShellKind::kDash && target.starts_with("/dev/fd/")) {
     if (auto own = substituted_stream(base_name(target))) return own;
     if (auto own = stream_of(base_name(target))) return own;
   }
@@ -136,7 +139,8 @@ StreamPointer Shell::open_target(const std::string& arrow, const std::string& ta
     return socket;
   }
   const auto how = arrow.ends_with(">>") || arrow == "<>" ? kAppend : arrow.starts_with('<') ? kRead : kTruncate;
-  const auto stream = open(target, how);
+  const auto old = how == kTruncate && arrow != ">|" && has_option("noclobber") ? find_file(target) : nullptr;
+  const auto stream = old && old->kind == File::Kind::kRegular ? std::unexpected(kFileExists) : open(target, how);
   if (stream) return *stream;
   const bool is_dash = kind_ == ShellKind::kDash;
   std::string_view problem = stream.error();

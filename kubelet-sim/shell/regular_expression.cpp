@@ -185,7 +185,8 @@ struct RegexSearch {
         continue;
       }
       if (step.kind == RegexStep::kAnchor && !is_at_anchor(step.value, at)) continue;
-      if (step.kind == RegexStep::kMark && value < way.marks.size()) way.marks[value] = at;
+      if (const auto mark = value - 2 * skipped; step.kind == RegexStep::kMark && mark >= 2 && mark < way.marks.size())
+        way.marks[mark] = at;
       if (step.kind == RegexStep::kFork || step.kind == RegexStep::kJump)
         forks.push_back({way.step + value, way.marks});
       if (step.kind != RegexStep::kJump) forks.push_back({way.step + 1, way.marks});
@@ -225,6 +226,7 @@ struct RegexSearch {
 
   const RegexSteps& steps;
   std::string_view text;
+  std::size_t skipped;  // groups
   bool has_references = std::ranges::count(steps, RegexStep::kReference, &RegexStep::kind) > 0;
   std::vector<std::size_t> seen_at = std::vector(steps.size() + 1, text.npos);
   std::set<Way> seen;  // in place of seen_at, if the future of a way depends on its groups
@@ -252,8 +254,9 @@ std::optional<RegularExpression> RegularExpression::parse(const std::string& tex
   return expression;
 }
 
-std::vector<RegularExpression::Range> RegularExpression::find(const std::string& text, std::size_t from) const {
-  const auto marks = RegexSearch{program_->steps, text}.run(from, program_->payer);
+std::vector<RegularExpression::Range> RegularExpression::find(const std::string& text, std::size_t from,
+                                                              std::size_t skipped) const {
+  const auto marks = RegexSearch{program_->steps, text, skipped}.run(from, program_->payer);
   std::vector<Range> ranges(marks ? kRegexGroups : 0);
   for (std::size_t i = 0; i < ranges.size(); ++i) ranges[i] = {(*marks)[2 * i], (*marks)[2 * i + 1]};
   return ranges;

@@ -51,6 +51,7 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
   name_ = scope_.parameters.at(0);
   script_file_ = is_bash() && text && !options.contains('c') ? name_.substr(0, kMaxPathBytes) : "";
   calls_.clear();
+  outer_jobs_.clear();
   is_in_trap_ = false;
   shell_id_ = process_->id();
   began_ = process_->wall();
@@ -143,7 +144,8 @@ void Shell::abort(std::string_view text, int code) {
 void Shell::drop_line(std::string_view text) {
   if (!is_live()) return;
   abort(text, is_bash() ? 1 : 2);
-  if (is_bash()) jump_ = Jump::kToNextLine;
+  const bool is_fatal = scope_.stops_at_errors && tested_ == 0 && calculations_ == 0;
+  if (is_bash() && !is_fatal) jump_ = Jump::kToNextLine;
 }
 
 // `text`: that of ${X?text}.
@@ -207,9 +209,9 @@ bool Shell::set_option(std::string_view name, bool is_on) {
   if (name == "f" || name == "noglob") scope_.has_no_globs = is_on;
   if (name == "a" || name == "allexport") scope_.exports_all = is_on;
   if (name == "pipefail") scope_.fails_with_any = is_on;
-  if (is_bash() && (name == "E" || name == "errtrace")) {
-    is_on ? void(scope_.options.emplace("errtrace")) : void(scope_.options.erase("errtrace"));
-  }
+  const std::string other(name == "E" ? "errtrace" : name == "C" ? "noclobber" : name);
+  if (other == "noclobber" || (other == "errtrace" && is_bash()))
+    is_on ? void(scope_.options.insert(other)) : void(scope_.options.erase(other));
   return true;
 }
 

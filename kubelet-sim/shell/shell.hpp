@@ -3,6 +3,7 @@
 // simple_command.cpp plays commands, program_start.cpp starts programs, expansion.cpp expands words, redirection.cpp
 // reads and writes.
 #pragma once
+#include <array>
 #include <functional>
 #include <map>
 #include <optional>
@@ -22,6 +23,8 @@ Process::Body command_body(Words line);
 // Why the container runtime cannot start that program, in its words: `exec: "x": ...`. Empty if it can.
 std::string exec_error(Container& container, const std::string& program);
 
+inline constexpr std::array<std::string_view, 8> kSetOptions = {"allexport", "errexit", "errtrace", "noclobber",
+                                                                "noglob",    "nounset", "pipefail", "xtrace"};
 inline constexpr int kErrorTrap = 32, kReturnTrap = 33;
 
 // What a script can set.
@@ -189,6 +192,7 @@ class Shell {
   std::string output_of(ShellTree command);
   int wait_for(const Words& ids, bool is_any_enough);
   ProcessPointer find_job(std::string_view id) const;
+  void keep_past_job(ProcessPointer job);
   void run_traps();
   void run_trap(int number);
   int finish();
@@ -231,14 +235,15 @@ class Shell {
   bool has_write_error_ = false;
   std::vector<ProcessPointer> jobs_;
 
-  // Only bash fills these.
+  // For what bash has beyond dash.
   std::vector<Call> calls_;  // the innermost is last
   std::vector<int> pipe_statuses_;
   std::string script_file_, last_word_, command_text_;        // $BASH_SOURCE, $_ and $BASH_COMMAND
   std::map<std::size_t, AssignedList> declared_lists_;        // of `declare a=(1 2)`, by the number of the argument
   std::map<int, std::size_t> high_descriptors_;               // a process has ten, so "200" stands for a free one
   std::vector<std::shared_ptr<Substitution>> substitutions_;  // of the commands that run
-  ProcessPointer substituted_;                                // the last one, for `wait $!`
+  std::vector<ProcessPointer> outer_jobs_;                    // of the parent
+  std::vector<ProcessPointer> past_jobs_;                     // only `wait ID` knows them
   bool has_listeners_ = false;                                // >(command) may still have something to print
   bool is_in_trap_ = false;
   int calculations_ = 0;  // in each other

@@ -47,6 +47,11 @@ std::optional<std::string> Shell::special_value(std::string_view name) const {
   if (name == "BASHPID") return std::to_string(process_->id());
   if (name == "PPID") return std::to_string(process_->parent);
   if (name == "BASH_COMMAND") return command_text_;
+  if (name == "SHELLOPTS") {
+    std::string names = "braceexpand";
+    for (const auto option : kSetOptions) names += has_option(option) ? ":" + std::string(option) : "";
+    return names;
+  }
   if (name == "_") return last_word_;
   if (name == "EPOCHSECONDS" || name == "EPOCHREALTIME") {
     const auto time = process_->wall().time_since_epoch();

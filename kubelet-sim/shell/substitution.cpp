@@ -1,5 +1,5 @@
-// The process substitutions of bash, <(command) and >(command). Each is a named pipe in /dev/fd, which exists as long
-// as the command that got its path runs.
+// The process substitutions of bash and busybox, <(command) and >(command). Each is a named pipe in /dev/fd, which
+// exists as long as the command that got its path runs.
 #include "kubelet-sim/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -58,7 +58,7 @@ std::string Shell::substitute_process(const WordPart& part) {
   last_job_ = child->id();
   has_listeners_ |= !is_input;
   substitutions_.push_back(own);
-  substituted_ = child;
+  keep_past_job(child);
   child->run_now();
   return "/dev/fd/" + own->name;
 }

@@ -58,6 +58,7 @@ struct PatternChange {
   }
 
   std::string replaced(std::string_view text, bool is_everywhere) const {
+    if (text.empty() && !pattern.empty() && shell.is_bash()) return with_end_replaced(text, false, true);
     std::string result;
     while (!text.empty()) {
       const std::size_t length = matching_part(text, false, true);

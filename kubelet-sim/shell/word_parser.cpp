@@ -43,12 +43,12 @@ ShellWord ScriptParser::word(std::string_view ends) {
     ++at_;
   }
   take_unquoted(word, ends);
-  while (kind_ == ShellKind::kBash && ends == kWordEnds && !is_at_end()) {
+  while (kind_ != ShellKind::kDash && ends == kWordEnds && !is_at_end()) {
     const bool is_after_sign = !word.empty() && word.back().kind == WordPart::Kind::kText && !word.back().is_quoted &&
                                std::string_view("?*+@!").contains(word.back().text.back());
     if (is_at_process()) {
       take_command(word, next() == '<' ? WordPart::Kind::kInput : WordPart::Kind::kOutput, true);
-    } else if (next() == '(' && is_after_sign) {
+    } else if (next() == '(' && is_after_sign && kind_ == ShellKind::kBash) {
       take_brackets(word);
     } else {
       break;
@@ -116,6 +116,7 @@ void ScriptParser::take_quoted(ShellWord& word, char end) {
       take_backquotes(word, true);
     } else if (c == '"' && end == '}') {
       ++at_;  // "${X:-"text"}"
+      take_quoted(word, '"');
     } else {
       std::size_t stop = at_ + 1;
       while (stop < text_.size() && text_[stop] != end && !std::string_view("\\$`\"").contains(text_[stop])) ++stop;
@@ -135,6 +136,13 @@ void ScriptParser::take_dollar(ShellWord& word, bool is_quoted) {
   if (c == '(') {
     if (next(2) == '(' && take_arithmetic(word, is_quoted)) return;
     return take_command(word, WordPart::Kind::kCommand, is_quoted);
+  }
+  if (c == '[' && kind_ == ShellKind::kBash) {  // the old form of $((1 + 2))
+    WordPart part{.kind = WordPart::Kind::kArithmetic, .is_quoted = is_quoted};
+    ++at_;
+    if (enter()) part.argument = subscript();
+    --depth_;
+    return word.push_back(std::move(part));
   }
   if (c == '"' && !is_quoted && kind_ == ShellKind::kBash) return void(++at_);  // $"text" is not translated
   if (c == '\'' && !is_quoted && kind_ != ShellKind::kDash) {

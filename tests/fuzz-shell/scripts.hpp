@@ -39,7 +39,8 @@ inline const std::map<char, std::string_view> kScriptGrammar = {
     {'N', "1§0§2§7§8§-1§+3§0.1§100§70000§1M§1G§2147483648§9223372036854775807§-9223372036854775808§1e308§nan"},
     {'G', "TERM§EXIT§INT§USR1§PIPE§KILL"},
     {'T',
-     "a§ §\n§;§;;§&§|§(§)§((§))§$§${§{ §}§[[ § ]]§'§\"§`§\\§<§>§<<§=§#§! §if §for §case § in §do §done§esac§function §[§]§=(§+=§<(§>(§|&§;&§ =~ §@(§${!§${a[§local §time §{a}"},
+     "a§ §\n§;§;;§&§|§(§)§((§))§$§${§{ §}§[[ § ]]§'§\"§`§\\§<§>§<<§=§#§! §if §for §case § in §do §done§esac§function "
+     "§[§]§=(§+=§<(§>(§|&§;&§ =~ §@(§${!§${a[§local §time §{a}"},
     {'Z', "§z§v"},
     {'E', "x§@N§@N§@E+@E§@E*@E§@E/@E§@E%@E§@E^@E§@E**@E§-@E§(@E)§x=@E§x++§@E<@E§@E?@E:@E§sqrt(@E)§a(@E)"},
     {'X', "a§.§1§@X@X§@X@X§@X*§@X+§@X|@X§(@X)§(@X)\\1§@X{@N}§@X{2,9}§[^a]§^§$§\\b§()"},
@@ -49,14 +50,16 @@ inline const std::map<char, std::string_view> kScriptGrammar = {
      "\"&&\")§split(x, a, \"@X\")§printf \"%c%*d\", @E, @E§print substr($0, @E, @E)§exit @E§delete a"},
     {'s',
      "a=(1 2)§@c§@c§@c§@c§@s; @s§@s\n@s§@S§@s |& @s§@s & @s§(@s)§@v=(@w @w [@k]=@w)§@v+=(@w @w)§@v[@k]=@w§@v[@k]+=@w§"
-     "@v=@w§[[ @t ]]§[[ @t ]] && @s§((@e))§for ((@e; @e; @e)); do @s; done§for ((;;)); do @s; done§for @v in @w; do @s; "
+     "@v=@w§[[ @t ]]§[[ @t ]] && @s§((@e))§for ((@e; @e; @e)); do @s; done§for ((;;)); do @s; done§for @v in @w; do "
+     "@s; "
      "done§case @w in @p) @s;& @p) @s;;& *) @s;; esac§f() { local @o @v=@w; @s; }; f @w§f§trap '@s' @g§eval '@s'§"
      "time @s§@s < <(@s)§@s > >(@s)§exec {x}<>@F§@s 200>@F§@s <>/dev/tcp/localhost/@N§export -f f; bash -c f"},
     {'c',
      "echo @w§echo @w @w§declare @o @v§declare @o @o @v=@w§declare @o @v=(@w [@k]=@w)§declare -n @v='@l'§declare -p§"
      "readonly @v§export @v=@w§unset '@l'§unset @o @v§read @o @w @v <<< @w§read -a @v <@F§read -d @w -n @N '@l' <@F§"
      "mapfile @O @N @v <@F§mapfile -t @v < <(@s)§printf -v '@l' '%q%(%s)T' @w @N§shopt -s @h§set -@y§pushd @F§popd§"
-     "builtin @c§caller @N§compgen -G @w§type @O f§let '@e'§set -- @w @w§source <(echo '@s') @w§wait $!§@P <(@s) >(@s)"},
+     "builtin @c§caller @N§compgen -G @w§type @O f§let '@e'§set -- @w @w§source <(echo '@s') @w§wait $!§@P <(@s) "
+     ">(@s)"},
     {'w',
      "a§@W§@w@w§\"@w\"§${@l}§\"${@v[@@]}\"§${#@l}§${!@l}§${!@v@@}§${@l:@e:@e}§${@l: -@N}§${@l:-@w}§${@l:=@w}§${@l+@w}§"
      "${@l/#@p/@w}§${@l/%@p/&}§${@l//@p/@w}§${@l##@p}§${@l^^@p}§${@l@@Q}§${@l@@A}§${@@:@N}§$((@e))§$(@s)§$(<@F)§"

@@ -51,6 +51,20 @@ TEST_CASE("dash and busybox refuse the syntax of bash") {
   }
 }
 
+TEST_CASE("bash stops at a syntax error, after the lines before it") {
+  for (const std::string wrong :
+       {"[[ a b ]]", "if [[ $x == ]]; then :; fi", "[[ ( a ]]", "a=(1 2", "for ((i = 0)); do :; done"}) {
+    PodBench bench(pod_with_bash("echo before\n" + wrong + "\necho after"));
+    CHECK_MESSAGE(bench.run_for(1s).fate() == "exit 2 after 0s", wrong);
+    CHECK(bench.printed() == "before\n");
+  }
+}
+
+TEST_CASE("busybox substitutes processes, and dash does not") {
+  CHECK(PodBench(pod_with_script("cat <(echo a)", "busybox")).run_for(1s).log() == "a\n");
+  CHECK(PodBench(pod_with_script("cat <(echo a)", "debian")).run_for(1s).fate() == "exit 2 after 0s");
+}
+
 TEST_CASE("arrays count against the memory of their container") {
   const std::string large = "printf -v x %1000000s; ";
   for (const std::string script : {"while :; do a+=(\"$x\"); done", "declare -A m; while :; do m[$((i++))$x]=; done",

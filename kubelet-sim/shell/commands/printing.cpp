@@ -25,6 +25,7 @@ void resolve_bash_directives(Shell& shell, std::string& format, Words& arguments
     for (++at; at < format.size() && std::string_view("-+ #0123456789.*").contains(format[at]); plain += format[at++]) {
       if (format[at] == '*') uses.emplace_back();
     }
+    at = std::min(format.find_first_not_of("'lh", at), format.size());  // these mean nothing here
     if (at == format.size()) break;
     const std::size_t end = format[at] == '(' ? format.find(")T", at) : at;
     if (end == std::string::npos) return;
