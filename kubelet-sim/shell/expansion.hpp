@@ -45,7 +45,7 @@ class Expander {
   void add_value(std::string_view value, bool is_quoted);
   void add_items(const Value& value, bool is_quoted);
   void end_field();
-  PatternMatcher matcher() const { return {&shell_.process(), shell_.has_option("extglob")}; }
+  PatternMatcher matcher() const { return {&shell_.process(), shell_.scope_.options.contains("extglob")}; }
 
   // variable_expansion.cpp
   void add_variable(const WordPart& part);

@@ -41,6 +41,7 @@ ProcessPointer Shell::fork(std::function<int(Shell&)> body) {
   copy.substitutions_.clear();
   copy.past_jobs_.clear();
   if (is_bash() && !jobs_.empty()) copy.outer_jobs_ = jobs_;
+  copy.calculations_ = 0;
   copy.has_listeners_ = false;
   copy.is_interactive_ = false;
   copy.command_bytes_ = 0;

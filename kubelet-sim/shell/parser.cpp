@@ -66,10 +66,10 @@ ScriptParser::Node ScriptParser::list(bool is_line) {
   return node;
 }
 
-// The list within a block. Only bash is played with blocks that are empty.
+// The list within a block, which must not be empty.
 ScriptParser::Node ScriptParser::body() {
   Node node = list();
-  if (node->parts.empty() && kind_ != ShellKind::kBash) fail(token_name());
+  if (node->parts.empty()) fail(token_name());
   return node;
 }
 

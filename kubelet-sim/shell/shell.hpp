@@ -202,6 +202,7 @@ class Shell {
   std::string play_assignment(const Assignment& assignment);
   int run(const Words& line, bool is_last);
   int call_function(ShellTree function, const Words& line);
+  bool may_calculate();
   int run_without_functions(const Words& line);
   int exec_script(const std::string& path, Words line);
   bool redirect(const std::vector<Redirect>& redirects);

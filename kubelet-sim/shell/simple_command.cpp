@@ -166,12 +166,17 @@ int Shell::run_without_functions(const Words& line) {
   return status;
 }
 
+// Variables and subscripts may hold further expressions, each of which needs much of the stack.
+bool Shell::may_calculate() {
+  constexpr int kMaxCalculations = 10;
+  if (calculations_ > kMaxCalculations) drop_line("expression recursion level exceeded");
+  return is_live();
+}
+
 std::int64_t Shell::calculated(std::string_view expression) {
-  constexpr int kMaxCalculations = 16;  // variables and subscripts that hold further expressions
   scan(10 * expression.size());
   const NestingLevel level(calculations_);
-  if (calculations_ > kMaxCalculations) drop_line("expression recursion level exceeded");
-  if (!is_live()) return 0;
+  if (!may_calculate()) return 0;
   ArithmeticVariables variables;
   variables.get = [this](std::string_view name) {
     if (!is_bash()) return variable(name);

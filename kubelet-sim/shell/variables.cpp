@@ -89,9 +89,8 @@ std::optional<VariablePlace> VariableAccess::place_of(std::string_view text) {
   place.is_all = place.subscript == "@" || place.subscript == "*";
   if (place.subscript->find_first_of("$\"'") == std::string::npos) return place;
   shell_.use_memory(kTreeBytes * text.size());
-  shell_.descend();
-  place.subscript = Expander(shell_).text(parse_word(*place.subscript));
-  --shell_.depth_;
+  const NestingLevel level(shell_.calculations_);
+  if (shell_.may_calculate()) place.subscript = Expander(shell_).text(parse_word(*place.subscript));
   return place;
 }
 

@@ -52,8 +52,8 @@ TEST_CASE("dash and busybox refuse the syntax of bash") {
 }
 
 TEST_CASE("bash stops at a syntax error, after the lines before it") {
-  for (const std::string wrong :
-       {"[[ a b ]]", "if [[ $x == ]]; then :; fi", "[[ ( a ]]", "a=(1 2", "for ((i = 0)); do :; done"}) {
+  for (const std::string wrong : {"[[ a b ]]", "if [[ $x == ]]; then :; fi", "[[ ( a ]]", "a=(1 2", "if :; then\nfi",
+                                  "for ((i = 0)); do :; done"}) {
     PodBench bench(pod_with_bash("echo before\n" + wrong + "\necho after"));
     CHECK_MESSAGE(bench.run_for(1s).fate() == "exit 2 after 0s", wrong);
     CHECK(bench.printed() == "before\n");
@@ -73,6 +73,17 @@ TEST_CASE("arrays count against the memory of their container") {
     CHECK_MESSAGE(PodBench(pod_with_bash(large + script)).run_for(1h).fate() == "oom", script);
   }
   CHECK(log_of_bash(large + "for i in {1..100}; do a[i]=$x; unset 'a[i]'; done; echo ${#a[@]}") == "0\n");
+}
+
+TEST_CASE("variables that name themselves end in an error") {
+  std::string deep = "${!x}";
+  for (int i = 0; i < 190; ++i) deep = "${y:-" + deep + "}";
+  for (const std::string& script : Words{"x=x+1; echo $((x))", "x='a[" + deep + "]'; echo ${!x}",
+                                         "x='" + std::string(95, '(') + "x" + std::string(95, ')') + "'; echo $((x))",
+                                         "declare -n r='a[${r[0]}]'; r=1"}) {
+    CHECK_MESSAGE(log_of_bash(script) == "bash: line 1: expression recursion level exceeded\n", script.substr(0, 30));
+  }
+  CHECK(log_of_bash("declare -n a=b b=a; echo \"[$a]\"") == "[]\n");
 }
 
 TEST_CASE("bash connects to ports through /dev/tcp") {
