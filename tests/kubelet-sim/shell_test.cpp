@@ -73,7 +73,7 @@ TEST_CASE("programs that only print, sleep and exit are run") {
   CHECK(script_output("node", "node -e 'console.log(\"a; b\"); process.exit(3)'; echo $?") == "a; b\n3\n");
   CHECK(script_output("python", "import time\nwhile True:\n  print('hi', flush=True)\n  time.sleep(40)", "python") ==
         "hi\nhi\n");
-  CHECK(script_output("python", "print('a' * 3)", "python").contains("not simulated"));
+  CHECK(script_output("node", "node -e 'console.log(1 + 2)'").contains("not simulated"));
 }
 
 TEST_CASE("commands show the users, mounts and processes of their container") {

@@ -5,8 +5,10 @@
 #include <array>
 #include <charconv>
 
+#include "kubelet-sim/python/python.hpp"
 #include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
+#include "kubelet-sim/shell/commands/guessed_code.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -31,31 +33,34 @@ int run_python_server(Shell& shell, const Words& line) {
   return run_site(shell, last_number(line) > 0 ? last_number(line) : 8000, site, plan);
 }
 
-// How long a program text runs, judged by the words in it, and how it ends.
-int run_code(Shell& shell, const Words& line, const std::string& code) {
-  static constexpr std::array<std::string_view, 9> kEndless = {"while True",    "while true",  "while(true)",
-                                                               "while (true)",  "while 1",     "while(1)",
-                                                               "serve_forever", "setInterval", "loop do"};
-  static constexpr std::array<std::string_view, 3> kErrors = {"raise ", "throw ", "die "};
-  const bool print_ends_line = line[0].contains("python") || std::ranges::any_of(line, [](const auto& word) {
+// Says what a program is taken to do, and does that. `what`: "this Python program is not simulated (REASON)".
+int run_guess(Shell& shell, const std::string& what, const CodeGuess& guess) {
+  const std::string text = fmt::format("{}; it is taken to {}", what, guess.description());
+  if (const auto& output = shell.process().streams[1]) output->mark_unknown();
+  shell.container().guess(text);
+  shell.fail("kubeloop: " + text);
+  if (guess.serves) return run_site(shell, 0, Site());
+  shell.process().sleep(guess.takes);
+  return guess.exit_code;
+}
+
+// `arguments` are those of the program, beginning with its name.
+int run_code(Shell& shell, const Words& line, const std::string& code, const Words& arguments) {
+  const bool is_python = base_name(line[0]).starts_with("python");
+  std::string what = fmt::format("this program for {} is not simulated", base_name(line[0]));
+  if (is_python) {
+    const PythonOutcome outcome = run_python(shell, code, arguments);
+    if (outcome.obstacle.empty()) return outcome.exit_code;
+    what = fmt::format("{}this Python program is not simulated ({})", outcome.has_begun ? "the rest of " : "",
+                       outcome.obstacle);
+    if (outcome.has_begun) return run_guess(shell, what, guess_at_code(code, true));
+  }
+  const bool print_ends_line = is_python || std::ranges::any_of(line, [](const auto& word) {
                                  return word.starts_with('-') && word.size() < 5 && word.contains('l');
                                });
   if (const auto status = run_plain_code(shell, code, print_ends_line)) return *status;
-  not_simulated(shell);
-  int exit_code = 0;
-  Duration takes = 100ms;
-  if (code.contains("listen(") || code.contains("serve_forever")) return run_site(shell, 0, Site());
-  if (std::ranges::any_of(kEndless, [&](auto word) { return code.contains(word); })) takes = kLongestRun;
-  for (auto at = code.find("sleep("); at != std::string::npos; at = code.find("sleep(", at + 1)) {
-    auto seconds = std::min(first_number(std::string_view(code).substr(at, 30)), kLongestRun / 1s);
-    takes = std::min<Duration>(takes + std::chrono::seconds(seconds), kLongestRun);
-  }
-  if (auto at = code.find("exit("); at != std::string::npos) {
-    exit_code = static_cast<int>(first_number(code.substr(at, code.find(')', at) - at))) & 0xff;
-  }
-  if (std::ranges::any_of(kErrors, [&](auto word) { return code.contains(word); })) exit_code = 1;
-  shell.process().sleep(takes);
-  return exit_code;
+  shell.scan(code.size() * 20);
+  return run_guess(shell, what, guess_at_code(code, is_python));
 }
 
 struct Language {
@@ -80,22 +85,29 @@ constexpr std::array kLanguages = {
 int run_language(Shell& shell, const Language& language, const Words& line) {
   if (std::ranges::count(line, "http.server") + std::ranges::count(line, "SimpleHTTPServer") > 0)
     return run_python_server(shell, line);
+  auto words_from = [&](std::size_t first) {
+    return Words(line.begin() + static_cast<std::ptrdiff_t>(first), line.end());
+  };
   for (std::size_t i = 1; i < line.size(); ++i) {
     const std::string& word = line[i];
     if (language.name == "php" && word == "-S" && i + 1 < line.size()) {
       return run_site(shell, first_number(line[i + 1].substr(line[i + 1].rfind(':') + 1)), Site());
     }
     if (word.starts_with('-') && language.code_option != 0 && word.back() == language.code_option) {
-      return i + 1 < line.size() ? run_code(shell, line, line[i + 1]) : 0;
+      if (i + 1 == line.size()) return 0;
+      Words arguments = words_from(i + 1);
+      const std::string code = std::exchange(arguments[0], "-c");
+      return run_code(shell, line, code, arguments);
     }
+    if (language.name == "python" && word == "-") return run_code(shell, line, shell.read_all(), words_from(i));
     if (word.starts_with('-')) continue;
     if (!shell.has_file(word))
       return shell.write(2, fmt::format(fmt::runtime(language.missing), word)), language.missing_code;
     const std::string text = shell.text_of_file(word);
-    return text.empty() ? run_unknown_server(shell) : run_code(shell, line, text);
+    return text.empty() ? run_unknown_server(shell) : run_code(shell, line, text, words_from(i));
   }
   const std::string text = shell.read_all();
-  return text.empty() ? 0 : run_code(shell, line, text);
+  return text.empty() ? 0 : run_code(shell, line, text, {""});
 }
 
 }  // namespace

@@ -10,11 +10,12 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-enum class PlainAction { kNothing, kPrint, kPrintLine, kPrintPi, kSleep, kExit, kRepeat };
+enum class PlainAction { kNothing, kImport, kPrint, kPrintLine, kPrintPi, kSleep, kExit, kRepeat };
 
 // The second group of each expression is the argument. LITERAL stands for kPlainLiteral.
 constexpr std::pair<PlainAction, const char*> kPlainStatements[] = {
-    {PlainAction::kNothing, R"((import|from|use) [^;]*|#.*)"},
+    {PlainAction::kNothing, "#.*"},
+    {PlainAction::kImport, "()((import|from|use) [^;]*)"},
     {PlainAction::kPrint, R"((print) *\(? *LITERAL(, *flush *= *True)? *\)?)"},
     {PlainAction::kPrintLine, R"((console\.log|puts|say) *\(? *LITERAL *\)?)"},
     {PlainAction::kPrintPi, R"((print) bpi\(([0-9]+)\))"},
@@ -59,6 +60,7 @@ std::optional<int> run_plain_code(Shell& shell, std::string_view code, bool prin
        i = i + 1 < program.size() ? i + 1 : loop) {
     const auto& [action, value] = program[i];
     const std::string end = print_ends_line || action == kPrintLine ? "\n" : "";
+    if (action == kImport) shell.container().guess(fmt::format("`{}` is taken to succeed", value));
     if (action == kPrint || action == kPrintLine) shell.print(value + end);
     if (action == kSleep) shell.process().sleep(sleep_length(value).value_or(kLongestRun));
     if (action == kExit) return static_cast<int>(whole_number(value) & 0xff);
