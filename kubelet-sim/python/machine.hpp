@@ -10,7 +10,7 @@
 
 namespace kubeloop::kubelet_sim::python {
 
-inline constexpr int kMaxDepth = 2000;             // of statements, expressions and values; a call takes about three
+inline constexpr int kMaxDepth = 1200;             // of statements, expressions and values; a call takes about four
 inline constexpr Whole kMaxValueBytes = 16 << 20;  // of a value that is really kept
 inline constexpr Whole kPretendedFrom = 64 << 10;  // a repetition of this length is only counted
 inline constexpr Whole kMaxPretended = 1LL << 40;  // beyond it, MemoryError

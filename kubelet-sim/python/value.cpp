@@ -157,7 +157,10 @@ void Machine::raise(std::string type, std::string_view message) {
 
 Level Machine::descend() {
   shell.process().work(kCommandCost / 10);
-  if (depth_ >= kMaxDepth) raise("RecursionError", "maximum recursion depth exceeded");
+  if (depth_ >= kMaxDepth) {
+    shell.container().guess("a deep recursion in Python is taken to be endless");  // Python allows 1000 calls
+    raise("RecursionError", "maximum recursion depth exceeded");
+  }
   deepest_ = std::max(deepest_, depth_);
   return Level(depth_);
 }

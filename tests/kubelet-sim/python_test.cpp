@@ -60,7 +60,7 @@ TEST_CASE("Python programs print what they print in python3, and end with the sa
     CHECK(bench.run_for(1min).fate() != "runs");
     CHECK(fmt::format("{}[{}] {}", bench.printed(), bench.record().exit_code, final_line(bench.printed(true))) ==
           fmt::format("{}[{}] {}", real.out, real.code, final_line(real.err)));
-    CHECK(bench.record().inside->guesses.empty());
+    CHECK(bench.record().inside->guesses.empty() == !real.err.contains("RecursionError"));
   }
 }
 
