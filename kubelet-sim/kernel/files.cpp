@@ -175,7 +175,8 @@ FileResult<FileSystem::Entry> FileSystem::writable(std::string_view path, const 
   auto entry = look_up(path);
   if (!entry || (entry->file && entry->file->kind == File::Kind::kDevice)) return entry;
   if (entry->file && entry->file->is_folder()) return std::unexpected(kIsFolder);
-  if (entry->is_read_only) return std::unexpected(kReadOnly);
+  const bool is_pipe = entry->file && entry->file->kind == File::Kind::kFifo;
+  if (entry->is_read_only && !is_pipe) return std::unexpected(kReadOnly);
   if (!(entry->file ? entry->file : entry->folder)->allows(who, File::kWrite)) return std::unexpected(kDenied);
   return entry;
 }

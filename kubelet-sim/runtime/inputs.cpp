@@ -205,9 +205,9 @@ std::map<std::string, ProjectedFile> projected_files(const InputSources& from, c
 }
 
 std::string with_variables(std::string_view text, const Variables& variables) {
-  constexpr std::size_t kMost = 1 << 16;  // variables that contain each other twice grow fast
+  const std::size_t most = text.size() + (1 << 16);  // variables that contain each other twice grow fast
   std::string result;
-  for (auto at = text.find('$'); at != std::string_view::npos && result.size() < kMost; at = text.find('$')) {
+  for (auto at = text.find('$'); at != std::string_view::npos && result.size() < most; at = text.find('$')) {
     result += text.substr(0, at);
     text.remove_prefix(at);
     const auto end = text.starts_with("$(") ? text.find(')') : std::string_view::npos;
