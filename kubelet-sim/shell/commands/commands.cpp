@@ -29,6 +29,7 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_grep, "grep egrep fgrep"},
     {play_sed, "sed"},
     {play_awk, "awk gawk mawk"},
+    {play_jq, "jq"},
     {play_echo, "echo"},
     {play_printf, "printf"},
     {play_seq, "seq"},

@@ -104,6 +104,8 @@ std::optional<int> run_plain_code(Shell& shell, std::string_view code, bool prin
 // languages.cpp. Returns nothing, without any effect, if the command is no interpreter.
 std::optional<int> run_as_language(Shell& shell, const Words& line);
 std::int64_t first_number(std::string_view text);  // anywhere in it; 0 if there is none
+// jq.cpp
+Command play_jq;
 // tar.cpp
 Command play_tar;
 // system_commands.cpp
