@@ -11,7 +11,7 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-std::int64_t bytes_on_disk(const File& root) {
+std::int64_t scratch_bytes(const File& root) {
   return static_cast<std::int64_t>(root.disk()->used + root.disk()->padding);
 }
 
@@ -30,7 +30,7 @@ std::string scratch_excess(const api::Pod& pod, const PodRuntime& running) {
   std::int64_t total = 0;
   for (const auto& volume : pod.spec.volumes) {
     if (!is_scratch_volume(volume) || !running.volumes.contains(volume.name)) continue;
-    const std::int64_t used = bytes_on_disk(*running.volumes.at(volume.name));
+    const std::int64_t used = scratch_bytes(*running.volumes.at(volume.name));
     const std::string& limit = volume.emptyDir->sizeLimit;
     if (api::quantity_value(limit) > 0 && used > api::quantity_value(limit))
       return fmt::format("Usage of EmptyDir volume \"{}\" exceeds the limit \"{}\". ", volume.name, limit);
@@ -41,7 +41,7 @@ std::string scratch_excess(const api::Pod& pod, const PodRuntime& running) {
     const auto* record = running.latest(container.name);
     if (!record || !record->inside->files) continue;
     const auto log = static_cast<std::int64_t>(std::min(record->inside->log.end(), kMaxLogBytes));
-    const std::int64_t used = bytes_on_disk(*record->inside->files->mounts().at("/").root) + log;
+    const std::int64_t used = scratch_bytes(*record->inside->files->mounts().at("/").root) + log;
     total += used;
     const auto limit = container.resources.limits.find("ephemeral-storage");
     if (limit == container.resources.limits.end() || used <= api::quantity_value(limit->second)) continue;

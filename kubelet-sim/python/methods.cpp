@@ -35,7 +35,7 @@ Value without_ends(Call& call) {
 }
 
 // `is_upper` gets the character before.
-Value with_case(Call& call, bool (*is_upper)(int before)) {
+Value with_python_case(Call& call, bool (*is_upper)(int before)) {
   std::string text = ascii_only(own_text(call));
   int before = -1;
   for (char& c : text) c = static_cast<char>(is_upper(std::exchange(before, c)) ? std::toupper(c) : std::tolower(c));
@@ -252,10 +252,11 @@ constexpr Native kMethodFunctions[] = {
     {"str.strip", "chars?", without_ends<true, true>},
     {"str.lstrip", "chars?", without_ends<true, false>},
     {"str.rstrip", "chars?", without_ends<false, true>},
-    {"str.upper", "", [](Call& c) { return with_case(c, [](int) { return true; }); }},
-    {"str.lower", "", [](Call& c) { return with_case(c, [](int) { return false; }); }},
-    {"str.capitalize", "", [](Call& c) { return with_case(c, [](int before) { return before < 0; }); }},
-    {"str.title", "", [](Call& c) { return with_case(c, [](int before) { return std::isalpha(before) == 0; }); }},
+    {"str.upper", "", [](Call& c) { return with_python_case(c, [](int) { return true; }); }},
+    {"str.lower", "", [](Call& c) { return with_python_case(c, [](int) { return false; }); }},
+    {"str.capitalize", "", [](Call& c) { return with_python_case(c, [](int before) { return before < 0; }); }},
+    {"str.title", "",
+     [](Call& c) { return with_python_case(c, [](int before) { return std::isalpha(before) == 0; }); }},
     {"str.isdigit", "", [](Call& c) { return consists_of(c, [](int x) { return std::isdigit(x); }); }},
     {"str.isalpha", "", [](Call& c) { return consists_of(c, [](int x) { return std::isalpha(x); }); }},
     {"str.isalnum", "", [](Call& c) { return consists_of(c, [](int x) { return std::isalnum(x); }); }},

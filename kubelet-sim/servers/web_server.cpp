@@ -144,8 +144,9 @@ http::Response Site::operator()(const WebRequest& web) const {
   http::Response response = error_page(web.process.now() >= sick_from ? 500 : 404);
   if (response.code == 404 && !root.empty()) {
     response = file_response(web.process, root + web.path, {"index.html"}, lists_folders);
-  } else if (response.code == 404 &&
-             std::ranges::any_of(paths, [&](auto one) { return one == "*" || one == web.path; })) {
+  } else if (response.code == 404 && std::ranges::any_of(paths, [&](auto one) {
+               return one == web.path || (one.ends_with('*') && web.path.starts_with(one.substr(0, one.size() - 1)));
+             })) {
     response = http::Response(200, "text/plain; charset=utf-8",
                               replace_all(request_text(texts.page, web, response), "{text}", text));
   }

@@ -12,7 +12,7 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-std::string text_in(const nlohmann::json& object, std::string_view name) {
+std::string token_text(const nlohmann::json& object, std::string_view name) {
   const auto& value = api::member_of(object, name);
   return value.is_string() ? value.get<std::string>() : "";
 }
@@ -41,18 +41,18 @@ int play_issuer_discovery(Shell& shell, const Words& line) {
   const nlohmann::json wanted = option_value(line, {"--audience"});
   if (std::find(audiences.begin(), audiences.end(), wanted) == audiences.end())
     return shell.fail("oidc: the token is for another audience");
-  const std::string issuer = text_in(claims, "iss");
+  const std::string issuer = token_text(claims, "iss");
   const auto discovery = published_by_issuer(shell, issuer + "/.well-known/openid-configuration");
-  if (issuer.empty() || text_in(discovery, "issuer") != issuer)
+  if (issuer.empty() || token_text(discovery, "issuer") != issuer)
     return shell.fail("oidc: the issuer cannot be discovered");
-  const auto keys = published_by_issuer(shell, text_in(discovery, "jwks_uri"));
+  const auto keys = published_by_issuer(shell, token_text(discovery, "jwks_uri"));
   for (const auto& one : api::member_of(keys, "keys")) {
     crypto::WebKey fields;
-    for (const char* name : {"kty", "n", "e", "crv", "x", "y"}) fields[name] = text_in(one, name);
+    for (const char* name : {"kty", "n", "e", "crv", "x", "y"}) fields[name] = token_text(one, name);
     const auto key = crypto::SigningKey::from_web_key(std::move(fields));
     shell.process().work(kTimeSlice);
     if (key && key->is_signed(token.substr(0, token.rfind('.')), crypto::base64url_decode(parts[2]).value_or(""),
-                              text_in(header, "alg")))
+                              token_text(header, "alg")))
       return shell.fail("OK: Validated signature on JWT", 0);
   }
   return shell.fail("oidc: no key of the issuer has signed the token");

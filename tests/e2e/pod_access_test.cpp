@@ -11,7 +11,8 @@ namespace {
 constexpr const char* kPodAccessScript = R"sh(set -eux
 k=$1
 until $k get serviceaccount default; do sleep 0.2; done
-$k run page --image=registry.k8s.io/e2e-test-images/agnhost:2.59 --port=80 --expose --env='SERVE_PORT_80=<a href="/a">' -- porter
+$k run page --image=registry.k8s.io/e2e-test-images/agnhost:2.59 --port=80 --expose \
+  --env='SERVE_PORT_80=<a href="/a">' -- porter
 $k run own --image=controller:latest
 $k wait --for=condition=Ready pod/page pod/own --timeout=60s
 p=/api/v1/namespaces/default

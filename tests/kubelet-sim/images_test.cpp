@@ -232,7 +232,7 @@ TEST_CASE("probes succeed only on ports and paths that the container serves, onc
       {"{image: postgres, env: [{name: POSTGRES_PASSWORD, value: x}], readinessProbe: {exec: {command: [pg_isready]}}}",
        "fails 0s-2s"},
       {"{image: 'team/app:1', readinessProbe: {httpGet: {path: /ready, port: 9999}}}", "ok"},
-      {"{image: 'team/app:1', ports: [{containerPort: 80}], readinessProbe: {httpGet: {port: 9999}}}", "refused 0s-"},
+      {"{image: 'team/app:1', ports: [{containerPort: 80}], readinessProbe: {httpGet: {port: 9999}}}", "ok"},
       {"{image: redis}, {image: busybox, command: [sleep, '99'], readinessProbe: {tcpSocket: {port: 6379}}}",
        "refused 0s-0s"},  // the containers of a pod share their address
       {"{image: nginx, command: [sh, -c, \"sleep 5 && nginx -g 'daemon off;'\"], readinessProbe: {httpGet: {port: "

@@ -109,16 +109,16 @@ TEST_CASE("a limit that is not set is what the node has, and a subPathExpr must 
   api::Node node;
   node.status.allocatable = {{"cpu", "4"}};
   api::Pod pod = pod_of(
-      "{env: [{name: N, valueFrom: {resourceFieldRef: {resource: limits.cpu}}}, {name: UP, value: ..}, "
+      "{env: [{name: CPUS, valueFrom: {resourceFieldRef: {resource: limits.cpu}}}, {name: UP, value: ..}, "
       "{name: TOP, value: /a}], volumeMounts: [{name: v}]}");
   auto& container = pod.spec.containers[0];
   const InputSources sources{pod, nullptr, "", "", &node};
-  CHECK(variables_of(sources, container, {})["N"] == "4");
+  CHECK(variables_of(sources, container, {})["CPUS"] == "4");
   auto error_for = [&](const char* expression) {
     container.volumeMounts[0].subPathExpr = expression;
     return sub_path_error(sources, container);
   };
-  CHECK(error_for("a/$(N)").empty());
+  CHECK(error_for("a/$(CPUS)").empty());
   CHECK(error_for("$(NONE)") == "missing value for NONE");
   CHECK(error_for("$(UP)/a").ends_with("must not contain '..'"));
   CHECK(error_for("$(TOP)").ends_with("must not be an absolute path"));
