@@ -1,5 +1,6 @@
-// Of Argo CD's programs, the one step without which its pods cannot start: the password of its Redis.
+// The command line of Argo CD, as far as its pods need it to start: it makes the password of its Redis, and runs Dex.
 #include "kubelet-sim/kubectl/api_session.hpp"
+#include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/http/url.hpp"
@@ -7,6 +8,7 @@
 namespace kubeloop::kubelet_sim {
 
 int play_argocd(Shell& shell, const Words& line) {
+  if (has_word(line, "rundex")) return run_unknown_server(shell);
   if (!has_word(line, "redis-initial-password")) return play_program(shell, line);
   const auto refusal = kubectl::refusal_of([&] {
     kubectl::ApiSession session(shell, kubectl::Flags({line[0]}, kubectl::ApiSession::kFlags));
