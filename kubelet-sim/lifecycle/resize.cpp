@@ -1,5 +1,6 @@
 // The parts of Stepper that change the resources of running containers. What a container was granted, what it runs with
 // and what its spec asks for may all differ for a while. Follows the kubelet's allocation manager (v1.35).
+#include <fmt/format.h>
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
@@ -11,6 +12,8 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 using nlohmann::ordered_json;
+
+constexpr std::int64_t kLeastUsedBytes = 1 << 20;
 
 ordered_json resources_text(const api::ResourceRequirements& resources) {
   ordered_json text = ordered_json::object();
@@ -88,6 +91,17 @@ bool Stepper::resize(const api::Container& container) {
   const auto& granted = state_.granted[container.name];
   if (record->resources == granted) return false;
   if (needs_restart(container, record->resources, granted)) return true;
+  const std::int64_t limit = memory_limit_of(pod_, granted),
+                     used = std::max(record->inside->memory_bytes(), kLeastUsedBytes);
+  if (limit > 0 && limit < used && limit != record->inside->memory_limit && state_.resize) {
+    state_.resize->reason = "Error";
+    state_.resize->message = fmt::format(
+        "cannot decrease memory limits: attempting to set container \"{}\" memory limit ({}) below current usage ({})",
+        container.name, limit, used);
+    event("Warning", "ResizeError", "Pod resize error: " + resize_text(pod_, state_.resize->message));
+    requeue(timings_.backoff_first);
+    return false;
+  }
   ResizeContainer op;
   op.container = container.name;
   op.resources = granted;

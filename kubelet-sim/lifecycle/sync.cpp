@@ -158,6 +158,9 @@ bool Stepper::plan_init_containers() {
       if (!record || is_over) {
         plan_start(container);
         if (!record) return false;
+      } else if (resize(container)) {
+        plan_stop(container, fmt::format("Container {} resize requires restart", container.name), grace_of(pod_.spec));
+        plan_start(container);
       } else if (!plan_unhealthy(container, true) && !is_started(state_, observed_, container)) {
         return false;
       }

@@ -194,7 +194,9 @@ std::optional<Rejection> check_sysctls(const api::Pod& pod) {
                                               "net.ipv4.tcp_syncookies",          "net.ipv4.tcp_wmem"};
   if (!pod.spec.securityContext) return std::nullopt;
   for (const auto& sysctl : pod.spec.securityContext->sysctls) {
-    if (kSafe.contains(sysctl.name)) continue;
+    std::string name = sysctl.name;
+    std::ranges::replace(name, '/', '.');
+    if (kSafe.contains(name)) continue;
     return rejection("SysctlForbidden", fmt::format("forbidden sysctl: \"{}\" not allowlisted", sysctl.name));
   }
   return std::nullopt;

@@ -58,8 +58,9 @@ std::optional<Connection> connect_to_other_host(Process& self, const std::string
 }
 
 ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int64_t port, const char* agent,
-                          Instant deadline) {
+                          Instant deadline, int redirects = 0) {
   using enum ProbeReply::Kind;
+  constexpr int kMaxRedirects = 10;
   auto connection = get.host.empty() ? connect_as_kubelet(self, port) : connect_to_other_host(self, get.host, port);
   if (!connection) return reply_of(kRefuses);
   if (get.host.empty() && get.scheme == "HTTPS" && (port == 80 || port == 8080) &&
@@ -72,6 +73,13 @@ ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int
   const auto response =
       exchange_http(self, *connection, request, fmt::format("{}:{}", connection->peer, port), deadline);
   if (!response) return ProbeReply{response.error() == "timeout" ? kHangs : kFails, 0, "", response.error()};
+  // A redirect to another host counts as a success.
+  if (const auto next = response->headers.get("Location"); response->code / 100 == 3 && next.starts_with('/')) {
+    if (redirects == kMaxRedirects) return ProbeReply{kFails, 0, "", "stopped after 10 redirects"};
+    api::HttpGetAction moved = get;
+    moved.path = next;
+    return get_as_kubelet(self, moved, port, agent, deadline, redirects + 1);
+  }
   return reply_of(response->code < 400 ? kOk : kFails, "", response->code);
 }
 

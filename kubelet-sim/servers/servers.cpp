@@ -13,7 +13,6 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr Duration kShutdownTime = 100ms;
 constexpr Duration kUnknownWorkTime = 2s;
 
 bool has_mount_like(const Container& container, std::initializer_list<std::string_view> parts) {
@@ -44,13 +43,14 @@ int serve_here(Shell& shell, const ServerPlan& plan) {
   shell.print(server_text(plan.texts.greeting, server, port));
   server.pretend_memory(plan.memory);
   if (plan.handles_sigterm) server.handled.set(SIGTERM).set(SIGINT).set(SIGQUIT).set(SIGHUP);
-  server.on_signal = [&server, port, farewell = plan.texts.farewell, reload = plan.reload,
-                      code = plan.sigterm_code](int number) {
+  server.on_signal = [&server, port, farewell = plan.texts.farewell, reload = plan.reload, code = plan.sigterm_code,
+                      time = plan.shutdown_time, is_stopping = plan.is_stopping](int number) {
     server.lag = Duration(0);
     if (number == SIGHUP) return reload ? reload(server) : void();
     if (server.streams[1] && !farewell.empty())
       server.streams[1]->put(server_text(farewell, server, port), server.wall());
-    server.exit_after(kShutdownTime, code);
+    if (is_stopping) *is_stopping = true;
+    server.exit_after(time, code);
   };
   server.linger();
   return 0;

@@ -23,6 +23,8 @@ struct ServerPlan {
   std::int64_t memory = 0;  // bytes
   bool handles_sigterm = true;
   int sigterm_code = 0;
+  Duration shutdown_time = 100ms;
+  std::shared_ptr<bool> is_stopping;     // is set at SIGTERM, unless it is null
   bool is_daemon = false;                // it goes to the background, and its command ends at once
   std::function<void(Process&)> reload;  // on SIGHUP; must not wait
 };

@@ -80,7 +80,7 @@ constexpr std::pair<std::string_view, CommandFunction> kAgnhostCommands[] = {
     {"nettest", play_nettest},
     {"no-snat-test", play_other_subcommand},
     {"pause", play_pause},
-    {"port-forward-tester", play_other_subcommand},
+    {"port-forward-tester", play_port_forward_tester},
     {"porter", play_porter},
     {"serve-hostname", play_serve_hostname},
     {"tcp-reset", play_other_subcommand},

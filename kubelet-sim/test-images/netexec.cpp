@@ -93,9 +93,18 @@ http::Response netexec_page(const WebRequest& web) {
 }  // namespace
 
 int play_netexec(Shell& shell, const Words& line) {
-  return run_test_server(shell,
-                         {{flag_number(line, "--http-port", 8080), netexec_page},
-                          {flag_number(line, "--udp-port", 8081), nullptr, false, false, true, answer_datagrams}});
+  ServerPlan plan;
+  plan.texts = server_texts("agnhost", "");
+  plan.shutdown_time +=
+      std::chrono::seconds(std::clamp<std::int64_t>(flag_number(line, "--delay-shutdown", 0), 0, kLongestRun / 1s));
+  plan.is_stopping = std::make_shared<bool>();
+  auto answer = [is_stopping = plan.is_stopping](const WebRequest& web) {
+    return *is_stopping && web.path == "/readyz" ? http::Response(503, "text/plain", "shutting down")
+                                                 : netexec_page(web);
+  };
+  plan.ports = {{flag_number(line, "--http-port", 8080), answer},
+                {flag_number(line, "--udp-port", 8081), nullptr, false, false, true, answer_datagrams}};
+  return run_server(shell, plan);
 }
 
 int play_connect(Shell& shell, const Words& line) {

@@ -12,7 +12,7 @@ Command play_agnhost, play_no_new_privileges;
 Command play_mounttest;
 // small_servers.cpp
 Command play_test_webserver, play_serve_hostname, play_liveness, play_porter, play_grpc_health, play_nettest,
-    play_guestbook;
+    play_guestbook, play_port_forward_tester;
 // netexec.cpp
 Command play_netexec, play_connect;
 // webhooks.cpp

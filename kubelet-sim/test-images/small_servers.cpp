@@ -123,6 +123,37 @@ int play_nettest(Shell& shell, const Words& line) {
   return run_test_server(shell, {{flag_number(line, "--port", 8080), answer}});
 }
 
+// It serves one connection, as its variables say, and ends.
+int play_port_forward_tester(Shell& shell, const Words& /*line*/) {
+  Process& self = shell.process();
+  const auto client = std::make_shared<std::optional<Connection>>();
+  auto accept = [client, &self](Connection connection) {
+    if (!*client) *client = std::move(connection);
+    self.wake();
+  };
+  const bool is_local = shell.variable("BIND_ADDRESS") != "0.0.0.0";
+  const std::int64_t port = whole_number(shell.variable("BIND_PORT"));
+  if (!shell.container().network->listen({port, is_local, self.now(), &self, accept}))
+    return shell.fail("Error listening: address already in use");
+  while (!*client) self.wait();
+  shell.print("Accepted client connection\n");
+  if (const std::string expected = shell.variable("EXPECTED_CLIENT_DATA"); !expected.empty()) {
+    const std::string got = shell.read(*(*client)->in, expected.size());
+    if (got.size() != expected.size())
+      return shell.fail(
+          fmt::format("Expected to read {} bytes from client, but got {} instead.", expected.size(), got.size()), 2);
+    if (got != expected) return shell.fail("The client has sent other data", 3);
+    shell.print("Received expected client data\n");
+  }
+  const std::string chunk(std::min(byte_count(shell.variable("CHUNK_SIZE")), kPipeBytes), 'x');
+  for (auto left = whole_number(shell.variable("CHUNKS")); left > 0 && shell.take_step(); --left) {
+    self.write(*(*client)->out, chunk);
+    if (left > 1) self.sleep(sleep_length(shell.variable("CHUNK_INTERVAL") + "ms").value_or(0s));
+  }
+  shell.print("Shutting down connection\nDone\n");
+  return 0;
+}
+
 int play_guestbook(Shell& shell, const Words& line) {
   const Guestbook book{std::string(option_value(line, {"--replicaof", "--slaveof"})),
                        flag_number(line, "--backend-port", 6379)};

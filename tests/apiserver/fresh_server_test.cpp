@@ -24,7 +24,7 @@ TEST_CASE("the objects of a fresh server are valid, and a restart changes none o
   std::vector<std::pair<std::string, std::size_t>> kinds{{kFlowControl + "flowschemas", 11},
                                                          {kFlowControl + "prioritylevelconfigurations", 8},
                                                          {"/apis/networking.k8s.io/v1/servicecidrs", 1},
-                                                         {kApiServices, 21}};
+                                                         {kApiServices, 20}};
   settle(hub);
   for (const auto& [path, count] : kinds) {
     CAPTURE(path);
@@ -56,6 +56,7 @@ TEST_CASE("there is an APIService for each group and version that discovery show
     }
   }
   served.erase("v1.apiregistration.k8s.io");
+  served.erase("v1beta1.metrics.k8s.io");   // metrics-server brings its own
   served.erase("v1.apiextensions.k8s.io");  // it has only an empty list
   const Json services = hub.get(kApiServices).json()["items"];
   for (const auto& one : services) registered.insert(one["metadata"]["name"]);

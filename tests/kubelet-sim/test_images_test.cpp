@@ -62,11 +62,28 @@ TEST_CASE("agnhost's servers answer as their flags and variables say") {
                          "echo hi > /f; curl -s localhost/f; rm /f; curl -sf localhost/f; echo $?") == "hi\n22\n");
   CHECK(asked_of_agnhost("args: [guestbook]", "curl -s 'localhost/set?key=k&value=v' 'localhost/get?key=k'") ==
         R"({"message":"Updated"}{"data":"v"})");
+  CHECK(asked_of_agnhost("args: [port-forward-tester], env: [{name: BIND_PORT, value: '80'}, {name: CHUNKS, value: "
+                         "'1'}, {name: CHUNK_SIZE, value: '3'}]}, {image: busybox, command: [sleep, '9']",
+                         "nc localhost 80") == "xxx");
+  PodBench slow(agnhost_pod("args: [netexec, --delay-shutdown=9]"));
+  slow.apply(StopContainer{"c0", 30s});
+  CHECK(slow.exec("curl -s localhost:8080/readyz") == "shutting down");
+  CHECK(slow.run_for(20s).fate() == "exit 0 after 9s");
   PodBench health(
       agnhost_pod("args: [grpc-health-checking, --delay-unhealthy-sec, '5'], livenessProbe: {grpc: {port: 5000}}"));
   for (const auto wanted : {ProbeReply::Kind::kOk, ProbeReply::Kind::kFails}) {
     health.run_for(3s).apply(RunHandler{"c0", ProbeKind::kLiveness});
     CHECK(health.run_for(1s).record().reply(ProbeKind::kLiveness)->kind == wanted);
+  }
+}
+
+TEST_CASE("a probe follows a redirect within its pod, and no other") {
+  for (const auto& [target, wanted] :
+       {std::pair("/healthz", ProbeReply::Kind::kFails), {"http://a.test/", ProbeReply::Kind::kOk}}) {
+    PodBench bench(agnhost_pod(
+        fmt::format("args: [liveness], livenessProbe: {{httpGet: {{port: 8080, path: '/redirect?loc={}'}}}}", target)));
+    bench.run_for(11s).apply(RunHandler{"c0", ProbeKind::kLiveness});
+    CHECK(bench.run_for(1s).record().reply(ProbeKind::kLiveness)->kind == wanted);
   }
 }
 

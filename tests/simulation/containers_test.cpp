@@ -19,7 +19,6 @@ namespace {
 
 // Where the simulation still differs from a real cluster: these scenarios must fail, with this in their message.
 const std::map<std::string, std::string> kKnownDifferences = {
-    {"job-bash", "has no condition Complete"},  // the shell has no arrays and no for ((...))
     {"web-access-log", "200 615"},              // the welcome page of nginx is shorter than the real one
     {"web-ambassador", "HTTP/1.0"},             // nginx logs every request as HTTP/1.1, also that of a proxy
 };
