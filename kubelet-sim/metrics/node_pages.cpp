@@ -148,6 +148,25 @@ std::string configuration_page(const KubeletSim& sim, const NodeProfile& node, c
   return page.dump();
 }
 
+// Only what tells the pods apart, and how far they are.
+std::string pods_page(const KubeletSim& sim, const NodeProfile& node, const NodeSample& /*sample*/) {
+  nlohmann::json list{{"kind", "PodList"}, {"apiVersion", "v1"}, {"items", nlohmann::json::array()}};
+  for (const auto& identity : sim.runtime().pods_on(node.name)) {
+    const PodRuntime& running = *sim.runtime().find(node.name, identity);
+    const auto pod = sim.find_pod(running.namespace_ + "/" + running.name);
+    if (!pod || identity_of(*pod) != identity) continue;
+    auto& item = list["items"].emplace_back();
+    const auto& meta = pod->metadata;
+    item["metadata"] = {
+        {"name", meta.name}, {"namespace", meta.namespace_}, {"uid", meta.uid}, {"labels", meta.labels}};
+    if (!meta.deletionTimestamp.empty()) item["metadata"]["deletionTimestamp"] = meta.deletionTimestamp;
+    for (const auto& one : pod->spec.containers)
+      item["spec"]["containers"].push_back({{"name", one.name}, {"image", one.image}});
+    item["status"] = {{"phase", pod->status.phase}, {"podIP", pod->status.podIP}};
+  }
+  return list.dump();
+}
+
 std::string health_page(const KubeletSim&, const NodeProfile&, const NodeSample&) {
   return "ok";
 }
@@ -163,6 +182,7 @@ constexpr NodePage kNodePages[] = {
     {"/metrics/cadvisor", metrics::kContentType, cadvisor_page},
     {"/stats/summary", "application/json", summary_page},
     {"/configz", "application/json", configuration_page},
+    {"/pods", "application/json", pods_page},
     {"/healthz", "text/plain; charset=utf-8", health_page},
 };
 

@@ -185,7 +185,7 @@ FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volum
     root->disk()->is_measured = !is_in_memory(volume) && (limit > 0 || scratch_limit_of(*pod.spec) > 0);
   }
   const auto group = fs_group_of(*pod.spec);
-  root->mode = group ? 02777 : 0777;
+  root->mode = (group ? 02777 : 0777) | (is_in_memory(volume) ? 01000 : 0);
   root->group = group.value_or(root->group);
   if (!is_projected(volume)) return root;
   // `spec` keeps `volume` alive.

@@ -16,6 +16,14 @@ std::string permission_letters(int mode) {
   return letters;
 }
 
+// As Go prints them.
+std::string kind_letters(const File& file) {
+  std::string letters = file.is_folder() ? "d" : "";
+  if ((file.mode & 02000) != 0) letters += 'g';
+  if ((file.mode & 01000) != 0) letters += 't';
+  return letters.empty() ? "-" : letters;
+}
+
 class MountTest {
  public:
   MountTest(Shell& shell, const Words& line) : shell_(shell), line_(line) {}
@@ -27,8 +35,7 @@ class MountTest {
       path_ = option_value(line_, {fmt::format("--new_file_{:04o}", mode)});
       if (!path_.empty()) create(mode);
     }
-    if (const auto file = named("--file_mode"))
-      say("mode", (file->is_folder() ? "d" : "-") + permission_letters(file->mode));
+    if (const auto file = named("--file_mode")) say("mode", kind_letters(*file) + permission_letters(file->mode));
     if (const auto file = named("--file_perm")) say("perms", "-" + permission_letters(file->mode));
     if (const auto file = named("--file_owner")) {
       shell_.print(

@@ -48,6 +48,7 @@ http::Response dial_page(Process& self, const http::Url& url) {
   const auto port = traffic::parse_port_number(url.get("port"));
   if (host.empty() || request.empty() || !port) return {400, "text/plain", "host, port and request are needed\n"};
   Words responses, errors;
+  std::size_t bytes = 0;
   for (auto left = std::clamp<std::int64_t>(whole_number(url.get("tries")), 1, kMaxDialTries); left > 0; --left) {
     std::expected<std::string, std::string> answer;
     if (to_lower(url.get("protocol")) == "udp") {
@@ -57,8 +58,8 @@ http::Response dial_page(Process& self, const http::Url& url) {
     } else {
       answer = std::unexpected(page.error());
     }
-    (answer ? responses : errors)
-        .push_back(http::json_string((answer ? *answer : answer.error()).substr(0, kMaxPathBytes)));
+    self.hold(bytes += answer ? answer->size() : answer.error().size());
+    (answer ? responses : errors).push_back(http::json_string(answer ? *answer : answer.error()));
   }
   Words lists;
   if (!errors.empty()) lists.push_back(fmt::format("\"errors\":[{}]", fmt::join(errors, ",")));

@@ -77,6 +77,11 @@ class RouteFinder {
   // `node` is the one whose kube-proxy chooses the endpoint; "" = any.
   Route to_service(const Service& service, const api::ServicePort& port, bool is_cluster_ip, const std::string& node) {
     const auto name = full_name(service.metadata);
+    for (const char* label : {"service.kubernetes.io/service-proxy-name", "service.kubernetes.io/headless"}) {
+      if (service.metadata.labels.contains(label))
+        return end(Outcome::kDropped,
+                   fmt::format("Service {} has the label {}, so kube-proxy leaves it alone", name, label));
+    }
     // A client on that node itself is not external, whichever address it uses.
     const bool is_local =
         !node.empty() && (is_cluster_ip ? service.spec.internalTrafficPolicy == "Local"
