@@ -74,7 +74,8 @@ bool Flags::is_on(const std::string& name, bool otherwise) const {
 }
 
 std::string Flags::value(const std::string& name, std::string otherwise) const {
-  return has(name) ? given_.at(name).back() : std::move(otherwise);
+  if (has(name)) return given_.at(name).back();
+  return otherwise;
 }
 
 std::string Flags::required(const std::string& name) const {

@@ -161,7 +161,9 @@ Value zipped(Call& call) {
     std::size_t at = 0;
     machine.for_each(source, [&](const Value& one) {
       if (is_first) machine.append(rows, machine.make(Type::kTuple));
-      return at < rows->items.size() && (machine.append(rows->items[at++], one), true);
+      if (at >= rows->items.size()) return false;
+      machine.append(rows->items[at++], one);
+      return true;
     });
     rows->items.resize(at);
   }

@@ -15,7 +15,7 @@ const std::string& own_text(Call& call) {
 }
 
 // For methods that would need the tables of Unicode.
-const std::string& ascii_only(const std::string& text) {
+std::string ascii_only(std::string text) {
   if (std::ranges::any_of(text, [](char c) { return (c & 0x80) != 0; }))
     throw Obstacle{"it examines letters beyond ASCII"};
   return text;
@@ -43,7 +43,7 @@ Value with_python_case(Call& call, bool (*is_upper)(int before)) {
 }
 
 Value consists_of(Call& call, int (*is_in_class)(int)) {
-  const std::string& text = ascii_only(own_text(call));
+  const std::string text = ascii_only(own_text(call));
   return boolean(!text.empty() && std::ranges::all_of(text, is_in_class));
 }
 

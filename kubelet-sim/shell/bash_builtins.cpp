@@ -118,7 +118,7 @@ struct BashBuiltins {
     if (line.size() < 2) return 0;
     if (!find_special_builtin(line[1], shell.kind_) && !find_builtin(line[1], shell.kind_))
       return builtin_complaint(shell, line, line[1] + ": not a shell builtin");
-    shell.use_memory(line.size() * sizeof line[0]);
+    shell.use_memory(line.size() * sizeof(std::string));
     return shell.run_without_functions({line.begin() + 1, line.end()});
   }
 

@@ -70,7 +70,7 @@ std::vector<BracePieces> choices_at(Shell& shell, const BracePieces& word, std::
 }
 
 void add_brace_choices(Shell& shell, const BracePieces& word, std::vector<BracePieces>& all, int depth) {
-  shell.use_memory(sizeof word + sizeof(char32_t) * word.size());
+  shell.use_memory(sizeof(BracePieces) + sizeof(char32_t) * word.size());
   if (depth > kMaxNesting) shell.process().run_out_of_memory();
   for (auto open = word.find('{'); open != BracePieces::npos; open = word.find('{', open + 1)) {
     std::size_t close = 0;

@@ -170,7 +170,7 @@ std::string attribute_letters(const ShellVariable& variable) {
 
 std::string declaration_of(const std::string& name, const ShellVariable& variable) {
   const std::string letters = attribute_letters(variable);
-  const std::string head = fmt::format("declare -{} {}", letters.empty() ? "-" : letters, name);
+  std::string head = fmt::format("declare -{} {}", letters.empty() ? "-" : letters, name);
   if (variable.is_unset) return head;
   if (!variable.array) return head + "=" + in_double_quotes(variable.value);
   std::string elements;

@@ -37,7 +37,7 @@ std::string locate_program(const Container& container, FileSystem& files, std::s
     const bool is_possible = container.has_every_program || (image && image->may_have_program(path));
     return is_listed || (is_possible && !files.is_in_volume(path)) || files.find(path) ? path : "";
   }
-  const std::string usual = (image && image->programs.contains("busybox") ? "/bin/" : "/usr/bin/") + std::string(name);
+  std::string usual = (image && image->programs.contains("busybox") ? "/bin/" : "/usr/bin/") + std::string(name);
   if (is_listed) return usual;
   for (auto one : split(search.substr(0, kMaxPathBytes), ':')) {
     const std::string path = absolute_path(absolute_path(folder, one), name);

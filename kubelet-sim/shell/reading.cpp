@@ -78,7 +78,7 @@ Words fields_of_record(Shell& shell, const InputRecord& record, const std::strin
     if (next < end && is_separator(next)) ++next;
     while (next < end && is_blank(next)) ++next;
     if (fields.size() + 1 == count && next < end) stop = next = end;
-    shell.use_memory(sizeof text + stop - at);
+    shell.use_memory(sizeof(std::string) + stop - at);
     fields.push_back(text.substr(at, stop - at));
     at = next;
   }

@@ -177,7 +177,7 @@ void Expander::follow_indirection(Value& value) {
 }
 
 void Expander::keep_item(Value& value, std::string item) {
-  shell_.use_memory(sizeof item + item.size());
+  shell_.use_memory(sizeof(std::string) + item.size());
   value.items.push_back(std::move(item));
 }
 
@@ -249,7 +249,7 @@ std::string Expander::transformed(const std::string& text, std::string_view lett
   const auto found = shell_.scope().variables.find(VariableAccess(shell_).followed({place.name}).name);
   if (found == shell_.scope().variables.end()) return "";
   const auto& [name, variable] = *found;
-  const std::string letters = attribute_letters(variable);
+  std::string letters = attribute_letters(variable);
   if (letter == "a") return letters;
   shell_.use_memory(4 * variable.bytes());
   if (variable.array) return declaration_of(name, variable);

@@ -310,6 +310,7 @@ TEST_CASE("compaction and writes run at the same time") {
     Revision revision = 1;
     for (int i = 0; i < 30; ++i)
       revision = stage.remove(fmt::format("first-{}", i), origin + static_cast<Revision>(i + 1));
+    CHECK(state_of(stage).empty());  // a watch of etcd has then caught up; one that is compacted away refuses writes
     auto compaction = [](Store* store, Revision target) -> awaitable<void> {
       auto done = co_await store->compact(target);
       CHECK(done);

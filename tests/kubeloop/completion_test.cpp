@@ -16,14 +16,14 @@ using Words = std::vector<std::string>;
 }  // namespace
 
 TEST_CASE("the first word is a command") {
-  CHECK(at({""}).words == Words{"balance",    "capacity", "check",   "completion", "copy",   "down",
-                                "envtest",    "exam",     "explain", "flow",       "help",   "import",
-                                "kubeconfig", "lab",      "lint",    "list",       "logs",   "reach",
-                                "repair",     "run",      "sched",   "snapshot",   "ssh",    "status",
-                                "stop",       "ui",       "up",      "version",    "whatif", "why"});
+  CHECK(at({""}).words == Words{"balance", "capacity", "check", "completion", "copy",  "down",   "envtest",
+                                "exam",    "explain",  "flow",  "help",       "image", "import", "kubeconfig",
+                                "lab",     "lint",     "list",  "logs",       "reach", "repair", "run",
+                                "sched",   "snapshot", "ssh",   "status",     "stop",  "ui",     "up",
+                                "version", "whatif",   "why"});
   CHECK(at({"st"}).words == Words{"status", "stop"});
   CHECK(at({"--v"}).words == Words{"--version"});
-  CHECK(at({}).words.size() == 31);
+  CHECK(at({}).words.size() == 32);
   CHECK(at({"help", "lab", "st"}).words == Words{"start", "stop"});
 }
 

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 #include <poll.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -97,6 +98,9 @@ void EtcdProcess::restart(int member) {
 
 void EtcdProcess::send_signal(int member, int signal) {
   processes_.at(member)->kill(signal);
+  // Its threads go on for a moment.
+  siginfo_t info{};
+  if (signal == SIGSTOP) waitid(P_PID, processes_[member]->pid(), &info, WSTOPPED | WEXITED | WNOWAIT);
 }
 
 std::string EtcdProcess::data_folder(int member) const {

@@ -18,18 +18,25 @@ struct Operands {
   Value input;
   std::array<Value, 3> arguments;
 
-  const Value& of_kind(const Value& value, Kind kind) const {
+  void require(const Value& value, Kind kind) const {
     if (value.kind != kind)
       values.fail(fmt::format("{} is not of the type {}", values.described(value), Value{kind}.type()));
-    return value;
   }
   const std::string& text_of(const Value& value) const {
-    values.shell.scan(of_kind(value, Kind::kString)->text.size());
+    require(value, Kind::kString);
+    values.shell.scan(value->text.size());
     return value->text;
   }
   const std::string& text() const { return text_of(input); }
   const std::string& text(std::size_t i) const { return text_of(arguments[i]); }
-  const std::vector<Value>& items(std::size_t i) const { return of_kind(arguments[i], Kind::kArray)->items; }
+  const std::vector<Value>& items(std::size_t i) const {
+    require(arguments[i], Kind::kArray);
+    return arguments[i]->items;
+  }
+  double input_number() const {
+    require(input, Kind::kNumber);
+    return input.number;
+  }
 };
 
 Value length_of(Operands& o) {
@@ -84,9 +91,11 @@ Value has_part(Operands& o) {
 
 // The input is an array of pairs of a key and an item. Returns an array of items for each key, in the order of keys.
 Value grouped_pairs(Operands& o) {
-  const Value pairs = o.values.copy(o.of_kind(o.input, Kind::kArray));
+  o.require(o.input, Kind::kArray);
+  const Value pairs = o.values.copy(o.input);
   for (const Value& pair : pairs->items) {
-    if (o.of_kind(pair, Kind::kArray)->items.size() != 2) o.values.fail("_groups needs pairs");
+    o.require(pair, Kind::kArray);
+    if (pair->items.size() != 2) o.values.fail("_groups needs pairs");
   }
   auto order = [&](const Value& a, const Value& b) { return o.values.compare(a->items[0], b->items[0]); };
   std::ranges::stable_sort(pairs->items, [&](const Value& a, const Value& b) { return order(a, b) < 0; });
@@ -179,7 +188,7 @@ constexpr std::pair<std::string_view, Value (*)(Operands&)> kComputed[] = {
     {"endswith/1", [](Operands& o) { return truth(o.text().ends_with(o.text(0))); }},
     {"ascii_downcase/0", [](Operands& o) { return with_ascii_case(o, [](int c) { return std::tolower(c); }); }},
     {"ascii_upcase/0", [](Operands& o) { return with_ascii_case(o, [](int c) { return std::toupper(c); }); }},
-    {"floor/0", [](Operands& o) { return number(std::floor(o.of_kind(o.input, Kind::kNumber).number)); }},
+    {"floor/0", [](Operands& o) { return number(std::floor(o.input_number())); }},
     {"tostring/0", [](Operands& o) { return o.values.string(o.values.text(o.input)); }},
     {"tojson/0", [](Operands& o) { return o.values.string(o.values.json(o.input)); }},
     {"fromjson/0", from_json},

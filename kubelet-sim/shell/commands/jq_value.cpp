@@ -156,7 +156,9 @@ char Reader::peek() {
 // After any spaces.
 bool Reader::takes(char c) {
   while (is_space(peek())) ++at_;
-  return peek() == c && at_ < text_.size() && ++at_ > 0;
+  if (peek() != c || at_ >= text_.size()) return false;
+  ++at_;
+  return true;
 }
 
 std::optional<Value> Reader::next() {
