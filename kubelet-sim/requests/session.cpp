@@ -88,6 +88,7 @@ void UserSession::receive(std::string_view input) {
 }
 
 void UserSession::end_input() {
+  if (is_attached_ && input_ && !closes_input_) has_detached_ = true;
   input_ = nullptr;
   if (closes_input_) container_->input = nullptr;
 }
@@ -107,7 +108,7 @@ UserSession::Output UserSession::take_output() {
 std::optional<std::string> UserSession::final_status() const {
   if (!process_)
     return api::status_json(api::internal_error("error executing command in container: " + exec_failure(start_error_)));
-  if (!process_->exit_code()) return std::nullopt;
+  if (!process_->exit_code() && !has_detached_) return std::nullopt;
   return status_of_exit(is_attached_ ? 0 : *process_->exit_code());  // the pod's status has that of the container
 }
 

@@ -28,12 +28,13 @@ class UserSession {
   ~UserSession();
 
   void receive(std::string_view input);
+  // This ends an attached session if the container's input stays open, as in containerd.
   void end_input();
   // The process has not read what it got: the client must wait.
   bool is_full() const { return (input_ && input_->is_full()) || echo_.size() > kPipeBytes; }
   // The next piece, of bounded size; empty if there is none now.
   Output take_output();
-  // Once the process has ended: the Status for the client, as JSON. Output may be left.
+  // Once the process or the session has ended: the Status for the client, as JSON. Output may be left.
   std::optional<std::string> final_status() const;
   // Wakes `waiter` when one of the three may have another result.
   void watch(const std::shared_ptr<Waiter>& waiter);
@@ -44,7 +45,7 @@ class UserSession {
 
   std::shared_ptr<Container> container_;
   bool has_terminal_;
-  bool is_attached_ = false, closes_input_ = false;
+  bool is_attached_ = false, closes_input_ = false, has_detached_ = false;
   ProcessPointer process_;  // null: it could not be started
   std::string start_error_;
   StreamPointer input_, output_, errors_;

@@ -120,6 +120,19 @@ TEST_CASE("attach: leaving the shell that a container runs ends the container") 
   CHECK(ended["exitCode"] == 2);
 }
 
+TEST_CASE("attach: the end of the user's input ends the session, and a container without stdinOnce goes on") {
+  Inside inside({{"command", {"cat"}}, {"stdin", true}});
+  auto session = UserSession::attach(inside.container(), {true, true, true, false}, false);
+  session->receive("hello\n");
+  inside.world.run_for(1s);
+  CHECK_FALSE(session->final_status());
+  session->end_input();
+  CHECK(session->take_output().printed == "hello\n");
+  CHECK(session->final_status());
+  inside.world.run_for(3s);
+  CHECK_FALSE(inside.container()->has_ended());
+}
+
 TEST_CASE("a terminal corrects lines, and finds earlier ones") {
   Terminal terminal;
   std::string shown;

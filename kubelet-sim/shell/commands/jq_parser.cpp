@@ -39,7 +39,7 @@ class FilterParser {
   }
   template <class... Parts>
   static Filter call(std::string_view name, Parts... parts) {
-    return node(kCall, fmt::format("{}/{}", name, sizeof...(parts)), std::move(parts)...);
+    return node(Filter::Form::kCall, fmt::format("{}/{}", name, sizeof...(parts)), std::move(parts)...);
   }
   static void add(Filter& parent, Filter part) {
     if (part.height >= kMaxFilterNesting) throw Problem{"the filter is nested too deeply"};
