@@ -118,6 +118,7 @@ TEST_CASE("a container reads its limits, sysctls and bytes as on Linux") {
   bench.apply(ResizeContainer{"c0", {{{"cpu", "1"}}, {{"memory", "20Mi"}}}});
   CHECK(bench.exec(read) == "max 100000\n39\n20971520\n");
   CHECK(bench.exec("sysctl kernel.shm_rmid_forced") == "kernel.shm_rmid_forced = 1\n");
+  CHECK(bench.exec("sysctl kernel/shm_rmid_forced") == "kernel.shm_rmid_forced = 1\n");
   CHECK(bench.exec("printf 'hello, w\\377' | hexdump -C") ==
         "00000000  68 65 6c 6c 6f 2c 20 77  ff                       |hello, w.|\n00000009\n");
 }

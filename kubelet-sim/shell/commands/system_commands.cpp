@@ -152,7 +152,7 @@ int play_sysctl(Shell& shell, const Words& line) {
   if (options.operands.empty()) return not_simulated(shell);
   int status = 0;
   for (const auto& operand : options.operands) {
-    const std::string name = operand.substr(0, operand.find('='));
+    const std::string name = replace_all(operand.substr(0, operand.find('=')), "/", ".");
     const bool sets = operand.contains('=');
     if (sets && (!shell.container().is_privileged || shell.container().credentials.user != 0)) {
       status = shell.fail(fmt::format("sysctl: error setting key '{}': {}", name, kReadOnly));
