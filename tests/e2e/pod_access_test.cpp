@@ -20,7 +20,7 @@ until $k get --raw $p/services/page:80/proxy/; do sleep 0.2; done
 $k get --raw $p/pods/page/proxy
 $k get --raw /api/v1/nodes/$($k get pod own -o jsonpath={.spec.nodeName})/proxy/pods | grep -q controller:latest
 $k label service page service.kubernetes.io/service-proxy-name=other
-until $k exec page -- curl -m 1 page 2>&1 | grep "kube-proxy leaves it alone"; do sleep 0.2; done
+until $k exec page -- curl -m 1 page.default 2>&1 | grep "kube-proxy leaves it alone"; do sleep 0.2; done
 ! $k get --raw $p/pods/page:81/proxy/ 2>&1
 )sh";
 
