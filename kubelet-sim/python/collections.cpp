@@ -13,7 +13,7 @@ constexpr Whole kIndexEntryBytes = 80;  // beside its key
 
 // A text that is the same for equal keys.
 void append_dict_key(Machine& machine, const Value& key, std::string& all) {
-  const Level level = machine.descend();
+  const NestingLevel level = machine.descend();
   machine.check_size(all.size());
   if (key.type == Type::kList || key.type == Type::kDict || key.type == Type::kByteArray)
     machine.raise("TypeError", fmt::format("unhashable type: '{}'", type_name(key)));
@@ -98,7 +98,7 @@ bool Machine::is_true(const Value& value) {
 }
 
 bool Machine::for_each(const Value& source, const Visit& visit) {
-  const Level level = descend();
+  const NestingLevel level = descend();
   auto pass = [&](const Value& one) { return shell.scan(25), visit(Value(one)); };  // `visit` may change the source
   if (source.type == Type::kGenerator) return generate(source, visit);
   if (source.type == Type::kFile) {

@@ -42,7 +42,7 @@ Node Parser::expressions(int level) {
 }
 
 Node Parser::expression() {
-  const Level level = descend();
+  const NestingLevel level = descend();
   if (takes("lambda")) {
     Node function = parameters(":");
     require(takes(":"));
@@ -77,7 +77,7 @@ Node Parser::binary(int level) {
   const auto signs = kSigns[static_cast<std::size_t>(level)];
   if (signs == "not") {
     if (!takes("not")) return comparison();
-    const Level deeper = descend();
+    const NestingLevel deeper = descend();
     return node(kUnary, "not", binary(level));
   }
   Node left = binary(level + 1);
@@ -104,13 +104,13 @@ Node Parser::comparison() {
 
 Node Parser::unary() {
   if (sees("- + ~")) {
-    const Level level = descend();
+    const NestingLevel level = descend();
     const std::string& sign = tokens_[at_++].text;
     return node(kUnary, sign, unary());
   }
   Node base = postfix();
   if (!takes("**")) return base;
-  const Level level = descend();
+  const NestingLevel level = descend();
   return node(kBinary, "**", std::move(base), unary());
 }
 
@@ -174,7 +174,7 @@ Node Parser::texts() {
 }
 
 Node Parser::template_of(std::string_view text) {
-  const Level level = descend();
+  const NestingLevel level = descend();
   Node all = node(kTemplate);
   for (Field& field : fields_of(text)) {
     if (field.source.ends_with('=')) {
@@ -225,7 +225,7 @@ Node Parser::dictionary() {
 }
 
 Node Parser::generator(Node item, std::string collected) {
-  const Level level = descend();
+  const NestingLevel level = descend();
   Node all = node(kGenerator, std::move(collected), std::move(item));
   while (sees("for if")) {
     if (tokens_[at_++].text == "if") {

@@ -9,7 +9,7 @@ namespace kubeloop::kubelet_sim::python {
 
 Value Machine::evaluate(const Node& node, const Value& scope) {
   using enum Form;
-  const Level level = descend();
+  const NestingLevel level = descend();
   switch (node.form) {
     case kName:
       return variable(node.text, scope);
@@ -127,7 +127,7 @@ bool Machine::generate(const Value& generator, const Visit& visit) {
 
 bool Machine::generate_from(const Node& node, std::size_t clause, const Value& scope, const Value& first,
                             const Visit& visit) {
-  const Level level = descend();
+  const NestingLevel level = descend();
   if (clause == node.parts.size()) return visit(evaluate(node.parts[0], scope));
   const Node& own = node.parts[clause];
   if (own.form != Form::kFor)

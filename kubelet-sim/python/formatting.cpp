@@ -151,7 +151,7 @@ std::string percent_field(Machine& machine, Value value, FieldLayout layout) {
 }  // namespace
 
 std::string Machine::shown(const Value& value) {
-  const Level level = descend();
+  const NestingLevel level = descend();
   if (value.type == Type::kStr) return text(value);
   if (value.type != Type::kError) return quoted(value);
   if (value->items.size() != 1) return value->items.empty() ? "" : quoted(make(Type::kTuple, "", value->items));
@@ -159,7 +159,7 @@ std::string Machine::shown(const Value& value) {
 }
 
 std::string Machine::quoted(const Value& value) {
-  const Level level = descend();
+  const NestingLevel level = descend();
   if (value.is_none()) return "None";
   if (value.type == Type::kBool) return value.whole != 0 ? "True" : "False";
   if (value.is_number()) return value.is_whole() ? std::to_string(value.whole) : real_text(value.real);

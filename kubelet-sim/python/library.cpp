@@ -118,7 +118,7 @@ Value attribute_of(Machine& machine, const Value& owner, const std::string& name
 
 Value call_native(Machine& machine, const Value& function, const std::vector<Value>& arguments,
                   const Keywords& keywords) {
-  const Level level = machine.descend();
+  const NestingLevel level = machine.descend();
   const Native* native = find_native(function->text);
   if (!native && is_error_class(function->text)) return machine.make(Type::kError, function->text, arguments);
   if (!native) throw Obstacle{"it calls " + function->text};

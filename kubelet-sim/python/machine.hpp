@@ -42,7 +42,7 @@ class Machine {
   Whole whole(const Value& value);
   double real(const Value& value);
   [[noreturn]] void raise(std::string type, std::string_view message);
-  Level descend();  // also uses CPU time
+  NestingLevel descend();  // also uses CPU time
 
   // collections.cpp
   Whole length(const Value& value);

@@ -105,7 +105,7 @@ bool are_alike(const Value& left, const Value& right) {
 }
 
 bool are_equal(Machine& machine, const Value& left, const Value& right) {
-  const Level level = machine.descend();
+  const NestingLevel level = machine.descend();
   if (left.is_whole() && right.is_whole()) return left.whole == right.whole;
   if (left.is_number() && right.is_number()) return machine.real(left) == machine.real(right);
   if (!are_alike(left, right)) return false;
@@ -123,7 +123,7 @@ bool are_equal(Machine& machine, const Value& left, const Value& right) {
 }
 
 std::partial_ordering order_of(Machine& machine, std::string_view sign, const Value& left, const Value& right) {
-  const Level level = machine.descend();
+  const NestingLevel level = machine.descend();
   if (left.is_whole() && right.is_whole()) return left.whole <=> right.whole;
   if (left.is_number() && right.is_number()) return machine.real(left) <=> machine.real(right);
   if (!are_alike(left, right) || !(left.has_text() || left.has_items())) {

@@ -15,9 +15,9 @@ void Parser::require(bool is_right) const {
   refuse_syntax(next().line);
 }
 
-Level Parser::descend() {
+NestingLevel Parser::descend() {
   if (depth_ >= kMaxNesting) throw Obstacle{"it is nested too deeply"};
-  return Level(depth_);
+  return NestingLevel(depth_);
 }
 
 void Parser::add(Node& parent, Node part) const {
@@ -33,7 +33,7 @@ Node Parser::program() {
 }
 
 Node Parser::block() {
-  const Level level = descend();
+  const NestingLevel level = descend();
   require(takes(":"));
   Node all = node(kBlock);
   if (!takes(Token::Kind::kLineEnd)) {
@@ -110,7 +110,7 @@ Node Parser::attempt() {
 }
 
 Node Parser::with() {
-  const Level level = descend();
+  const NestingLevel level = descend();
   Node value = expression();
   Node variable = takes("as") ? node(kName, name()) : Node();
   Node all = node(kWith, "", std::move(variable), std::move(value));
@@ -125,7 +125,7 @@ Node Parser::definition() {
   require(takes(")"));
   if (takes("->")) expression();
   const int outer_loops = std::exchange(loops_, 0);
-  const Level level(functions_);
+  const NestingLevel level(functions_);
   function.text = variable.text;
   function.parts[0] = block();
   function.height = std::max(function.height, function.parts[0].height + 1);

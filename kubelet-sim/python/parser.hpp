@@ -3,19 +3,9 @@
 #include <utility>
 
 #include "kubelet-sim/python/syntax.hpp"
+#include "kubelet-sim/shell/scanning.hpp"
 
 namespace kubeloop::kubelet_sim::python {
-
-// Counts one level of a recursion as long as it lives.
-class Level {
- public:
-  explicit Level(int& depth) : depth_(++depth) {}
-  Level(const Level&) = delete;
-  ~Level() { --depth_; }
-
- private:
-  int& depth_;
-};
 
 class Parser {
  public:
@@ -30,7 +20,7 @@ class Parser {
   bool takes(std::string_view word) { return sees(word) && ++at_ > 0; }
   bool takes(Token::Kind kind) { return next().kind == kind && ++at_ > 0; }
   void require(bool is_right) const;
-  Level descend();
+  NestingLevel descend();
   std::string name();
   void add(Node& parent, Node part) const;
   template <class... Parts>

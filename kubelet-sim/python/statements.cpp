@@ -78,7 +78,7 @@ Machine::Flow Machine::execute(const Node& node, const Value& scope) {
     return Flow::kNext;
   }
   if (node.form == kNothing) return Flow::kNext;
-  const Level level = descend();
+  const NestingLevel level = descend();
   line_ = node.line;
   if (node.form == kWhile || node.form == kFor) return execute_loop(node, scope);
   if (node.form == kTry) return execute_try(node, scope);
@@ -134,7 +134,7 @@ Machine::Flow Machine::execute_loop(const Node& node, const Value& scope) {
 }
 
 Machine::Flow Machine::execute_try(const Node& node, const Value& scope) {
-  const Level level = descend();
+  const NestingLevel level = descend();
   Flow flow = Flow::kNext;
   const Value outer = handled_;
   auto error = error_of([&] { flow = execute(node.parts[0], scope); });
@@ -200,7 +200,7 @@ void Machine::assign(const Node& target, const Value& value, const Value& scope)
     const Value owner = evaluate(target.parts[0], scope);
     return set_item(owner, evaluate(target.parts[1], scope), value);
   }
-  const Level level = descend();
+  const NestingLevel level = descend();
   if (!value.object) raise("TypeError", fmt::format("cannot unpack non-iterable {} object", type_name(value)));
   const Value all = list_of(value);
   const std::size_t wanted = target.parts.size(), got = all->items.size();

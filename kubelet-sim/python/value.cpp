@@ -155,14 +155,14 @@ void Machine::raise(std::string type, std::string_view message) {
   throw Raised{std::move(error)};
 }
 
-Level Machine::descend() {
+NestingLevel Machine::descend() {
   shell.process().work(kCommandCost / 10);
   if (depth_ >= kMaxDepth) {
     shell.container().guess("a deep recursion in Python is taken to be endless");  // Python allows 1000 calls
     raise("RecursionError", "maximum recursion depth exceeded");
   }
   deepest_ = std::max(deepest_, depth_);
-  return Level(depth_);
+  return NestingLevel(depth_);
 }
 
 }  // namespace kubeloop::kubelet_sim::python
