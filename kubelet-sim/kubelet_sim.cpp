@@ -186,6 +186,13 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       start(node);
       pass_manifests(node);
     });
+    node.machine->find_machine = [this](const std::string& host) -> Machine* {
+      const auto is_meant = [&](const auto& one) { return one.first == host || one.second->profile.address == host; };
+      const auto found = std::ranges::find_if(all_nodes, is_meant);
+      if (found == all_nodes.end()) return nullptr;
+      runtime.machine(found->first);  // boots it
+      return found->second->machine.get();
+    };
     node.machine->boot(began, node.agent ? std::nullopt : std::optional(std::max(node.stopped_at, began)));
     node.machine->copy_manifests(objects.manifests(node.profile.name));
   }

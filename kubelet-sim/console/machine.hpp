@@ -52,6 +52,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
 
   // ---- For the node's kubelet.
   bool does_kubelet_work() const;
+  const KubeletSetup& setup() const { return setup_; }
   // The files in staticPodPath, by path. Watches them until the next change.
   api::StringMap manifests();
   // Writes what has changed in the node's ConfigMap (node/static_pods.hpp) to /etc/kubernetes/manifests.
@@ -65,6 +66,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   SystemService& kubelet() { return services[1]; }
 
   const NodeProfile& node;
+  std::function<Machine*(const std::string& name_or_address)> find_machine;  // among all nodes; null: there is none
   Runtime& runtime;
   const std::shared_ptr<Container> system;  // the processes and files of the node itself
   std::array<SystemService, 2> services;

@@ -13,12 +13,15 @@
 
 namespace kubeloop::kubelet_sim {
 
+struct ControlPlane;
+
 // What all containers of all nodes share. It must outlive those that run.
 struct Kernel {
   explicit Kernel(Clock& c) : clock(c) {}
 
   Clock& clock;
   Network* network = nullptr;  // null: containers reach only their own pod
+  ControlPlane* control_plane = nullptr;  // null unless the cluster is made as kubeadm does it
   std::size_t fibers = 0;
   Instant cpu_free_at{};
   std::uint64_t catch_up_steps = 0;  // grows as long as processes with a lag work
@@ -92,6 +95,7 @@ class Container {
   bool runs_unknown_program = false;                   // which may have written any file
   bool has_unknown_functions = false;                  // a script has read a file of which nobody knows the content
   bool is_meant_to_end = false;                        // nobody starts it again when it has succeeded
+  bool is_static = false;                              // its pod comes from a manifest on the node
   bool uses_entrypoint = true, has_arguments = false;  // what the spec says about its command
   std::vector<std::int64_t> declared_ports, probed_ports;
   Variables variables;

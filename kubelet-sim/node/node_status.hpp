@@ -32,6 +32,9 @@ struct NodeProfile {
   // reports only `missing_facts`.
   bool is_adopted = false;
   std::vector<std::string> missing_facts;
+  enum class Role { kPlain, kWorker, kControlPlane };  // the last two in a cluster as kubeadm makes it
+  Role role = Role::kPlain;
+  std::string kubelet_version = kKubeletVersion;
 };
 
 // A Node with this annotation and the value "none" is not adopted.
