@@ -1,5 +1,5 @@
-# The exams, with the weights of their domains in percent, and the percentage that passes. Domains and weights follow the
-# curricula of the CNCF; the objectives are in our own words.
+# The exams, with the weights of their domains in percent, and the percentage that passes. Domains, weights and the list of
+# objectives follow the curricula of the CNCF; the words are our own. Each objective has an equal part of its domain.
 exams:
   cka:
     title: Certified Kubernetes Administrator
@@ -9,44 +9,49 @@ exams:
         title: Troubleshooting
         weight: 30
         objectives:
-          services: Find out why traffic does not arrive
-          pods: Find out why pods do not run
-          nodes: Bring a failed node back
+          nodes: Find out why a node fails or pods do not run  # formerly pods
           components: Find the part of the control plane that has failed
-          evidence: Read logs, events and resource usage
+          usage: Watch what nodes and applications consume
+          evidence: Read and keep what containers print
+          services: Find out why traffic does not arrive
       architecture:
         title: Cluster Architecture, Installation and Configuration
         weight: 25
         objectives:
-          maintenance: Take nodes out of service and upgrade them
-          api: Query the API, and follow objects from creation to deletion
           access: Give permissions with roles
-          installation: Set up a cluster that survives the loss of a machine
-          extensions: Add plugins, custom resources and operators
+          machines: Prepare a machine to become a node
+          kubeadm: Create a cluster and add nodes with kubeadm
+          maintenance: Drain, upgrade, back up and restore a cluster
+          installation: Keep the control plane available when a part of it fails
+          packages: Install parts of a cluster with Helm and Kustomize
+          interfaces: Know the plugins for network, storage and containers
+          extensions: Work with the API and extend it with custom resources and operators  # formerly api
       networking:
         title: Services and Networking
         weight: 20
         objectives:
-          services: Put a Service in front of pods, and read its endpoints
+          pods: Know how one pod reaches another
           policies: Decide which pods may talk to each other
-          ingress: Route requests from outside with Ingress and Gateway
-          dns: Find Services by name
+          services: Put a Service of the right type in front of pods
+          gateway: Route requests from outside with the Gateway API
+          ingress: Route requests from outside with an Ingress
+          dns: Find Services by name, and configure CoreDNS
       workloads:
         title: Workloads and Scheduling
         weight: 15
         objectives:
           rollouts: Roll a new version out, and back
           configuration: Give settings and passwords to an application
-          scheduling: Control whether and where pods run
-          healing: Build workloads that recover by themselves
           autoscaling: Let the number of pods follow the load
+          healing: Build workloads that recover by themselves
+          scheduling: Control whether and where pods run
       storage:
         title: Storage
         weight: 10
         objectives:
-          volumes: Choose a volume and mount it
-          claims: Keep data in persistent volumes
           classes: Have volumes created on demand
+          volumes: Choose the type of a volume, its access mode and what happens after its use
+          claims: Keep data in persistent volumes
   ckad:
     title: Certified Kubernetes Application Developer
     pass: 66
@@ -55,41 +60,100 @@ exams:
         title: Application Environment, Configuration and Security
         weight: 25
         objectives:
-          resources: Work with requests, limits and quotas
-          configuration: Give settings and passwords to an application
-          security: Run containers with few privileges
-          access: Give an application an identity and permissions
           extensions: Use custom resources and operators
+          access: Know how a request is identified, permitted and admitted
+          quotas: Work within the quotas and limits of a namespace
+          resources: Say how much CPU and memory a container needs
+          configuration: Give settings to an application with ConfigMaps
+          secrets: Give passwords to an application with Secrets
+          accounts: Give an application an identity with a service account
+          security: Run containers with few privileges
       design:
         title: Application Design and Build
         weight: 20
         objectives:
+          images: Build and change images  # unavailable
+          workloads: Pick the kind of workload that fits the work
           containers: Combine containers in a pod
           volumes: Choose a volume and mount it
-          workloads: Pick the kind of workload that fits the work
-          images: Build and change images
       deployment:
         title: Application Deployment
         weight: 20
         objectives:
+          strategies: Run two versions side by side, as blue and green or with a canary
           rollouts: Roll a new version out, and back
-          strategies: Run two versions side by side
-          packages: Install applications with Helm and Kustomize
+          helm: Install applications with Helm  # formerly packages
+          kustomize: Adapt manifests with Kustomize
       networking:
         title: Services and Networking
         weight: 20
         objectives:
-          services: Make an application reachable, and repair the way to it
           policies: Decide which pods may talk to each other
+          services: Make an application reachable, and repair the way to it
           ingress: Route requests from outside
       observability:
         title: Application Observability and Maintenance
         weight: 15
         objectives:
-          probes: Tell Kubernetes when a container is healthy
-          debugging: Find out why an application fails
-          evidence: Get facts from objects, logs and events
           versions: Move manifests to newer API versions
+          probes: Tell Kubernetes when a container is healthy
+          monitoring: Watch applications with kubectl
+          evidence: Get facts from the logs of containers
+          debugging: Find out why an application fails
+  cks:
+    title: Certified Kubernetes Security Specialist
+    pass: 67
+    domains:
+      setup:
+        title: Cluster Setup
+        weight: 15
+        objectives:
+          policies: Close the network with policies
+          benchmark: Check and mend the settings of components by the CIS benchmark
+          ingress: Serve an Ingress over TLS
+          endpoints: Keep pods away from the metadata and the ports of nodes
+          binaries: Verify the programs of Kubernetes before they are installed
+      hardening:
+        title: Cluster Hardening
+        weight: 15
+        objectives:
+          access: Give no more permissions than are needed
+          accounts: Limit service accounts and their tokens
+          api: Limit who can reach the API
+          upgrade: Upgrade a cluster to close known holes
+      system:
+        title: System Hardening
+        weight: 10
+        objectives:
+          host: Remove what a node does not need
+          privileges: Give users of a node few rights
+          network: Expose little of a node to the network
+          kernel: Confine containers with AppArmor and seccomp
+      microservices:
+        title: Minimize Microservice Vulnerabilities
+        weight: 20
+        objectives:
+          standards: Enforce the Pod Security Standards
+          secrets: Keep Secrets secret
+          isolation: Keep tenants apart, and run pods in sandboxes
+          encryption: Encrypt the traffic between pods  # unavailable
+      supply-chain:
+        title: Supply Chain Security
+        weight: 20
+        objectives:
+          images: Make base images small  # unavailable
+          sbom: Know what an image contains and where it comes from  # unavailable
+          registries: Admit only images from trusted sources
+          analysis: Find weaknesses in manifests and images before they run
+      runtime:
+        title: Monitoring, Logging and Runtime Security
+        weight: 20
+        objectives:
+          behaviour: Notice harmful behaviour of processes  # unavailable
+          threats: Detect threats in machines, networks and workloads  # unavailable
+          investigation: Trace an attack and who was behind it
+          immutability: Keep containers from changing while they run
+          audit: Record access in the audit log
   kcna:
     title: Kubernetes and Cloud Native Associate
     pass: 75
@@ -98,18 +162,18 @@ exams:
         title: Kubernetes Fundamentals
         weight: 44
         objectives:
-          components: Know which part of a cluster does what
-          pods: Know how pods and containers start, restart and end
+          components: Know the basic objects, and which part of a cluster does what
+          kubectl: Administer a cluster with kubectl
           scheduling: Know how a pod gets its node
-          kubectl: Read and create objects with kubectl
+          pods: Know how containers start, restart and end
       orchestration:
         title: Container Orchestration
         weight: 28
         objectives:
           networking: Know how traffic finds a pod
+          security: Know how clusters and workloads are protected
           troubleshooting: Get from a symptom to its cause
           storage: Know where data lives, and for how long
-          security: Know how clusters and workloads are protected
       delivery:
         title: Cloud Native Application Delivery
         weight: 16
@@ -120,6 +184,6 @@ exams:
         title: Cloud Native Architecture
         weight: 12
         objectives:
-          resilience: Know how a system recovers from failures
           observability: Know what logs, events and metrics tell
-          ecosystem: Know the projects around Kubernetes and how they are run
+          ecosystem: Know the principles of cloud native systems and the projects around them  # formerly resilience
+          community: Know how the projects are run, and how to take part  # unavailable
