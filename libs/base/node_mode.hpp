@@ -1,0 +1,50 @@
+// A daemon in node mode runs for a static pod of a kubeadm cluster, with a command line that nobody has checked. Its
+// environment says what it may touch: the files below one folder, one port, and a few connections. The lowest layers
+// ask here before they open a file or a socket. docs/flags.md tells users.
+#pragma once
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "libs/base/result.hpp"
+
+namespace kubeloop {
+
+// A folder with copies of the container's files, and no links. If it is set, the daemon is in node mode.
+inline constexpr const char* kNodeRootVariable = "KUBELOOP_NODE_ROOT";
+// Where it listens, on 127.0.0.1; unset or 0: at any free port.
+inline constexpr const char* kNodePortVariable = "KUBELOOP_NODE_PORT";
+// "172.18.0.1:6443=41234,...": the addresses that it may dial, each with the port of 127.0.0.1 that answers.
+inline constexpr const char* kNodeRoutesVariable = "KUBELOOP_NODE_ROUTES";
+// The host's folder of the API server's store.
+inline constexpr const char* kNodeStoreVariable = "KUBELOOP_NODE_STORE";
+// The host's file from which api::access_key() is derived.
+inline constexpr const char* kNodeKeyVariable = "KUBELOOP_NODE_KEY";
+// "v1.35.1", for /version.
+inline constexpr const char* kNodeVersionVariable = "KUBELOOP_NODE_VERSION";
+// "1": the program apiserver works on its store instead of serving (apiserver/storage/store_tool.hpp).
+inline constexpr const char* kStoreToolVariable = "KUBELOOP_STORE_TOOL";
+
+using NodeRoutes = std::map<std::string, std::uint16_t>;
+
+struct NodeMode {
+  std::string root, store, key_file, version;
+  std::uint16_t port = 0;
+  NodeRoutes routes;
+};
+
+// Reads the variables. Call it first in main(). False if one is malformed, which has been reported on stderr.
+bool enter_node_mode_if_asked();
+// Null outside node mode.
+const NodeMode* node_mode();
+
+// Where the file is that a flag or another file calls `path`: below the root in node mode, and otherwise at `path`.
+std::string path_on_host(const std::string& path);
+
+// The absolute path, without "." and "..", that `path` means in a container whose working directory is "/". Pure.
+std::string path_on_node(std::string_view path);
+// Reads the value of kNodeRoutesVariable. Pure.
+Result<NodeRoutes> parse_node_routes(std::string_view text);
+
+}  // namespace kubeloop
