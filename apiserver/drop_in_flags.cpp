@@ -5,6 +5,7 @@
 #include "apiserver/server_program.hpp"
 #include "libs/api/flags/cert_dir.hpp"
 #include "libs/api/ip_address.hpp"
+#include "libs/base/node_mode.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -49,6 +50,22 @@ void apply_drop_in_flags(const CommandLine& line, ServerProgramOptions& options)
   const bool has_real_nodes = !options.drop_in.kubelet_client_certificate.empty() && !options.hub.is_insecure;
   if (is_reachable && has_real_nodes && !line.has_option("--bind-address")) options.bind_address = "0.0.0.0";
   if (options.drop_in.endpoint_reconciler == "none") advertised.clear();
+}
+
+std::string apply_node_mode(const CommandLine& line, ServerProgramOptions& options) {
+  const NodeMode* node = node_mode();
+  if (!node) return "";
+  if (options.secure_port == 0) return "--secure-port 0 must be between 1 and 65535, inclusive";
+  if (options.authentication.signing_key_file.empty() || !line.has_option("--service-account-issuer"))
+    return "--service-account-signing-key-file and --service-account-issuer are required flags";
+  options.store = "sqlite";
+  options.data_dir = node->store;
+  options.etcd = EtcdFlags();
+  options.kubelet_key_file = node->key_file;
+  options.hub.secure_port = options.secure_port;
+  if (options.drop_in.cert_dir.empty()) options.drop_in.cert_dir = "/var/run/kubernetes";
+  if (!line.has_option("--etcd-compaction-interval")) options.hub.compaction_interval = 24h;  // labs read the history
+  return "";
 }
 
 Result<crypto::Credential> credential_of_cert_dir(const ServerProgramOptions& options, WallTime now) {

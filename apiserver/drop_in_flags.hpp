@@ -25,6 +25,8 @@ struct DropInFlags {
 std::string check_advertised(const std::string& text);
 // Call after parsing: sets the options that follow from these flags.
 void apply_drop_in_flags(const CommandLine& line, ServerProgramOptions& options);
+// Call after that. In node mode, sets the options that the environment decides. Returns an error message, or "".
+std::string apply_node_mode(const CommandLine& line, ServerProgramOptions& options);
 // The certificate of --cert-dir, which is made if it is missing.
 Result<crypto::Credential> credential_of_cert_dir(const ServerProgramOptions& options, WallTime now);
 

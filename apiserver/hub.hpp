@@ -74,6 +74,7 @@ struct HubOptions {
   // The endpoint of the service `kubernetes`: the address and port at which pods would reach the hub.
   std::string advertise_address = "172.18.255.254";
   int secure_port = 6443;
+  int service_node_port = 0;  // of the service kubernetes; 0: none
 };
 
 // Takes the value of --disable-admission-plugins: "Priority,ServiceAccount". Returns why it is invalid, or "".

@@ -61,12 +61,13 @@ Json make_service(const HubOptions& options) {
   out["metadata"]["labels"]["provider"] = "kubernetes";
   auto port = https_port(443);
   port["targetPort"] = options.secure_port;
+  if (options.service_node_port != 0) port["nodePort"] = options.service_node_port;
   auto& spec = out["spec"];
   spec["ports"] = Json::array({port});
   spec["clusterIP"] = format_ipv4(options.service_ranges.first_ip());
   spec["ipFamilyPolicy"] = "SingleStack";
   spec["sessionAffinity"] = "None";
-  spec["type"] = "ClusterIP";
+  spec["type"] = options.service_node_port != 0 ? "NodePort" : "ClusterIP";
   return out;
 }
 

@@ -24,6 +24,7 @@
 #include "libs/base/cancellable.hpp"
 #include "libs/base/command_line.hpp"
 #include "libs/base/invariant.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/task_group.hpp"
@@ -118,6 +119,9 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   auto& ranges = options.hub.service_ranges;
   add_range(line, "--service-cluster-ip-range", parse_network, ranges, "cluster IPs of services (10.96.0.0/12)");
   add_range(line, "--service-node-port-range", parse_ports, ranges, "node ports of services (30000-32767)");
+  line.add("--kubernetes-service-node-port", options.hub.service_node_port,
+           "the service kubernetes is created with this node port (0: none)")
+      .in_range(0, 65535);
   line.add("--advertise-address", options.hub.advertise_address,
            "the endpoint of the service kubernetes; a loopback address means the default")
       .checked(check_advertised)
@@ -147,6 +151,10 @@ std::string check_combinations(const ServerProgramOptions& options) {
   }
   if (options.tls_cert_file.empty() && options.drop_in.cert_dir.empty() && !options.hub.is_insecure)
     return "--tls-cert-file is required without --insecure or --cert-dir";
+  const auto& ranges = options.hub.service_ranges;
+  const int port = options.hub.service_node_port;
+  if (port != 0 && (port < ranges.first_port || port > ranges.last_port))
+    return fmt::format("--kubernetes-service-node-port {} is not in --service-node-port-range", port);
   const auto& fairness = options.fairness;
   if (fairness.is_enabled && fairness.max_requests_inflight + fairness.max_mutating_requests_inflight == 0) {
     return "--max-requests-inflight and --max-mutating-requests-inflight must add up to something positive";
@@ -165,7 +173,8 @@ ParsedOptions parse_server_options(int argc, char** argv) {
   out.exit_code = api::parse_as(api::kRealApiserver, line, argc, argv);
   apply_drop_in_flags(line, out.options);
   if (!out.options.etcd.servers.empty() && !line.has_option("--store")) out.options.store = "etcd";
-  auto problem = out.exit_code ? "" : check_combinations(out.options);
+  auto problem = out.exit_code ? "" : apply_node_mode(line, out.options);
+  if (!out.exit_code && problem.empty()) problem = check_combinations(out.options);
   if (!problem.empty()) out.exit_code = line.refuse(problem);
   out.options.fairness.takes_turns = true;
   out.options.hub.fairness = std::make_shared<FairnessOptions>(out.options.fairness);
@@ -264,7 +273,8 @@ struct Program {
 };
 
 awaitable<void> start(Program* program) {
-  program->hub.set_secure_port(program->server->port());
+  // In node mode, pods know it by the port of its manifest.
+  if (!node_mode()) program->hub.set_secure_port(program->server->port());
   auto started = co_await program->hub.start();
   if (program->is_stopping) co_return;
   if (!started) {

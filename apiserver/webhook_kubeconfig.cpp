@@ -6,6 +6,7 @@
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/http/url.hpp"
 
@@ -80,7 +81,7 @@ Result<std::string> read_bearer_token(const std::string& path) {
 Result<WebhookKubeconfig> load_webhook_kubeconfig(const std::string& path) {
   const auto text = read_user_file(path);
   if (!text) return failure(text.error());
-  const auto folder = std::filesystem::absolute(path).parent_path();
+  const auto folder = std::filesystem::absolute(node_mode() ? path_on_node(path) : path).parent_path();
   auto config = api::parse_kubeconfig(*text, path, folder.string());
   if (!config) return failure(config.error());
   const Json document = api::parse_yaml(*text, path).value().front().value;

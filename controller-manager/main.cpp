@@ -9,6 +9,7 @@
 #include "controller-manager/controller_manager.hpp"
 #include "libs/api/flags/real_flags.hpp"
 #include "libs/api/kubeconfig.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
 
@@ -67,6 +68,7 @@ client::Component make_component(std::shared_ptr<ControllerManager> manager) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  if (!enter_node_mode_if_asked()) return 1;
   client::ComponentOptions component;
   component.program = "controller-manager";
   Options options;

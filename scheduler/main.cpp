@@ -2,6 +2,7 @@
 #include <memory>
 
 #include "libs/api/flags/real_flags.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -12,6 +13,7 @@ using namespace kubeloop;
 constexpr int kSecurePort = 10259;
 
 int main(int argc, char** argv) {
+  if (!enter_node_mode_if_asked()) return 1;
   client::ComponentOptions options;
   options.program = "scheduler";
   options.secure_port = kSecurePort;

@@ -11,6 +11,8 @@
 
 #include "apiserver/audit/backends.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/node_mode.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -18,6 +20,8 @@ namespace {
 // A system call costs more than an event, so events that are not urgent are written together.
 constexpr Duration kAuditWriteDelay = 1ms;
 constexpr Duration kAuditWriteRetry = 100ms;
+// A manifest must not fill the host's disk.
+constexpr int kMostNodeAuditMegabytes = 100, kMostNodeAuditBackups = 10;
 
 // audit.log becomes audit-2026-01-01T09-30-00.000.log, as with kube-apiserver.
 std::filesystem::path backup_path(const std::filesystem::path& log, WallTime time) {
@@ -44,7 +48,9 @@ std::map<WallTime, std::filesystem::path> find_backups(const std::filesystem::pa
 class AuditLog final : public AuditBackend {
  public:
   AuditLog(Env env, AuditLogOptions options)
-      : env_(std::move(env)), options_(std::move(options)), path_(std::filesystem::absolute(options_.path)) {}
+      : env_(std::move(env)),
+        options_(std::move(options)),
+        path_(std::filesystem::absolute(path_on_host(options_.path))) {}
   ~AuditLog() override {
     if (timer_) env_.clock.disarm(*timer_);
     if (file_ >= 0) close(file_);
@@ -163,8 +169,14 @@ class AuditLog final : public AuditBackend {
 
 Result<std::unique_ptr<AuditBackend>> open_audit_log(Env env, AuditLogOptions options) {
   if (options.max_megabytes == 0) options.max_megabytes = AuditLogOptions().max_megabytes;
+  if (node_mode()) {
+    options.max_megabytes = std::min(options.max_megabytes, kMostNodeAuditMegabytes);
+    if (options.max_backups == 0 || options.max_backups > kMostNodeAuditBackups)
+      options.max_backups = kMostNodeAuditBackups;
+  }
   auto log = std::make_unique<AuditLog>(std::move(env), options);
   if (log->open_file()) return log;
+  if (node_mode()) return failure(400, "BadRequest", "open " + options.path + ": " + to_lower(std::strerror(errno)));
   return failure(400, "BadRequest", "the audit log " + options.path + " cannot be opened: " + std::strerror(errno));
 }
 

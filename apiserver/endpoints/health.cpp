@@ -9,6 +9,8 @@
 
 #include "apiserver/background.hpp"
 #include "apiserver/responses.hpp"
+#include "libs/base/node_mode.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -75,12 +77,15 @@ http::Response answer(const std::vector<HealthCheck>& checks, std::string_view r
 }
 
 http::Response version(const RequestContext& ctx) {
+  const NodeMode* node = node_mode();
+  const std::string shown = node && !node->version.empty() ? node->version : kGitVersion;
+  const auto numbers = split(shown, '.');
   auto json =
-      fmt::format(R"({{"major":"1","minor":"35","emulationMajor":"1","emulationMinor":"35",)"
+      fmt::format(R"({{"major":"1","minor":"{}","emulationMajor":"1","emulationMinor":"35",)"
                   R"("minCompatibilityMajor":"1","minCompatibilityMinor":"34",)"
                   R"("gitVersion":"{}","gitCommit":"","gitTreeState":"clean",)"
                   R"("buildDate":"2026-01-01T00:00:00Z","goVersion":"","compiler":"c++","platform":"linux/amd64"}})",
-                  kGitVersion);
+                  numbers.size() > 2 ? numbers[1] : "35", shown);
   return http::Response(200, "application/json", indent_json(json));
 }
 

@@ -10,6 +10,7 @@
 #include "apiserver/storage/sqlite_disk.hpp"
 #include "apiserver/storage/sqlite_format.hpp"
 #include "apiserver/storage/sqlite_salvage.hpp"
+#include "apiserver/storage/sqlite_state.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
 
 namespace kubeloop::apiserver {
@@ -127,33 +128,6 @@ std::map<std::string, const Change*> newest_states(const Salvage& salvage, Revis
         fmt::format("{} objects are lost whose names cannot be read", salvage.keys - states.size() - named));
   }
   return states;
-}
-
-// Writes a database whose compacted revision is `revision`. Returns when it is durable.
-Result<void> write_database(const std::string& directory, const std::map<std::string, const Change*>& states,
-                            Revision revision) {
-  auto file = SqliteFile::open(directory + kDatabase, "");
-  if (!file) return failure(file.error());
-  auto done = prepare_format(**file, SqliteExpectations());
-  if (done) done = (*file)->begin();
-  if (!done) return done;
-  (*file)->accept();
-  std::map<Revision, const Change*> ordered;
-  for (const auto& [key, change] : states) ordered.emplace(change->revision, change);
-  {
-    auto insert = (*file)->prepare(fmt::format("INSERT INTO log({}) VALUES(?,?,?,?,?,?,?,?,?,?)", kRowColumns));
-    if (!insert) return failure(insert.error());
-    for (const auto& [at, change] : ordered) {
-      if (done) done = insert_row(*insert, *change, states.size());
-    }
-  }
-  for (const char* name : {"compacted", "compaction_cursor"}) {
-    if (done) done = (*file)->run(fmt::format("UPDATE meta SET value={} WHERE name='{}'", revision, name));
-  }
-  if (done) done = (*file)->run(fmt::format("UPDATE meta SET value={} WHERE name='keys'", states.size()));
-  if (done) done = (*file)->commit();
-  if (done) done = (*file)->checkpoint();
-  return done;
 }
 
 // DIRECTORY/damaged-1, or the next number that is free.

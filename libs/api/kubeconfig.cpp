@@ -8,6 +8,7 @@
 
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/http/http_transport.hpp"
@@ -101,7 +102,7 @@ class KubeConfigReader {
     if (path.empty()) return "";
     if (!path.starts_with('/')) path = folder_ + "/" + path;
     auto content = read_user_file(path);
-    if (!content) fail(pointer + "/" + key, fmt::format("cannot read {}", path));
+    if (!content) fail(pointer + "/" + key, node_mode() ? content.error().message : "cannot read " + path);
     return content.value_or("");
   }
 
@@ -203,7 +204,8 @@ Result<std::unique_ptr<http::Transport>> connect_hub(boost::asio::io_context& co
 }
 
 std::string access_key(const std::string& kubeconfig_path, int port) {
-  return crypto::sha256_hex(std::to_string(port) + read_text_file(kubeconfig_path).value_or("")).substr(0, 24);
+  const std::string& path = node_mode() ? node_mode()->key_file : kubeconfig_path;
+  return crypto::sha256_hex(std::to_string(port) + read_text_file(path).value_or("")).substr(0, 24);
 }
 
 }  // namespace kubeloop::api

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "libs/base/node_mode.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
@@ -254,6 +255,10 @@ std::optional<int> CommandLine::parse(int argc, char** argv) {
 }
 
 int CommandLine::refuse(const std::string& problem) const {
+  if (node_mode()) {
+    fmt::print(stderr, "Error: {}\n", printable(problem));
+    return 1;
+  }
   app_->exit(CLI::ValidationError(printable(problem)));
   return kWrongUsage;
 }

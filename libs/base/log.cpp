@@ -5,6 +5,7 @@
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include "libs/base/node_mode.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop {
@@ -20,7 +21,7 @@ std::shared_ptr<const LogSink> make_spdlog_sink(const std::string& path) {
   if (path.empty()) {
     sink = std::make_shared<spdlog::sinks::stderr_sink_mt>();
   } else {
-    sink = std::make_shared<spdlog::sinks::basic_file_sink_mt>(path);
+    sink = std::make_shared<spdlog::sinks::basic_file_sink_mt>(path_on_host(path));
   }
   auto logger = std::make_shared<spdlog::logger>("kubeloop", std::move(sink));
   logger->set_level(spdlog::level::debug);

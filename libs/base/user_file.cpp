@@ -13,6 +13,7 @@
 #include <map>
 #include <mutex>
 
+#include "libs/base/node_mode.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop {
@@ -60,7 +61,7 @@ Result<std::string> read_descriptor(int descriptor, const std::string& path, std
 }
 
 Result<std::string> open_and_read(const std::string& path, std::size_t max_bytes) {
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+  const int descriptor = ::open(path_on_host(path).c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
   if (descriptor < 0) return unreadable_file(path);
   const bool has_answered = wait_until_readable(descriptor, kWaitForWriterMs);
   auto bytes = read_descriptor(descriptor, path, max_bytes);
@@ -83,9 +84,19 @@ Result<std::string> read_user_pipe(const std::string& path, const UserFileOption
   return remembered.emplace(path, read()).first->second;
 }
 
+// A node has no pipes, and its programs speak as Go's do.
+Result<std::string> read_node_file(const std::string& path, std::size_t max_bytes) {
+  std::error_code error;
+  const auto found = std::filesystem::symlink_status(path_on_host(path), error);
+  if (std::filesystem::is_directory(found)) return failure(400, "BadRequest", "read " + path + ": is a directory");
+  if (std::filesystem::is_regular_file(found)) return open_and_read(path, max_bytes);
+  return failure(404, "NotFound", "open " + path + ": no such file or directory");
+}
+
 }  // namespace
 
 Result<std::string> read_user_bytes(const std::string& path, const UserFileOptions& options) {
+  if (node_mode()) return read_node_file(path, options.max_bytes);
   using std::filesystem::file_type;
   std::error_code error;
   const file_type type = std::filesystem::status(path, error).type();

@@ -16,6 +16,7 @@
 #include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/cancellable.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/signal.hpp"
@@ -56,6 +57,13 @@ void add_drop_in_flags(CommandLine& line, ComponentOptions& options) {
 }
 
 void choose_secure_port(const CommandLine& line, ComponentOptions& options, int real_port) {
+  if (node_mode()) {
+    // The launcher and `kubeloop why` speak to it as under a plain `up`; libs/http chooses the port.
+    options.serving = SecureServing();
+    options.tls_cert_file = options.tls_private_key_file = "";
+    options.secure_port = 0;
+    options.rejoins_election = true;
+  }
   if (!options.serving.is_wanted()) return;
   if (!line.has_option("--secure-port")) options.secure_port = real_port;
   if (options.secure_port == 0) options.secure_port = -1;
@@ -234,7 +242,7 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
     return own + metered.metrics() + metrics::process_text();
   };
   facts.faults = &faults;
-  if (config->server.starts_with("https:") || options.serving.is_wanted())
+  if (config->server.starts_with("https:") || options.serving.is_wanted() || node_mode())
     facts.key = api::access_key(options.kubeconfig);
   program.component = make(make_env(), metered);
   auto served = serve_health(context, program, facts, options);

@@ -62,7 +62,7 @@ void add_component_flags(CommandLine& line, ComponentOptions& options);
 // SecureServing.
 void add_drop_in_flags(CommandLine& line, ComponentOptions& options);
 // Call after parsing. With a flag of SecureServing, --secure-port is read as by Kubernetes: `real_port` is its default,
-// and 0 means none.
+// and 0 means none. In node mode these flags have no effect, and the component rejoins elections.
 void choose_secure_port(const CommandLine& line, ComponentOptions& options, int real_port);
 
 // Adds --leader-elect and the other flags of leader election.

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "libs/base/node_mode.hpp"
 #include "libs/base/signal.hpp"
 
 namespace kubeloop::http {
@@ -74,13 +75,21 @@ awaitable<error_code> open_tunnel(tcp::socket& socket, const std::string& reques
 }  // namespace
 
 awaitable<error_code> dial(tcp::socket& socket, const Route& route, const bool& is_closed) {
-  const auto addresses = co_await look_up_addresses(socket.get_executor(), route.host);
+  std::string host = route.host;
+  std::uint16_t port = route.port;
+  if (const NodeMode* node = node_mode()) {
+    const auto listed = node->routes.find(host + ":" + std::to_string(port));
+    if (listed == node->routes.end()) co_return asio::error::connection_refused;
+    host = "127.0.0.1";
+    port = listed->second;
+  }
+  const auto addresses = co_await look_up_addresses(socket.get_executor(), host);
   error_code error = addresses->error;
   auto token = asio::redirect_error(asio::use_awaitable, error);
   for (const auto& address : addresses->found) {
     if (is_closed) co_return asio::error::operation_aborted;
     socket.close(error);
-    const tcp::endpoint endpoint(address, route.port);
+    const tcp::endpoint endpoint(address, port);
     co_await socket.async_connect(endpoint, token);
     if (!error || error == asio::error::operation_aborted) break;
   }

@@ -17,6 +17,7 @@ struct Route {
 };
 
 // The arguments must outlive the call. Whoever closes the socket meanwhile must set `is_closed`, which ends it.
+// In node mode, an address without a route is refused at once.
 awaitable<boost::system::error_code> dial(asio::ip::tcp::socket& socket, const Route& route, const bool& is_closed);
 
 }  // namespace kubeloop::http

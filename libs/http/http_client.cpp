@@ -8,6 +8,7 @@
 #include <deque>
 #include <vector>
 
+#include "libs/base/node_mode.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/http/client_connection.hpp"
 #include "libs/http/message_encoding.hpp"
@@ -93,6 +94,8 @@ struct HttpClient::State {
   std::uint64_t opened = 0;
 
   Status unreachable(std::string_view why) const {
+    if (node_mode() && why == "Connection refused")
+      return Status(503, "ServiceUnavailable", fmt::format("dial tcp {}: connect: connection refused", options.host));
     return Status(503, "ServiceUnavailable", fmt::format("the server at {} cannot be reached: {}", options.host, why));
   }
 

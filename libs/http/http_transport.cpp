@@ -2,6 +2,7 @@
 // parses a server's URL into options.
 #include "libs/http/http_transport.hpp"
 
+#include "libs/base/node_mode.hpp"
 #include "libs/http/absolute_url.hpp"
 #include "libs/http/socket_stream.hpp"
 
@@ -12,14 +13,15 @@ using asio::ip::tcp;
 using boost::system::error_code;
 
 // Resolves synchronously: Asio's asynchronous lookup would start a hidden thread, and this runs only once, at start-up.
-Result<tcp::endpoint> find_address(asio::io_context& context, const std::string& host, std::uint16_t port) {
+Result<std::string> find_address(asio::io_context& context, const std::string& host, std::uint16_t port) {
+  if (node_mode()) return host;  // dial() looks it up among the routes
   error_code error;
   auto address = asio::ip::make_address(host, error);
-  if (!error) return tcp::endpoint(address, port);
+  if (!error) return address.to_string();
   tcp::resolver resolver(context);
   auto found = resolver.resolve(tcp::v4(), host, std::to_string(port), error);
   if (error || found.empty()) return failure(503, "ServiceUnavailable", "look up " + host + ": " + error.message());
-  return found.begin()->endpoint();
+  return found.begin()->endpoint().address().to_string();
 }
 
 }  // namespace
@@ -36,8 +38,8 @@ Result<HttpTransportOptions> server_of(std::string_view text) {
 
 Result<std::unique_ptr<HttpTransport>> HttpTransport::make(asio::io_context& context, Env env,
                                                            HttpTransportOptions options) {
-  auto endpoint = find_address(context, options.host, options.port);
-  if (!endpoint) return failure(endpoint.error());
+  auto address = find_address(context, options.host, options.port);
+  if (!address) return failure(address.error());
   TlsContext tls;
   std::string server_name = options.host;
   if (options.tls) {
@@ -49,7 +51,7 @@ Result<std::unique_ptr<HttpTransport>> HttpTransport::make(asio::io_context& con
   options.client.host = options.host + ":" + std::to_string(options.port);
   auto executor = env.executor;
   Route route;
-  route.host = endpoint->address().to_string();
+  route.host = std::move(*address);
   route.port = options.port;
   StreamSource source = [executor, route, tls, server_name] {
     return make_client_stream(executor, route, tls, server_name);

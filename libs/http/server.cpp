@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "libs/base/node_mode.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/joined_streams.hpp"
 #include "libs/http/socket_stream.hpp"
@@ -110,6 +111,10 @@ Result<std::unique_ptr<HttpServer>> HttpServer::listen(asio::io_context& context
     auto tls = make_server_context(*state->options.tls);
     if (!tls) return failure(tls.error());
     state->tls = std::move(*tls);
+  }
+  if (const NodeMode* node = node_mode()) {
+    state->options.address = "127.0.0.1";
+    state->options.port = node->port;
   }
   if (auto bound = bind(state->acceptor, state->options); !bound) return failure(bound.error());
   state->port = state->acceptor.local_endpoint().port();

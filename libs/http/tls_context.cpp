@@ -1,5 +1,6 @@
 // Implements the TLS functions of socket_stream.hpp with OpenSSL: sets up the contexts of servers and clients
 // (certificates, keys, ciphers), sets the expected server name, and reads the client's certificate.
+#include "libs/base/node_mode.hpp"
 #include "libs/http/socket_stream.hpp"
 
 #include <openssl/core_names.h>
@@ -171,7 +172,7 @@ Result<TlsContext> make_client_context(const ClientTls& tls) {
   error_code error;
   if (!tls.trusts_any_server) {
     if (tls.ca_pem.empty()) {
-      (*context)->set_default_verify_paths(error);
+      if (!node_mode()) (*context)->set_default_verify_paths(error);  // they are the host's
     } else {
       (*context)->add_certificate_authority(bytes_of(tls.ca_pem), error);
     }

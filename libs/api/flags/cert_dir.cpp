@@ -8,6 +8,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "libs/base/node_mode.hpp"
 #include "libs/base/user_file.hpp"
 
 namespace kubeloop::api {
@@ -25,12 +26,12 @@ Result<crypto::Credential> self_signed_credential(ServingNames names, WallTime n
 }
 
 Result<void> write_new_pem(const std::string& path, const std::string& pem, mode_t mode) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+  const int file = ::open(path_on_host(path).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   const bool is_written = file >= 0 && ::write(file, pem.data(), pem.size()) == std::ssize(pem);
   const int error = errno;
   if (file >= 0) ::close(file);
   if (is_written) return {};
-  if (file >= 0) ::unlink(path.c_str());
+  if (file >= 0) ::unlink(path_on_host(path).c_str());
   return failure(500, "InternalError", path + ": cannot be written: " + std::strerror(error));
 }
 
@@ -41,7 +42,8 @@ Result<crypto::Credential> serving_credential(const std::string& folder, Serving
   const std::string certificate_path = folder + "/" + names.file + ".crt";
   const std::string key_path = folder + "/" + names.file + ".key";
   std::error_code ignored;
-  if (std::filesystem::exists(certificate_path, ignored) || std::filesystem::exists(key_path, ignored)) {
+  const auto exists = [&](const std::string& path) { return std::filesystem::exists(path_on_host(path), ignored); };
+  if (exists(certificate_path) || exists(key_path)) {
     auto certificate = read_user_file(certificate_path);
     if (!certificate) return failure(certificate.error());
     auto key = read_user_file(key_path);
@@ -50,7 +52,7 @@ Result<crypto::Credential> serving_credential(const std::string& folder, Serving
   }
   auto made = self_signed_credential(std::move(names), now);
   if (!made) return made;
-  std::filesystem::create_directories(folder, ignored);
+  std::filesystem::create_directories(path_on_host(folder), ignored);
   auto written = write_new_pem(key_path, made->key_pem, 0600);
   if (written) written = write_new_pem(certificate_path, made->certificate_pem, 0644);
   if (!written) return failure(written.error());

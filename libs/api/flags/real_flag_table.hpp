@@ -88,7 +88,6 @@ inline constexpr FixedFlags kFixed[] = {
      "audit-log-truncate-enabled audit-webhook-truncate-enabled emulation-forward-compatible enable-logs-handler "
      "encryption-provider-config-automatic-reload runtime-config-emulation-forward-compatible"},
     {kServer, "true", "aggregator-reject-forwarding-redirect enable-garbage-collector service-account-lookup"},
-    {kServer, "0", "kubernetes-service-node-port"},
     {kServer, "etcd3", "storage-backend"},
 
     {kComponents, "leases", "leader-elect-resource-lock"},
@@ -166,5 +165,20 @@ inline constexpr std::string_view kRepeatable =
     "api-audiences oidc-required-claim oidc-signing-algs requestheader-allowed-names requestheader-group-headers "
     "requestheader-extra-headers-prefix requestheader-uid-headers requestheader-username-headers "
     "service-account-issuer service-account-key-file";
+
+// Flags that only kubeloop has. In node mode they are unknown.
+inline constexpr std::string_view kOwnOnly =
+    "call-webhook-urls data-dir gc-discovery-period insecure kubelet-key-file leader-elect-rejoin log-file "
+    "longest-turn namespace-deletion-delay pod-ports seed store unsafe-no-fsync without-metrics-api";
+// In node mode, nothing else reads the files of some or all programs' flags with these names. They must exist.
+inline constexpr std::string_view kIdleFiles =
+    "authentication-kubeconfig authorization-kubeconfig client-ca-file etcd-cafile etcd-certfile etcd-keyfile "
+    "kubelet-certificate-authority kubelet-client-certificate kubelet-client-key peer-ca-file "
+    "requestheader-client-ca-file service-account-private-key-file tls-cert-file tls-private-key-file "
+    "tracing-config-file";
+// Not simulated, but left out in node mode instead of refused: tasks on hardening begin or end with them.
+inline constexpr std::string_view kIdleOnNodes =
+    "--encryption-provider-config-automatic-reload --encryption-provider-config-automatic-reload=true "
+    "--tls-min-version=VersionTLS10 --tls-min-version=VersionTLS11";
 
 }  // namespace kubeloop::api::real_flag_table

@@ -7,8 +7,10 @@
 #include <charconv>
 
 #include "libs/api/flags/real_flag_table.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
+#include "libs/base/user_file.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -93,14 +95,26 @@ void add_own_flag(GivenFlags& flags, GivenFlag flag) {
   }
 }
 
+bool is_declared_in(const CommandHelp& own, const GivenFlag& flag) {
+  return std::ranges::any_of(
+      own.options, [word = "--" + flag.name](const auto& option) { return std::ranges::count(option.words, word); });
+}
+
+Result<void> check_idle_files(const GivenFlags& given) {
+  for (const auto name : split(real_flag_table::kIdleFiles, ' ')) {
+    const std::string path = last_value(given, name);
+    if (path.empty()) continue;
+    if (const auto bytes = read_user_bytes(path); !bytes) return failure(bytes.error());
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<GivenFlags> own_flags(RealProgram program, const CommandHelp& own, const GivenFlags& given) {
   GivenFlags kept, unknown;
   for (GivenFlag flag : given) {
-    const bool is_declared = std::ranges::any_of(
-        own.options, [word = "--" + flag.name](const auto& option) { return std::ranges::count(option.words, word); });
-    if (!is_declared) {
+    if (!is_declared_in(own, flag)) {
       const auto is_accepted = is_accepted_by_table(program, flag);
       if (!is_accepted) return failure(is_accepted.error());
       if (!*is_accepted) unknown.push_back(std::move(flag));
@@ -119,9 +133,29 @@ Result<GivenFlags> own_flags(RealProgram program, const CommandHelp& own, const 
   return kept;
 }
 
+Result<GivenFlags> own_flags_on_node(RealProgram program, const CommandHelp& own, GivenFlags given) {
+  std::erase_if(given, [program](const GivenFlag& flag) {
+    const bool is_known = program == kRealApiserver || flag.name == "tls-min-version";
+    return is_known && is_listed_in(real_flag_table::kIdleOnNodes, flag_words({flag}).front());
+  });
+  for (const auto& flag : given) {
+    if (flag.name.empty())
+      return refused_flag(fmt::format("this command does not take any arguments, got \"{}\"", flag.value.value_or("")));
+    const bool is_real = is_declared_in(own, flag)
+                             ? !is_listed_in(real_flag_table::kOwnOnly, flag.name)
+                             : flag.name == "help" || is_accepted_by_table(program, flag).value_or(true);
+    if (!is_real) return refused_flag("unknown flag: --" + flag.name);
+  }
+  return own_flags(program, own, given);
+}
+
 std::optional<int> parse_as(RealProgram program, CommandLine& line, int argc, char** argv) {
-  const auto flags = own_flags(program, line.describe(), split_flags(std::vector<std::string>(argv + 1, argv + argc)));
+  const auto given = split_flags(std::vector<std::string>(argv + 1, argv + argc));
+  const auto own = line.describe();
+  const auto flags = node_mode() ? own_flags_on_node(program, own, given) : own_flags(program, own, given);
   if (!flags) return line.refuse(flags.error().message);
+  if (const auto found = node_mode() ? check_idle_files(given) : Result<void>(); !found)
+    return line.refuse(found.error().message);
   auto words = flag_words(*flags);
   std::vector<char*> pointers{argv[0]};
   for (auto& word : words) pointers.push_back(word.data());

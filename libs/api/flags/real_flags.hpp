@@ -18,7 +18,10 @@ enum RealProgram : std::uint8_t { kRealApiserver = 1, kRealControllerManager = 2
 // flags stay, for the parser to refuse. Errors (400) name the flag. Pure.
 Result<GivenFlags> own_flags(RealProgram program, const CommandHelp& own, const GivenFlags& given);
 
-// CommandLine::parse() of those flags.
+// The same in node mode, where unknown flags, kubeloop's own ones and words that belong to no flag are errors. Pure.
+Result<GivenFlags> own_flags_on_node(RealProgram program, const CommandHelp& own, GivenFlags given);
+
+// CommandLine::parse() of those flags. In node mode, the files of flags without effect must exist too.
 std::optional<int> parse_as(RealProgram program, CommandLine& line, int argc, char** argv);
 
 }  // namespace kubeloop::api

@@ -1,0 +1,104 @@
+// Reads the environment of a daemon in node mode, and maps the node's paths to the host's.
+#include "libs/base/node_mode.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cstdlib>
+#include <optional>
+#include <vector>
+
+#include "libs/base/text.hpp"
+
+namespace kubeloop {
+namespace {
+
+// Written once, before the process has a second thread.
+std::optional<NodeMode>& entered_node_mode() {
+  static std::optional<NodeMode> mode;
+  return mode;
+}
+
+std::string node_variable(const char* name) {
+  const char* value = std::getenv(name);
+  return value ? value : "";
+}
+
+std::optional<std::uint16_t> node_port_number(std::string_view text) {
+  std::uint16_t port = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
+  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+  return port;
+}
+
+bool is_plain_version(std::string_view text) {
+  return std::ranges::all_of(to_lower(text), [](char c) {
+    return is_digit(c) || (c >= 'a' && c <= 'z') || std::string_view(".+-_").contains(c);
+  });
+}
+
+bool refuse_node_variable(const char* name, std::string_view wanted) {
+  fmt::print(stderr, "Error: {} must be {}\n", name, wanted);
+  return false;
+}
+
+}  // namespace
+
+bool enter_node_mode_if_asked() {
+  if (!std::getenv(kNodeRootVariable)) return true;
+  NodeMode mode;
+  mode.root = node_variable(kNodeRootVariable);
+  if (!mode.root.starts_with('/')) return refuse_node_variable(kNodeRootVariable, "an absolute path");
+  mode.store = node_variable(kNodeStoreVariable);
+  mode.key_file = node_variable(kNodeKeyVariable);
+  mode.version = node_variable(kNodeVersionVariable);
+  if (!is_plain_version(mode.version)) return refuse_node_variable(kNodeVersionVariable, "a version such as v1.35.1");
+  const auto port = node_port_number("0" + node_variable(kNodePortVariable));
+  if (!port) return refuse_node_variable(kNodePortVariable, "a port");
+  mode.port = *port;
+  auto routes = parse_node_routes(node_variable(kNodeRoutesVariable));
+  if (!routes) return refuse_node_variable(kNodeRoutesVariable, "HOST:PORT=LOCALPORT,...");
+  mode.routes = std::move(*routes);
+  entered_node_mode() = std::move(mode);
+  return true;
+}
+
+const NodeMode* node_mode() {
+  const auto& mode = entered_node_mode();
+  return mode ? &*mode : nullptr;
+}
+
+std::string path_on_host(const std::string& path) {
+  const NodeMode* mode = node_mode();
+  return mode ? mode->root + path_on_node(path) : path;
+}
+
+std::string path_on_node(std::string_view path) {
+  std::vector<std::string_view> names;
+  for (const auto name : split(path, '/')) {
+    if (name == "..") {
+      if (!names.empty()) names.pop_back();
+    } else if (!name.empty() && name != ".") {
+      names.push_back(name);
+    }
+  }
+  std::string clean = fmt::format("/{}", fmt::join(names, "/"));
+  std::ranges::replace(clean, '\0', '?');  // the system would end the path there, perhaps after ".."
+  return clean;
+}
+
+Result<NodeRoutes> parse_node_routes(std::string_view text) {
+  NodeRoutes routes;
+  for (const auto entry : split(text, ',')) {
+    if (entry.empty()) continue;
+    const auto sides = split(entry, '=');
+    const auto port = node_port_number(sides.back()).value_or(0);
+    if (sides.size() != 2 || !sides.front().contains(':') || port == 0)
+      return failure(400, "BadRequest", fmt::format("{} is not HOST:PORT=LOCALPORT", entry));
+    routes[std::string(sides.front())] = port;
+  }
+  return routes;
+}
+
+}  // namespace kubeloop
