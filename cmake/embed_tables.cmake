@@ -27,6 +27,8 @@ embed_tables(kubeloop_kubelet_sim kubelet-sim/images/tables/*.images kubelet-sim
              kubeloop::kubelet_sim EmbeddedImages embedded_images)
 embed_tables(kubeloop_kubelet_sim kubelet-sim/console/*.files kubelet-sim/console/node_files.hpp kubeloop::kubelet_sim
              EmbeddedNodeFiles embedded_node_files)
+embed_tables(kubeloop_kubelet_sim kubelet-sim/addons/manifests/*.yaml kubelet-sim/kubeadm/addons.hpp
+             kubeloop::kubelet_sim::kubeadm EmbeddedAddon embedded_addons)
 embed_tables(kubeloop_scheduler scheduler/config/*.schema scheduler/config/configuration.hpp kubeloop::scheduler
              NamedTable configuration_tables)
 embed_tables(kubeloop_apiserver apiserver/authorization/tables/*.roles apiserver/authorization/default_policy.hpp

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "kubelet-sim/addons/network_addons.hpp"
 #include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/test-images/programs.hpp"
@@ -114,6 +115,7 @@ int play_program(Shell& shell, const Words& line) {
   if (name == "httpd" && !is_own && shell.has_busybox()) return run_busybox_httpd(shell, line);
   const bool is_question = line.size() > 1 && is_listed(line[1], kQuestions);
   if (is_question && !(is_own && image->name.ends_with("nginx"))) return not_simulated(shell);
+  if (const auto code = run_network_addon(shell, line)) return *code;
   if (is_own) return run_image_server(shell, *image, line);
   if (const auto code = run_as_language(shell, line)) return *code;
   if (name == "service" && line.size() > 2 && line[2] == "start") {

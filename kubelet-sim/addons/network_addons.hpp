@@ -1,0 +1,13 @@
+// The programs on which the network of a kubeadm cluster depends: CoreDNS, kube-proxy and the network plugins. In a
+// plain cluster they are servers like any other.
+#pragma once
+#include <optional>
+
+#include "kubelet-sim/shell/shell.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// The exit code, if the line starts one of them and nothing more is to be done.
+std::optional<int> run_network_addon(Shell& shell, const Words& line);
+
+}  // namespace kubeloop::kubelet_sim
