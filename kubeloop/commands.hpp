@@ -249,11 +249,12 @@ std::string program_folder();
 
 // The options of all verbs of `lab` and `exam` (lab_commands.hpp).
 struct LabCommand {
-  std::string id, folder, choice, track, domain, learner, output = "text";
+  std::string id, folder, choice, track, domain, learner, only, output = "text";
   std::vector<std::string> labs, reports;
   std::optional<std::uint64_t> seed;
-  int number = 0, minutes = 60, tasks = 8;
+  int number = 0, minutes = 60, tasks = 8, jobs = 4;
   bool opens_shell = false, is_watching = false, is_for_all = false, is_static = false, is_verbose = false;
+  bool shows_coverage = false;
 };
 
 }  // namespace kubeloop::cli

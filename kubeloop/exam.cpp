@@ -1,4 +1,5 @@
 // `kubeloop exam`: several labs against the clock, without hints or checks. A task gets its cluster when it is opened.
+// The title and the id of a lab are hints, so only the result shows them.
 #include <fmt/format.h>
 
 #include <filesystem>
@@ -12,6 +13,7 @@ namespace {
 
 constexpr int kExamFormat = 1;
 constexpr std::int64_t kSecondsToHandIn = 60;
+constexpr Duration kTimeToRestart = 10s;  // for an API server whose manifest was changed at the last moment
 
 struct ExamTask {
   std::string id, title, domain, folder;
@@ -79,17 +81,35 @@ awaitable<Result<void>> end_exam_clusters(LabCall& call) {
   co_return Result<void>();
 }
 
+// Begun, or only planned. `number` counts from 1.
+Result<lab::Attempt> attempt_of_task(const Exam& exam, int number) {
+  const std::string cluster = cluster_of_task(number);
+  if (lab::is_attempt(cluster)) return lab::load_attempt(cluster);
+  return lab::plan_attempt(cluster, exam.tasks[static_cast<std::size_t>(number - 1)].folder,
+                           exam.seed + static_cast<std::uint64_t>(number));
+}
+
 // A task that cannot be graded gets no points and says why, so that the exam can still end.
-awaitable<lab::TaskResult> grade_exam_task(LabCall& call, ExamTask task, int number) {
+awaitable<lab::TaskResult> grade_exam_task(LabCall& call, const Exam& exam, int number) {
+  const ExamTask& task = exam.tasks[static_cast<std::size_t>(number - 1)];
   lab::TaskResult result{.id = task.id, .title = task.title, .domain = task.domain, .max_points = task.points};
-  auto attempt = lab::load_attempt(cluster_of_task(number));
-  if (!attempt && attempt.error().code == 404) co_return result;
+  auto attempt = attempt_of_task(exam, number);
+  if (attempt) {
+    result.task = task_text(*attempt);
+    result.debrief = attempt->lab.debrief;
+  }
+  if (!lab::is_attempt(cluster_of_task(number))) co_return result;
   Result<lab::TaskResult> graded = failure(attempt ? Status() : attempt.error());
   if (attempt) co_await lab::revive_attempt(call.host, *attempt);  // if that fails, so does the grading
-  if (attempt) graded = co_await lab::grade(call.host, *attempt);
+  const Instant deadline = call.host.env.clock.now() + kTimeToRestart;
+  const lab::GoesOn waits = [&call, deadline](const lab::TaskResult& now, Instant) {
+    return now.is_api_down && call.host.env.clock.now() < deadline;
+  };
+  if (attempt) graded = co_await lab::grade(call.host, *attempt, waits);
   if (graded) {
     result.points = graded->points;
     result.checks = graded->checks;
+    result.is_api_down = graded->is_api_down;
   } else {
     result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message});
   }
@@ -103,8 +123,9 @@ awaitable<Result<int>> exam_start(LabCall& call) {
   if (load_exam())
     co_return failure(409, "Conflict",
                       "an exam is running: `kubeloop exam status` shows it, `kubeloop exam finish` ends it");
-  const auto catalogue = catalogue_of(command);
+  auto catalogue = catalogue_of(command);
   if (!catalogue) co_return failure(catalogue.error());
+  std::erase_if(catalogue->labs, [](const auto& one) { return !lab::missing_program(one.second).empty(); });
   if (command.track.empty()) co_return failure(400, "BadRequest", "--track names no exam");
   const lab::Track& track = catalogue->tracks.at(command.track);
   const auto now = seconds_now(call);
@@ -136,15 +157,15 @@ awaitable<Result<int>> exam_status(LabCall& call) {
   const auto exam = load_exam();
   if (!exam) co_return failure(exam.error());
   const auto opened = lab::attempt_names();
-  lab::Table table = {{"TASK", "POINTS", "TITLE", "DOMAIN", "STATE"}};
+  lab::Table table = {{"TASK", "POINTS", "DOMAIN", "STATE"}};
   auto tasks = nlohmann::ordered_json::array();
   for (int number = 0; const auto& task : exam->tasks) {
     const std::string state = std::ranges::count(opened, cluster_of_task(++number)) > 0 ? "opened" : "new";
-    table.push_back({std::to_string(number), std::to_string(task.points), task.title, task.domain,
+    table.push_back({std::to_string(number), std::to_string(task.points), task.domain,
                      state + (task.is_flagged ? ", flagged" : "")});
     tasks.push_back({{"number", number},
                      {"points", task.points},
-                     {"title", task.title},
+                     {"title", fmt::format("Task {}", number)},
                      {"domain", task.domain},
                      {"state", state},
                      {"flagged", task.is_flagged}});
@@ -165,15 +186,11 @@ awaitable<Result<int>> exam_task(LabCall& call) {
   if (!exam) co_return failure(exam.error());
   if (seconds_now(call) >= exam->ends)
     co_return failure(403, "Forbidden", "the time is up; `kubeloop exam finish` grades your work");
-  auto attempt = lab::load_attempt(cluster_of_task(number));
-  const bool is_new = !attempt && attempt.error().code == 404;
-  if (is_new)
-    attempt = lab::plan_attempt(cluster_of_task(number), exam->tasks[static_cast<std::size_t>(number - 1)].folder,
-                                exam->seed + static_cast<std::uint64_t>(number));
+  auto attempt = attempt_of_task(*exam, number);
   if (!attempt) co_return failure(attempt.error());
   const auto runs = co_await lab::revive_attempt(call.host, *attempt);
   if (!runs) co_return failure(runs.error());
-  fmt::print("Task {} of {}\n", number, exam->tasks.size());
+  attempt->lab.title += fmt::format(" of {}", exam->tasks.size());
   print_task(*attempt);
   const std::string next = number < std::ssize(exam->tasks) ? fmt::format("task {}", number + 1) : "finish";
   co_return enter(
@@ -200,8 +217,8 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
                        .seed = exam->seed,
                        .seconds_late = late > kSecondsToHandIn ? late : 0,
                        .pass_percent = exam->pass_percent};
-  for (int number = 0; const auto& task : exam->tasks) {
-    auto result = co_await grade_exam_task(call, task, ++number);
+  for (int number = 1; number <= std::ssize(exam->tasks); ++number) {
+    auto result = co_await grade_exam_task(call, *exam, number);
     outcome.tasks.push_back(std::move(result));
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());

@@ -8,6 +8,7 @@
 
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/lab_commands.hpp"
+#include "lab-runner/coverage.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/judge.hpp"
 #include "libs/api/time.hpp"
@@ -20,6 +21,7 @@ namespace kubeloop::cli {
 namespace {
 
 using lab::Attempt;
+using lab::paragraph;
 
 std::string environment_value(const char* name, const std::string& otherwise) {
   const char* value = std::getenv(name);
@@ -64,17 +66,6 @@ std::string for_shell(const std::string& path) {
   return word;
 }
 
-bool has_kubectl() {
-  const std::string path = environment_value("PATH", "");
-  return std::ranges::any_of(split(path, ':'),
-                             [](auto folder) { return access((std::string(folder) + "/kubectl").c_str(), X_OK) == 0; });
-}
-
-std::string paragraph(std::string text) {
-  while (!text.empty() && is_space(text.back())) text.pop_back();
-  return text.erase(0, text.find_first_not_of('\n')) + "\n";
-}
-
 std::string points_text(int points) {
   return fmt::format("{} point{}", points, points == 1 ? "" : "s");
 }
@@ -96,8 +87,8 @@ void print_debrief(const Attempt& attempt) {
   auto catalogue = lab::load_catalogue({own_labs_folder(), attempt.lab.folder + "/.."}).value_or(lab::Catalogue());
   for (const auto& [exam, name, objective] : attempt.lab.objectives) {
     auto& domain = catalogue.tracks[exam].domains[name];
-    if (domain.objectives.contains(objective))
-      print_text(fmt::format("Trains for {}, {}: {}\n", exam, domain.title, domain.objectives[objective]));
+    if (const std::string key = domain.present_key(objective); !key.empty())
+      print_text(fmt::format("Trains for {}, {}: {}\n", exam, domain.title, domain.objectives[key].title));
   }
 }
 
@@ -112,6 +103,25 @@ std::set<std::string> names_of_entries(const std::map<std::string, T>& entries) 
   std::set<std::string> names;
   for (const auto& [name, entry] : entries) names.insert(name);
   return names;
+}
+
+int print_coverage(LabCall& call, const lab::Catalogue& catalogue) {
+  auto exams = lab::coverage_of(catalogue);
+  const LabCommand& command = call.command;
+  for (auto& exam : exams) {
+    if (command.domain.empty()) continue;
+    std::erase_if(exam.objectives, [&command](const auto& one) { return one.domain != command.domain; });
+  }
+  std::erase_if(exams, [&command](const lab::ExamCoverage& one) {
+    return one.objectives.empty() || (!command.track.empty() && one.exam != command.track);
+  });
+  if (command.output == "json") {
+    print_json(lab::coverage_json(exams));
+  } else {
+    print_text(lab::coverage_text(exams));
+  }
+  for (const auto& [id, error] : catalogue.broken) call.terminal.error(error);
+  return catalogue.broken.empty() ? 0 : 1;
 }
 
 }  // namespace
@@ -151,24 +161,28 @@ Result<std::string> present_attempt(const LabCommand& command) {
                  fmt::format("several labs are running; add the one you mean: {}", fmt::join(names, ", ")));
 }
 
+std::string task_text(const Attempt& attempt) {
+  std::string text = paragraph(attempt.lab.task);
+  for (const auto* question : attempt.lab.questions()) {
+    text += fmt::format("\nQuestion {}: {}", question->number, paragraph(question->ask));
+    const auto given = attempt.progress.answers.find(std::to_string(question->number));
+    for (char letter = 'a'; const auto& choice : question->choices) {
+      const bool is_given = given != attempt.progress.answers.end() && given->second == choice;
+      text += fmt::format("  {}) {}{}\n", letter++, choice, is_given ? "   <- your answer" : "");
+    }
+  }
+  return text;
+}
+
 void print_task(const Attempt& attempt) {
   const lab::Lab& lab = attempt.lab;
   print_text(fmt::format("\n# {} ({}, about {} minutes)\n\n{}", lab.title, points_text(lab.points), lab.minutes,
-                         paragraph(lab.task)));
-  for (const auto* question : lab.questions()) {
-    print_text(fmt::format("\nQuestion {}: {}", question->number, paragraph(question->ask)));
-    const auto given = attempt.progress.answers.find(std::to_string(question->number));
-    for (char letter = 'a'; const auto& choice : question->choices) {
-      print_text(
-          fmt::format("  {}) {}{}\n", letter++, choice,
-                      given != attempt.progress.answers.end() && given->second == choice ? "   <- your answer" : ""));
-    }
-  }
+                         task_text(attempt)));
   if (!lab.questions().empty()) fmt::print("\nAnswer with `kubeloop lab answer NUMBER LETTER`.\n");
 }
 
 Result<int> enter(LabCall& call, const Attempt& attempt, const std::string& next) {
-  if (!has_kubectl())
+  if (!lab::is_in_path("kubectl"))
     call.terminal.line(
         "\nkubectl is not in your PATH; https://kubernetes.io/docs/tasks/tools/ says how to install it.");
   if (!call.command.opens_shell) {
@@ -222,6 +236,7 @@ awaitable<Result<int>> lab_list(LabCall& call) {
   }
   if (!command.domain.empty() && !domains.contains(command.domain))
     co_return unknown_name("domain", command.domain, domains);
+  if (command.shows_coverage) co_return print_coverage(call, *catalogue);
   const auto running = running_labs();
   lab::Table table = {{"ID", "TITLE", "DOMAIN", "MINUTES", "LEVEL", "BEST"}};
   auto labs = nlohmann::ordered_json::array();
@@ -274,6 +289,8 @@ awaitable<Result<int>> lab_start(LabCall& call) {
             "that lab is running already: `kubeloop lab task {}` goes on with it, `reset` begins anew, `stop` ends it",
             id));
   }
+  if (const std::string program = lab::missing_program(catalogue->labs.at(id)); !program.empty())
+    co_return failure(404, "NotFound", fmt::format("the lab {} needs {}, which is not in your PATH", id, program));
   auto attempt = lab::plan_attempt(lab::kLabPrefix + id, catalogue->labs.at(id).folder, seed_of(call.command));
   if (!attempt) co_return failure(attempt.error());
   call.terminal.begin(fmt::format("Starting {} with seed {}", id, attempt->progress.seed));
@@ -306,7 +323,9 @@ awaitable<Result<int>> lab_answer(LabCall& call, Attempt& attempt) {
   const auto questions = attempt.lab.questions();
   const int number = call.command.number;
   if (number < 1 || number > std::ssize(questions)) {
-    co_return failure(400, "BadRequest", fmt::format("the lab {} has no question {}", attempt.lab.id, number));
+    co_return failure(
+        400, "BadRequest",
+        fmt::format("{}{} has no question {}", attempt.is_in_exam() ? "" : "the lab ", attempt.lab.id, number));
   }
   if (attempt.progress.saw_play)
     co_return failure(409, "Conflict",
@@ -360,15 +379,16 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
     shown = text;
     return !task.is_solved();
   };
-  std::function<bool(const lab::TaskResult&)> goes_on;
-  if (call.command.is_watching) goes_on = show;
+  lab::GoesOn goes_on;
+  if (call.command.is_watching) goes_on = [&show](const lab::TaskResult& task, Instant) { return show(task); };
   const auto task = co_await lab::grade(call.host, attempt, goes_on);
   if (!task) co_return failure(task.error());
   show(*task);
   if (is_json) fmt::print(stderr, "{}", lab::describe_down_components(attempt));
   if (task->is_void() && !is_json) fmt::print("Undo that if you can; `kubeloop lab reset` begins anew.\n");
-  const bool is_about_cluster = std::ranges::any_of(
-      attempt.lab.checks, [](const auto& one) { return std::holds_alternative<simulator::Check>(one.what); });
+  const bool is_about_cluster = std::ranges::any_of(attempt.lab.checks, [](const auto& one) {
+    return std::holds_alternative<simulator::Check>(one.what) || std::holds_alternative<lab::NodeCheck>(one.what);
+  });
   if (is_about_cluster && !task->is_solved() && !task->is_void())
     call.terminal.line("A change may need some seconds to take effect; `kubeloop lab check --watch` waits for it.");
   if (!is_json && (task->is_solved() || attempt.progress.saw_play)) {

@@ -1,39 +1,65 @@
 // `kubeloop lab` for teachers: new, lint and results.
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
 #include "kubeloop/lab_commands.hpp"
 #include "lab-runner/handed_in.hpp"
+#include "lab-runner/trial.hpp"
 
 namespace kubeloop::cli {
 namespace {
 
-awaitable<Result<void>> lint_one_lab(LabCall& call, std::string folder) {
+// What `lab lint` has found out about a lab without mistakes.
+struct Linted {
+  std::string proven;  // in words
+  bool is_skipped = false;
+};
+
+std::string proven_by(const std::vector<lab::Solution>& tried) {
+  if (tried.front().file != lab::kOwnSolution) return "100 % after " + tried.front().file;
+  const auto right = std::ranges::count_if(tried, &lab::Solution::is_right) - 1;
+  const std::string others =
+      fmt::format("; {} other right and {} wrong ones are graded so", right, std::ssize(tried) - right - 1);
+  return "0 % before its solution, 100 % after it" + (tried.size() > 1 ? others : "");
+}
+
+awaitable<Result<Linted>> lint_one_lab(LabCall& call, std::string folder) {
+  const Instant began = call.host.env.clock.now();
   LabCommand beside = call.command;
   beside.labs.push_back(
       std::filesystem::path(folder + "/..").lexically_normal().string());  // it may have a tracks.yaml
   const auto catalogue = catalogue_of(beside);
   if (!catalogue) co_return failure(catalogue.error());
-  auto attempt =
-      lab::plan_attempt(fmt::format("lint-{}", getpid()), folder, call.command.seed.value_or(1), &catalogue->tracks);
-  if (!attempt) co_return failure(attempt.error());
-  if (auto linted = lab::lint_scenarios(attempt->lab); !linted) co_return linted;
-  for (const auto& check : attempt->lab.checks) {
+  lab::TrialPlan plan;
+  plan.seed = call.command.seed.value_or(1);
+  plan.jobs = call.command.jobs;
+  plan.breaks_constraints = call.command.only.empty() || std::filesystem::path(call.command.only).stem() == "solution";
+  const auto read = lab::load_lab(folder, plan.seed, &catalogue->tracks);
+  if (!read) co_return failure(read.error());
+  if (auto linted = lab::lint_scenarios(*read); !linted) co_return failure(linted.error());
+  auto solutions = lab::solutions_to_try(*read, call.command.only);
+  if (!solutions) co_return failure(solutions.error());
+  plan.solutions = std::move(*solutions);
+  for (const auto& check : read->checks) {
     if (check.weight > 0 || !check.broken_by.empty()) continue;
     call.terminal.line(
         fmt::format("{}/checks.yaml:{}: warning: without \"brokenBy\", nothing proves that this constraint can fail",
-                    attempt->lab.folder, check.line));
+                    read->folder, check.line));
   }
-  if (call.command.is_static) co_return Result<void>();
-  call.terminal.line("note: running the commands of solution.sh and brokenBy on this machine, with your rights: " +
-                     folder);
-  auto note = [&](const std::string& sentence) {
-    if (call.command.is_verbose && call.command.output != "json") print_text("   says: " + sentence + "\n");
+  if (call.command.is_static) co_return Linted{"its files can be read"};
+  if (const std::string program = lab::missing_program(*read); !program.empty())
+    co_return Linted{"needs " + program, true};
+  call.terminal.line(
+      "note: running the commands of solution.sh, solutions/ and brokenBy on this machine, with your rights: " +
+      folder);
+  plan.note = [&call](const std::string& line) {
+    if (call.command.is_verbose && call.command.output != "json") print_text("   " + line + "\n");
   };
-  co_return co_await lab::try_lab(call.host, std::move(*attempt), note);
+  const auto tried = co_await lab::try_lab(call.host, *read, plan);
+  if (!tried) co_return failure(tried.error());
+  co_return Linted{fmt::format("{} ({:.1f} s)", proven_by(plan.solutions), (call.host.env.clock.now() - began) / 1.0s)};
 }
 
 // Every result that was handed in, not only the best of each learner.
@@ -75,16 +101,14 @@ awaitable<Result<int>> lab_lint(LabCall& call) {
   int code = 0;
   auto labs = nlohmann::ordered_json::array();
   for (const auto& folder : folders) {
-    const Instant began = call.host.env.clock.now();
     const auto linted = co_await lint_one_lab(call, folder);
     if (!linted) code = 1;
     labs.push_back({{"folder", folder}, {"ok", linted.has_value()}});
     if (!linted) labs.back()["problem"] = linted.error().message;
+    if (linted && linted->is_skipped) labs.back()["skipped"] = linted->proven;
     if (call.command.output == "json") continue;
-    const std::string proven =
-        fmt::format("0 % before its solution, 100 % after it ({:.1f} s)", (call.host.env.clock.now() - began) / 1.0s);
-    const std::string good = folder + ": ok, " + (call.command.is_static ? "its files can be read" : proven);
-    print_text((linted ? good : linted.error().message) + "\n");
+    if (linted) print_text(folder + (linted->is_skipped ? ": skipped: " : ": ok, ") + linted->proven + "\n");
+    if (!linted) print_text(linted.error().message + "\n");
   }
   if (call.command.output == "json") print_json({{"labs", labs}});
   co_return code;

@@ -35,7 +35,9 @@ Result<lab::Catalogue> catalogue_of(const LabCommand& command);
 // That of --seed, else a short random one, which people can type again.
 std::uint64_t seed_of(const LabCommand& command);
 
-// Prints the task with its questions.
+// The task with its questions, and the answers given so far.
+std::string task_text(const lab::Attempt& attempt);
+// Prints that under its heading.
 void print_task(const lab::Attempt& attempt);
 // Prints how to use the attempt's cluster, and then `next`. With --shell, this process becomes a shell that uses it.
 Result<int> enter(LabCall& call, const lab::Attempt& attempt, const std::string& next);

@@ -28,7 +28,7 @@ struct VerbRow {
   const char* example = "";  // its arguments
 };
 constexpr VerbRow kLabVerbs[] = {
-    {"lab", "list", "--track --domain --labs --output", "list the labs, with your best results", lab_list,
+    {"lab", "list", "--track --domain --coverage --labs --output", "list the labs, with your best results", lab_list,
      "--track ckad"},
     {"lab", "start", "ID --seed --shell --labs", "start a lab on a cluster of its own, and print the task", lab_start,
      "services-do-not-answer --seed 1"},
@@ -43,8 +43,8 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "solution", "[ID]", "show the solution; then this attempt sets no record", on_attempt<lab_solution>},
     {"lab", "stop", "[ID] --all", "end the lab, and remove its cluster and its work folder", lab_stop},
     {"lab", "new", "FOLDER", "make the folder of a new lab", lab_new, "my-lab"},
-    {"lab", "lint", "FOLDER --seed --static --labs --output", "find what is wrong with a lab, or with each in a folder",
-     lab_lint, "my-lab"},
+    {"lab", "lint", "FOLDER --seed --static --only --labs --output",
+     "find what is wrong with a lab, or with each in a folder", lab_lint, "my-lab"},
     {"lab", "results", "FOLDER --table", "make a table of the JSON results in a folder", lab_results,
      "handed-in -o csv"},
     {"exam", "start", "--track! --minutes --seed --labs", "draw tasks, and start the clock", exam_start,
@@ -72,8 +72,8 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   if (name == "FOLDER") verb.add("FOLDER", to.folder, "its path").required();
   if (name == "N") verb.add("N", to.number, "its number").checked(check_is_number).required();
   if (name == "CHOICE") verb.add("CHOICE", to.choice, "a letter, or a part of the choice's text").required();
-  if (name == "--track") verb.add("--track", to.track, "only labs for this exam: cka, ckad or kcna").named("EXAM");
-  if (name == "--track!") verb.add("--track", to.track, "cka, ckad or kcna").named("EXAM").required();
+  if (name == "--track") verb.add("--track", to.track, "only labs for this exam: cka, ckad, cks or kcna").named("EXAM");
+  if (name == "--track!") verb.add("--track", to.track, "cka, ckad, cks or kcna").named("EXAM").required();
   if (name == "--domain")
     verb.add("--domain", to.domain, "only labs of this domain, such as troubleshooting").named("NAME");
   if (name == "--labs") verb.add("--labs", to.labs, "a further folder of labs").named("FOLDER").repeatable();
@@ -82,12 +82,18 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   if (name == "--shell") verb.add("--shell", to.opens_shell, "open a shell in the work folder, with KUBECONFIG set");
   if (name == "--watch") verb.add("--watch", to.is_watching, "grade again at each change, until all is right");
   if (name == "--all") verb.add("--all", to.is_for_all, "all labs that run");
+  if (name == "--coverage")
+    verb.add("--coverage", to.shows_coverage, "list the objectives of the exams, each with its labs");
+  if (name == "--only") {
+    verb.add("--only", to.only, "try only this script: solution, right-NAME or wrong-NAME").named("NAME");
+    verb.add("--jobs", to.jobs, "how many scripts of a lab are tried at a time").in_range(1, 16).shows_default();
+  }
   if (name == "--output") add_output_option(verb, to.output);
   if (name == "--table") {
     verb.add("-o,--output", to.output, "the form of the result").one_of({"text", "csv", "json"}).shows_default();
   }
   if (name == "--static") {
-    verb.add("--static", to.is_static, "only read the files; do not try the solution");
+    verb.add("--static", to.is_static, "only read the files; do not try the solutions");
     verb.add("-v,--verbose", to.is_verbose, "print what each check says when it fails");
   }
   if (name == "--minutes") {

@@ -7,9 +7,11 @@
 #include <filesystem>
 
 #include "lab-runner/handover.hpp"
+#include "lab-runner/node_console.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/client/api_client.hpp"
 #include "simulator/import/import.hpp"
+#include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/credentials.hpp"
 
 namespace kubeloop::lab {
@@ -22,7 +24,7 @@ namespace fs = std::filesystem;
 using simulator::ClusterDirectory;
 
 constexpr int kAttemptFormat = 1;
-constexpr Duration kProcessTimeout = 10s;
+constexpr Duration kProcessTimeout = 10s, kKubeletTimeout = 1min;
 const simulator::Progress kQuiet = [](const std::string&) {};
 
 // Their data is thrown away, so they need no time to stop.
@@ -78,7 +80,7 @@ awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int si
   if (!hub) co_return failure(hub.error());
   client::ApiClient client(**hub, client::ClientIdentity{"kubeloop"});
   const std::string mark = '"' + std::string(kNoKubelet) + '"';
-  for (const Instant deadline = host.env.clock.now() + kProcessTimeout; host.env.clock.now() < deadline;) {
+  for (const Instant deadline = host.env.clock.now() + kKubeletTimeout; host.env.clock.now() < deadline;) {
     const auto nodes = co_await client.list(api::kNodes, client::ListOptions());
     if (!nodes) co_return failure(nodes.error());
     int left = 0;
@@ -89,10 +91,28 @@ awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int si
   co_return failure(504, "Timeout", "the kubelets of the lab do not report");
 }
 
+// Starts only the nodes, and gives their control plane some time. That may be broken, which is no error.
+awaitable<Result<void>> revive_nodes(Host host, ClusterDirectory directory, simulator::ClusterRecord record) {
+  const auto process = simulator::restart_daemon(directory, record, "kubelet-sim", false);
+  if (!process) co_return failure(process.error());
+  auto hub = simulator::connect_to_cluster(host.env, host.context, directory.name());
+  if (!hub) co_return failure(hub.error());
+  for (const Instant deadline = host.env.clock.now() + kProcessTimeout; host.env.clock.now() < deadline;) {
+    const std::string down = co_await simulator::ask_server(host.env, **hub);
+    if (down.empty() || !is_alive(*process)) break;
+    co_await sleep_for(host.env, 50ms);
+  }
+  co_return co_await simulator::check_running(host.env, directory, *process, "kubelet-sim");
+}
+
 }  // namespace
 
 std::string state_folder() {
   return simulator::clusters_root();
+}
+
+bool Attempt::is_kubeadm() const {
+  return lab.is_kubeadm;
 }
 
 bool Attempt::has_begun() const {
@@ -121,6 +141,11 @@ Result<Attempt> plan_attempt(const std::string& cluster, const std::string& fold
     return failure(409, "Conflict",
                    "the lab needs the name of your cluster \"" + cluster + "\"; `kubeloop down --name " + cluster +
                        "` removes that");
+  }
+  if (cluster.starts_with(kExamPrefix)) {
+    const std::string number = cluster.substr(std::string_view(kExamPrefix).size());
+    lab->id = "task " + number;
+    lab->title = "Task " + number;
   }
   return Attempt{*directory, std::move(*lab), Progress{fs::absolute(folder).string(), seed}};
 }
@@ -199,17 +224,21 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   if (auto written = directory.write(*record); !written) co_return written;
   const auto config = simulator::admin_kubeconfig(directory, simulator::server_url(*record), false);
   if (!config) co_return failure(config.error());
-  if (auto written = simulator::write_file(attempt.kubeconfig(), *config); !written) co_return written;
-  co_return co_await wait_for_kubelets(host, directory.name(), situation->silent_nodes);
+  auto ready = co_await wait_for_kubelets(host, directory.name(), situation->silent_nodes);
+  if (ready) ready = co_await prepare_nodes(host, attempt);
+  if (ready) co_return simulator::write_file(attempt.kubeconfig(), *config);  // last: now the attempt has begun
+  co_await kill_daemons(host.env, *record);
+  co_return ready;
 }
 
 awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {
   if (!attempt.has_begun()) co_return co_await begin_attempt(host, attempt);
   auto before = attempt.directory.read();
   if (!before) co_return failure(before.error());
-  if (is_alive(before->daemons["apiserver"].process)) co_return Result<void>();
+  if (is_alive(before->daemons[attempt.is_kubeadm() ? "kubelet-sim" : "apiserver"].process)) co_return Result<void>();
   const auto lock = simulator::DirectoryLock::acquire(attempt.directory);
   if (!lock) co_return failure(lock.error());
+  if (attempt.is_kubeadm()) co_return co_await revive_nodes(host, attempt.directory, *before);
   simulator::UpOptions options;
   options.bin_dir = host.bin_dir;
   const auto record = co_await simulator::start_cluster(host.env, host.context, attempt.directory, options, kQuiet);
@@ -221,11 +250,15 @@ std::string describe_down_components(const Attempt& attempt) {
   std::string lines;
   auto record = attempt.directory.read();
   if (!record) return lines;
-  for (const char* name : simulator::kDaemons) {
+  const bool is_kubeadm = attempt.is_kubeadm();
+  for (const std::string name : simulator::kDaemons) {
+    if (is_kubeadm && name != "kubelet-sim") continue;
     const simulator::ProcessId process = record->daemons[name].process;
     const auto state = simulator::state_of(process);
     if (state == simulator::ProcessState::kFrozen) {
       lines += fmt::format("The {} of this lab is frozen; `kill -CONT {}` lets it continue.\n", name, process.pid);
+    } else if (state != simulator::ProcessState::kRunning && is_kubeadm) {
+      lines += "The nodes of this lab are switched off; `kubeloop lab task` switches them on.\n";
     } else if (state != simulator::ProcessState::kRunning) {
       lines += fmt::format("The {} of this lab is down; `kubeloop up --name {}` starts it.\n", name,
                            attempt.directory.name());

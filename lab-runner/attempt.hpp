@@ -38,7 +38,7 @@ struct Progress {
 };
 
 struct Attempt {
-  simulator::ClusterDirectory directory;  // "lab-ID", "exam-NUMBER" or "lint-PID"
+  simulator::ClusterDirectory directory;  // "lab-ID", "exam-NUMBER" or "lint-PID-NUMBER"
   Lab lab;
   Progress progress;
 
@@ -46,12 +46,15 @@ struct Attempt {
   bool is_trial() const { return directory.name().starts_with("lint-"); }
   std::string kubeconfig() const { return directory.file("kubeconfig"); }
   std::string work_folder() const { return directory.file("work"); }
+  // Then the control plane is part of the task: it may be down, and only the learner starts it.
+  bool is_kubeadm() const;
   bool has_begun() const;  // false after a start that was interrupted
   Result<void> save() const;
   Result<void> take_hint();  // the next one, if there is one; saves
 };
 
-// An attempt that has not begun. Errors: those of load_lab.
+// An attempt that has not begun. In an exam, the id and the title of its lab say only the number of the task. Errors:
+// those of load_lab.
 Result<Attempt> plan_attempt(const std::string& cluster, const std::string& folder, std::uint64_t seed,
                              const Tracks* tracks = nullptr);
 // 404 when that cluster is no attempt.
@@ -64,8 +67,8 @@ bool is_attempt(const std::string& cluster);
 // Where the directories of all clusters lie.
 std::string state_folder();
 
-// Runs the setup and starts the cluster. If that exists, it begins anew with the same port and credentials; the work
-// folder and the answers are cleared, the hints stay taken. `attempt` must outlive the call.
+// Runs the setup, starts the cluster and prepares its nodes. If that exists, it begins anew with the same port and
+// credentials; the work folder and the answers are cleared, the hints stay taken. `attempt` must outlive the call.
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt);
 // Begins the attempt if it has not begun. Starts its daemons again, with their data, after a restart of the machine.
 awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt);
@@ -74,15 +77,10 @@ std::string describe_down_components(const Attempt& attempt);
 // Ends the cluster and removes its directory, with the work folder.
 awaitable<Result<void>> end_attempt(Host host, std::string cluster);
 
-// Judges the checks (grader.cpp). With `goes_on`, which gets each result, it judges again after each change of the
-// cluster and twice a second, until that returns false. 503 when the cluster does not answer.
-awaitable<Result<TaskResult>> grade(Host host, Attempt attempt,
-                                    std::function<bool(const TaskResult&)> goes_on = nullptr);
-
-// Both are for `lab lint` (trial.cpp); an error names the file and the line. This one finds errors in the scenarios.
-Result<void> lint_scenarios(const Lab& lab);
-// Takes the lab as a learner would, with its solution, and then breaks each constraint. `note` gets the sentence of
-// each check when that fails for the first time.
-awaitable<Result<void>> try_lab(Host host, Attempt attempt, std::function<void(const std::string&)> note);
+// Gets a result, and when an object was last seen to change, apart from heartbeats and events.
+using GoesOn = std::function<bool(const TaskResult&, Instant last_change)>;
+// Judges the checks (grader.cpp). With `goes_on`, it judges again after each change of the cluster and twice a second,
+// until that returns false. 503 when the API server does not answer, unless the attempt is_kubeadm().
+awaitable<Result<TaskResult>> grade(Host host, Attempt attempt, GoesOn goes_on = nullptr);
 
 }  // namespace kubeloop::lab

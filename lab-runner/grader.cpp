@@ -6,10 +6,12 @@
 #include "lab-runner/attempt.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/judge.hpp"
+#include "lab-runner/node_console.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/cancellable.hpp"
+#include "libs/http/url.hpp"
 #include "simulator/checks/check_runner.hpp"
 #include "simulator/checks/track.hpp"
 #include "simulator/launcher/cluster_health.hpp"
@@ -23,7 +25,7 @@ using simulator::ClusterView;
 
 constexpr Duration kLongestPause = 500ms;  // between two gradings: files and logs change without a write
 constexpr Duration kShortestPause = 100ms;
-constexpr Duration kSignInTimeout = 10s;
+constexpr Duration kSignInTimeout = 10s, kNodeCheckTimeout = 30s;
 constexpr Duration kHistoryTimeout = 10s, kHistorySilence = 20ms;
 
 std::uint64_t revision_of_object(const nlohmann::json& object) {
@@ -35,31 +37,53 @@ bool is_unserved(const api::Resource& kind, const Status& answer) {
   return answer.code == 404 && api::is_custom_group(kind.group);
 }
 
+// Where an object is created, below the root of its version; "" if the APIResourceList lacks its kind.
+std::string collection_path(const nlohmann::json& served, const AdmissionCheck& check) {
+  for (const auto& resource : api::member_of(served, "resources")) {
+    const std::string plural = simulator::text_at(resource, {"name"});
+    if (plural.contains('/') || simulator::text_at(resource, {"kind"}) != simulator::text_at(check.manifest, {"kind"}))
+      continue;
+    if (api::member_of(resource, "namespaced") != true) return "/" + plural;
+    const std::string given = simulator::text_at(check.manifest, {"metadata", "namespace"});
+    return fmt::format("/namespaces/{}/{}", given.empty() ? "default" : http::url_encode(given), plural);
+  }
+  return "";
+}
+
+bool needs_api_server(const LabCheck& check) {
+  return !std::holds_alternative<AnswerCheck>(check.what) && !std::holds_alternative<Question>(check.what) &&
+         !std::holds_alternative<NodeCheck>(check.what);
+}
+
+std::vector<const simulator::Check*> checks_about_past(const Lab& lab) {
+  std::vector<const simulator::Check*> found;
+  for (const auto& check : lab.checks) {
+    const auto* usual = std::get_if<simulator::Check>(&check.what);
+    if (usual && simulator::needs_history(*usual)) found.push_back(usual);
+  }
+  return found;
+}
+
 class Grader {
  public:
-  Grader(const Env& env, asio::io_context& context, http::Transport& hub, Attempt attempt, ClusterView start)
-      : env_(env),
-        context_(context),
+  Grader(const Host& host, http::Transport& hub, Attempt attempt, ClusterView start)
+      : host_(host),
+        env_(host.env),
         hub_(hub),
         client_(hub, client::ClientIdentity{"kubeloop"}),
         attempt_(std::move(attempt)),
         start_(std::move(start)),
-        tasks_(env),
-        flow_(env),
-        runner_(env, hub, client_, flow_, tasks_, true) {}
+        is_kubeadm_(attempt_.is_kubeadm()),
+        about_past_(checks_about_past(attempt_.lab)),
+        tasks_(env_),
+        flow_(env_, about_past_.empty() ? simulator::FlowInterest::kCommits : simulator::FlowInterest::kEverything),
+        runner_(env_, hub, client_, flow_, tasks_, true) {}
 
-  awaitable<Result<TaskResult>> run(std::function<bool(const TaskResult&)> goes_on) {
-    std::vector<const simulator::Check*> about_past;
-    for (const auto& check : attempt_.lab.checks) {
-      const auto* usual = std::get_if<simulator::Check>(&check.what);
-      if (usual && simulator::needs_history(*usual)) about_past.push_back(usual);
-    }
-    if (goes_on || !about_past.empty()) tasks_.spawn("flow log", simulator::follow_flow(env_, hub_, flow_));
-    const auto followed = co_await runner_.follow_history(about_past);
-    if (!followed) co_return failure(followed.error());
+  awaitable<Result<TaskResult>> run(GoesOn goes_on) {
+    if (goes_on || !about_past_.empty()) tasks_.spawn("flow log", simulator::follow_flow(env_, hub_, flow_));
     for (;;) {
       auto result = co_await grade_once();
-      if (!result || !goes_on || !goes_on(*result)) co_return result;
+      if (!result || !goes_on || !goes_on(*result, flow_.last_activity())) co_return result;
       const Instant now = env_.clock.now();
       co_await flow_.changed().wait_until(env_, now + kLongestPause);
       co_await sleep_until(env_, now + kShortestPause);
@@ -70,29 +94,78 @@ class Grader {
  private:
   awaitable<Result<TaskResult>> grade_once() {
     const std::string down = co_await simulator::ask_server(env_, hub_);
-    if (!down.empty()) {
+    if (!down.empty() && !is_kubeadm_) {
       co_return failure(503, "ServiceUnavailable",
                         "the cluster of the lab does not answer (" + down + "); `kubeloop lab reset` begins anew");
     }
     if (auto fresh = load_attempt(attempt_.directory.name())) attempt_.progress = fresh->progress;
-    std::vector<std::string> problems;
-    for (const auto& check : attempt_.lab.checks) {
-      auto judging = std::visit([this](const auto& what) { return problem(what); }, check.what);
-      auto found = co_await std::move(judging);
-      if (!found)
-        co_return failure(found.error().code, found.error().reason,
-                          fmt::format("{}/checks.yaml:{}: {}", attempt_.lab.folder, check.line, found.error().message));
-      problems.push_back(std::move(*found));
+    if (down.empty()) {
+      const auto followed = co_await runner_.follow_history(about_past_);
+      if (!followed) co_return failure(followed.error());
     }
-    TaskResult result = score(attempt_.lab, problems, attempt_.progress.hints);
+    std::vector<Result<std::string>> found;
+    for (const auto& check : attempt_.lab.checks) {
+      if (!down.empty() && needs_api_server(check)) {
+        found.emplace_back(failure(503, "ServiceUnavailable", "the API server does not answer"));
+        continue;
+      }
+      auto judging = std::visit([this](const auto& what) { return problem(what); }, check.what);
+      auto one = co_await std::move(judging);
+      // 400 is a mistake of the lab.
+      if (!one && (one.error().code == 400 || (!is_kubeadm_ && needs_api_server(check))))
+        co_return failure(one.error().code, one.error().reason,
+                          fmt::format("{}/checks.yaml:{}: {}", attempt_.lab.folder, check.line, one.error().message));
+      found.push_back(std::move(one));
+    }
+    TaskResult result = score_found(attempt_.lab, found, attempt_.progress.hints);
+    if (withholds_answers()) mark_predictions(result);
     result.saw_solution = attempt_.progress.saw_solution;
+    result.is_api_down = !down.empty();
     co_return result;
+  }
+
+  bool withholds_answers() const {
+    return !attempt_.lab.play.empty() && !attempt_.is_in_exam() && !attempt_.progress.saw_play;
+  }
+
+  // The lab's own sentence would call the answer wrong.
+  void mark_predictions(TaskResult& result) const {
+    for (std::size_t i = 0; i < result.checks.size(); ++i) {
+      const auto* question = std::get_if<Question>(&attempt_.lab.checks[i].what);
+      if (!question) continue;
+      result.checks[i].is_pending = true;
+      result.checks[i].sentence = fmt::format("Question {} is not graded yet.", question->number);
+    }
   }
 
   awaitable<Result<std::string>> problem(const simulator::Check& check) {
     const auto result = co_await runner_.check_now(check);
-    if (!result && !check.is_sampled()) co_return failure(result.error());
-    co_return result ? result->problem : result.error().message;  // a silent kubelet may be part of the situation
+    if (result) co_return result->problem;
+    if (!check.is_sampled() || (is_kubeadm_ && result.error().code != 400)) co_return failure(result.error());
+    co_return result.error().message;  // a silent kubelet may be part of the situation
+  }
+
+  awaitable<Result<std::string>> problem(const NodeCheck& check) {
+    const auto end = co_await run_in_console(host_, attempt_.directory, check.node, check.command, kNodeCheckTimeout);
+    if (end) co_return node_problem(check, end->exit_code, end->out, end->err);
+    if (end.error().code == 503) co_return failure(end.error());
+    co_return end.error().message;
+  }
+
+  // Does what `kubectl create --dry-run=server` does.
+  awaitable<Result<std::string>> problem(const AdmissionCheck& check) {
+    const std::string version = simulator::text_at(check.manifest, {"apiVersion"});
+    const std::string kind = simulator::text_at(check.manifest, {"kind"});
+    const std::string root = (version.contains('/') ? "/apis/" : "/api/") + version;
+    const auto served = co_await client_.raw("GET", root, "", "", client::Cause());
+    if (!served && served.error().code != 404) co_return failure(served.error());
+    const std::string path = collection_path(nlohmann::json::parse(served.value_or("{}"), nullptr, false), check);
+    if (path.empty()) co_return fmt::format("the cluster has no kind {} in {}", kind, version);
+    const auto answer = co_await client_.raw("POST", root + path + "?dryRun=All&fieldValidation=Strict",
+                                             "application/json", check.manifest.dump(), client::Cause());
+    const int code = answer ? 201 : answer.error().code;
+    if (code == 401 || code == 429 || code > 500) co_return failure(answer.error());  // says nothing about the object
+    co_return admission_problem(check, answer);
   }
 
   awaitable<Result<std::string>> problem(const AnswerCheck& check) {
@@ -115,7 +188,7 @@ class Grader {
     const auto config = api::load_kubeconfig(attempt_.work_folder() + "/" + check.kubeconfig);
     if (!config) co_return config.error().message;
     if (!is_own_server(config->server)) co_return "its server " + config->server + " is not the cluster of this lab";
-    const auto hub = api::connect_hub(context_, env_.child("sign-in"), *config);
+    const auto hub = api::connect_hub(host_.context, env_.child("sign-in"), *config);
     if (!hub) co_return hub.error().message;
     http::Request request("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews");
     request.body = "{}";
@@ -136,8 +209,7 @@ class Grader {
   awaitable<Result<std::string>> problem(const Question& question) {
     const std::string& given = attempt_.progress.answers[std::to_string(question.number)];
     if (given.empty()) co_return fmt::format("no answer yet: kubeloop lab answer {} LETTER", question.number);
-    const bool is_prediction = !attempt_.lab.play.empty() && !attempt_.is_in_exam();
-    if (is_prediction && !attempt_.progress.saw_play) co_return "answered; it is graded after `kubeloop lab play`";
+    if (withholds_answers()) co_return "answered; it is graded after `kubeloop lab play`";
     co_return given == question.right ? "" : "your answer is wrong: " + given;
   }
 
@@ -159,7 +231,9 @@ class Grader {
       const auto read = co_await read_changes(kind, changes);
       if (!read && read.error().code == 410)
         co_return failure(410, "Expired",
-                          "the lab has run so long that its history is gone; `kubeloop lab reset` begins anew");
+                          is_kubeadm_
+                              ? "the store no longer has the history since the start"
+                              : "the lab has run so long that its history is gone; `kubeloop lab reset` begins anew");
       if (!read) co_return failure(read.error());
     }
     co_return history_problem(check, start_, std::move(changes));
@@ -213,12 +287,14 @@ class Grader {
     }
   }
 
+  Host host_;
   const Env& env_;
-  asio::io_context& context_;
   http::Transport& hub_;
   client::ApiClient client_;
   Attempt attempt_;
   ClusterView start_;
+  bool is_kubeadm_;
+  std::vector<const simulator::Check*> about_past_;
   TaskGroup tasks_;
   simulator::FlowRecord flow_;
   simulator::CheckRunner runner_;
@@ -226,12 +302,12 @@ class Grader {
 
 }  // namespace
 
-awaitable<Result<TaskResult>> grade(Host host, Attempt attempt, std::function<bool(const TaskResult&)> goes_on) {
+awaitable<Result<TaskResult>> grade(Host host, Attempt attempt, GoesOn goes_on) {
   auto start = parse_start(simulator::read_file(attempt.directory.file("start.json")).value_or(""));
   if (!start) co_return failure(start.error());
   auto hub = simulator::connect_to_cluster(host.env, host.context, attempt.directory.name());
   if (!hub) co_return failure(hub.error());
-  Grader grader(host.env, host.context, **hub, std::move(attempt), std::move(*start));
+  Grader grader(host, **hub, std::move(attempt), std::move(*start));
   Result<TaskResult> result;
   std::exception_ptr error;
   try {

@@ -30,6 +30,11 @@ std::string trimmed_lines(std::string_view text) {
   return result;
 }
 
+bool has_match(const std::string& expression, const std::string& text) {
+  const auto parsed = kubelet_sim::RegularExpression::parse(expression, true, false);
+  return parsed && parsed->matches(text);
+}
+
 std::set<std::string> word_set(std::string text) {
   std::ranges::replace_if(text, [](char c) { return is_space(c) || c == ','; }, ' ');
   std::set<std::string> words;
@@ -116,13 +121,34 @@ std::string answer_problem(const AnswerCheck& check, std::string text, const Clu
   using enum AnswerCheck::Kind;
   text = trimmed_lines(std::string_view(text).substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0));
   if (text.empty()) return check.file + " is empty";
+  if (!check.lacks.empty() && has_match(check.lacks, text)) return check.file + " has something that must not be in it";
+  if (check.kind == kAny) return "";
   if (check.kind == kSet || check.kind == kValues) return set_problem(check, text, start);
   const std::string found = check.file + " says " + simulator::quoted_end(text);
   if (check.kind == kEquals) return text == trimmed_lines(check.expected.get<std::string>()) ? "" : found;
-  if (check.kind == kMatches)
-    return kubelet_sim::RegularExpression::parse(check.expected, true, false)->matches(text) ? "" : found;
+  if (check.kind == kMatches) return has_match(check.expected, text) ? "" : found;
   const json parsed = json::parse(text, nullptr, false);
   return parsed.is_discarded() ? check.file + " is not JSON" : parsed == check.expected ? "" : found;
+}
+
+std::string node_problem(const NodeCheck& check, int exit_code, const std::string& out, const std::string& err) {
+  const std::string text = trimmed_lines(out);
+  if (exit_code != 0) {
+    const std::string said = err.empty() ? text : trimmed_lines(err);
+    return fmt::format("on {}, the command ends with {}{}", check.node, exit_code,
+                       said.empty() ? "" : ": " + simulator::quoted_end(said));
+  }
+  const bool fits =
+      (!check.equals || text == trimmed_lines(*check.equals)) && (!check.matches || has_match(*check.matches, text));
+  return fits ? "" : fmt::format("on {}, the command prints {}", check.node, simulator::quoted_end(text));
+}
+
+std::string admission_problem(const AdmissionCheck& check, const Result<std::string>& answer) {
+  // The name is found to be taken only after admission.
+  if (answer || answer.error().reason == "AlreadyExists") return check.is_admitted ? "" : "the API server admits it";
+  const Status& refusal = answer.error();
+  const bool is_meant = !check.is_admitted && refusal.code != 404 && refusal.message.contains(check.message);
+  return is_meant ? "" : "the API server says: " + refusal.message;
 }
 
 Result<std::string> find_choice(const Question& question, const std::string& said) {
@@ -190,6 +216,22 @@ TaskResult score(const Lab& lab, const std::vector<std::string>& problems, int h
     result.hint_cost += lab.hints[static_cast<std::size_t>(i)].cost;
   const double tenths = std::floor(earned * lab.points * 10 / all) - result.hint_cost * 10;
   result.points = result.is_void() ? 0 : std::max(tenths, 0.0) / 10;
+  return result;
+}
+
+TaskResult score_found(const Lab& lab, const std::vector<Result<std::string>>& found, int hints_taken) {
+  std::vector<std::string> problems;
+  problems.reserve(found.size());
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    const bool is_constraint = lab.checks[i].weight == 0;
+    problems.push_back(found[i].value_or(found[i] || is_constraint ? "" : "not judged: " + found[i].error().message));
+  }
+  TaskResult result = score(lab, problems, hints_taken);
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    if (found[i] || !result.checks[i].is_constraint) continue;
+    result.checks[i].is_pending = true;
+    result.checks[i].detail = "not judged: " + found[i].error().message;
+  }
   return result;
 }
 

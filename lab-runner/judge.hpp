@@ -14,6 +14,11 @@ namespace kubeloop::lab {
 // `text`: what the learner's file contains. `start`: the objects when the lab began.
 std::string answer_problem(const AnswerCheck& check, std::string text, const simulator::ClusterView& start);
 
+// Of a command that has ended with this code and output.
+std::string node_problem(const NodeCheck& check, int exit_code, const std::string& out, const std::string& err);
+// `answer`: of the API server, to the creation of the object.
+std::string admission_problem(const AdmissionCheck& check, const Result<std::string>& answer);
+
 // The choice that the learner means by its letter, or by a part of its text. 400 unless there is exactly one.
 Result<std::string> find_choice(const Question& question, const std::string& said);
 
@@ -34,6 +39,8 @@ std::string history_problem(const HistoryCheck& check, simulator::ClusterView st
 
 // `problems` has one entry for each check of the lab. A broken constraint voids all points; hints are subtracted.
 TaskResult score(const Lab& lab, const std::vector<std::string>& problems, int hints_taken);
+// The same, where an error says why a check could not be judged. Such a check earns nothing and voids nothing.
+TaskResult score_found(const Lab& lab, const std::vector<Result<std::string>>& found, int hints_taken);
 
 // Draws the ids of `count` different labs for an exam, fewer if there are no more. The domains that have labs share the
 // tasks by their weights.

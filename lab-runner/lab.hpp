@@ -14,10 +14,19 @@
 
 namespace kubeloop::lab {
 
+// What tracks.yaml says about an objective.
+struct ObjectiveInfo {
+  std::string title;
+  std::string unavailable, partly;    // why it cannot be practised here, or only in part; usually ""
+  std::vector<std::string> formerly;  // other keys for it
+};
 struct Domain {
   std::string title;
   int weight = 0;
-  std::map<std::string, std::string> objectives;
+  std::map<std::string, ObjectiveInfo> objectives;
+
+  // The key of the objective that has or formerly had this one; "" if there is none.
+  std::string present_key(const std::string& key) const;
 };
 struct Track {
   std::string title;
@@ -34,11 +43,12 @@ struct ObjectChoice {
 };
 
 struct AnswerCheck {
-  enum class Kind { kEquals, kMatches, kSet, kJson, kValues };
+  enum class Kind { kEquals, kMatches, kSet, kJson, kValues, kAny };
   std::string file;
   Kind kind = Kind::kEquals;
   nlohmann::json expected;  // kValues: the path of the field
   ObjectChoice objects;     // of kValues
+  std::string lacks;        // a regular expression that must not match; "": none
 };
 struct Question {
   int number = 0;  // from 1
@@ -60,6 +70,15 @@ struct SignInCheck {
   std::string kubeconfig, user;
   std::vector<std::string> groups;  // the user has at least these
 };
+struct NodeCheck {
+  std::string node, command;
+  std::optional<std::string> equals, matches;  // of its output
+};
+struct AdmissionCheck {
+  nlohmann::json manifest;
+  bool is_admitted = true;
+  std::string message;  // a part of the refusal
+};
 
 struct LabCheck {
   std::string name, say;
@@ -67,7 +86,9 @@ struct LabCheck {
   double weight = 0;      // 0: a constraint
   bool explains = false;  // the learner may see what was found
   std::string broken_by;  // of a constraint: a command that breaks it
-  std::variant<AnswerCheck, Question, UntouchedCheck, KeptCheck, HistoryCheck, SignInCheck, simulator::Check> what;
+  std::variant<AnswerCheck, Question, UntouchedCheck, KeptCheck, HistoryCheck, SignInCheck, NodeCheck, AdmissionCheck,
+               simulator::Check>
+      what;
 };
 
 struct Hint {
@@ -89,10 +110,25 @@ struct WorkFile {
   bool is_executable = false;
 };
 
+// What nodes/ has for one node.
+struct NodeSetup {
+  std::map<std::string, WorkFile> files;  // by their absolute path; that of a folder ends in "/"
+  std::string script;                     // may be empty
+};
+
+// A script that `lab lint` tries.
+struct Solution {
+  std::string file;  // in the folder of the lab
+  std::string script;
+  bool is_right = true;
+};
+
 // What lab.yaml says.
 struct LabInfo {
   std::string id, folder, title, level;
   int minutes = 0, points = 0;
+  bool is_kubeadm = false;
+  std::vector<std::string> needs;  // programs on the learner's machine
   std::vector<Objective> objectives;
   std::vector<ApiserverFlag> apiserver_flags;
   std::map<std::string, std::string> variables;  // as the seed has drawn them
@@ -104,6 +140,7 @@ struct Lab : LabInfo {
   std::vector<LabCheck> checks;
   std::vector<Hint> hints;
   std::map<std::string, WorkFile> files;  // by their path in the work folder; that of a folder ends in "/"
+  std::map<std::string, NodeSetup> nodes;
 
   std::vector<const Question*> questions() const;
 };
@@ -120,14 +157,19 @@ Result<Catalogue> load_catalogue(const std::vector<std::string>& folders);
 // Without `tracks`, the objectives are not checked. A lab that reaches outside its folder (confinement.hpp) is refused,
 // with a line for each breach.
 Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks* tracks = nullptr);
+// The files right-NAME.sh and wrong-NAME.sh in solutions/, sorted.
+Result<std::vector<Solution>> load_other_solutions(const LabInfo& lab);
+// The first program that the lab needs and $PATH lacks; "" if there is none.
+std::string missing_program(const LabInfo& lab);
+bool is_in_path(const std::string& program);
 Result<void> check_lab_id(const std::string& id);
 // The folder itself if it is a lab, else the labs in it, sorted.
 std::vector<std::string> lab_folders(const std::string& folder);
 
 // For the readers of the files. 400 when the folder has one of the `expected` files only under a similar name.
 Result<void> check_file_names(const std::string& folder, const std::vector<std::string>& expected);
-// The keys of Lab::files for the lab in that folder.
-Result<std::vector<std::string>> work_file_names(const std::string& folder);
+// The paths of all that lies below the folder, sorted; that of a folder ends in "/". 400 when they are too many.
+Result<std::vector<std::string>> file_names_below(const std::string& folder);
 // `rng` orders the choices of questions.
 std::vector<LabCheck> parse_lab_checks(simulator::Source& source, Rng rng);
 // A list of strings and numbers, as text; empty when the key is missing.

@@ -1,4 +1,4 @@
-// Reads the folders of labs: tracks.yaml, lab.yaml, the texts with their variables, and the hints.
+// Reads the folders of labs: tracks.yaml, lab.yaml, the texts with their variables, the hints and the solutions.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -68,6 +68,17 @@ void for_each_name(Source& source, Fields& outer, const std::string& key,
   }
 }
 
+ObjectiveInfo parse_objective(Source& source, Fields& objectives, const std::string& key) {
+  if (!objectives.get(key)->is_object()) return {.title = objectives.text(key)};
+  Fields fields(source, *objectives.get(key), objectives.pointer(key), "an objective");
+  ObjectiveInfo info{.title = fields.required_text("title"),
+                     .unavailable = fields.text("unavailable"),
+                     .partly = fields.text("partly"),
+                     .formerly = parse_words(source, fields, "formerly")};
+  fields.finish();
+  return info;
+}
+
 void parse_tracks(Source& source, Tracks& tracks) {
   Fields root(source, source.document.value, "", "tracks.yaml");
   root.require("exams");
@@ -77,8 +88,9 @@ void parse_tracks(Source& source, Tracks& tracks) {
     for_each_name(source, fields, "domains", [&](const std::string& name, Fields& domains) {
       Fields one(source, *domains.get(name), domains.pointer(name), "a domain");
       Domain& domain = track.domains[name] = Domain{one.required_text("title"), required_number(one, "weight", 1, 100)};
-      for_each_name(source, one, "objectives",
-                    [&](const std::string& id, Fields& all) { domain.objectives[id] = all.text(id); });
+      for_each_name(source, one, "objectives", [&](const std::string& id, Fields& all) {
+        domain.objectives[id] = parse_objective(source, all, id);
+      });
       one.finish();
     });
     fields.finish();
@@ -116,10 +128,17 @@ void parse_info(Source& source, LabInfo& info, const Rng& rng, const Tracks* tra
   info.level = root.one_of("level", {"beginner", "intermediate", "advanced"});
   info.minutes = required_number(root, "minutes", 1, 600);
   info.points = required_number(root, "points", 1, 1000);
+  info.is_kubeadm = root.boolean("kubeadm");
+  info.needs = parse_words(source, root, "needs");
+  if (std::ranges::any_of(info.needs, [](const std::string& name) { return name.empty() || name.contains('/'); }))
+    source.fail("/needs", "\"needs\" lists the names of programs, without a path");
   for (auto& flag : parse_words(source, root, "apiserverFlags")) {
     const int line = source.line(fmt::format("/apiserverFlags/{}", info.apiserver_flags.size()));
     info.apiserver_flags.push_back({std::move(flag), line});
   }
+  if (info.is_kubeadm && !info.apiserver_flags.empty())
+    source.fail("/apiserverFlags",
+                "with \"kubeadm\", the flags are in the manifest; change it in nodes/controlplane.sh");
   root.require("tracks");
   const json* list = root.get("tracks");
   if (list && (!list->is_array() || list->empty()))
@@ -129,7 +148,8 @@ void parse_info(Source& source, LabInfo& info, const Rng& rng, const Tracks* tra
     auto& one = info.objectives.emplace_back();
     const Track* track = read_known(fields, "exam", tracks, one.exam);
     const Domain* domain = read_known(fields, "domain", track ? &track->domains : nullptr, one.domain);
-    read_known(fields, "objective", domain ? &domain->objectives : nullptr, one.objective);
+    if (domain) one.objective = domain->present_key(fields.text("objective"));
+    if (one.objective.empty()) read_known(fields, "objective", domain ? &domain->objectives : nullptr, one.objective);
     fields.finish();
   }
   for_each_name(source, root, "variables", [&](const std::string& name, Fields& variables) {
@@ -197,12 +217,35 @@ Result<WorkFile> read_work_file(const LabInfo& info, const std::string& path) {
 }
 
 Result<void> read_work_files(Lab& lab) {
-  const auto names = work_file_names(lab.folder);
+  const auto names = file_names_below(lab.folder + "/files");
   if (!names) return failure(names.error());
   for (const auto& name : *names) {
     auto file = name.ends_with('/') ? WorkFile() : read_work_file(lab, lab.folder + "/files/" + name);
     if (!file) return failure(file.error());
     lab.files[name] = std::move(*file);
+  }
+  return {};
+}
+
+// Other files directly in nodes/ may be manifests that the setup names.
+Result<void> read_node_files(Lab& lab) {
+  const auto names = file_names_below(lab.folder + "/nodes");
+  if (!names) return failure(names.error());
+  for (const auto& written : *names) {
+    const std::string path = lab.folder + "/nodes/" + written;
+    const auto name = with_variables(lab, path, written);
+    if (!name) return failure(name.error());
+    const auto slash = name->find('/');
+    if (slash == std::string::npos && name->ends_with(".sh")) {
+      auto script = read_with_variables(lab, "nodes/" + written);
+      if (!script) return failure(script.error());
+      lab.nodes[fs::path(*name).stem()].script = std::move(*script);
+    } else if (slash < name->size() - 1) {
+      auto file = name->ends_with('/') ? WorkFile() : read_work_file(lab, path);
+      if (!file) return failure(file.error());
+      file->is_executable |= file->bytes.starts_with("#!");  // archives and the built-in labs lose the x bit
+      lab.nodes[name->substr(0, slash)].files[name->substr(slash)] = std::move(*file);
+    }
   }
   return {};
 }
@@ -267,6 +310,14 @@ Result<void> check_lab_id(const std::string& id) {
                              kMaxIdLength));
 }
 
+std::string Domain::present_key(const std::string& key) const {
+  if (objectives.contains(key)) return key;
+  for (const auto& [present, objective] : objectives) {
+    if (std::ranges::count(objective.formerly, key) > 0) return present;
+  }
+  return "";
+}
+
 std::vector<const Question*> Lab::questions() const {
   std::vector<const Question*> all;
   for (const auto& check : checks) {
@@ -286,6 +337,7 @@ Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks
   std::string hint_text, check_text;
   auto read = reads_outside ? Result<void>() : read_texts(lab, hint_text, check_text);
   if (read && breaches.empty()) read = read_work_files(lab);
+  if (read && breaches.empty()) read = read_node_files(lab);
   if (!read && breaches.empty()) return failure(read.error());
   std::ranges::move(find_breaches(lab, check_text), std::back_inserter(breaches));
   if (auto confined = refuse_breaches(breaches); !confined) return failure(confined.error());
@@ -298,6 +350,25 @@ Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks
   });
   if (!parsed) return failure(parsed.error());
   return lab;
+}
+
+Result<std::vector<Solution>> load_other_solutions(const LabInfo& lab) {
+  const auto names = file_names_below(lab.folder + "/solutions");
+  if (!names) return failure(names.error());
+  std::vector<Solution> solutions;
+  for (const auto& name : *names) {
+    const std::string file = "solutions/" + name, path = lab.folder + "/" + file, lower = to_lower(name);
+    if (!lower.starts_with("right") && !lower.starts_with("wrong")) continue;
+    const bool is_right = name.starts_with("right-");
+    if ((!is_right && !name.starts_with("wrong-")) || !name.ends_with(".sh"))
+      return file_error(path, 1, "it is tried only under a name like right-NAME.sh or wrong-NAME.sh");
+    auto script = read_with_variables(lab, file);
+    if (!script) return failure(script.error());
+    if (!script->starts_with('#'))
+      return file_error(path, 1, "the first line must be a comment that says what it tries");
+    solutions.push_back({.file = file, .script = std::move(*script), .is_right = is_right});
+  }
+  return solutions;
 }
 
 Result<Catalogue> load_catalogue(const std::vector<std::string>& folders) {

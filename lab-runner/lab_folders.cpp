@@ -1,6 +1,7 @@
-// Finds labs in folders, and the files in a lab. Nothing that looks like a part of a lab is passed over in silence.
-// Declared in lab.hpp.
+// Finds labs in folders, the files in a lab, and the programs that it needs. Nothing that looks like a part of a lab is
+// passed over in silence. Declared in lab.hpp.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -74,11 +75,23 @@ Result<void> check_file_names(const std::string& folder, const std::vector<std::
   return {};
 }
 
-Result<std::vector<std::string>> work_file_names(const std::string& folder) {
+Result<std::vector<std::string>> file_names_below(const std::string& folder) {
   std::vector<std::string> names;
-  if (auto added = add_work_files(folder + "/files", "", names); !added) return failure(added.error());
+  if (auto added = add_work_files(folder, "", names); !added) return failure(added.error());
   std::ranges::sort(names);
   return names;
+}
+
+bool is_in_path(const std::string& program) {
+  const char* path = std::getenv("PATH");
+  return std::ranges::any_of(split(path ? path : "", ':'), [&program](std::string_view folder) {
+    return access((fs::path(folder) / program).c_str(), X_OK) == 0;
+  });
+}
+
+std::string missing_program(const LabInfo& lab) {
+  const auto missing = std::ranges::find_if_not(lab.needs, is_in_path);
+  return missing == lab.needs.end() ? "" : *missing;
 }
 
 }  // namespace kubeloop::lab

@@ -58,8 +58,10 @@ nlohmann::json panel_json(const Attempt& attempt, const Result<TaskResult>& resu
     const CheckResult& check = result->checks[i];
     // What other checks have found may be the value of a Secret.
     const bool is_question = std::holds_alternative<Question>(attempt.lab.checks.at(i).what);
-    out["checks"].push_back(
-        {{"holds", check.holds}, {"text", check_line(check)}, {"detail", is_question ? check.detail : ""}});
+    out["checks"].push_back({{"holds", check.holds},
+                             {"pending", check.is_pending},
+                             {"text", check_line(check)},
+                             {"detail", is_question || check.is_pending ? check.detail : ""}});
   }
   return out;
 }

@@ -1,10 +1,11 @@
-// Reads checks.yaml of a lab: the checks of scenarios, and answer, question, untouched and history.
+// Reads checks.yaml of a lab: the checks of scenarios, and those that only labs have.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "kubelet-sim/shell/patterns.hpp"
 #include "lab-runner/lab.hpp"
+#include "simulator/checks/cluster_view.hpp"
 #include "simulator/checks/parse_check.hpp"
 #include "simulator/checks/track.hpp"
 
@@ -51,23 +52,58 @@ ObjectChoice parse_choice(Source& source, Fields& fields, const std::string& poi
   return choice;
 }
 
-AnswerCheck parse_answer(Source& source, Fields& fields, const std::string& pointer) {
+std::string parse_expression(Source& source, Fields& fields, const std::string& key) {
+  if (!kubelet_sim::RegularExpression::parse(fields.text(key), true, false))
+    source.fail(fields.pointer(key), "this is no valid regular expression");
+  return fields.text(key);
+}
+
+// All of `answer` but `lacks`.
+AnswerCheck parse_expected_answer(Source& source, Fields& fields, const std::string& pointer) {
   using enum AnswerCheck::Kind;
   const std::string file = fields.required_text("file");
-  const std::string key = only_key(source, fields, pointer, {"equals", "matches", "set", "json", "values"});
+  const std::vector<std::string> keys = {"equals", "matches", "set", "json", "values"};
+  if (fields.has("lacks") && std::ranges::none_of(keys, [&fields](const auto& key) { return fields.has(key); }))
+    return {file, kAny};
+  const std::string key = only_key(source, fields, pointer, keys);
   if (key.empty()) return {};
   if (key == "equals") return {file, kEquals, scalar_text(*fields.get(key))};
   if (key == "set") return {file, kSet, parse_words(source, fields, key)};
   if (key == "json") return {file, kJson, *fields.get(key)};
-  if (key == "matches") {
-    if (!kubelet_sim::RegularExpression::parse(fields.text(key), true, false))
-      source.fail(fields.pointer(key), "this is no valid regular expression");
-    return {file, kMatches, fields.text(key)};
-  }
+  if (key == "matches") return {file, kMatches, parse_expression(source, fields, key)};
   Fields values(source, *fields.get(key), fields.pointer(key), "\"values\"");
   AnswerCheck answer{file, kValues, values.required_text("field"), parse_choice(source, values, fields.pointer(key))};
   values.finish();
   return answer;
+}
+
+AnswerCheck parse_answer(Source& source, Fields& fields, const std::string& pointer) {
+  AnswerCheck answer = parse_expected_answer(source, fields, pointer);
+  if (fields.has("lacks")) answer.lacks = parse_expression(source, fields, "lacks");
+  return answer;
+}
+
+NodeCheck parse_node_check(Source& source, Fields& fields) {
+  NodeCheck check{.node = fields.required_text("node"), .command = fields.required_text("run")};
+  if (const json* equals = fields.get("equals")) check.equals = scalar_text(*equals);
+  if (fields.has("matches")) check.matches = parse_expression(source, fields, "matches");
+  return check;
+}
+
+AdmissionCheck parse_admission(Source& source, Fields& fields, bool is_admitted) {
+  AdmissionCheck check;
+  check.is_admitted = is_admitted;
+  if (!is_admitted) check.message = fields.text("message");
+  fields.require("object");
+  const json* manifest = fields.get("object");
+  if (!manifest) return check;
+  check.manifest = *manifest;
+  const std::string version = simulator::text_at(*manifest, {"apiVersion"});
+  const bool is_version = !version.empty() && std::ranges::count(version, '/') <= 1 &&
+                          version.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-/") == std::string::npos;
+  if (!is_version || simulator::text_at(*manifest, {"kind"}).empty())
+    source.fail(fields.pointer("object"), "\"object\" must be a manifest, with apiVersion and kind");
+  return check;
 }
 
 Question parse_question(Source& source, Fields& fields, Rng& rng) {
@@ -104,7 +140,7 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
   Fields fields(source, value, pointer, "a check");
   LabCheck check{fields.required_text("name"), fields.required_text("say"), source.line(pointer)};
   std::string key;
-  for (const char* own : {"answer", "question", "untouched", "history", "signsIn"}) {
+  for (const char* own : {"answer", "question", "untouched", "history", "signsIn", "onNode", "admits", "refuses"}) {
     if (key.empty() && fields.get(own)) key = own;
   }
   if (key == "untouched" || key == "history" || fields.has("brokenBy")) {
@@ -112,7 +148,8 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
   } else {
     check.weight = static_cast<double>(fields.integer("points", 1, 1000).value_or(1));
   }
-  check.explains = fields.boolean("explain") || !key.empty();
+  const bool may_give_away = key.empty() || key == "onNode" || key == "admits" || key == "refuses";
+  check.explains = fields.boolean("explain") || !may_give_away;
   if (key.empty()) {
     auto usual = simulator::parse_check(source, fields, pointer);
     usual.say.clear();
@@ -125,6 +162,8 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
     if (key == "untouched")
       check.what = UntouchedCheck{parse_choice(source, inner, at), parse_words(source, inner, "allow")};
     if (key == "history") check.what = parse_history(source, inner, at);
+    if (key == "onNode") check.what = parse_node_check(source, inner);
+    if (key == "admits" || key == "refuses") check.what = parse_admission(source, inner, key == "admits");
     if (key == "signsIn") {
       check.what = SignInCheck{inner.required_text("kubeconfig"), inner.required_text("user"),
                                parse_words(source, inner, "groups")};

@@ -14,18 +14,47 @@
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/invisible_characters.hpp"
 #include "libs/base/printable.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::lab {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(CheckResult, name, holds, is_constraint, sentence, detail)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TaskResult, id, title, domain, points, max_points, hints, hint_cost, saw_solution,
-                                   checks)
+
+// The checksum covers every member, so a result of format 1 must get no new one when it is written again.
+void to_json(nlohmann::json& out, const TaskResult& task) {
+  out = {{"id", task.id},
+         {"title", task.title},
+         {"domain", task.domain},
+         {"points", task.points},
+         {"max_points", task.max_points},
+         {"hints", task.hints},
+         {"hint_cost", task.hint_cost},
+         {"saw_solution", task.saw_solution},
+         {"checks", task.checks}};
+  if (!task.task.empty()) out.update({{"task", task.task}, {"debrief", task.debrief}});
+}
+
+void from_json(const nlohmann::json& in, TaskResult& task) {
+  in.at("id").get_to(task.id);
+  in.at("title").get_to(task.title);
+  in.at("domain").get_to(task.domain);
+  in.at("points").get_to(task.points);
+  in.at("max_points").get_to(task.max_points);
+  in.at("hints").get_to(task.hints);
+  in.at("hint_cost").get_to(task.hint_cost);
+  in.at("saw_solution").get_to(task.saw_solution);
+  in.at("checks").get_to(task.checks);
+  task.task = in.value("task", "");
+  task.debrief = in.value("debrief", "");
+}
+
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, id, title, learner, finished, seed, seconds, seconds_late, pass_percent,
                                    tasks)
 
 namespace {
 
-constexpr int kResultFormat = 1;
+// Format 2 adds the texts of tasks. A result without them stays in format 1, which earlier releases read.
+constexpr int kResultFormat = 2;
 
 constexpr std::string_view kResultStyle = R"(
 :root { color-scheme: light dark; --good: #1f9254; --bad: #d9423a; --quiet: #7b8190 }
@@ -34,6 +63,8 @@ h1 { margin-bottom: 0 } h2 { font-size: 1.1rem; margin: 0 } small { color: var(-
 section { border: 1px solid #8884; border-radius: 8px; padding: 1rem; margin: 1rem 0; overflow-wrap: anywhere }
 progress { width: 100%; height: 1.5rem; accent-color: var(--good) } ul { padding-left: 1.4rem; margin: .5rem 0 }
 .holds::marker { content: "✓  "; color: var(--good) } .fails::marker { content: "✗  "; color: var(--bad) }
+.pending::marker { content: "?  "; color: var(--quiet) } summary { cursor: pointer; margin-top: .5rem }
+pre { white-space: pre-wrap; font-size: .85rem }
 )";
 
 std::string dump_safely(const nlohmann::json& value, int indent) {
@@ -42,7 +73,8 @@ std::string dump_safely(const nlohmann::json& value, int indent) {
 
 nlohmann::json with_checksum(const Outcome& outcome) {
   nlohmann::json document = outcome;
-  document["format"] = kResultFormat;
+  const bool has_texts = std::ranges::any_of(outcome.tasks, [](const TaskResult& one) { return !one.task.empty(); });
+  document["format"] = has_texts ? kResultFormat : 1;
   document["percent"] = outcome.percent();
   const std::string sum = crypto::sha256_hex(dump_safely(document, -1));
   document["checksum"] = "sha256:" + sum;
@@ -57,6 +89,22 @@ std::string html_text(std::string_view text) {
   std::string out;
   for (char c : text) out += c == '<' ? "&lt;" : c == '&' ? "&amp;" : std::string(1, c);
   return out;
+}
+
+// "" for an empty text.
+std::string html_details(std::string_view heading, const std::string& text) {
+  if (text.empty()) return "";
+  return fmt::format("<details open><summary>{}</summary><pre>{}</pre></details>\n", heading,
+                     html_text(paragraph(text)));
+}
+
+// Indented, after an empty line; "" for an empty text.
+std::string quoted_block(const std::string& text) {
+  if (text.empty()) return "";
+  std::string block = "\n";
+  const std::string lines = printable(paragraph(text));
+  for (auto line : split(lines, '\n')) block += concatenated({before_any("    ", line), line, "\n"});
+  return block;
 }
 
 std::string points_line(const TaskResult& task) {
@@ -122,13 +170,23 @@ std::string check_line(const CheckResult& check) {
   return (check.is_constraint ? "Constraint: " : "") + (check.holds ? check.name : check.sentence);
 }
 
+std::string paragraph(std::string text) {
+  while (!text.empty() && is_space(text.back())) text.pop_back();
+  return text.erase(0, text.find_first_not_of('\n')) + "\n";
+}
+
 std::string to_text(const TaskResult& task, bool has_color) {
-  constexpr int kGreen = 32, kRed = 31, kDim = 2;
+  constexpr int kGreen = 32, kRed = 31, kYellow = 33, kDim = 2;
   std::string text;
   for (const auto& check : task.checks) {
-    text += painted((check.holds ? " ✓ " : " ✗ ") + check_line(check), check.holds ? kGreen : kRed, has_color) + "\n";
+    const char* mark = check.holds ? " ✓ " : " ✗ ";
+    const int color = check.holds ? kGreen : kRed;
+    text +=
+        painted((check.is_pending ? " ? " : mark) + check_line(check), check.is_pending ? kYellow : color, has_color) +
+        "\n";
     if (!check.detail.empty()) text += painted("   (" + check.detail + ")", kDim, has_color) + "\n";
   }
+  if (task.is_api_down) text += "The API server does not answer, so no object could be looked at.\n";
   return text + points_line(task) + "\n";
 }
 
@@ -138,8 +196,9 @@ std::string to_text(const Outcome& outcome, bool has_color) {
   std::map<std::string, Outcome> by_domain;
   int number = 0;
   for (const auto& task : outcome.tasks) {
-    text += fmt::format("Task {}: {} ({})\n{}\n", ++number, printable_line(task.title), printable_line(task.id),
-                        to_text(task, has_color));
+    text += fmt::format("Task {}: {} ({})\n{}{}{}", ++number, printable_line(task.title), printable_line(task.id),
+                        quoted_block(task.task), to_text(task, has_color),
+                        task.debrief.empty() ? "\n" : quoted_block(task.debrief));
     by_domain[task.domain].tasks.push_back(task);
   }
   Table table = {{"DOMAIN", "TASKS", "RESULT"}};
@@ -157,13 +216,14 @@ std::string to_html(const Outcome& outcome) {
       html_text(outcome.title), kResultStyle, html_text(outcome.learner), html_text(outcome.finished), outcome.seed,
       verdict_line(outcome), outcome.percent());
   for (const auto& task : outcome.tasks) {
-    page += fmt::format("<section><h2>{}</h2><small>{}{}</small><ul>\n", html_text(task.title), html_text(task.id),
-                        task.domain.empty() ? "" : ", " + html_text(task.domain));
+    page += fmt::format("<section><h2>{}</h2><small>{}{}</small>{}<ul>\n", html_text(task.title), html_text(task.id),
+                        task.domain.empty() ? "" : ", " + html_text(task.domain), html_details("Task", task.task));
     for (const auto& check : task.checks) {
-      page += fmt::format("<li class=\"{}\">{}<small>{}</small></li>\n", check.holds ? "holds" : "fails",
+      const char* state = check.holds ? "holds" : "fails";
+      page += fmt::format("<li class=\"{}\">{}<small>{}</small></li>\n", check.is_pending ? "pending" : state,
                           html_text(check_line(check)), html_text(check.detail));
     }
-    page += "</ul><b>" + points_line(task) + "</b></section>\n";
+    page += "</ul><b>" + points_line(task) + "</b>" + html_details("Debrief", task.debrief) + "</section>\n";
   }
   return page + "</html>\n";
 }

@@ -13,6 +13,8 @@ struct CheckResult {
   std::string name;
   bool holds = false, is_constraint = false;
   std::string sentence, detail;  // what is wrong, and what was found; `detail` may be empty
+  // It has not been judged. Then a constraint holds, and any other check does not. Files do not have this.
+  bool is_pending = false;
   bool operator==(const CheckResult&) const = default;
 };
 
@@ -22,6 +24,8 @@ struct TaskResult {
   int max_points = 0, hints = 0, hint_cost = 0;
   bool saw_solution = false;
   std::vector<CheckResult> checks;  // none: the task was never opened
+  std::string task, debrief;        // only in an exam
+  bool is_api_down = false;         // so no object could be looked at; files do not have this
 
   bool is_solved() const;
   bool is_void() const;  // a constraint is broken
@@ -42,6 +46,8 @@ struct Outcome {
 
 // The name of a check that holds, else what is wrong.
 std::string check_line(const CheckResult& check);
+// A text of a lab without the empty lines around it, and with one newline at its end.
+std::string paragraph(std::string text);
 // A line for each check, and one with the points.
 std::string to_text(const TaskResult& task, bool has_color);
 std::string to_text(const Outcome& outcome, bool has_color);

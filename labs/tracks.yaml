@@ -1,5 +1,7 @@
 # The exams, with the weights of their domains in percent, and the percentage that passes. Domains, weights and the list of
 # objectives follow the curricula of the CNCF; the words are our own. Each objective has an equal part of its domain.
+# `formerly`: other keys by which a lab may name the objective. `unavailable`: why it cannot be practised in kubeloop.
+# `partly`: what is missing from it; then it counts half.
 exams:
   cka:
     title: Certified Kubernetes Administrator
@@ -9,7 +11,7 @@ exams:
         title: Troubleshooting
         weight: 30
         objectives:
-          nodes: Find out why a node fails or pods do not run  # formerly pods
+          nodes: {title: Find out why a node fails or pods do not run, formerly: [pods]}
           components: Find the part of the control plane that has failed
           usage: Watch what nodes and applications consume
           evidence: Read and keep what containers print
@@ -22,10 +24,14 @@ exams:
           machines: Prepare a machine to become a node
           kubeadm: Create a cluster and add nodes with kubeadm
           maintenance: Drain, upgrade, back up and restore a cluster
-          installation: Keep the control plane available when a part of it fails
+          installation:
+            title: Keep the control plane available when a part of it fails
+            partly: A lab has one API server and one member of etcd.
           packages: Install parts of a cluster with Helm and Kustomize
-          interfaces: Know the plugins for network, storage and containers
-          extensions: Work with the API and extend it with custom resources and operators  # formerly api
+          interfaces:
+            title: Know the plugins for network, storage and containers
+            partly: The runtime and the storage drivers are simulated, and cannot be exchanged.
+          extensions: {title: Work with the API and extend it with custom resources and operators, formerly: [api]}
       networking:
         title: Services and Networking
         weight: 20
@@ -72,7 +78,7 @@ exams:
         title: Application Design and Build
         weight: 20
         objectives:
-          images: Build and change images  # unavailable
+          images: {title: Build and change images, unavailable: There is no container engine to build an image with.}
           workloads: Pick the kind of workload that fits the work
           containers: Combine containers in a pod
           volumes: Choose a volume and mount it
@@ -82,7 +88,7 @@ exams:
         objectives:
           strategies: Run two versions side by side, as blue and green or with a canary
           rollouts: Roll a new version out, and back
-          helm: Install applications with Helm  # formerly packages
+          helm: {title: Install applications with Helm, formerly: [packages]}
           kustomize: Adapt manifests with Kustomize
       networking:
         title: Services and Networking
@@ -128,29 +134,43 @@ exams:
           host: Remove what a node does not need
           privileges: Give users of a node few rights
           network: Expose little of a node to the network
-          kernel: Confine containers with AppArmor and seccomp
+          kernel:
+            title: Confine containers with AppArmor and seccomp
+            partly: Profiles can be named, but no kernel enforces them.
       microservices:
         title: Minimize Microservice Vulnerabilities
         weight: 20
         objectives:
           standards: Enforce the Pod Security Standards
           secrets: Keep Secrets secret
-          isolation: Keep tenants apart, and run pods in sandboxes
-          encryption: Encrypt the traffic between pods  # unavailable
+          isolation:
+            title: Keep tenants apart, and run pods in sandboxes
+            partly: A RuntimeClass can be chosen, but there is no real sandbox.
+          encryption:
+            title: Encrypt the traffic between pods
+            unavailable: It needs Cilium or Istio, and the simulated network has no packets to encrypt.
       supply-chain:
         title: Supply Chain Security
         weight: 20
         objectives:
-          images: Make base images small  # unavailable
-          sbom: Know what an image contains and where it comes from  # unavailable
+          images: {title: Make base images small, unavailable: There is no container engine to build an image with.}
+          sbom:
+            title: Know what an image contains and where it comes from
+            unavailable: Simulated images have no layers or packages to list.
           registries: Admit only images from trusted sources
-          analysis: Find weaknesses in manifests and images before they run
+          analysis:
+            title: Find weaknesses in manifests and images before they run
+            partly: Files are reviewed by eye; there is no scanner.
       runtime:
         title: Monitoring, Logging and Runtime Security
         weight: 20
         objectives:
-          behaviour: Notice harmful behaviour of processes  # unavailable
-          threats: Detect threats in machines, networks and workloads  # unavailable
+          behaviour:
+            title: Notice harmful behaviour of processes
+            unavailable: Simulated processes make no system calls for a tool such as Falco to watch.
+          threats:
+            title: Detect threats in machines, networks and workloads
+            unavailable: It needs scanners and sensors on real machines.
           investigation: Trace an attack and who was behind it
           immutability: Keep containers from changing while they run
           audit: Record access in the audit log
@@ -185,5 +205,10 @@ exams:
         weight: 12
         objectives:
           observability: Know what logs, events and metrics tell
-          ecosystem: Know the principles of cloud native systems and the projects around them  # formerly resilience
-          community: Know how the projects are run, and how to take part  # unavailable
+          ecosystem:
+            title: Know the principles of cloud native systems and the projects around them
+            partly: The principles can be seen at work, but no other project runs here.
+            formerly: [resilience]
+          community:
+            title: Know how the projects are run, and how to take part
+            unavailable: It is about people and processes, not about a cluster.

@@ -164,10 +164,11 @@ TEST_CASE("a released attempt at a lab goes on with its hints, its work and its 
 TEST_CASE("today's files have a format mark, and a file of a newer format is refused and stays as it is") {
   const Released released("74e0bea");
   const Home& home = released.home;
-  auto check_refusal = [&](const std::string& name, const std::vector<std::string>& arguments, int format = 1) {
+  auto check_refusal = [&](const std::string& name, const std::vector<std::string>& arguments, int format = 1,
+                           int written = 0) {
     const std::string before = read_text(home.file(name));
     json newer = json::parse(before);
-    CHECK_MESSAGE(newer["format"] == format, name);
+    CHECK_MESSAGE(newer["format"] == (written > 0 ? written : format), name);
     newer["format"] = format + 1;
     write_text(home.file(name), newer.dump());
     const auto result = home.kubeloop(arguments);
@@ -180,7 +181,7 @@ TEST_CASE("today's files have a format mark, and a file of a newer format is ref
   released.succeed({"import", home.file("killed.json"), "-o", home.file("imported")});
   check_refusal("imported/state.json", {"run", home.file("imported/replay.yaml")}, 2);
   check_refusal("recording.json", {"sched", "diff", home.file("recording.json"), home.file("recording.json")});
-  check_refusal("result.json", {"lab", "results", home.file("result.json")});
+  check_refusal("result.json", {"lab", "results", home.file("result.json")}, 2, 1);
 
   const std::string snapshot = home.file("state/lab-small/data/containers");
   json containers = json::from_cbor(read_text(snapshot));

@@ -6,9 +6,11 @@
 #include <fstream>
 
 #include "lab-runner/attempt.hpp"
+#include "lab-runner/coverage.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/judge.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
 
@@ -36,6 +38,7 @@ Result<Lab> lab_with(Files files, std::uint64_t seed = 1) {
   const tests::TemporaryFolder folder;
   std::filesystem::create_directory(folder.path() + "/small");
   for (const auto& [name, text] : files) {
+    std::filesystem::create_directories(std::filesystem::path(folder.path() + "/small/" + name).parent_path());
     if (text != "missing") std::ofstream(folder.path() + "/small/" + name) << text;
   }
   static const auto kCatalogue = load_catalogue({source_folder() + "/labs"}).value();
@@ -77,6 +80,10 @@ TEST_CASE("a broken lab gives one line with the file and the place") {
        "checks.yaml:2:"},
       {"lab.yaml", "title: T\nlevel: beginner\nminutes: 1\npoints: 9\ntracks: [{exam: cka, domain: x, objective: z}]\n",
        "lab.yaml:5:"},
+      {"checks.yaml", "checks:\n- {name: a, say: b, onNode: {node: n1}}\n", "\"run\""},
+      {"checks.yaml", "checks:\n- {name: a, say: b, answer: {file: f, lacks: '('}}\n", "no valid regular expression"},
+      {"checks.yaml", "checks:\n- {name: a, say: b, admits: {object: pod/web}}\n", "must be a manifest"},
+      {"nodes/node-1.sh", "true\necho {{prot}}\n", "nodes/node-1.sh:2: lab.yaml has no variable"},
       {"lab.yaml", "- 1\n", "lab.yaml:1:"},
       {"task.md", "One\n{{prot}}\n", "task.md:2: lab.yaml has no variable \"prot\""},
       {"hints.md", "\n## Free\n", "hints.md:2: a hint says what it costs"},
@@ -112,16 +119,19 @@ TEST_CASE("a setup ends at the present, also when it waits longer than it says")
 }
 
 TEST_CASE("answers are compared as people write them") {
-  const std::array<std::string, 3> cases[] = {{"equals: 8080", " 8080\r\n\n", ""},
-                                              {"equals: 8080", "80", "f says \"80\""},
-                                              {"equals: 8080", "\n", "f is empty"},
-                                              {"matches: 'disk .* full'", "error: disk a is full", ""},
-                                              {"set: [a, b]", "b, a\na", ""},
-                                              {"set: [a, b]", "a", "f lacks 1 of the entries"},
-                                              {"set: [a, b]", "a b c", "\"c\" does not belong in f"},
-                                              {"json: {a: 1, b: [2]}", "{\"b\": [2],\n \"a\": 1}", ""},
-                                              {"json: {a: 1}", "a: 1", "f is not JSON"},
-                                              {"values: {objects: pods, field: status.podIP}", "10.0.0.2", ""}};
+  const std::array<std::string, 3> cases[] = {
+      {"equals: 8080", " 8080\r\n\n", ""},
+      {"equals: 8080", "80", "f says \"80\""},
+      {"equals: 8080", "\n", "f is empty"},
+      {"matches: 'disk .* full'", "error: disk a is full", ""},
+      {"lacks: root", "USER app", ""},
+      {"matches: USER, lacks: root", "USER root", "f has something that must not be in it"},
+      {"set: [a, b]", "b, a\na", ""},
+      {"set: [a, b]", "a", "f lacks 1 of the entries"},
+      {"set: [a, b]", "a b c", "\"c\" does not belong in f"},
+      {"json: {a: 1, b: [2]}", "{\"b\": [2],\n \"a\": 1}", ""},
+      {"json: {a: 1}", "a: 1", "f is not JSON"},
+      {"values: {objects: pods, field: status.podIP}", "10.0.0.2", ""}};
   for (const auto& [rule, text, problem] : cases) {
     CHECK(answer_problem(check_of<AnswerCheck>("answer: {file: f, " + rule + "}"), text, view_with(web_pod())) ==
           problem);
@@ -172,6 +182,112 @@ TEST_CASE("weights give points, hints cost some, a broken constraint voids all, 
   CHECK(whole.is_passed());
   whole.seconds_late = 100;
   CHECK_FALSE(whole.is_passed());
+}
+
+TEST_CASE("nodes/ has files and a script for each node, and other files there are left to the setup") {
+  const auto lab = lab_with({{"nodes/node-1/etc/app/port", "{{port}}"},
+                             {"nodes/node-1/tool", "#!/bin/sh\n"},
+                             {"nodes/n{{port}}.sh", "true"},
+                             {"nodes/big.yaml", "kind: Node"}})
+                       .value();
+  const std::string& port = lab.variables.at("port");
+  CHECK(lab.nodes.size() == 2);
+  CHECK(lab.nodes.at("n" + port).script == "true");
+  const auto& files = lab.nodes.at("node-1").files;
+  CHECK(files.contains("/etc/app/"));
+  CHECK(files.at("/etc/app/port").bytes == port);
+  CHECK_FALSE(files.at("/etc/app/port").is_executable);
+  CHECK(files.at("/tool").is_executable);
+}
+
+TEST_CASE("a command on a node must succeed and print what is expected, and a refusal must be the one that is meant") {
+  const auto command = check_of<NodeCheck>("onNode: {node: n1, run: cat f, equals: 7}");
+  CHECK(node_problem(command, 0, " 7\n", "noise") == "");
+  CHECK(node_problem(command, 0, "77", "") == "on n1, the command prints \"77\"");
+  CHECK(node_problem(command, 1, "7", "no f\n") == "on n1, the command ends with 1: \"no f\"");
+  CHECK(node_problem(check_of<NodeCheck>("onNode: {node: n1, run: cat f, matches: 'a+b'}"), 0, "b", "") != "");
+  const auto refuses = check_of<AdmissionCheck>("refuses: {object: {apiVersion: v1, kind: Pod}, message: violates}");
+  CHECK(admission_problem(refuses, failure(403, "Forbidden", "it violates a rule")) == "");
+  CHECK(admission_problem(refuses, failure(403, "Forbidden", "no quota")) == "the API server says: no quota");
+  CHECK(admission_problem(refuses, failure(409, "AlreadyExists", "violates")) == "the API server admits it");
+  const auto any_refusal = check_of<AdmissionCheck>("refuses: {object: {apiVersion: v1, kind: Pod}}");
+  CHECK(admission_problem(any_refusal, failure(404, "NotFound", "no such namespace")) != "");
+}
+
+TEST_CASE("a check that cannot be judged earns nothing, and such a constraint voids nothing") {
+  const auto lab = lab_with({{"checks.yaml",
+                              "checks:\n- {name: a, say: b, onNode: {node: n1, run: ls}}\n- {name: c, say: d, object: "
+                              "pod/b}\n- {name: e, say: f, untouched: {objects: nodes}}\n"}})
+                       .value();
+  const Result<std::string> unknown = failure(503, "", "it is down");
+  CHECK(to_text(score_found(lab, {std::string(), unknown, unknown}, 0), false) ==
+        " ✓ a\n ✗ d\n ? Constraint: e\n   (not judged: it is down)\n5 of 10 points\n");
+}
+
+TEST_CASE("the result of an exam has the tasks and debriefs, and that of a lab keeps its format") {
+  Outcome outcome{.id = "exam-cka", .pass_percent = 66, .tasks = {{.id = "a", .title = "A", .max_points = 5}}};
+  CHECK(json::parse(to_json_text(outcome))["format"] == 1);
+  outcome.tasks[0].task = "Mend <it>.\n";
+  outcome.tasks[0].debrief = "## Why\nBecause.\n";
+  CHECK(to_text(outcome, false)
+            .starts_with("Task 1: A (a)\n\n    Mend <it>.\n\n0 of 5 points: the task was not opened\n\n    ## Why\n"));
+  CHECK(to_html(outcome).contains("Mend &lt;it>."));
+  CHECK(to_html(outcome).contains("Because."));
+  CHECK(json::parse(to_json_text(outcome))["format"] == 2);
+  CHECK(parse_outcome(to_json_text(outcome)).value().tasks[0].debrief == outcome.tasks[0].debrief);
+}
+
+TEST_CASE("an objective has an equal part of its domain, and counts half if it can be practised only partly") {
+  Catalogue catalogue;
+  auto& domains = catalogue.tracks["x"].domains;
+  domains["small"] = {"Small", 20, {{"half", {.title = "Half", .partly = "No B."}}}};
+  domains["tall"] = {"Tall", 80};
+  domains["tall"].objectives = {
+      {"a", {.title = "A", .formerly = {"old"}}}, {"b", {.title = "B"}}, {"c", {.title = "C", .unavailable = "No C."}}};
+  catalogue.labs["one"].objectives = {{"x", "tall", "old"}, {"x", "small", "half"}};
+  catalogue.labs["two"].objectives = {{"x", "tall", "a"}, {"y", "tall", "b"}};
+  CHECK(coverage_text(coverage_of(catalogue)) == R"( (x)
+  Tall (tall)
+    A (a, 26.7 %)
+      one, two
+    B (b, 26.7 %)
+      No lab yet.
+    C (c, 26.7 %)
+      Cannot be practised here. No C.
+  Small (small)
+    Half (half, 20 %)
+      Only in part, so it counts half. No B.
+      one
+
+x: 36.7 % of the exam's weight has a lab
+)");
+  CHECK(coverage_json(coverage_of(catalogue))["exams"][0]["percentWithLab"] == 36.7);
+}
+
+TEST_CASE("the objectives that earlier releases had are still known") {
+  const std::map<std::string, std::string> released = {
+      {"cka troubleshooting", "services pods nodes components evidence"},
+      {"cka architecture", "maintenance api access installation extensions"},
+      {"cka networking", "services policies ingress dns"},
+      {"cka workloads", "rollouts configuration scheduling healing autoscaling"},
+      {"cka storage", "volumes claims classes"},
+      {"ckad environment", "resources configuration security access extensions"},
+      {"ckad design", "containers volumes workloads images"},
+      {"ckad deployment", "rollouts strategies packages"},
+      {"ckad networking", "services policies ingress"},
+      {"ckad observability", "probes debugging evidence versions"},
+      {"kcna fundamentals", "components pods scheduling kubectl"},
+      {"kcna orchestration", "networking troubleshooting storage security"},
+      {"kcna delivery", "releases debugging"},
+      {"kcna architecture", "resilience observability ecosystem"}};
+  std::string text = "title: T\nlevel: beginner\nminutes: 1\npoints: 10\nvariables: {port: [1]}\ntracks:\n";
+  for (const auto& [place, keys] : released) {
+    const auto names = split(place, ' ');
+    for (auto key : split(keys, ' '))
+      text += concatenated({"- {exam: ", names[0], ", domain: ", names[1], ", objective: ", key, "}\n"});
+  }
+  const auto lab = lab_with({{"lab.yaml", text}});
+  CHECK_MESSAGE(lab.has_value(), (lab ? "" : lab.error().message));
 }
 
 TEST_CASE("an exam shares its tasks by the weights of the domains that have labs") {

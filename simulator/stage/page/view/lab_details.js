@@ -13,6 +13,7 @@ import {button, h, section} from './elements.js';
 /**
  * @typedef {object} LabCheck
  * @property {boolean} holds
+ * @property {boolean} [pending] it has not been judged
  * @property {string} text
  * @property {string} detail
  */
@@ -87,6 +88,18 @@ function questionDetails({number, ask, choices, answer}) {
   );
 }
 
+/** @param {LabCheck} check */
+function checkItem({holds, pending, text, detail}) {
+  const judged = holds ? ['done', 'holds', '✓'] : ['failed', 'fails', '✕'];
+  const [state, label, mark] = pending ? ['open', 'not graded', '?'] : judged;
+  return h(
+    'li',
+    {'data-state': state},
+    h('span.s-tick', {'aria-label': label}, mark),
+    h('span', null, inline(text), detail && h('span.s-faint', null, ` (${detail})`)),
+  );
+}
+
 /**
  * @param {Lab} lab
  * @param {string} replay the address of that page
@@ -111,14 +124,7 @@ export function labDetails(lab, replay) {
         h(
           'ul.s-work.s-checks',
           {'aria-live': 'polite'},
-          lab.checks.map(({holds, text, detail}) =>
-            h(
-              'li',
-              {'data-state': holds ? 'done' : 'failed'},
-              h('span.s-tick', {'aria-label': holds ? 'holds' : 'fails'}, holds ? '✓' : '✕'),
-              h('span', null, inline(text), detail && h('span.s-faint', null, ` (${detail})`)),
-            ),
-          ),
+          lab.checks.map(checkItem),
         ),
       ),
     debrief,

@@ -1,0 +1,28 @@
+// How much of each exam the labs cover, for `kubeloop lab list --coverage`. Each objective has an equal part of the
+// weight of its domain; one that can be practised only partly counts half. Pure functions.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "lab-runner/lab.hpp"
+
+namespace kubeloop::lab {
+
+struct ObjectiveCoverage {
+  std::string domain, domain_title, key;
+  ObjectiveInfo info;
+  double percent = 0;  // its part of the exam
+  std::vector<std::string> labs;
+};
+
+struct ExamCoverage {
+  std::string exam, title;
+  double percent = 0;                         // of its weight has a lab
+  std::vector<ObjectiveCoverage> objectives;  // the heaviest domain first
+};
+
+std::vector<ExamCoverage> coverage_of(const Catalogue& catalogue);
+std::string coverage_text(const std::vector<ExamCoverage>& exams);
+nlohmann::ordered_json coverage_json(const std::vector<ExamCoverage>& exams);
+
+}  // namespace kubeloop::lab
