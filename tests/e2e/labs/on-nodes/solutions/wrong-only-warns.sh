@@ -1,0 +1,3 @@
+# Warns instead of refusing.
+kubeloop ssh node-1 -- 'echo blue > /etc/app/colour'
+kubectl label namespace default pod-security.kubernetes.io/warn=baseline
