@@ -1,6 +1,7 @@
 // Takes the steps of `kubeadm init` and `kubeadm join` that write files, all at once and without an API server.
 #include "kubelet-sim/kubeadm/install.hpp"
 
+#include "kubelet-sim/kubeadm/addons.hpp"
 #include "kubelet-sim/kubeadm/objects.hpp"
 #include "kubelet-sim/kubeadm/package_database.hpp"
 #include "kubelet-sim/kubeadm/pki.hpp"
@@ -38,6 +39,7 @@ Result<void> install_node(FileSystem& files, const NodeProfile& node, const Clus
     if (node.role == NodeProfile::Role::kControlPlane) install_control_plane(disk, pki, configuration);
     pki.write_kubelet_files(pki.kubelet_client(plan.ca), configuration.endpoint());
     write_first_packages(disk);
+    add_network_plugin_files(files);
   });
   if (refusal) return failure(500, "InternalError", "cannot set up the node " + node.name + ": " + refusal->message);
   return {};
@@ -51,6 +53,7 @@ std::vector<nlohmann::json> cluster_objects(const ClusterPlan& plan) {
   add(kubeadm_config_objects(configuration));
   add(kubelet_config_objects(configuration));
   add(bootstrap_objects(configuration, plan.ca.certificate_pem));
+  for (const char* addon : {"kube-proxy", "coredns", "network"}) add(addon_objects(addon, plan, kClusterVersion));
   return objects;
 }
 
