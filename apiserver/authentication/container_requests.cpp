@@ -1,9 +1,13 @@
-// Takes the passer's identity from the request of a container, and reads the unsigned tokens of virtual time.
+// Takes the passer's identity from the request of a container, and reads its certificate and the unsigned
+// credentials of virtual time.
 #include "apiserver/authentication/container_requests.hpp"
 
 #include "apiserver/strategies/strategy.hpp"
 #include "libs/api/container_requests.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/key_proof.hpp"
 #include "libs/base/text.hpp"
+#include "libs/http/tls.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -24,6 +28,23 @@ std::optional<User> account_of_unsigned_token(std::string_view authorization, co
   return User{name, {"system:serviceaccounts", concatenated({"system:serviceaccounts:", parts[2]})}};
 }
 
+// Null unless the sender has its key. Whether it counts is decided later, as for that of a TLS handshake.
+std::shared_ptr<const http::PeerCertificate> proven_certificate(std::string_view proof, const http::Request& request) {
+  auto certificate = std::make_shared<http::PeerCertificate>();
+  certificate->chain = crypto::proven_chain(proof, request.method + " " + request.target);
+  if (certificate->chain.empty()) return nullptr;
+  for (const auto& der : certificate->chain)
+    certificate->hash = crypto::sha256(certificate->hash + crypto::sha256(der));
+  return certificate;
+}
+
+void take_user_of_placeholder(std::string_view text, http::Peer& peer) {
+  const auto words = split(text, ' ');
+  if (words.size() < 2 || words[0] != api::kPlaceholderCertificate) return;
+  peer.common_name = words[1];
+  peer.organizations = std::vector<std::string>(words.begin() + 2, words.end());
+}
+
 }  // namespace
 
 void unwrap_container_request(http::Request& request, const ServiceAccountTokens& tokens, const ObjectMap& objects) {
@@ -41,8 +62,12 @@ void unwrap_container_request(http::Request& request, const ServiceAccountTokens
   }
   const auto own = given.all(api::kContainerAuthorization);
   for (auto value : own) request.headers.add("Authorization", std::string(value));
-  // Anybody can write such a token, so it counts only where nothing is real.
-  if (!is_within_process || !tokens.options().keys.empty() || own.size() != 1) return;
+  const auto proof = given.get(api::kContainerCertificate);
+  if (!proof.empty()) request.peer.certificate = proven_certificate(proof, request);
+  // Anybody can write a placeholder or an unsigned token, so they count only where nothing is real.
+  if (!is_within_process || !tokens.options().keys.empty()) return;
+  take_user_of_placeholder(proof, request.peer);
+  if (own.size() != 1) return;
   if (auto account = account_of_unsigned_token(own[0], tokens, objects)) {
     request.peer.common_name = std::move(account->name);
     request.peer.organizations = std::move(account->groups);

@@ -6,8 +6,8 @@
 namespace kubeloop::apiserver {
 
 // Turns such a request into the one that the container has sent: nothing of the passer's credentials is left, so its
-// sender is the user of the container's token, or anonymous. Any other request stays as it is. Call it before the
-// first filter.
+// sender is the user of the container's certificate or token, or anonymous. Any other request stays as it is. Call it
+// before the first filter.
 void unwrap_container_request(http::Request& request, const ServiceAccountTokens& tokens, const ObjectMap& objects);
 
 }  // namespace kubeloop::apiserver

@@ -1,9 +1,12 @@
-// Finds out which server a client of https has reached, and checks its certificate.
+// Finds out which server a client of https has reached, checks its certificate, and shows the client's.
 #include "kubelet-sim/clients/certificate_check.hpp"
 
 #include <fmt/format.h>
 
+#include "kubelet-sim/control-plane/control_plane.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
+#include "libs/api/container_requests.hpp"
+#include "libs/base/crypto/key_proof.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -11,15 +14,37 @@ namespace {
 
 constexpr const char* kClusterCaFile = "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt";
 constexpr Duration kCertificateCheckCost = 10ms;
+constexpr std::int64_t kKubeadmApiPort = 6443;
+
+std::string without_spaces(std::string text) {
+  std::erase_if(text, is_space);
+  return text;
+}
+
+// " USER [GROUP]" for one of kubeadm's placeholders in virtual time, which names only the user. Else empty.
+std::string subject_of_placeholder(const std::string& certificate) {
+  constexpr std::string_view kBefore = "A placeholder for ", kAfter = ": virtual time";
+  const auto begin = certificate.find(kBefore), end = certificate.find(kAfter, begin);
+  if (end == std::string::npos) return "";
+  const std::string user = certificate.substr(begin + kBefore.size(), end - begin - kBefore.size());
+  if (std::ranges::any_of(user, is_space)) return "";
+  if (user == "kubernetes-admin") return " " + user + " kubeadm:cluster-admins";
+  if (user == "kubernetes-super-admin") return " " + user + " system:masters";
+  return " " + user + (user.starts_with("system:node:") ? " system:nodes" : "");
+}
 
 // The cluster's authority is the one in the pod's own file. A cluster in virtual time has none, so any file will do.
 CertificateCheck check_api_certificate(Shell& shell, const std::string& ca_file, const std::string& trusted) {
   CertificateCheck check{"CN=kube-apiserver", "CN=kubernetes"};
   auto authority = shell.text_of_file(kClusterCaFile);
   while (!authority.empty() && is_space(authority.back())) authority.pop_back();
-  if (!ca_file.empty() && shell.has_file(ca_file) && trusted.contains(authority)) return check;
+  if (!ca_file.empty() && shell.has_file(ca_file) && trusted.contains(authority) &&
+      trusts_kubeadm_authority(shell, trusted)) {
+    return check;
+  }
   check.problem = "unable to get local issuer certificate";
-  check.rule = fmt::format("the API server's certificate comes from the cluster's own authority, {}", kClusterCaFile);
+  check.rule = fmt::format("the API server's certificate comes from the cluster's own authority, {}",
+                           shell.container().network->pod.empty() ? "/etc/kubernetes/pki/ca.crt" : kClusterCaFile);
   return check;
 }
 
@@ -39,8 +64,7 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
   if (!network || !dialed.connection) return {};
   shell.process().work(kCertificateCheckCost);
   const auto trusted = ca_file.empty() ? "" : shell.text_of_file(ca_file);
-  const auto* service = network->cluster().services.find("default/kubernetes");
-  const bool is_api = service && service->spec.clusterIP == dialed.ip;
+  const bool is_api = is_api_server(shell, dialed);
   const bool is_ingress = dialed.connection->peer == traffic::ingress_pod().status.podIP;
   CertificateCheck check;
   if (is_api) {
@@ -53,6 +77,37 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
   const bool is_garbage = is_ingress && shell.find_file(ca_file) && !crypto::has_certificate(trusted);
   check.is_ca_file_bad = !shell.has_file(ca_file) || is_garbage;
   return check;
+}
+
+bool is_api_server(Shell& shell, const Dialed& dialed) {
+  const auto* network = cluster_network(shell);
+  if (!network || !dialed.connection) return false;
+  const auto* service = network->cluster().services.find("default/kubernetes");
+  if (service && service->spec.clusterIP == dialed.ip) return true;
+  const ControlPlane* plane = shell.container().kernel.control_plane;
+  if (!plane || dialed.connection->port != kKubeadmApiPort) return false;
+  const std::string ip = dialed.ip.starts_with("127.") ? shell.container().network->address : dialed.ip;
+  return ip == plane->plan.address || !network->cluster().nodes.with(ip).empty();
+}
+
+bool trusts_kubeadm_authority(Shell& shell, const std::string& trusted) {
+  const ControlPlane* plane = shell.container().kernel.control_plane;
+  if (!plane || !plane->plan.has_keys()) return true;
+  shell.scan(trusted.size());
+  return without_spaces(trusted).contains(without_spaces(plane->plan.ca.certificate_pem));
+}
+
+Result<void> show_client_certificate(Shell& shell, http::Request& request, const std::string& certificate,
+                                     const std::string& key) {
+  shell.process().work(kCertificateCheckCost);
+  if (const auto subject = subject_of_placeholder(certificate.substr(0, kMaxPathBytes)); !subject.empty()) {
+    request.headers.set(api::kContainerCertificate, concatenated({api::kPlaceholderCertificate, subject}));
+    return {};
+  }
+  auto proof = crypto::make_key_proof({certificate, key}, request.method + " " + request.target);
+  if (!proof) return failure(proof.error());
+  request.headers.set(api::kContainerCertificate, std::move(*proof));
+  return {};
 }
 
 void guess_about_certificate(Shell& shell, const CertificateCheck& check, const std::string& host) {

@@ -18,4 +18,13 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
 // For a client that goes on with a certificate that is not simulated.
 void guess_about_certificate(Shell& shell, const CertificateCheck& check, const std::string& host);
 
+// Whether `dialed` leads to the API server.
+bool is_api_server(Shell& shell, const Dialed& dialed);
+// False if the cluster is made as kubeadm does it, and its authority is not among those in `trusted` (PEM).
+bool trusts_kubeadm_authority(Shell& shell, const std::string& trusted);
+// Adds a client certificate to a request for the API server, with the proof that the sender has its key. Both are PEM.
+// Fails in the words of Go if they are unreadable or do not belong together.
+Result<void> show_client_certificate(Shell& shell, http::Request& request, const std::string& certificate,
+                                     const std::string& key);
+
 }  // namespace kubeloop::kubelet_sim

@@ -143,6 +143,18 @@ class CurlTransfer {
     return {};
   }
 
+  // Only the API server asks for one.
+  CurlResult show_certificate(const Dialed& dialed, http::Request& sent) {
+    if (url_.scheme != "https" || !options_.has("E") || !is_api_server(shell_, dialed)) return {};
+    const std::string certificate = options_.value("E"), key = options_.value("key", certificate);
+    const auto shown =
+        show_client_certificate(shell_, sent, shell_.text_of_file(certificate), shell_.text_of_file(key));
+    if (shown) return {};
+    if (shown.error().message.contains("certificate"))
+      return {58, fmt::format("could not load PEM client certificate from {}", certificate)};
+    return {58, fmt::format("unable to set private key file: '{}' type PEM", key)};
+  }
+
   CurlResult exchange() {
     page_ = WebPage();
     const auto port = url_.port_or_default();
@@ -165,10 +177,11 @@ class CurlTransfer {
     trace(fmt::format("* Connected to {} ({}) port {}\n", url_.host, ip_, *port));
     if (url_.scheme == "telnet") return {};
     if (auto result = url_.scheme == "https" ? shake_hands(dialed) : CurlResult(); result.code != 0) return result;
-    const auto sent = request();
+    auto sent = request();
     std::string head;
     http::append_request_head(head, sent, "");
     trace(prefixed_lines(head, "> ") + "> \n");
+    if (auto result = show_certificate(dialed, sent); result.code != 0) return result;
     auto page = fetch_page(shell_, *dialed.connection, sent, began_ + whole);
     if (!page && page.error() == "timeout") {
       return {28, fmt::format("Operation timed out after {} milliseconds with 0 bytes received", whole / 1ms)};

@@ -35,6 +35,13 @@ int run_daemon_by_hand(Machine&, Shell& shell, const Words& line) {
   return 0;
 }
 
+// The exams have it as an alias. As a program it also works in scripts and after `watch`.
+int run_k(Machine&, Shell& shell, const Words& line) {
+  Words command = line;
+  command[0] = "kubectl";
+  return shell.exec(command);
+}
+
 int refuse_editor(Machine&, Shell& shell, const Words&) {
   return shell.fail("kubeloop: editors are not simulated; use `sed -i s/OLD/NEW/ FILE` or `cat > FILE`", 127);
 }
@@ -48,8 +55,9 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
     {run_service, "service"},
     {run_as_root, "sudo su"},
     {run_daemon_by_hand, "kubelet containerd"},
+    {run_k, "k"},
     {refuse_editor, "vi vim nano"},
-    {nullptr, "ps pgrep pkill top watch curl wget nc nslookup ping"},  // as in containers
+    {nullptr, "ps pgrep pkill top watch curl wget nc nslookup ping kubectl"},  // as in containers
 };
 
 }  // namespace

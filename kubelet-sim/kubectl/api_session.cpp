@@ -1,4 +1,4 @@
-// Finds the server and the credentials as client-go does, sends requests, and words their errors as kubectl does.
+// Sends requests to the API server, and words their errors as kubectl does.
 #include "kubelet-sim/kubectl/api_session.hpp"
 
 #include <fmt/format.h>
@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/clients/clients.hpp"
+#include "kubelet-sim/clients/certificate_check.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
@@ -15,19 +15,6 @@ namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
 constexpr std::size_t kTreeBytesPerByte = 4;  // what a parsed document costs, in memory and in time
-
-const Json& named_entry(const Json& config, const std::string& kind, const std::string& name) {
-  for (const Json& one : json_at(config, kind + "s")) {
-    if (text_at(one, "name") == name) return json_at(one, kind);
-  }
-  static const Json kNone;
-  return kNone;
-}
-
-std::string without_line_end(std::string text) {
-  while (!text.empty() && is_space(text.back())) text.pop_back();
-  return text;
-}
 
 // Copying and printing a document recurse.
 bool is_nested_too_deeply(std::string_view text) {
@@ -133,62 +120,41 @@ std::optional<Refusal> refusal_of(const std::function<void()>& work) {
   }
 }
 
-ApiSession::ApiSession(Shell& shell, const Flags& flags)
-    : shell_(shell), timeout_(flags.value("request-timeout") == "0" ? 0s : flags.duration("request-timeout", 0s)) {
-  const std::string account = "/var/run/secrets/kubernetes.io/serviceaccount/";
-  std::string path = flags.value("kubeconfig", shell.variable("KUBECONFIG"));
-  if (path.empty()) path = shell.variable("HOME") + "/.kube/config";
-  const std::string host = shell.variable("KUBERNETES_SERVICE_HOST");
-  if (shell.find_file(path) || !flags.value("kubeconfig").empty()) {
-    read_kubeconfig(path, flags.value("context"));
-  } else if (!flags.value("context").empty()) {
-    give_up(fmt::format("context \"{}\" does not exist", flags.value("context")));
-  } else if (!host.empty() && shell.find_file(account + "token")) {
-    server_ = fmt::format("https://{}:{}", host, shell.variable("KUBERNETES_SERVICE_PORT"));
-    token_ = without_line_end(read_file(shell, account + "token"));
-    if (shell.find_file(account + "namespace"))
-      own_namespace = without_line_end(read_file(shell, account + "namespace"));
-    if (!shell.variable("POD_NAMESPACE").empty()) own_namespace = shell.variable("POD_NAMESPACE");
-  }
-  server_ = flags.value("server", server_.empty() ? "http://localhost:8080" : server_);
-  token_ = flags.value("token", token_);
+ApiSession::ApiSession(Shell& shell, ApiAccess access)
+    : own_namespace(access.namespace_), shell_(shell), access_(std::move(access)) {}
+
+ApiSession::ApiSession(Shell& shell, const Flags& flags) : ApiSession(shell, access_by_flags(shell, flags)) {
+  if (flags.value("request-timeout") != "0") timeout_ = flags.duration("request-timeout", 0s);
   if (flags.has("as")) impersonation_.emplace_back("Impersonate-User", flags.value("as"));
   for (const auto& group : flags.all("as-group")) impersonation_.emplace_back("Impersonate-Group", group);
 }
 
-void ApiSession::read_kubeconfig(const std::string& path, const std::string& wanted) {
-  const auto documents = read_yaml(shell_, read_file(shell_, path), path);
-  if (documents.empty()) return;
-  const Json& config = documents[0];
-  const std::string name = wanted.empty() ? text_at(config, "current-context") : wanted;
-  const Json& context = named_entry(config, "context", name);
-  if (context.is_null() && !name.empty()) give_up(fmt::format("context \"{}\" does not exist", name));
-  if (!text_at(context, "namespace").empty()) own_namespace = text_at(context, "namespace");
-  server_ = text_at(named_entry(config, "cluster", text_at(context, "cluster")), "server");
-  const Json& user = named_entry(config, "user", text_at(context, "user"));
-  token_ = user.contains("tokenFile") ? without_line_end(read_file(shell_, text_at(user, "tokenFile")))
-                                      : text_at(user, "token");
-  if (user.is_object() && !user.empty())
-    missing_ = "kubeloop: of the credentials in a kubeconfig, only tokens are simulated";
-}
-
 std::string ApiSession::send(const std::string& method, const std::string& target, std::string body, Words headers) {
-  if (token_.empty() && !missing_.empty()) give_up(missing_);
-  auto url = traffic::WebAddress::parse(server_);
+  if (access_.token.empty() && access_.certificate.empty() && access_.has_other_credentials)
+    give_up("kubeloop: of the credentials in a kubeconfig, only tokens and client certificates are simulated");
+  auto url = traffic::WebAddress::parse(access_.server);
   if (url.scheme.empty()) url.scheme = "https";
   url.target = target;
   const Duration limit = timeout_ > 0s ? timeout_ : 3min;
   auto dialed = dial(shell_, url.host, url.port_or_default().value_or(0), std::min<Duration>(limit, 30s));
   if (!dialed.connection) {
     auto refusal = refusal_to_connect(dialed, url);
-    fail_by_rule(shell_, "", dialed.error.rule);
+    if (!shell_.container().network->pod.empty()) fail_by_rule(shell_, "", dialed.error.rule);
     throw Refusal(std::move(refusal));
+  }
+  if (url.scheme == "https" && !access_.trusts_any_server && !trusts_kubeadm_authority(shell_, access_.ca)) {
+    const std::string text = "tls: failed to verify certificate: x509: certificate signed by unknown authority";
+    throw Refusal{"Unable to connect to the server: " + text, 0, text};
   }
   headers.insert(headers.begin(), {"Content-Type: application/json", "Accept: application/json, */*",
                                    fmt::format("User-Agent: {}/v1.35.0", base_name(shell_.process().line.at(0)))});
-  if (!token_.empty()) headers.push_back("Authorization: Bearer " + token_);
+  if (!access_.token.empty()) headers.push_back("Authorization: Bearer " + access_.token);
   auto request = client_request(method, url, headers, std::move(body));
   for (const auto& [name, value] : impersonation_) request.headers.add(name, value);
+  if (url.scheme == "https" && !access_.certificate.empty()) {
+    const auto shown = show_client_certificate(shell_, request, access_.certificate, access_.key);
+    if (!shown) give_up(shown.error().message);
+  }
   auto page = fetch_page(shell_, *dialed.connection, request, shell_.process().now() + limit);
   if (!page) throw Refusal{"Unable to connect to the server: " + page.error(), 0, page.error()};
   for (auto warning : page->headers.all("Warning")) {

@@ -1,10 +1,9 @@
-// How a simulated program talks to the API server: over the simulated network, with the token of its pod or of a
-// kubeconfig. Also reads JSON of any form, and the files of the container.
+// How a simulated program talks to the API server: over the simulated network, with the token of its pod or the
+// credentials of a kubeconfig. Also reads JSON of any form, and the files of the container.
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/kubectl/flags.hpp"
-#include "kubelet-sim/shell/shell.hpp"
+#include "kubelet-sim/kubectl/kubeconfig.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 
@@ -26,8 +25,12 @@ std::optional<Refusal> refusal_of(const std::function<void()>& work);
 class ApiSession {
  public:
   // The flags that it reads.
-  static constexpr std::string_view kFlags = "kubeconfig= context= server,s= token= as= as-group= request-timeout=";
+  static constexpr std::string_view kFlags =
+      "kubeconfig= context= cluster= user= server,s= token= client-certificate= client-key= certificate-authority= "
+      "insecure-skip-tls-verify as= as-group= request-timeout=";
 
+  // For the user of one file: ApiSession(shell, access_by_kubeconfig(shell, path)).
+  ApiSession(Shell& shell, ApiAccess access);
   ApiSession(Shell& shell, const Flags& flags);
 
   // All throw a Refusal unless the answer is a success. A patch's `type` is "merge", "json", "strategic-merge" or
@@ -41,13 +44,12 @@ class ApiSession {
   std::string own_namespace = "default";
 
  private:
-  void read_kubeconfig(const std::string& path, const std::string& context);
   Json parsed(const std::string& text);
 
   Shell& shell_;
-  std::string server_, token_, missing_;  // `missing_`: why no request can be sent
+  ApiAccess access_;
   std::vector<std::pair<std::string, std::string>> impersonation_;
-  Duration timeout_;
+  Duration timeout_{};
 };
 
 }  // namespace kubeloop::kubelet_sim::kubectl

@@ -11,9 +11,8 @@ namespace kubeloop::kubelet_sim {
 namespace kubectl {
 namespace {
 
-// The last ones have no effect, since TLS is not simulated and nothing is cached.
-constexpr std::string_view kGlobalFlags =
-    "namespace,n= help,h certificate-authority= insecure-skip-tls-verify cache-dir= v=";
+// The last two have no effect.
+constexpr std::string_view kGlobalFlags = "namespace,n= help,h cache-dir= v=";
 
 // Groups of flags, which the table names by a letter.
 constexpr std::pair<char, std::string_view> kFlagGroups[] = {{'o', "output,o= show-managed-fields"},

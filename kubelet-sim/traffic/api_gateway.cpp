@@ -43,6 +43,8 @@ http::Request wrapped_for_hub(const WebRequest& web) {
                             lower == "accept-encoding" || lower == "expect";
     if (!is_dropped) request.headers.add(lower == "authorization" ? api::kContainerAuthorization : name, value);
   }
+  for (auto proof : web.request.headers.all(api::kContainerCertificate))
+    request.headers.add(api::kContainerCertificate, std::string(proof));
   request.headers.set("X-Forwarded-For", web.connection.peer);
   request.body = web.request.body;
   return request;

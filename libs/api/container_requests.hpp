@@ -9,5 +9,10 @@ namespace kubeloop::api {
 inline constexpr std::string_view kContainerPrefix = "/kubeloop/v1/container";
 // Holds the value of the container's Authorization header.
 inline constexpr const char* kContainerAuthorization = "Kubeloop-Container-Authorization";
+// Holds the container's client certificate as a proof (libs/base/crypto/key_proof.hpp) for "METHOD TARGET". The hub
+// checks that itself, so the passer cannot speak for a certificate whose key it lacks.
+inline constexpr const char* kContainerCertificate = "Kubeloop-Container-Certificate";
+// In virtual time certificates are placeholders. That header then has this word, the user and its groups, with spaces.
+inline constexpr std::string_view kPlaceholderCertificate = "placeholder";
 
 }  // namespace kubeloop::api

@@ -1,6 +1,7 @@
 // What containers send to the API server arrives with their own rights, and never with those of kubelet-sim.
 #include "apiserver/authentication/authentication.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/key_proof.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
 using namespace kubeloop;
@@ -122,4 +123,35 @@ TEST_CASE("an unsigned token counts only for a container, within the process, in
       signing.post("/api/v1/namespaces/default/serviceaccounts/bot/token", {{"spec", nlohmann::json::object()}});
   CHECK(user_of_request(signing, kPassedOn, header, "Bearer " + issued.json()["status"]["token"].get<std::string>()) ==
         account);
+}
+
+TEST_CASE("the certificate of a container counts only with its key, for one request, and from the right authority") {
+  const std::string header = "Kubeloop-Container-Certificate";
+  const std::string purpose = "POST /apis/authentication.k8s.io/v1/selfsubjectreviews";
+  const crypto::Validity valid(WallTime(std::chrono::sys_days(std::chrono::year(2025) / 12 / 1)));
+  const auto ca = crypto::make_ca("ca", valid).value(), other_ca = crypto::make_ca("ca", valid).value();
+  apiserver::AuthenticationOptions options;
+  options.client_ca.text = ca.certificate_pem;
+  auto hub_options = apiserver::HubFixture::default_options();
+  hub_options.authentication = std::make_shared<apiserver::AuthenticationOptions>(options);
+  apiserver::HubFixture hub(1, hub_options);
+  const auto user_of = [&](const crypto::Credential& own, const std::string& signed_for) {
+    return user_of_request(hub, kPassedOn, header, crypto::make_key_proof(own, signed_for).value());
+  };
+  const auto jane = crypto::make_client_certificate(ca, "jane", {}, valid).value();
+  const auto stranger = crypto::make_client_certificate(other_ca, "jane", {}, valid).value();
+  const auto expired = crypto::make_client_certificate(ca, "jane", {}, crypto::Validity(valid.not_before, 1h)).value();
+  CHECK(user_of(jane, purpose) == "jane");
+  CHECK(user_of(stranger, purpose) == "401");
+  CHECK(user_of(expired, purpose) == "401");
+  CHECK(user_of(jane, "GET /version") == "403");  // anonymous
+  CHECK(crypto::make_key_proof({jane.certificate_pem, stranger.key_pem}, purpose).error().message ==
+        "tls: private key does not match public key");
+  const auto own = crypto::make_key_proof(jane, purpose).value();
+  const auto foreign = crypto::make_key_proof(stranger, purpose).value();
+  const auto mixed = foreign.substr(0, foreign.find(',')) + own.substr(own.find(','));
+  CHECK(user_of_request(hub, kPassedOn, header, mixed) == "403");
+  CHECK(user_of_request(hub, kPassedOn, header, "placeholder jane") == "jane");
+  hub.peer = http::Peer();  // as over a real connection
+  CHECK(user_of_request(hub, kPassedOn, header, "placeholder jane") == "403");
 }
