@@ -10,7 +10,9 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/console/machine.hpp"
+#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
 #include "kubelet-sim/node/node_agent.hpp"
+#include "kubelet-sim/node/token_request.hpp"
 #include "kubelet-sim/object_watch.hpp"
 #include "kubelet-sim/traffic/api_gateway.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
@@ -36,52 +38,13 @@ client::ListOptions bound_pods() {
   return options;
 }
 
-std::string address_of(std::size_t number) {
-  return fmt::format("172.18.{}.{}", number / 256, number % 256);
-}
-
-NodeProfile make_profile(std::string name, std::size_t number) {
-  NodeProfile profile;
-  profile.name = std::move(name);
-  profile.address = address_of(number);
-  return profile;
-}
-
 bool wants_kubelet(const api::Node* node) {
   if (!node) return false;
   const auto wish = node->metadata.annotations.find(kKubeletAnnotation);
   return wish == node->metadata.annotations.end() || wish->second != "none";
 }
 
-// Asks for a token of the pod's service account that is bound to the pod.
-awaitable<void> request_token(client::ApiClient client, api::Pod pod, api::TokenProjection token,
-                              std::function<void(std::string)> done) {
-  nlohmann::json request = {{"apiVersion", "authentication.k8s.io/v1"}, {"kind", "TokenRequest"}};
-  auto& spec = request["spec"];
-  spec["expirationSeconds"] = token.expirationSeconds;
-  spec["boundObjectRef"] = {
-      {"apiVersion", "v1"}, {"kind", "Pod"}, {"name", pod.metadata.name}, {"uid", pod.metadata.uid}};
-  if (!token.audience.empty()) spec["audiences"].push_back(token.audience);
-  const auto path = fmt::format("/api/v1/namespaces/{}/serviceaccounts/{}/token", pod.metadata.namespace_,
-                                pod.spec.serviceAccountName);
-  const auto answer = co_await client.raw("POST", path, "application/json", request.dump(), client::Cause());
-  const auto issued = nlohmann::json::parse(answer.value_or("{}"), nullptr, false);
-  done(issued.is_object() ? issued.value(nlohmann::json::json_pointer("/status/token"), "") : "");
-}
-
 }  // namespace
-
-Options Options::with_nodes(int count) {
-  std::vector<std::string> names;
-  for (int i = 1; i <= count; ++i) names.push_back("node-" + std::to_string(i));
-  return with_names(names);
-}
-
-Options Options::with_names(const std::vector<std::string>& names) {
-  Options options;
-  for (const auto& name : names) options.nodes.push_back(make_profile(name, options.nodes.size() + 1));
-  return options;
-}
 
 struct KubeletSim::State : std::enable_shared_from_this<State> {
   struct Node {
@@ -90,13 +53,20 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     WallTime stopped_at{};
     std::shared_ptr<NodeAgent> agent;  // null while stopped
     std::shared_ptr<Machine> machine;  // null until somebody needs the files of the node
+    std::shared_ptr<NodeAgent> alone;  // in place of `agent`, while its kubelet does not reach the API server
+    NodeProfile bare;                  // `profile` without the settings of its kubelet, once it has a machine
+    int kubelet_pid = 0;               // of the service to which `agent` or `alone` belongs
     int lives = 0;                     // how often it was started
+
+    bool is_plain() const { return profile.role == NodeProfile::Role::kPlain; }
+    NodeAgent* kubelet() const { return agent ? agent.get() : alone.get(); }
   };
 
   State(Env e, http::Transport& transport, Options o)
       : env(std::move(e)),
         timings(o.timings),
-        client(transport, process_identity()),
+        cluster(o.kubeadm ? std::make_unique<KubeadmCluster>(env, transport, *o.kubeadm) : nullptr),
+        client(cluster && o.kubeadm->host ? cluster->transport : transport, process_identity()),
         objects(env, client),
         runtime(env.clock, env.rng.fork("runtime"), timings, std::move(o.image_rules), runtime_links()),
         tasks(env, TaskGroup::OnException::kEnd),
@@ -108,6 +78,11 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         silent(std::move(o.silent)) {
     served_at = o.served_at;
     network.api_server = traffic::api_gateway(env, transport, tasks);
+    if (cluster) {
+      runtime.kernel().control_plane = &cluster->plane;
+      cluster->plane.api_server = network.api_server;
+      cluster->plane.node_network = [this](const std::string& address) { return host_network(address); };
+    }
     for (auto& profile : o.nodes) add_profile(std::move(profile));
     if (!o.snapshot.empty()) resume_from(nlohmann::json::from_cbor(o.snapshot));
   }
@@ -122,7 +97,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
 
   Node& add_profile(NodeProfile profile) {
     auto& entry = all_nodes[profile.name];
-    if (profile.address.empty()) profile.address = entry ? entry->profile.address : address_of(all_nodes.size());
+    if (profile.address.empty()) profile.address = entry ? entry->profile.address : node_address(all_nodes.size());
     profile.served_at = served_at;
     runtime.add_node(profile.name, profile.address);
     if (!entry) entry = std::make_unique<Node>();
@@ -134,13 +109,40 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     return it == all_nodes.end() ? nullptr : it->second.get();
   }
 
+  // Boots it, if it has a machine at all.
+  Machine* find_machine(const std::string& name_or_address) {
+    const auto found = std::ranges::find_if(all_nodes, [&](const auto& one) {
+      return one.first == name_or_address || one.second->profile.address == name_or_address;
+    });
+    if (found == all_nodes.end()) return nullptr;
+    runtime.machine(found->first);
+    return found->second->machine.get();
+  }
+  std::shared_ptr<NetworkNamespace> host_network(const std::string& name_or_address) {
+    const Machine* machine = cluster ? find_machine(name_or_address) : nullptr;
+    return machine && machine->node.role != NodeProfile::Role::kPlain ? machine->system->network : nullptr;
+  }
+
+  // The kubelet of a node that kubeadm has set up begins only when its service does.
+  void power_on(Node& node) {
+    if (!node.is_plain()) return void(runtime.machine(node.profile.name));
+    if (!silent.contains(node.profile.name)) start(node);
+  }
+  std::shared_ptr<NodeAgent> make_agent(Node& node) {
+    auto name = fmt::format("{}#{}", node.profile.name, ++node.lives);
+    auto agent = std::make_shared<NodeAgent>(env.child(name), node.profile, timings, runtime, objects.objects(), client,
+                                             node.last_seen);
+    agent->report_to(tasks);
+    agent->set_journal([&node](std::string_view what, std::string_view error) {
+      if (node.machine) node.machine->log_kubelet_error(what, error);
+    });
+    return agent;
+  }
   void start(Node& node) {
     if (node.agent) return;
-    auto name = fmt::format("{}#{}", node.profile.name, ++node.lives);
-    node.agent = std::make_shared<NodeAgent>(env.child(name), node.profile, timings, runtime, objects.objects(), client,
-                                             node.last_seen);
-    node.agent->report_to(tasks);
-    node.agent->start(runtime.has_snapshot() || node.profile.is_adopted);
+    node.agent = make_agent(node);
+    node.agent->start(runtime.has_snapshot() || node.profile.is_adopted, node.lives == 1);
+    if (!node.is_plain()) pass_manifests(node);
     if (!is_synced) return;
     std::vector<NodePods::PodPtr> bound;
     for (const auto& [key, pod] : pods.objects()) {
@@ -173,35 +175,45 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     }
   }
   void pass_manifests(Node& node) {
-    if (!node.agent || !is_synced) return;
+    if (!node.kubelet() || (!is_synced && node.is_plain())) return;
+    if (!node.is_plain()) node.kubelet()->set_network_plugin(node.machine->has_network_plugin());
     auto files = node.machine ? node.machine->manifests() : objects.manifests(node.profile.name);
-    node.agent->set_manifests(std::move(files), [this, &node](const std::string& error) {
+    node.kubelet()->set_manifests(std::move(files), [this, &node](const std::string& error) {
       env.log.warning("manifest on node {}: {}", node.profile.name, error);
       if (node.machine) node.machine->log_kubelet_error("Could not process manifest file", error);
     });
   }
   void boot(Node& node) {
-    node.machine = std::make_shared<Machine>(node.profile, runtime, [this, &node] {
-      if (!is_running || !node.machine->does_kubelet_work()) return stop(node);
-      start(node);
-      pass_manifests(node);
-    });
-    node.machine->find_machine = [this](const std::string& host) -> Machine* {
-      const auto is_meant = [&](const auto& one) { return one.first == host || one.second->profile.address == host; };
-      const auto found = std::ranges::find_if(all_nodes, is_meant);
-      if (found == all_nodes.end()) return nullptr;
-      runtime.machine(found->first);  // boots it
-      return found->second->machine.get();
-    };
-    node.machine->boot(began, node.agent ? std::nullopt : std::optional(std::max(node.stopped_at, began)));
+    node.machine = std::make_shared<Machine>(node.profile, runtime, [this, &node] { follow_machine(node); });
+    node.machine->find_machine = [this](const std::string& host) { return find_machine(host); };
+    node.bare = node.profile;
+    const bool is_stopped = node.is_plain() ? !node.agent : silent.contains(node.profile.name);
+    std::function<void()> install;
+    if (!node.is_plain()) install = [&] { cluster->install(*node.machine); };
+    node.machine->boot(began, is_stopped ? std::optional(std::max(node.stopped_at, began)) : std::nullopt, install);
+    node.kubelet_pid = node.machine->kubelet().pid;
     node.machine->copy_manifests(objects.manifests(node.profile.name));
   }
+  // Makes the node's kubelet what its service is.
+  void follow_machine(Node& node) {
+    Machine& machine = *node.machine;
+    if (std::exchange(node.kubelet_pid, machine.kubelet().pid) != node.kubelet_pid) stop(node);
+    if (!is_running || !machine.does_kubelet_run() || (node.is_plain() && !machine.does_kubelet_work()))
+      return stop(node);
+    if (!node.kubelet() && !node.profile.is_adopted) node.profile = machine.as_set_up(node.bare);
+    if (machine.does_kubelet_work()) {
+      start(node);
+    } else if (!node.alone) {
+      node.alone = make_agent(node);
+      node.alone->start_alone(node.lives == 1);
+    }
+    pass_manifests(node);
+  }
   void stop(Node& node) {
-    if (!node.agent) return;
-    node.stopped_at = env.clock.wall();
-    node.agent->stop();
-    stopping.push_back(node.agent);
-    node.agent = nullptr;
+    if (!node.kubelet()) return;
+    if (node.agent) node.stopped_at = env.clock.wall();
+    node.kubelet()->stop();
+    stopping.push_back(std::exchange(node.agent ? node.agent : node.alone, nullptr));
     tasks.spawn("leaving " + node.profile.name, wait_until_stopped(shared_from_this(), stopping.back()));
   }
   // Adopts all pods, those of silent nodes too. Restores the snapshot when their commands have caught up, or have had
@@ -210,7 +222,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     state->runtime.restore_claims();
     for (const auto& [key, pod] : state->pods.objects()) {
       auto* node = state->find(pod->spec.nodeName);
-      if (!node || pod->status.startTime.empty()) continue;
+      if (!node || pod->status.startTime.empty() || (is_mirror(*pod) && !node->is_plain())) continue;
       state->runtime.adopt(node->profile.name, *pod, state->env.clock.now(), state->env.clock.wall());
       node->last_seen[identity_of(*pod)] = pod;
     }
@@ -235,13 +247,14 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     };
     links.service_variables = [this](const api::Pod& pod) { return service_variables(traffic.cluster(), pod); };
     links.on_change = [this](const PodRuntime& pod) {
-      if (auto* node = find(pod.node); node && node->agent) node->agent->pods().look_again(pod.uid);
+      if (auto* node = find(pod.node); node && node->kubelet()) node->kubelet()->pods().look_again(pod.uid);
     };
+    links.host_network = [this](const std::string& name) { return host_network(name); };
     links.on_new_machine = [this](const std::string& name) { boot(*find(name)); };
     return links;
   }
   void stop_all() {
-    is_running = false;
+    if (std::exchange(is_running, false) && cluster) cluster->save(runtime);
     for (auto& [name, node] : all_nodes) {
       stop(*node);
       if (node->machine) node->machine->power_off();
@@ -274,6 +287,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     traffic.start(tasks);
     if (ingress_port != 0)
       tasks.spawn("serve", serve_on_loopback(env, network, traffic.services_changed, ingress_port));
+    if (cluster) tasks.spawn("saving files", cluster->keep_saving(&runtime));
     tasks.spawn("first pods", start_pods_when_synced(shared_from_this()));
   }
   static awaitable<void> start_pods_when_synced(std::shared_ptr<State> state) {
@@ -281,6 +295,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     co_await state->pods.wait_until_synced();
     co_await state->objects.wait_until_synced();
     co_await state->traffic.wait_until_synced();
+    if (state->cluster) state->cluster->restore_claims(state->runtime, state->objects.objects());
     if (state->runtime.has_snapshot()) co_await restore(state);
     state->is_synced = true;
     std::map<std::string, std::vector<NodePods::PodPtr>> by_node;
@@ -292,6 +307,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
 
   Env env;
   Timings timings;
+  std::unique_ptr<KubeadmCluster> cluster;  // null: a plain one
   client::ApiClient client;
   ObjectWatch objects;
   Runtime runtime;
@@ -318,9 +334,7 @@ awaitable<void> KubeletSim::run() {
   auto state = state_;
   state->is_running = true;
   state->watch();
-  for (auto& [name, node] : state->all_nodes) {
-    if (!state->silent.contains(name)) state->start(*node);
-  }
+  for (auto& [name, node] : state->all_nodes) state->power_on(*node);
   try {
     co_await state->tasks.until_stopped();
   } catch (...) {
@@ -358,8 +372,10 @@ Result<void> KubeletSim::start_node(std::string_view name) {
 
 Result<void> KubeletSim::add_node(std::string name) {
   if (state_->find(name)) return failure(409, "AlreadyExists", fmt::format("node \"{}\" already exists", name));
-  auto& node = state_->add_profile(make_profile(std::move(name), state_->all_nodes.size() + 1));
-  if (state_->is_running) state_->start(node);
+  NodeProfile profile{std::move(name)};
+  if (state_->cluster) profile.role = NodeProfile::Role::kWorker;
+  auto& node = state_->add_profile(std::move(profile));
+  if (state_->is_running) state_->power_on(node);
   return {};
 }
 

@@ -25,6 +25,10 @@ struct Cluster;
 }
 
 class Machine;
+struct KubeadmOptions;
+
+// The address of the node with that number, counted from 1.
+std::string node_address(std::size_t number);
 
 struct Options {
   std::vector<NodeProfile> nodes;
@@ -34,12 +38,15 @@ struct Options {
   std::string snapshot;          // of another process, whose containers and silent nodes this one resumes
   ImageRules image_rules;
   Timings timings;
+  std::shared_ptr<const KubeadmOptions> kubeadm;  // null: a plain cluster
 
   Options() = default;
   // Nodes node-1 to node-`count` with the default capacity.
   static Options with_nodes(int count);
   // Nodes with these names. Their order determines their addresses.
   static Options with_names(const std::vector<std::string>& names);
+  // Makes it a cluster as kubeadm does: the node `controlplane` comes first, and the others are its workers.
+  void add_control_plane(KubeadmOptions options);
 };
 
 class KubeletSim {
@@ -107,6 +114,7 @@ http::Response serve_console(KubeletSim& sim, const std::string& node, const htt
 http::Response serve_port_forward(KubeletSim& sim, const http::Request& request);
 
 inline constexpr std::size_t kMaxConfiguredNodes = 10'000;
+inline constexpr int kMaxKubeadmWorkers = 100;  // each has all its files from the start
 
 // Returns nodes and image behaviours as the JSON file for kubelet-sim's --config:
 // {"format":1,"nodes":[{"name","capacity","labels","taints"}],"behaviours":[{"image","run",...}]}. Timings are not

@@ -1,8 +1,10 @@
 // The kubelet-sim program: parses flags and runs the simulated kubelets.
 #include <fmt/format.h>
 
+#include <filesystem>
 #include <memory>
 
+#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/runtime/snapshot.hpp"
 #include "libs/base/text.hpp"
@@ -44,6 +46,10 @@ int main(int argc, char** argv) {
   int ingress_port = 0;
   line.add("--serve", ingress_port, "serve Ingresses at this port of 127.0.0.1, and node ports at their own")
       .in_range(1, 65535);
+  std::string cluster_folder;
+  int api_port = 0;
+  line.add("--kubeadm", cluster_folder, "the folder of a cluster whose control plane runs in static pods");
+  line.add("--kubeadm-port", api_port, "the port of its API server on 127.0.0.1").in_range(1, 65535);
   if (auto code = line.parse(argc, argv)) return *code;
   std::optional<kubelet_sim::Options> config;
   if (!config_path.empty()) {
@@ -54,10 +60,20 @@ int main(int argc, char** argv) {
   }
   const auto snapshot = kubelet_sim::read_snapshot(snapshot_path);
   if (!snapshot) return line.refuse("--resume: " + snapshot.error().message);
+  std::optional<kubelet_sim::KubeadmOptions> kubeadm;
+  if (!cluster_folder.empty()) {
+    std::error_code ignored;
+    const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
+    auto found = kubelet_sim::local_kubeadm_options(std::filesystem::absolute(cluster_folder, ignored), programs,
+                                                    api_port, options.secure_port);
+    if (!found) return line.refuse("--kubeadm: " + found.error().message);
+    kubeadm = std::move(*found);
+  }
 
   return client::run_component(options, [&](Env env, http::Transport& hub) {
     auto chosen = names.empty() ? kubelet_sim::Options::with_nodes(count) : kubelet_sim::Options::with_names(names);
     if (config) chosen = *config;
+    if (kubeadm) chosen.add_control_plane(*kubeadm);
     chosen.timings = timings;
     chosen.snapshot = *snapshot;
     if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());

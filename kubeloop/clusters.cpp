@@ -23,11 +23,12 @@ std::string cluster_state(const simulator::ClusterRecord& record) {
 nlohmann::ordered_json cluster_json(const simulator::ClusterRecord& record) {
   nlohmann::ordered_json cluster = {{"name", record.name},
                                     {"state", cluster_state(record)},
-                                    {"nodes", record.nodes},
+                                    {"nodes", all_nodes(record)},
                                     {"server", simulator::server_url(record)},
                                     {"context", simulator::context_of(record.name)},
                                     {"store", record.store},
                                     {"data", record.data_dir}};
+  if (record.is_kubeadm) cluster["kubeadm"] = true;
   if (!record.plane.has_etcd) return cluster;
   for (const auto& name : simulator::apiserver_names(record.plane)) {
     cluster["apiservers"].push_back(simulator::apiserver_url(record, name));
@@ -50,7 +51,7 @@ int run_list(const ListCommand& command) {
     }
     clusters.push_back(cluster_json(*record));
     clusters.back()["current"] = name == current;
-    table.push_back({name == current ? "*" : "", name, cluster_state(*record), std::to_string(record->nodes),
+    table.push_back({name == current ? "*" : "", name, cluster_state(*record), std::to_string(all_nodes(*record)),
                      simulator::server_url(*record)});
   }
   if (command.output == "json") {

@@ -23,6 +23,7 @@ struct UpCommand {
   std::string kubeconfig;      // "": found by client-go's rules
   bool keeps_context = false;  // do not switch the current context
   bool is_insecure = false;
+  bool is_kubeadm = false;
   bool serves = false;           // node ports and Ingresses answer on 127.0.0.1
   int ingress_port = 0;          // 0: a free one
   std::string scheduler_config;  // a file

@@ -88,6 +88,8 @@ void define_up(CommandLine& line, UpCommand& up) {
       command.add("--nodes", up.nodes, "how many nodes to simulate (default: 3); a cluster can grow").in_range(0, 5000);
   command.add("--config", up.cluster_file, "file that describes the cluster, like `cluster:` in a scenario")
       .excludes(nodes);
+  command.add("--kubeadm", up.is_kubeadm,
+              "as kubeadm makes it: the node controlplane with static pods, and --nodes workers (default: 2)");
   command.add("--without", up.without, "do not start this component, so that yours can take its place")
       .one_of({"scheduler", "controller-manager", "kubelet-sim"})
       .repeatable();

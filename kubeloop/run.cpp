@@ -48,6 +48,7 @@ void report_ignored_settings(const RunCommand& command, const Scenario& scenario
   add(!scenario.node_pools.empty(), "nodePools");
   add(!scenario.components.empty(), "components");
   add(scenario.control_plane.has_etcd, "store and apiservers");
+  add(scenario.is_kubeadm, "control plane and add-ons");
   add(!scenario.state.path.empty(), "imported objects");
   add(!scenario.behaviours.empty(), "behaviours");
   if (!ignored.empty()) {

@@ -13,6 +13,7 @@
 #include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/etcd_members.hpp"
+#include "simulator/launcher/kubeadm_up.hpp"
 
 namespace kubeloop::cli {
 
@@ -166,14 +167,16 @@ awaitable<int> status(const Env& env, boost::asio::io_context& context, StatusCo
     for (const auto& member : members) result["etcdMembers"].push_back(member_json(member));
     print_json(result);
   } else {
-    print_text(fmt::format("cluster {} ({}), {} nodes, {}{}\n", record->name, server_url(*record), record->nodes,
+    print_text(fmt::format("cluster {} ({}), {} nodes, {}{}\n", record->name, server_url(*record), all_nodes(*record),
                            record->store, is_etcd_foreign ? "" : " in " + record->data_dir));
     for (const auto& member : members) {
       if (is_etcd_foreign) print_text(fmt::format("etcd {}  {}\n", member.endpoint, member_detail(member)));
     }
     for (const auto& daemon : daemons) print_text(daemon_line(daemon));
   }
-  if (cluster_state(*record) != "running")
+  if (record->is_kubeadm && cluster_state(*record) == "degraded" && is_daemon_alive(*record, "kubelet-sim"))
+    terminal.line(kubeadm_advice(*record));
+  else if (cluster_state(*record) != "running")
     terminal.line("kubeloop up --name " + command.name + " starts what is missing");
   co_return is_well ? 0 : 1;
 }

@@ -84,7 +84,9 @@ Situation take_situation(const simulator::Scenario& scenario, simulator::Virtual
     change.previous = 0;
     change.object = std::move(object);
   }
-  situation.cluster.nodes = ready;
+  situation.cluster.is_kubeadm = scenario.is_kubeadm;
+  situation.cluster.has_objects = true;
+  situation.cluster.nodes = ready - (scenario.is_kubeadm ? 1 : 0);
   return situation;
 }
 

@@ -80,6 +80,21 @@ struct Crictl {
     return 0;
   }
 
+  int print_document(const nlohmann::json& whole) {
+    const auto text = whole.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+    const auto format = options.value('o', "json");
+    if (format != "json" && format != "yaml") return fatal("kubeloop: only the formats json and yaml are simulated");
+    shell.print(format == "json" ? text : api::to_yaml(nlohmann::json::parse(text)));
+    return 0;
+  }
+  void end(const NodeContainer& one, Duration grace) {
+    const auto first = one.record.inside->main();
+    if (!first) return;
+    if (grace > 0s) first->signal(SIGTERM);
+    first->exit_after(grace, 128 + SIGKILL);
+    shell.process().join(*first);
+  }
+
   int ps() {
     std::vector<Words> rows = {
         {"CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE"}};
@@ -117,6 +132,43 @@ struct Crictl {
     return print_rows(std::move(rows), 2);
   }
 
+  int info() {
+    const auto condition = [](const char* type, bool holds, const char* reason, const char* message) {
+      return nlohmann::json{
+          {"type", type}, {"status", holds}, {"reason", holds ? "" : reason}, {"message", holds ? "" : message}};
+    };
+    nlohmann::json whole;
+    whole["status"]["conditions"] = {condition("RuntimeReady", true, "", ""),
+                                     condition("NetworkReady", machine.has_network_plugin(), "NetworkPluginNotReady",
+                                               "Network plugin returns error: cni plugin not initialized")};
+    whole["config"]["cni"] = {{"binDirs", Words{"/opt/cni/bin"}}, {"confDir", "/etc/cni/net.d"}};
+    whole["config"]["containerd"]["defaultRuntimeName"] = "runc";
+    whole["config"]["containerdEndpoint"] = kContainerdSocket;
+    return print_document(whole);
+  }
+  int version() {
+    shell.print(fmt::format("Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v{}\nRuntimeApiVersion:  v1\n",
+                            kContainerdVersion));
+    return 0;
+  }
+  // `stopp` and `rmp`. The kubelet starts the containers again, in the same sandbox.
+  int stop_pods(bool removes) {
+    if (options.operands.empty() && !options.has('a')) return fatal("ID cannot be empty");
+    for (const auto& id : options.has('a') ? Words{""} : options.operands) {
+      auto found = containers_on(machine.runtime, machine.node.name);
+      std::erase_if(found, [&](const NodeContainer& one) { return !one.sandbox_id.starts_with(id); });
+      if (found.empty() && !id.empty()) return fatal("getting sandbox status of pod \"" + id + "\": not found");
+      std::set<std::string> sandboxes;
+      for (const auto& one : found) {
+        end(one, 0s);
+        one.record.inside->is_removed |= removes;
+        if (sandboxes.insert(one.sandbox_id).second)
+          shell.print(fmt::format("{} sandbox {}\n", removes ? "Removed" : "Stopped", one.sandbox_id));
+      }
+    }
+    return 0;
+  }
+
   int logs(const NodeContainer& one) {
     Container& inside = *one.record.inside;
     const auto lines = whole_number(options.value('T', "-1"));
@@ -151,20 +203,11 @@ struct Crictl {
     auto& process = whole["info"]["runtimeSpec"]["process"];
     if (record.inside->main()) process["args"] = record.inside->main()->line;
     for (const auto& [name, value] : record.inside->variables) process["env"].push_back(name + "=" + value);
-    const auto text = whole.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
-    const auto format = options.value('o', "json");
-    if (format != "json" && format != "yaml") return fatal("kubeloop: only the formats json and yaml are simulated");
-    shell.print(format == "json" ? text : api::to_yaml(nlohmann::json::parse(text)));
-    return 0;
+    return print_document(whole);
   }
   // Without --timeout, the container gets no SIGTERM.
   int stop(const NodeContainer& one) {
-    if (const auto first = one.record.inside->main()) {
-      const Duration grace = sleep_length(options.value('t', "0")).value_or(0s);
-      if (grace > 0s) first->signal(SIGTERM);
-      first->exit_after(grace, 128 + SIGKILL);
-      shell.process().join(*first);
-    }
+    end(one, sleep_length(options.value('t', "0")).value_or(0s));
     shell.print(one.id() + "\n");
     return 0;
   }
@@ -221,7 +264,9 @@ const std::map<std::string, int (Crictl::*)(const NodeContainer&)> kContainerVer
 int run_crictl(Machine& machine, Shell& shell, const Words& line) {
   const auto is_operand = [](const std::string& word) { return !word.starts_with('-') && !word.contains('/'); };
   const auto verb = std::find_if(line.begin() + 1, line.end(), is_operand);  // after --runtime-endpoint unix:///...
-  const std::string usage = "Usage: crictl ps|pods|images [-a] [-q] [--name TEXT], crictl logs|inspect|stop|rm|exec ID";
+  const std::string usage =
+      "Usage: crictl ps|pods|images [-a] [-q] [--name TEXT], crictl info|version, crictl logs|inspect|stop|rm|exec ID, "
+      "crictl stopp|rmp POD-ID";
   if (verb == line.end()) return shell.fail(usage);
   auto command = *verb == "exec" ? std::find_if(verb + 1, line.end(), is_operand) : line.end();
   if (command != line.end()) ++command;  // it follows the id
@@ -245,6 +290,9 @@ int run_crictl(Machine& machine, Shell& shell, const Words& line) {
   Crictl crictl{machine, shell, options, Words(command, line.end())};
   if (!machine.containerd().is_active()) return crictl.fatal(runtime_dial_error(kContainerdSocket));
   if (*verb == "ps") return crictl.ps();
+  if (*verb == "info") return crictl.info();
+  if (*verb == "version") return crictl.version();
+  if (*verb == "stopp" || *verb == "rmp") return crictl.stop_pods(*verb == "rmp");
   if (*verb == "pods") return crictl.pods();
   if (*verb == "images" || *verb == "image" || *verb == "img") return crictl.images();
   if (kContainerVerbs.contains(*verb)) return crictl.for_each_named(kContainerVerbs.at(*verb));

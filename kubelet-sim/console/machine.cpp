@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/console/programs.hpp"
+#include "kubelet-sim/control-plane/control_plane.hpp"
+#include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -59,12 +61,19 @@ void Machine::power_off() {
   if (timer_) clock_.disarm(*std::exchange(timer_, std::nullopt));
 }
 
-void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at) {
+void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, const std::function<void()>& install) {
   File& root = *runtime.machine(node.name);
   add_node_files(root, node, runtime);
   add_node_programs(root, *this);
+  if (install) install();
   for (auto& service : services) {
     service.unit = read_unit(*system->files, service.name);
+    if (install) {
+      const std::string wish = "/etc/systemd/system/multi-user.target.wants/" + service.name + ".service";
+      set_state(service, SystemService::State::kInactive);
+      if (system->files->find(wish)) try_start(service);
+      continue;
+    }
     service.command = unit_command(*system->files, service.unit);
     log(service, kSystemd, "Started " + service.title() + ".");
     activate(service);
@@ -72,23 +81,65 @@ void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at) {
   }
   if (!kubelet_stopped_at) return;
   stop(kubelet());
-  kubelet().since = journal.back().at = *kubelet_stopped_at;
+  kubelet().since = *kubelet_stopped_at;
+  if (!journal.empty()) journal.back().at = *kubelet_stopped_at;
+}
+
+bool Machine::does_kubelet_run() const {
+  return std::ranges::all_of(services, &SystemService::is_active);
 }
 
 bool Machine::does_kubelet_work() const {
-  return std::ranges::all_of(services, &SystemService::is_active) && setup_.cut_off_by.empty();
+  return does_kubelet_run() && setup_.cut_off_by.empty();
+}
+
+NodeProfile Machine::as_set_up(NodeProfile machine) const {
+  if (!kubelet_package_.empty()) machine.kubelet_version = "v" + kubelet_package_.substr(0, kubelet_package_.find('-'));
+  if (setup_.max_pods > 0) machine.capacity["pods"] = std::to_string(setup_.max_pods);
+  machine.labels.insert(setup_.labels.begin(), setup_.labels.end());
+  if (!setup_.reserved.empty()) machine.whole_capacity = machine.capacity;
+  for (const auto& [resource, amount] : setup_.reserved) {
+    const auto whole = machine.capacity.find(resource);
+    if (whole == machine.capacity.end()) continue;
+    const auto left = std::max<std::int64_t>(api::quantity_milli(whole->second) - amount, 0);
+    whole->second = resource == "cpu" ? fmt::format("{}m", left) : fmt::format("{}Ki", left / 1000 / 1024);
+  }
+  return machine;
+}
+
+KubeletSurroundings Machine::surroundings() const {
+  KubeletSurroundings around{.does_containerd_run = services[0].is_active(), .now = clock_.wall()};
+  const ControlPlane* plane = system->kernel.control_plane;
+  if (!plane || node.role == NodeProfile::Role::kPlain) return around;
+  Words hosts = {plane->plan.address, kubeadm::kControlPlaneName};
+  if (system->files->find("/etc/kubernetes/manifests/kube-apiserver.yaml")) hosts.push_back(node.address);
+  around.servers.clear();
+  for (const auto& host : hosts) around.servers.push_back(fmt::format("https://{}:{}", host, kApiServerPort));
+  around.ca_pem = plane->plan.ca.certificate_pem;
+  return around;
+}
+
+FilePointer Machine::watch(const std::string& path) {
+  for (std::string above = path; above != "/";) {  // the folder may come and go
+    if (const auto folder = system->files->find(above = absolute_path(above, "..")))
+      folder->changed.add(shared_from_this());
+  }
+  auto file = system->files->find(path);
+  if (file) file->changed.add(shared_from_this());
+  return file;
+}
+
+bool Machine::has_network_plugin() {
+  const auto folder = watch("/etc/cni/net.d");
+  return folder && std::ranges::any_of(folder->entries(), [](const auto& entry) {
+           return entry.first.ends_with(".conf") || entry.first.ends_with(".conflist");
+         });
 }
 
 api::StringMap Machine::manifests() {
   api::StringMap texts;
   if (setup_.static_pod_path.empty()) return texts;
-  const auto watch = [&](const std::string& path) {
-    auto file = system->files->find(path);
-    if (file) file->changed.add(shared_from_this());
-    return file;
-  };
   const std::string path = absolute_path("/", setup_.static_pod_path);
-  for (auto above = path; above != "/";) watch(above = absolute_path(above, ".."));  // the folder may come and go
   const auto folder = watch(path);
   if (!folder) return texts;
   for (const auto& [name, entry] : File::Entries(folder->entries())) {
@@ -164,12 +215,13 @@ void Machine::try_start(SystemService& service) {
     return fail(service, "203/EXEC");
   }
   if (&service != &kubelet()) return activate(service);
-  const auto setup = read_kubelet_setup(*system->files, service.command, containerd().is_active());
+  const auto setup = read_kubelet_setup(*system->files, service.command, surroundings());
   if (!setup) {
     log_kubelet_error("command failed", setup.error());
     return fail(service, "1/FAILURE");
   }
   setup_ = *setup;
+  kubelet_package_ = kubeadm::installed_version(*system->files, "kubelet");
   activate(service);
   if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);
 }

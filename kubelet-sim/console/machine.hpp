@@ -45,14 +45,20 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   // does_kubelet_work() or manifests() may have changed.
   Machine(const NodeProfile& node, Runtime& runtime, std::function<void()> on_change);
   ~Machine() override;
-  // Adds the node's files and programs, and starts the services as if that had happened at `at`.
-  void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at);
+  // Adds the node's files and programs, and starts the services as if that had happened at `at`. With `install`, which
+  // changes the files first, only the enabled services start, and they may fail.
+  void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, const std::function<void()>& install = nullptr);
   // Ends all its processes and timers for good.
   void power_off();
 
   // ---- For the node's kubelet.
   bool does_kubelet_work() const;
+  bool does_kubelet_run() const;  // even if it does not reach the API server
   const KubeletSetup& setup() const { return setup_; }
+  // The node as its kubelet presents it, by the settings and the version with which that has started.
+  NodeProfile as_set_up(NodeProfile machine) const;
+  // Whether /etc/cni/net.d has a configuration. Watches it until the next change.
+  bool has_network_plugin();
   // The files in staticPodPath, by path. Watches them until the next change.
   api::StringMap manifests();
   // Writes what has changed in the node's ConfigMap (node/static_pods.hpp) to /etc/kubernetes/manifests.
@@ -74,6 +80,8 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   WaitList journal_changed;
 
  private:
+  FilePointer watch(const std::string& path);  // and the folders above it
+  KubeletSurroundings surroundings() const;
   void wake() override;  // a manifest has changed
   void settle_at(Instant at);
   void settle();
@@ -86,6 +94,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   Clock& clock_;
   std::function<void()> on_change_;
   KubeletSetup setup_;
+  std::string kubelet_package_;  // its version when the kubelet started
   api::StringMap copied_manifests_;
   std::optional<TimerId> timer_;
   Instant timer_at_{};

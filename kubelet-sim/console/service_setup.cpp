@@ -7,6 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/yaml.hpp"
+#include "libs/api/quantity.hpp"
+#include "libs/base/crypto/certificate_facts.hpp"
+#include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -15,7 +18,6 @@ namespace {
 using Settings = std::map<std::string, std::string>;
 
 constexpr std::size_t kMaxUnitWords = 64;  // in a command line, and values of one setting
-constexpr std::string_view kControlPlane = "https://control-plane:6443";  // as in node.files
 constexpr std::string_view kKubeletFlags =
     " address anonymous-auth authentication-token-webhook authorization-mode bootstrap-kubeconfig cert-dir"
     " cgroup-driver client-ca-file cloud-provider cluster-dns cluster-domain config config-dir"
@@ -79,6 +81,33 @@ std::expected<nlohmann::json, std::string> read_yaml_config(FileSystem& files, c
   return std::move(documents->front().value);
 }
 
+// Adds the settings of the file that are not text, in the form of their flags. Returns an error, or "".
+std::string add_typed_settings(const nlohmann::json& config, Settings& flags) {
+  using Type = nlohmann::json::value_t;
+  static constexpr std::tuple<const char*, const char*, Type, const char*> kTyped[] = {
+      {"maxPods", "max-pods", Type::number_unsigned, "int32"},
+      {"readOnlyPort", "read-only-port", Type::number_unsigned, "int32"},
+      {"failSwapOn", "fail-swap-on", Type::boolean, "bool"},
+      {"clusterDNS", "cluster-dns", Type::array, "[]string"},
+      {"kubeReserved", "kube-reserved", Type::object, "map[string]string"},
+      {"systemReserved", "system-reserved", Type::object, "map[string]string"}};
+  for (const auto& [field, flag, type, go_type] : kTyped) {
+    if (!config.contains(field) || config[field].is_null()) continue;
+    const auto& value = config[field];
+    if (type == Type::number_unsigned ? !value.is_number_integer() : value.type() != type) {
+      return fmt::format("json: cannot unmarshal {} into Go struct field KubeletConfiguration.{} of type {}",
+                         value.type_name(), field, go_type);
+    }
+    std::string text;
+    for (const auto& [key, one] : value.items()) {
+      text += (text.empty() ? "" : ",") + (value.is_object() ? key + "=" : "");
+      text += one.is_string() ? one.get<std::string>() : one.dump();
+    }
+    flags.emplace(flag, text);
+  }
+  return "";
+}
+
 // The flags, and what the file behind --config says about the flags that are not given.
 std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const Words& command) {
   Settings flags;
@@ -102,22 +131,62 @@ std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const
   flags.emplace("pod-manifest-path", config_text_at(*config, "/staticPodPath"));
   flags.emplace("client-ca-file", config_text_at(*config, "/authentication/x509/clientCAFile"));
   flags.emplace("container-runtime-endpoint", config_text_at(*config, "/containerRuntimeEndpoint"));
+  flags.emplace("authorization-mode", config_text_at(*config, "/authorization/mode"));
+  if (const auto error = add_typed_settings(*config, flags); !error.empty())
+    return std::unexpected(failed + "failed to decode: " + error);
   return flags;
 }
 
 // Returns KubeletSetup::cut_off_by, or why the kubeconfig cannot be used at all.
-std::expected<std::string, std::string> check_node_kubeconfig(FileSystem& files, const std::string& path) {
+std::expected<std::string, std::string> check_node_kubeconfig(FileSystem& files, const std::string& path,
+                                                              const KubeletSurroundings& around) {
   if (path.empty()) return "no --kubeconfig is given: the kubelet runs in standalone mode";
   const auto config = read_yaml_config(files, path);
   if (!config) return std::unexpected(config.error());
-  for (const char* field :
+  Words texts;
+  for (const std::string field :
        {"/clusters/0/cluster/certificate-authority", "/users/0/user/client-certificate", "/users/0/user/client-key"}) {
-    const auto read = read_node_config(files, config_text_at(*config, field));
+    const std::string embedded = config_text_at(*config, (field + "-data").c_str());
+    const auto read = embedded.empty() ? read_node_config(files, config_text_at(*config, field.c_str()))
+                                       : crypto::base64_decode(embedded).value_or("");
     if (!read) return std::unexpected(fmt::format("unable to read {}: {}", base_name(field), read.error()));
+    texts.push_back(*read);
   }
   const auto server = config_text_at(*config, "/clusters/0/cluster/server");
-  if (server == kControlPlane) return "";
-  return fmt::format("Post \"{}/api/v1/nodes\": dial tcp {}: connect: connection refused", server, base_name(server));
+  const auto failed = fmt::format("Post \"{}/api/v1/nodes\": ", server);
+  if (std::ranges::count(around.servers, server) == 0)
+    return fmt::format("{}dial tcp {}: connect: connection refused", failed, base_name(server));
+  if (around.ca_pem.empty()) return "";
+  if (const auto error = crypto::verification_error(around.ca_pem, texts[0], around.now); !error.empty())
+    return failed + "tls: failed to verify certificate: " + error;
+  if (!crypto::is_key_of(texts[1], texts[2])) return std::unexpected("tls: private key does not match public key");
+  const auto error = crypto::verification_error(texts[1], around.ca_pem, around.now);
+  return error.empty() ? "" : "Unauthorized: its client certificate: " + error;
+}
+
+// Takes the settings that change the node. Returns an error, or "".
+std::string read_node_settings(FileSystem& files, Settings& flags, KubeletSetup& setup) {
+  const std::string& mode = flags["authorization-mode"];
+  if (!mode.empty() && mode != "Webhook" && mode != "AlwaysAllow") return "unknown authorization mode " + mode;
+  const std::string swaps = read_node_config(files, "/proc/swaps").value_or("");
+  if (flags["fail-swap-on"] != "false" && std::ranges::count(swaps, '\n') > 1)
+    return "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false";
+  const std::string& pods = flags["max-pods"];
+  if (pods.size() > 9 || !std::ranges::all_of(pods, is_digit))
+    return fmt::format("invalid configuration: maxPods (--max-pods) {} must be a number that is not negative", pods);
+  if (!pods.empty()) setup.max_pods = std::stoll(pods);
+  for (const auto label : split(flags["node-labels"], ',')) add_assignment(setup.labels, label);
+  for (const char* flag : {"kube-reserved", "system-reserved"}) {
+    Settings amounts;
+    for (const auto amount : split(flags[flag], ',')) add_assignment(amounts, amount);
+    for (const auto& [resource, amount] : amounts) {
+      constexpr std::int64_t kMostReserved = std::int64_t{1} << 60;
+      if (!api::parse_quantity(amount) || amount.starts_with('-'))
+        return fmt::format("failed to parse quantity {:?} for {:?} resource", amount, resource);
+      setup.reserved[resource] += std::min(api::quantity_milli(amount), kMostReserved);
+    }
+  }
+  return "";
 }
 
 }  // namespace
@@ -180,22 +249,25 @@ std::string runtime_dial_error(std::string_view socket) {
 }
 
 std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
-                                                            bool does_containerd_run) {
+                                                            const KubeletSurroundings& around) {
   auto read = read_kubelet_flags(files, command);
   if (!read) return std::unexpected(read.error());
   Settings& flags = *read;
   if (const auto ca = read_node_config(files, flags["client-ca-file"]); !ca && !flags["client-ca-file"].empty()) {
     return std::unexpected("failed to construct kubelet dependencies: unable to load client CA file: " + ca.error());
   }
-  const auto cut_off_by = check_node_kubeconfig(files, flags["kubeconfig"]);
+  const auto cut_off_by = check_node_kubeconfig(files, flags["kubeconfig"], around);
   if (!cut_off_by) return std::unexpected("failed to run Kubelet: invalid kubeconfig: " + cut_off_by.error());
   std::string socket = flags["container-runtime-endpoint"];
   if (socket.starts_with("unix://")) socket.erase(0, std::string_view("unix://").size());
   if (socket.empty() || socket == "/var" + std::string(kContainerdSocket)) socket = kContainerdSocket;
-  if (!does_containerd_run || socket != kContainerdSocket) {
+  if (!around.does_containerd_run || socket != kContainerdSocket) {
     return std::unexpected("failed to run Kubelet: " + runtime_dial_error(socket));
   }
-  return KubeletSetup{flags["pod-manifest-path"], *cut_off_by};
+  KubeletSetup setup{flags["pod-manifest-path"], *cut_off_by};
+  const std::string error = read_node_settings(files, flags, setup);
+  if (!error.empty()) return std::unexpected("failed to run Kubelet: " + error);
+  return setup;
 }
 
 }  // namespace kubeloop::kubelet_sim

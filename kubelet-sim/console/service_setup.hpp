@@ -2,6 +2,7 @@
 // find the mistakes that troubleshooting exercises plant, and name them as the real programs do. They change nothing.
 #pragma once
 #include <expected>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -29,12 +30,25 @@ Words unit_command(FileSystem& files, const UnitFiles& unit);
 struct KubeletSetup {
   std::string static_pod_path = "/etc/kubernetes/manifests";  // "": no static pods
   std::string cut_off_by;                                     // why it cannot reach the API server; "": it can
+  std::int64_t max_pods = 0;                                  // 0: as the machine has it
+  std::map<std::string, std::int64_t> reserved;               // thousandths, by resource
+  std::map<std::string, std::string> labels;
+
+  bool operator==(const KubeletSetup&) const = default;
+};
+
+// What a kubelet meets outside its files.
+struct KubeletSurroundings {
+  bool does_containerd_run = true;
+  Words servers = {"https://control-plane:6443"};  // at which an API server answers; this one is in node.files
+  std::string ca_pem;                              // which it trusts; "": certificates are placeholders
+  WallTime now{};
 };
 
 // What a kubelet with this command line runs with, or the error with which it exits. Parses YAML, which needs more
 // stack than a simulated process has.
 std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
-                                                            bool does_containerd_run);
+                                                            const KubeletSurroundings& around);
 
 // What a client of the container runtime says when nobody listens on that socket.
 std::string runtime_dial_error(std::string_view socket);

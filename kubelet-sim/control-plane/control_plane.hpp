@@ -5,15 +5,24 @@
 
 #include "kubelet-sim/control-plane/daemon_host.hpp"
 #include "kubelet-sim/kubeadm/install.hpp"
+#include "kubelet-sim/servers/web_server.hpp"
+#include "libs/base/signal.hpp"
 
 namespace kubeloop::kubelet_sim {
 
 struct RunningEtcd;
 
+inline constexpr std::int64_t kApiServerPort = 6443;
+
 struct ControlPlane {
   kubeadm::ClusterPlan plan;
   std::shared_ptr<DaemonHost> host;  // null in virtual time
   std::vector<std::weak_ptr<const RunningEtcd>> etcd_members;
+  WebHandler api_server;  // passes a request to the hub
+  // The network of the node with that address; null if there is none.
+  std::function<std::shared_ptr<NetworkNamespace>(const std::string& address)> node_network;
+  bool is_serving = false;  // a hub answers at the cluster's port
+  Signal began_serving;
 };
 
 }  // namespace kubeloop::kubelet_sim

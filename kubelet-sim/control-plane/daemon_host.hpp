@@ -45,8 +45,9 @@ class DaemonHost {
   virtual Result<std::unique_ptr<HostProcess>> run_store_tool(const std::string& store,
                                                               const std::vector<std::string>& arguments,
                                                               const std::string& input) = 0;
-  // The name of a new, empty store.
+  // The name of a new store without content. Stores are numbered from 1, and none is removed.
   virtual Result<std::string> new_store() = 0;
+  virtual std::string newest_store() const = 0;
   virtual bool has_store(const std::string& store) const = 0;
 };
 

@@ -9,6 +9,9 @@
 
 namespace kubeloop::kubelet_sim {
 
+// What member/snap/db has while the store with the name that follows holds its data.
+inline constexpr std::string_view kStoreMark = "kubeloop store ";
+
 struct EtcdMember {
   std::string name, version;  // "controlplane", "3.6.6"
   std::string store;

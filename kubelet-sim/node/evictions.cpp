@@ -55,11 +55,11 @@ void Evictions::update_health() {
     auto& until = shortage->resource == PressedResource::kMemory ? memory_pressure_until_ : disk_pressure_until_;
     until = now + context_.timings.pressure_transition;
   }
-  health_.is_network_ready = machine_.is_network_ready;
+  health_.is_network_ready = machine_.is_network_ready && has_network_plugin_;
   health_.is_shutting_down = machine_.shutdown.has_value();
   health_.has_memory_pressure = memory_pressure_until_ > now;
   health_.has_disk_pressure = disk_pressure_until_ > now;
-  context_.runtime.set_network_plugin(context_.profile.name, machine_.is_network_ready);
+  context_.runtime.set_network_plugin(context_.profile.name, health_.is_network_ready);
   pods_.set_health(health_);
 }
 

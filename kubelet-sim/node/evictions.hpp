@@ -15,6 +15,10 @@ class Evictions {
   void on_node(const api::Node& node);
   // Takes a pod that is new on the node. Begins to measure scratch space if the pod has a limit for it.
   void on_new_pod(const api::Pod& pod);
+  void set_network_plugin(bool is_there) {
+    has_network_plugin_ = is_there;
+    update_health();
+  }
   const NodeHealth& health() const { return health_; }
 
  private:
@@ -30,7 +34,7 @@ class Evictions {
   MachineState machine_;
   NodeHealth health_;
   Instant memory_pressure_until_{}, disk_pressure_until_{};  // it lasts a while after the shortage
-  bool is_relieving_ = false, is_measuring_ = false;
+  bool is_relieving_ = false, is_measuring_ = false, has_network_plugin_ = true;
 };
 
 }  // namespace kubeloop::kubelet_sim

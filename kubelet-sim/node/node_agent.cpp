@@ -23,10 +23,10 @@ NodeAgent::NodeAgent(Env env, const NodeProfile& profile, const Timings& timings
       static_pods_(context_, pods_),
       images_(runtime.follow_images(profile.name)) {}
 
-void NodeAgent::start(bool is_resumed) {
+void NodeAgent::start(bool is_resumed, bool is_booting) {
   started_at_ = context_.env.clock.now();
   context_.tasks.spawn("node " + context_.profile.name, run(is_resumed));
-  static_pods_.start();
+  static_pods_.start(is_booting);
 }
 
 void NodeAgent::on_pod(const NodePods::PodPtr& before, const NodePods::PodPtr& after, std::uint64_t revision) {

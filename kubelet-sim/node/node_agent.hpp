@@ -22,7 +22,12 @@ class NodeAgent {
 
   // Starts registration, lease and status. Pods follow with pods().start().
   // `is_resumed`: it takes over from another kubelet, so no event says that it starts.
-  void start(bool is_resumed);
+  // `is_booting`: see ManifestPods.
+  void start(bool is_resumed, bool is_booting);
+  // In place of start(), for a kubelet that does not reach the API server: it runs only static pods.
+  void start_alone(bool is_booting) { static_pods_.start(is_booting); }
+  void set_journal(decltype(NodeContext::journal) journal) { context_.journal = std::move(journal); }
+  void set_network_plugin(bool is_there) { evictions_.set_network_plugin(is_there); }
   void stop() { context_.tasks.stop(); }
   // If one of its tasks fails, `parent` fails too.
   void report_to(const TaskGroup& parent) { context_.tasks.report_to(parent); }

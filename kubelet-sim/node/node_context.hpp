@@ -42,6 +42,9 @@ struct NodeContext {
     if (spread > 0) relist_origin += std::chrono::milliseconds(rng.below(static_cast<std::uint64_t>(spread)));
   }
 
+  // Whether its static pods run without the API server (manifest_pods.hpp).
+  bool runs_manifests() const { return profile.role != NodeProfile::Role::kPlain; }
+
   Env env;
   const NodeProfile& profile;
   const Timings& timings;
@@ -51,6 +54,7 @@ struct NodeContext {
   TaskGroup tasks;
   client::EventRecorder events;
   Instant relist_origin;
+  std::function<void(std::string_view what, std::string_view error)> journal;  // may be null
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -14,6 +14,8 @@ namespace kubeloop::kubelet_sim {
 void NodePods::start(std::vector<PodPtr> pods, std::shared_ptr<const api::Node> node) {
   node_ = std::move(node);
   is_live_ = true;
+  const auto is_from_manifest = [this](const PodPtr& pod) { return context_.runs_manifests() && is_mirror(*pod); };
+  std::erase_if(pods, is_from_manifest);
   std::ranges::sort(pods, {}, [](const PodPtr& pod) {
     const auto& meta = pod->metadata;
     return std::tie(meta.creationTimestamp, meta.namespace_, meta.name);
@@ -22,7 +24,7 @@ void NodePods::start(std::vector<PodPtr> pods, std::shared_ptr<const api::Node> 
   for (const auto& pod : pods) bound.insert(identity_of(*pod));
   std::vector<PodPtr> orphans;
   for (const auto& [uid, pod] : last_seen_) {
-    if (!bound.contains(uid)) orphans.push_back(pod);
+    if (!bound.contains(uid) && !is_from_manifest(pod)) orphans.push_back(pod);
   }
   for (const auto& pod : pods) {
     if (is_planted("kubelet-forgets-deletion") && !pod->metadata.deletionTimestamp.empty()) continue;
@@ -67,6 +69,25 @@ void NodePods::keep_static(const std::set<std::string>& identities) {
   for (const auto& [uid, worker] : workers_) {
     if (is_mirror(*worker->pod()) && !identities.contains(uid)) worker->mark_deleted(0);
   }
+  if (!context_.runs_manifests()) return;
+  for (const auto& [uid, pod] : LastSeen(last_seen_)) {  // their files went while the kubelet was stopped
+    if (is_mirror(*pod) && !identities.contains(uid) && !workers_.contains(uid)) add(pod, true);
+  }
+}
+
+void NodePods::update_static(const PodPtr& pod, std::uint64_t revision) {
+  const auto found = workers_.find(identity_of(*pod));
+  if (found != workers_.end() && !found->second->is_deleted()) found->second->update(pod, revision);
+}
+
+const PodWorker* NodePods::static_worker(const api::Pod& named) const {
+  for (const auto& [uid, worker] : workers_) {
+    const api::Pod& pod = *worker->pod();
+    if (is_mirror(pod) && pod.metadata.name == named.metadata.name &&
+        pod.metadata.namespace_ == named.metadata.namespace_)
+      return worker.get();
+  }
+  return nullptr;
 }
 
 void NodePods::add(const PodPtr& pod, bool is_gone) {
@@ -131,6 +152,7 @@ void NodePods::evict(const api::Pod& pod, Eviction eviction) {
 // way.
 bool NodePods::make_room(const PodPtr& pod) {
   if (!is_critical(*pod)) return false;
+  if (waiting_.contains(identity_of(*pod))) return true;
   auto victims = pods_to_preempt(*pod, others_than(*pod), context_.profile.capacity);
   if (victims.empty()) return false;
   std::vector<std::shared_ptr<PodWorker>> ending;

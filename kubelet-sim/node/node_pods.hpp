@@ -53,6 +53,11 @@ class NodePods {
   void update(const PodPtr& pod, std::uint64_t revision);
   // Ends the static pods whose manifest is not among these.
   void keep_static(const std::set<std::string>& identities);
+  // For manifest_pods.hpp, also before start().
+  void add_static(const PodPtr& pod) { add(pod, false); }
+  void update_static(const PodPtr& pod, std::uint64_t revision);
+  const PodWorker* static_worker(const api::Pod& named) const;  // of a static pod with the same name; may be null
+  std::optional<Rejection> admit(const api::Pod& pod) const;
   // Whether the pod with this identity is deleted, and its containers are not cleaned up yet.
   bool is_ending(const std::string& identity) const {
     return workers_.contains(identity) && workers_.at(identity)->is_deleted();
@@ -70,7 +75,6 @@ class NodePods {
 
  private:
   void add(const PodPtr& pod, bool is_gone);
-  std::optional<Rejection> admit(const api::Pod& pod) const;
   PodList others_than(const api::Pod& pod) const;
   bool make_room(const PodPtr& pod);
   static awaitable<void> add_when_gone(NodePods* self, std::vector<std::shared_ptr<PodWorker>> victims,

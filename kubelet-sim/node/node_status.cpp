@@ -58,7 +58,7 @@ json node_info_json(const NodeProfile& profile) {
   info["kernelVersion"] = "6.12.0-kubeloop";
   info["osImage"] = "Debian GNU/Linux 12 (bookworm)";
   info["containerRuntimeVersion"] = std::string("containerd://") + kContainerdVersion;
-  info["kubeletVersion"] = kKubeletVersion;
+  info["kubeletVersion"] = profile.kubelet_version;
   info["kubeProxyVersion"] = "";
   info["operatingSystem"] = "linux";
   info["architecture"] = "amd64";
@@ -75,7 +75,7 @@ json facts_json(const NodeProfile& profile, const std::map<std::string, CachedIm
     addresses.push_back(std::move(one));
   }
   facts["addresses"] = std::move(addresses);
-  facts["capacity"] = strings_json(profile.capacity);
+  facts["capacity"] = strings_json(profile.whole_capacity.empty() ? profile.capacity : profile.whole_capacity);
   facts["allocatable"] = strings_json(profile.capacity);
   facts["nodeInfo"] = node_info_json(profile);
   facts["daemonEndpoints"]["kubeletEndpoint"]["Port"] = kKubeletPort;

@@ -35,6 +35,7 @@ struct NodeProfile {
   enum class Role { kPlain, kWorker, kControlPlane };  // the last two in a cluster as kubeadm makes it
   Role role = Role::kPlain;
   std::string kubelet_version = kKubeletVersion;
+  api::StringMap whole_capacity;  // if its kubelet reserves a part, which is then missing from `capacity`
 };
 
 // A Node with this annotation and the value "none" is not adopted.

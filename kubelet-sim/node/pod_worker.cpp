@@ -154,6 +154,10 @@ awaitable<void> PodWorker::perform(PodPtr pod, Action action, client::Cause caus
 }
 
 awaitable<void> PodWorker::write_status(PodPtr pod, api::PodStatus status, client::Cause cause) {
+  if (is_mirror(*pod) && pod->metadata.resourceVersion.empty()) {  // it has no mirror yet
+    record_status_written(state_, status, 0);
+    co_return;
+  }
   std::string body = status_patch(pod->metadata.uid, state_.published, status);
   auto answer = co_await context_.client.patch(api::kPods, pod->metadata.namespace_, pod->metadata.name,
                                                client::PatchType::kStrategicMerge, std::move(body), cause, "status");
@@ -202,6 +206,10 @@ awaitable<void> PodWorker::remove(PodPtr pod, client::Cause cause) {
 
 void PodWorker::record_event(std::string type, std::string reason, std::string message, const std::string& field_path,
                              client::Cause cause) {
+  if (type == "Warning" && is_mirror(*pod_) && context_.journal) {
+    context_.journal(rejection_ ? "Pod admission denied" : "Error syncing pod, skipping",
+                     pod_->metadata.namespace_ + "/" + pod_->metadata.name + ": " + reason + ": " + message);
+  }
   context_.events.event(reference_to(*pod_, field_path), std::move(type), std::move(reason), std::move(message), cause);
 }
 

@@ -81,6 +81,11 @@ std::map<std::string, json> mirror_pods(const api::StringMap& files, const api::
   return pods;
 }
 
+void StaticPods::start(bool is_booting) {
+  context_.tasks.spawn("static pods", keep());
+  if (context_.runs_manifests()) own_.emplace(context_, pods_, is_booting).start();
+}
+
 void StaticPods::set_node(std::shared_ptr<const api::Node> node) {
   bool is_new = node && (!node_ || node_->metadata.uid != node->metadata.uid);
   node_ = std::move(node);
@@ -88,10 +93,11 @@ void StaticPods::set_node(std::shared_ptr<const api::Node> node) {
 }
 
 void StaticPods::set_files(api::StringMap files, Report report) {
-  report_ = std::move(report);
-  if (files == files_) return;
+  const bool is_first = !std::exchange(report_, std::move(report));
+  if (files == files_ && !(own_ && is_first)) return;
   reported_.clear();
   files_ = std::move(files);
+  if (own_) own_->set_files(files_, [this](const std::string& error) { report_once(error); });
   changed_.notify();
 }
 
@@ -105,7 +111,7 @@ void StaticPods::on_mirror(const NodePods::PodPtr& before, const NodePods::PodPt
   std::string key = metadata.namespace_ + "/" + metadata.name;
   if (after) {
     mirrors_[key] = after;
-    if (metadata.deletionTimestamp.empty()) pods_.update(after, revision);
+    if (metadata.deletionTimestamp.empty()) own_ ? own_->on_mirror(after, revision) : pods_.update(after, revision);
   } else {
     mirrors_.erase(key);
   }
@@ -133,7 +139,7 @@ awaitable<bool> StaticPods::sync() {
   for (const auto& [key, pod] : wanted) {
     identities.insert(manifest_identity(pod));
   }
-  pods_.keep_static(identities);
+  if (!own_) pods_.keep_static(identities);
   bool is_settled = true;
   auto mirrors = mirrors_;
   for (const auto& [key, mirror] : mirrors) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "kubelet-sim/node/manifest_pods.hpp"
 #include "kubelet-sim/node/node_context.hpp"
 #include "kubelet-sim/node/node_pods.hpp"
 #include "libs/base/signal.hpp"
@@ -23,7 +24,8 @@ class StaticPods {
  public:
   StaticPods(NodeContext& context, NodePods& pods) : context_(context), pods_(pods) {}
 
-  void start() { context_.tasks.spawn("static pods", keep()); }
+  // `is_booting`: as for ManifestPods.
+  void start(bool is_booting);
   void set_node(std::shared_ptr<const api::Node> node);
   // Takes the files that lie on the node now. `report` gets each of their mistakes once.
   using Report = std::function<void(const std::string& error)>;
@@ -41,6 +43,7 @@ class StaticPods {
   NodePods& pods_;
   std::shared_ptr<const api::Node> node_;
   api::StringMap files_;
+  std::optional<ManifestPods> own_;  // without it, a pod starts when it has a mirror
   Report report_;
   std::set<std::string> reported_;
   std::map<std::string, NodePods::PodPtr> mirrors_;  // by namespace/name: those at the API server

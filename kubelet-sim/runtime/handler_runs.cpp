@@ -103,8 +103,9 @@ HandlerBody probe_body(const api::Container& container, const api::Probe& probe)
     if (probe.exec) return run_handler_command(self, probe.exec->command, deadline);
     const bool is_other_host =
         probe.httpGet ? !probe.httpGet->host.empty() : probe.tcpSocket && !probe.tcpSocket->host.empty();
-    if (is_other_host) self.container().guess("a probe that names a host is taken to succeed");
-    if (is_other_host || name.empty()) return ProbeReply();
+    const bool is_guessed = is_other_host && !(probe.httpGet && self.container().network->pod.empty());
+    if (is_guessed) self.container().guess("a probe that names a host is taken to succeed");
+    if (is_guessed || name.empty()) return ProbeReply();
     if (port < 0) return reply_of(kErrors, fmt::format("strconv.Atoi: parsing \"{}\": invalid syntax", name));
     if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, "kube-probe/1.35", deadline);
     const auto* listener = self.container().network->listener_for(port, "", self.now());

@@ -126,6 +126,8 @@ void set_limits(Container& inside, const api::Pod& pod, const api::ResourceRequi
 std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
                                                 const ContainerRecord& record) {
   if (!pod.spec) pod.spec = std::make_shared<const api::Pod>(api::Pod{spec.metadata, spec.spec, {}});
+  if (!pod.network && is_mirror(spec) && spec.spec.hostNetwork && links_.host_network)
+    pod.network = links_.host_network(pod.node);
   if (!pod.network) {
     pod.network = std::make_shared<NetworkNamespace>(NetworkNamespace{
         "", spec.spec.hostNetwork ? pod.node : host_name_of(spec), pod.namespace_, pod.name, pod.node});
@@ -133,12 +135,13 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
       for (const auto& [name, value] : context->sysctls) pod.network->sysctls[replace_all(name, "/", ".")] = value;
     }
   }
-  pod.network->address = pod.sandbox ? pod.sandbox->ip : spec.status.podIP;
+  if (!pod.network->pod.empty()) pod.network->address = pod.sandbox ? pod.sandbox->ip : spec.status.podIP;
   // The id stays the same after a restart of kubelet-sim, and so do the random numbers.
   auto inside = std::make_shared<Container>(kernel_, Rng(1).fork(record.id));
   inside->image_name = container.image;
   inside->image = find_known_image(container.image);
   inside->has_every_program = !inside->image || inside->image->has_every_program;
+  inside->is_static = is_mirror(spec);
   inside->uses_entrypoint = container.command.empty();
   inside->has_arguments = !container.args.empty();
   for (const auto& port : container.ports) inside->declared_ports.push_back(port.containerPort);

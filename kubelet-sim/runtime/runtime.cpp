@@ -88,6 +88,12 @@ void Runtime::add_node(const std::string& name, const std::string& address) {
   entry.images[pause] = CachedImage{pause, image_digest(pause), 320'000, Instant{}};
 }
 
+void Runtime::add_image(const std::string& name, const std::string& image) {
+  const std::string full = normalized_image(image);
+  const auto* known = find_known_image(image);
+  node(name).images[full] = CachedImage{full, image_digest(full), known ? known->size_bytes : 0, Instant{}};
+}
+
 void Runtime::set_pod_cidr(const std::string& name, const std::string& cidr) {
   auto dot = cidr.rfind('.');
   node(name).cidr_prefix = dot == std::string::npos ? "" : cidr.substr(0, dot + 1);

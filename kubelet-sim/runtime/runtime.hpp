@@ -47,6 +47,8 @@ class Runtime {
 
   // Adds a node, with the images that are present from the start. `address` is used by pods with hostNetwork.
   void add_node(const std::string& node, const std::string& address);
+  // The node has the image without a pull.
+  void add_image(const std::string& node, const std::string& image);
   // Sets the range for pod addresses, for example "10.128.1.0/24". Empty: the network is not ready.
   void set_pod_cidr(const std::string& node, const std::string& cidr);
   // Whether the node's network plugin works.
@@ -77,6 +79,7 @@ class Runtime {
   Kernel& kernel() { return kernel_; }
   // The root folder of a node.
   FilePointer machine(const std::string& node) { return volumes_.machine(node); }
+  Volumes& volumes() { return volumes_; }
   // `node` must outlive the result. Null for a machine of which nothing is known, which is taken to have everything.
   NodeFiles files_of_node(const std::string& node);
 

@@ -9,43 +9,14 @@
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/base/text.hpp"
 
+#include <array>
+
 namespace kubeloop::kubelet_sim {
 namespace {
 
 using nlohmann::json;
 
 constexpr int kSnapshotFormat = 1;
-
-// What is made on demand is left out: null.
-json saved_file(File& file) {
-  if (file.fill || file.refresh || file.load) return nullptr;
-  json entries = json::object();
-  for (const auto& [name, entry] : file.entries()) entries[name] = saved_file(*entry);
-  return {{"kind", file.kind},
-          {"mode", file.mode},
-          {"user", file.user},
-          {"group", file.group},
-          {"modified", file.modified.time_since_epoch().count()},
-          {"text", file.text()},
-          {"entries", std::move(entries)}};
-}
-
-// Changes the files in place, since processes may have them open.
-void restore_file(File& file, const json& saved) {
-  if (saved.is_null()) return;
-  file.kind = saved.at("kind");
-  file.mode = saved.at("mode");
-  file.user = saved.at("user");
-  file.group = saved.at("group");
-  file.set_text(saved.at("text"), WallTime(Duration(saved.at("modified").get<std::int64_t>())));
-  const json& entries = saved.at("entries");
-  std::erase_if(file.entries(), [&](const auto& entry) { return !entries.contains(entry.first); });
-  for (const auto& [name, entry] : entries.items()) {
-    if (entry.is_null()) continue;
-    restore_file(file.entries().contains(name) ? *file.entries().at(name) : *file.add(name, File::Kind::kRegular),
-                 entry);
-  }
-}
 
 json saved_container(const Container& inside) {
   json log = json::array();
@@ -71,7 +42,50 @@ void restore_container(Container& inside, const json& saved) {
   if (inside.files && !saved.at("files").is_null()) restore_file(*inside.files->find("/"), saved.at("files"));
 }
 
+// The certificates of virtual time are placeholders, which must not replace real ones.
+bool may_have_certificates(const api::Pod& pod, const std::string& volume) {
+  const auto found = std::ranges::find(pod.spec.volumes, volume, &api::Volume::name);
+  if (found == pod.spec.volumes.end() || !found->hostPath) return false;
+  const std::string path = absolute_path("/", found->hostPath->path);
+  return std::ranges::any_of(std::array{"/etc/kubernetes", "/var/lib/kubelet/pki", "/var/lib/etcd", "/root/.kube"},
+                             [&](const char* own) { return is_within(path, own) || is_within(own, path); });
+}
+
 }  // namespace
+
+bool is_kept(const File& file, int depth) {
+  constexpr int kMaxKeptDepth = 64;
+  return !file.fill && !file.refresh && !file.load && depth <= kMaxKeptDepth;
+}
+
+json saved_file(File& file, int depth) {
+  if (!is_kept(file, depth)) return nullptr;
+  json entries = json::object();
+  for (const auto& [name, entry] : file.entries()) entries[name] = saved_file(*entry, depth + 1);
+  return {{"kind", file.kind},
+          {"mode", file.mode},
+          {"user", file.user},
+          {"group", file.group},
+          {"modified", file.modified.time_since_epoch().count()},
+          {"text", file.text()},
+          {"entries", std::move(entries)}};
+}
+
+void restore_file(File& file, const json& saved) {
+  if (saved.is_null()) return;
+  file.kind = saved.at("kind");
+  file.mode = saved.at("mode");
+  file.user = saved.at("user");
+  file.group = saved.at("group");
+  file.set_text(saved.at("text"), WallTime(Duration(saved.at("modified").get<std::int64_t>())));
+  const json& entries = saved.at("entries");
+  std::erase_if(file.entries(), [&](const auto& entry) { return !entries.contains(entry.first); });
+  for (const auto& [name, entry] : entries.items()) {
+    if (entry.is_null()) continue;
+    restore_file(file.entries().contains(name) ? *file.entries().at(name) : *file.add(name, File::Kind::kRegular),
+                 entry);
+  }
+}
 
 Result<std::string> read_snapshot(const std::string& path) {
   std::string bytes = read_text_file(path).value_or("");
@@ -89,8 +103,11 @@ json Runtime::snapshot() const {
   saved["format"] = kSnapshotFormat;
   for (const auto& [name, entry] : nodes_) {
     for (const auto& [uid, pod] : entry.pods) {
+      if (kernel_.control_plane && pod.spec && is_mirror(*pod.spec)) continue;  // it starts from its manifest
       json& volumes = saved["volumes"][uid] = json::object();
-      for (const auto& [volume, root] : pod.volumes) volumes[volume] = saved_file(*root);
+      for (const auto& [volume, root] : pod.volumes) {
+        if (!kernel_.control_plane || !may_have_certificates(*pod.spec, volume)) volumes[volume] = saved_file(*root);
+      }
       for (const auto& [container, records] : pod.containers) {
         for (const auto& record : records) saved["containers"][record.id] = saved_container(*record.inside);
       }

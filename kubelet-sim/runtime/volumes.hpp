@@ -27,7 +27,7 @@ struct RuntimeLinks {
   std::function<api::StringMap(const api::Pod&)> service_variables;
   // A container, a probe or a hook of the pod has ended.
   std::function<void(const PodRuntime&)> on_change;
-  // The network that a pod with hostNetwork shares with its node; null: it gets ports of its own.
+  // The network that a static pod with hostNetwork shares with its node; null: it gets ports of its own.
   std::function<std::shared_ptr<NetworkNamespace>(const std::string& node)> host_network;
   // The root folder of a node has been made.
   std::function<void(const std::string& node)> on_new_machine;

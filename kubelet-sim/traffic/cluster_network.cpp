@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "kubelet-sim/control-plane/control_plane.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/servers/web_server.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
@@ -94,6 +95,11 @@ Route ClusterNetwork::route_to(const Party& client, const std::string& ip, const
 
 std::expected<Connection, NetworkError> ClusterNetwork::connect(const NetworkNamespace& from,
                                                                 const std::string& address, std::int64_t port) {
+  // The control plane's own ports answer before any mirror pod tells the model about them.
+  const ControlPlane* plane = from.pod.empty() ? runtime_.kernel().control_plane : nullptr;
+  if (const auto node = plane ? plane->node_network(address) : nullptr) {
+    if (auto connection = node->connect(port, from.address, now())) return std::move(*connection);
+  }
   return open(route_to(party_of(from), address, {static_cast<int>(port)}));
 }
 

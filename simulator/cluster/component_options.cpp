@@ -8,6 +8,7 @@
 
 #include "apiserver/admission/options.hpp"
 #include "controller-manager/options.hpp"
+#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election_plan.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -142,6 +143,7 @@ kubelet_sim::Options machines_of(const Scenario& scenario) {
     for (int number = 1; number <= pool.count; ++number) options.nodes.push_back(profile_of(pool, number));
   }
   options.image_rules = scenario.behaviours;
+  if (scenario.is_kubeadm) options.add_control_plane({});
   return options;
 }
 

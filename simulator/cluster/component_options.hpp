@@ -24,7 +24,7 @@ kubelet_sim::Options machines_of(const Scenario& scenario);
 // True when the scenario defines node pools or image behaviours, not just a number of plain nodes.
 bool has_own_machines(const Scenario& scenario);
 
-// The number of all nodes.
+// The number of all nodes, except that of a control plane.
 int node_count(const Scenario& scenario);
 
 // The text of a file with a valid KubeSchedulerConfiguration, for ComponentSetup::config. Errors name the file.

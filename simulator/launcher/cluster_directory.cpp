@@ -13,6 +13,8 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/control-plane/local_daemons.hpp"
+
 namespace kubeloop::simulator {
 namespace {
 
@@ -22,6 +24,7 @@ using nlohmann::json;
 constexpr int kFormat = 1;
 // A kubeloop that knows only the first format would leave etcd and further API servers running.
 constexpr int kFormatWithEtcd = 2;
+constexpr int kFormatWithKubeadm = 3;
 
 bool is_dns_label(const std::string& name) {
   auto is_plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
@@ -58,12 +61,25 @@ json record_json(const ClusterRecord& record) {
                 {"previousContext", record.previous_contexts.empty() ? "" : record.previous_contexts.front()},
                 {"previousContexts", record.previous_contexts},
                 {"daemons", daemons}};
+  if (record.is_kubeadm) value["format"] = kFormatWithKubeadm;
   if (!record.plane.has_etcd) return value;
   value["apiservers"] = record.plane.apiservers;
   value["etcd"] = {{"members", record.plane.etcd_members}, {"servers", record.etcd.servers},
                    {"caFile", record.etcd.ca_file},        {"certFile", record.etcd.certificate_file},
                    {"keyFile", record.etcd.key_file},      {"prefix", record.etcd.prefix}};
   return value;
+}
+
+void add_daemons(const json& daemons, ClusterRecord& record) {
+  for (const auto& [name, entry] : daemons.items()) {
+    Daemon daemon;
+    daemon.process.pid = entry.at("pid");
+    daemon.process.start_time = entry.at("startTime");
+    daemon.identity = entry.value("identity", "");
+    daemon.argv = entry.at("argv").get<std::vector<std::string>>();
+    daemon.port = entry.at("port");
+    record.daemons.emplace(name, std::move(daemon));
+  }
 }
 
 ClusterRecord record_from(const json& value) {
@@ -94,15 +110,8 @@ ClusterRecord record_from(const json& value) {
   const std::string latest_context = value.value("previousContext", "");
   if (!latest_context.empty()) record.previous_contexts = {latest_context};
   record.previous_contexts = value.value("previousContexts", record.previous_contexts);
-  for (const auto& [name, entry] : value.at("daemons").items()) {
-    Daemon daemon;
-    daemon.process.pid = entry.at("pid");
-    daemon.process.start_time = entry.at("startTime");
-    daemon.identity = entry.value("identity", "");
-    daemon.argv = entry.at("argv").get<std::vector<std::string>>();
-    daemon.port = entry.at("port");
-    record.daemons.emplace(name, std::move(daemon));
-  }
+  record.is_kubeadm = value.at("format") == kFormatWithKubeadm;
+  add_daemons(value.at("daemons"), record);
   return record;
 }
 
@@ -149,13 +158,18 @@ Result<ClusterRecord> ClusterDirectory::read() const {
   auto value = json::parse(*text, nullptr, false);
   std::string path = file("cluster.json");
   if (!value.is_object()) return failure(500, "InternalError", path + ": is damaged; remove the folder to start again");
-  if (const int format = value.value("format", 0); format != kFormat && format != kFormatWithEtcd) {
+  if (const int format = value.value("format", 0); format < kFormat || format > kFormatWithKubeadm) {
     return failure(500, "InternalError",
                    path + " has format " + value.value("format", json()).dump() + "; this kubeloop reads " +
-                       std::to_string(kFormat) + " and " + std::to_string(kFormatWithEtcd));
+                       std::to_string(kFormat) + " to " + std::to_string(kFormatWithKubeadm));
   }
   try {
-    return record_from(value);
+    ClusterRecord record = record_from(value);
+    if (!record.is_kubeadm) return record;
+    std::erase_if(record.daemons, [](const auto& one) { return one.first != "kubelet-sim"; });
+    const auto running = json::parse(read_file(file(kubelet_sim::kRunningDaemonsFile)).value_or(""), nullptr, false);
+    if (running.is_object()) add_daemons(running, record);
+    return record;
   } catch (const json::exception& e) {
     return failure(500, "InternalError", path + ": is damaged: " + e.what());
   }
@@ -171,6 +185,7 @@ Result<void> ClusterDirectory::remove(const ClusterRecord& record) const {
   if (record.is_data_ours) fs::remove_all(file("data"), ec);
   fs::remove(file("scheduler-config.yaml"), ec);
   fs::remove(file("machines.json"), ec);
+  fs::remove(file(kubelet_sim::kRunningDaemonsFile), ec);
   fs::remove(file("cluster.json"), ec);
   fs::remove(file("lock"), ec);
   fs::remove(path_, ec);  // fails if the user has put other files there, and then the directory stays

@@ -1,6 +1,6 @@
 // The directory of one cluster of real daemons: ${KUBELOOP_HOME:-${XDG_STATE_HOME:-~/.local/state}/kubeloop}/NAME, mode
 // 0700, with cluster.json (a ClusterRecord), lock, pki/, credentials/, logs/ and data/. Callers that change it must
-// hold its lock. Also lists the user's clusters, and reads and atomically writes single files.
+// hold its lock. Also lists the user's clusters.
 #pragma once
 #include <map>
 #include <set>
@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "libs/base/result.hpp"
+#include "libs/base/whole_files.hpp"
 #include "simulator/launcher/process.hpp"
 #include "simulator/scenario/control_plane.hpp"
 
@@ -41,6 +42,8 @@ struct ClusterRecord {
   std::string data_dir;
   bool is_data_ours = true;  // false: the user has given data_dir with --data, so it is never removed
   bool is_insecure = false;
+  // kubelet-sim starts the other daemons, as static pods of a node that `nodes` does not count. read() knows them too.
+  bool is_kubeadm = false;
   int port = 0;  // that the kubeconfigs name
   int nodes = 3;
   // True when machines.json in the directory defines the nodes, instead of `nodes`.
@@ -53,6 +56,10 @@ struct ClusterRecord {
   std::vector<std::string> previous_contexts;
   std::map<std::string, Daemon> daemons;  // see daemon_names() in cluster_up.hpp
 };
+
+inline int all_nodes(const ClusterRecord& record) {
+  return record.nodes + (record.is_kubeadm ? 1 : 0);
+}
 
 class ClusterDirectory {
  public:
@@ -96,12 +103,6 @@ class DirectoryLock {
   int fd_;
 };
 
-enum class Durability : std::uint8_t { kSynced, kNone };
-
-// Replaces the file atomically, and touches no other. A link is followed. A file that exists keeps its mode and its
-// owner; a new one gets `mode`, less the umask.
-Result<void> write_file(const std::string& path, const std::string& text, int mode = 0600,
-                        Durability durability = Durability::kSynced);
-Result<std::string> read_file(const std::string& path);
+using kubeloop::Durability, kubeloop::read_file, kubeloop::write_file;
 
 }  // namespace kubeloop::simulator

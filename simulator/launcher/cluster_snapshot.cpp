@@ -114,6 +114,10 @@ Result<void> copy_database(const ClusterRecord& record, const ProcessId& hub, co
 
 Result<ClusterRecord> record_with_data(const ClusterDirectory& directory) {
   auto record = directory.read();
+  if (record && record->is_kubeadm) {
+    return failure(409, "Conflict",
+                   "cluster \"" + record->name + "\" has --kubeadm; use etcdctl and etcdutl on its node controlplane");
+  }
   if (record && record->store == "memory") {
     return failure(409, "Conflict",
                    "cluster \"" + record->name + "\" has --store memory; snapshots need sqlite or etcd");

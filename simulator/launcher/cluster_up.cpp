@@ -17,6 +17,7 @@
 #include "simulator/launcher/cluster_snapshot.hpp"
 #include "simulator/launcher/credentials.hpp"
 #include "simulator/launcher/etcd_members.hpp"
+#include "simulator/launcher/kubeadm_up.hpp"
 #include "simulator/launcher/running_cluster.hpp"
 #include "simulator/launcher/several_hubs.hpp"
 #include "simulator/schedulers/program_launch.hpp"
@@ -42,6 +43,10 @@ class ClusterStarter {
 
   awaitable<Result<void>> run() {
     if (auto prepared = prepare(); !prepared) co_return prepared;
+    if (record.is_kubeadm) {
+      const KubeadmStart start{env_, context_, directory_, options_, progress_, is_new_};
+      co_return co_await start_kubeadm_cluster(start, record, started);
+    }
     if (options_.starts_only_etcd) co_return co_await start_etcd();
     auto configured = co_await load_imported_objects_into_etcd();
     if (configured) configured = co_await configure_scheduler();
@@ -74,6 +79,7 @@ class ClusterStarter {
     if (nodes < record.nodes) return refuse("--nodes", fmt::format("{}, and can only grow", record.nodes));
     if (nodes > record.nodes && record.has_machines) return refuse("the nodes of", "its --config");
     if (const auto has = store_difference(options_.store, record); !has.empty()) return refuse(has, "");
+    if (options_.is_kubeadm && !record.is_kubeadm) return refuse("no", "--kubeadm");
     if (options_.is_insecure && !record.is_insecure) return refuse("no", "--insecure");
     if (!options_.data_dir.empty() && std::filesystem::absolute(options_.data_dir).string() != record.data_dir) {
       return refuse("its data in", record.data_dir);
@@ -117,7 +123,8 @@ class ClusterStarter {
       record.data_dir =
           record.is_data_ours ? directory_.file("data") : std::filesystem::absolute(options_.data_dir).string();
       record.is_insecure = options_.is_insecure;
-      record.nodes = options_.nodes.value_or(3);
+      record.is_kubeadm = options_.is_kubeadm;
+      record.nodes = options_.nodes.value_or(record.is_kubeadm ? 2 : 3);
       record.has_machines = !options_.machines.empty();
       for (const auto& [name, setup] : options_.components) {
         if (setup.is_off) record.off.insert(name);
@@ -129,6 +136,7 @@ class ClusterStarter {
       record = std::move(*read);
       if (auto same = check_options(); !same) return same;
     }
+    if (auto fits = record.is_kubeadm ? check_kubeadm_options(options_, record) : Result<void>(); !fits) return fits;
     if (auto made = directory_.create(); !made) return made;
     std::error_code ec;
     const bool is_made = std::filesystem::create_directories(record.data_dir, ec);
@@ -408,6 +416,7 @@ UpOptions up_options_of(const Scenario& scenario) {
   UpOptions options;
   options.nodes = node_count(scenario);
   if (has_own_machines(scenario)) options.machines = kubelet_sim::config_text(machines_of(scenario));
+  options.is_kubeadm = scenario.is_kubeadm;
   options.components = scenario.components;
   options.timings = scenario.real_timings;
   options.state = scenario.state;

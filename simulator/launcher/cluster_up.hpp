@@ -27,6 +27,8 @@ struct UpOptions {
   bool is_insecure = false;       // plain HTTP without authentication
   bool dies_with_parent = false;  // for the private cluster of `kubeloop run`
   bool starts_only_etcd = false;
+  bool is_kubeadm = false;        // for a new cluster; `nodes` counts its workers, 2 by default
+  bool has_objects = false;       // the store of a new cluster has been filled
   bool rejoins_elections = true;  // false: a component that loses its lease ends, as in virtual time
   std::vector<Timing> timings;    // timeouts and periods of Kubernetes that differ from their defaults
   // For a new cluster only: nodes and image behaviours in the format of kubelet-sim's --config; "" = plain nodes.

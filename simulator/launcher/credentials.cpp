@@ -9,6 +9,7 @@
 #include "libs/base/crypto/signing.hpp"
 #include "libs/http/url.hpp"
 #include "simulator/launcher/cluster_directory.hpp"
+#include "simulator/launcher/kubeadm_up.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -193,6 +194,8 @@ awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_
                       "this cluster runs without kubeloop's scheduler: pods wait for another one");
   }
   const Daemon& daemon = record->daemons["scheduler"];
+  if (record->is_kubeadm && !is_alive(daemon.process))
+    co_return failure(503, "ServiceUnavailable", "the scheduler does not run. " + kubeadm_advice(*record));
   if (state_of(daemon.process) != ProcessState::kRunning) {
     co_return failure(503, "ServiceUnavailable",
                       "the scheduler does not run, so it gives no pod a node; see `kubeloop status`, and start it with "

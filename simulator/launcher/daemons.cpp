@@ -8,6 +8,7 @@
 #include "libs/client/component_main.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/etcd_members.hpp"
+#include "simulator/launcher/kubeadm_up.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -93,6 +94,7 @@ Result<ProcessId> restart_daemon(const ClusterDirectory& directory, ClusterRecor
                                  bool dies_with_parent) {
   auto it = record.daemons.find(name);
   if (it == record.daemons.end()) return failure(404, "NotFound", "the cluster has no daemon " + name);
+  if (record.is_kubeadm && name != "kubelet-sim") return failure(409, "Conflict", kubeadm_advice(record));
   Daemon& daemon = it->second;
   daemon.identity = client::new_identity();
   record.off.erase(name);

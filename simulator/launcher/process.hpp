@@ -1,60 +1,18 @@
-// Starts and stops processes, and finds free ports for them. A daemon is identified by pid and start time, so that a
-// pid that the system has reused is never signalled. run_program() runs a program that the user names, and waits until
-// it ends. Linux only.
+// Runs a program that the user names, and waits until it ends. Linux only.
 #pragma once
-#include <cstdint>
-#include <functional>
 #include <map>
 #include <string>
 #include <vector>
 
 #include "libs/base/env.hpp"
+#include "libs/base/processes.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::simulator {
 
-struct ProcessId {
-  int pid = 0;
-  std::uint64_t start_time = 0;  // clock ticks after boot, from /proc/PID/stat
-
-  bool operator==(const ProcessId&) const = default;
-};
-
-struct DaemonStart {
-  std::vector<std::string> argv;                   // argv[0] is a path
-  std::map<std::string, std::string> environment;  // added to the environment of this process
-  std::string log_path;                            // stdout and stderr are appended to it; "": our stderr
-  bool dies_with_parent = false;                   // the kernel kills it when this process ends
-};
-
-// Starts a program in its own session, with stdin from /dev/null. `record`, if given, is called before the program
-// begins: if it fails, or this process dies before it returns, the program never begins. So there is no daemon that
-// nobody knows. 500 when it cannot be started, and the errors of `record`.
-Result<ProcessId> spawn_daemon(const DaemonStart& start,
-                               const std::function<Result<void>(ProcessId)>& record = nullptr);
-
-enum class ProcessState {
-  kRunning,
-  kFrozen,  // by SIGSTOP: it does nothing until SIGCONT
-  kDying,   // killed or ending, but it may still hold its ports and files
-  kGone,    // ended (perhaps a zombie), or the pid now belongs to another process
-};
-ProcessState state_of(const ProcessId& process);
-
-// True while it is running or frozen: a process that was killed is not alive, even if it has not ended yet.
-bool is_alive(const ProcessId& process);
-
-// Waits until the process has ended and its ports and files are free. Returns false if this takes longer than `limit`.
-awaitable<bool> wait_until_gone(const Env& env, ProcessId process, Duration limit);
-
-// Returns false when the process is not alive.
-bool send_signal(const ProcessId& process, int signal);
-
-// The exit code of a child that has ended, 128 + the signal that killed it, or -1 when unknown. Reaps the child.
-int exit_code_of(const ProcessId& process);
-
-// Returns a TCP port that is free on 127.0.0.1 right now, or 0 when there is none.
-int find_free_port();
+using kubeloop::DaemonStart, kubeloop::exit_code_of, kubeloop::find_free_port, kubeloop::is_alive, kubeloop::ProcessId,
+    kubeloop::ProcessState, kubeloop::send_signal, kubeloop::spawn_daemon, kubeloop::state_of,
+    kubeloop::wait_until_gone;
 
 inline constexpr std::size_t kMaxProgramOutput = 1u << 20;  // bytes per stream; the rest is only counted
 

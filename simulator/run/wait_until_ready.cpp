@@ -7,6 +7,7 @@
 #include "controller-manager/controller.hpp"
 #include "libs/client/api_client.hpp"
 #include "simulator/cluster/component_options.hpp"
+#include "simulator/cluster/kubeadm_objects.hpp"
 #include "simulator/run/run_scenario.hpp"
 
 namespace kubeloop::simulator {
@@ -33,6 +34,14 @@ bool runs_controller(const Scenario& scenario, const std::string& name) {
   return !manager.is_off && controller_manager::is_enabled(name + "-controller", options.controllers);
 }
 
+// A real cluster has them already.
+awaitable<Result<void>> create_kubeadm_objects_once(client::ApiClient client) {
+  const auto found = co_await client.get(api::kConfigMaps, "kube-system", "kubeadm-config", client::Cause());
+  if (found) co_return Result<void>();
+  const kubelet_sim::kubeadm::ClusterPlan plan;
+  co_return co_await create_kubeadm_objects(client, plan);
+}
+
 // What the cluster still lacks; "" = nothing.
 awaitable<std::string> find_lack(client::ApiClient client, const Scenario& scenario) {
   api::Resource kind = api::kNamespaces;
@@ -51,6 +60,11 @@ awaitable<std::string> find_lack(client::ApiClient client, const Scenario& scena
     const auto* ready = api::find_condition(node.status.conditions, "Ready");
     const bool is_tainted = std::ranges::count(node.spec.taints, "node.kubernetes.io/not-ready", &api::Taint::key) > 0;
     if (ready && ready->status == "True" && !(is_tainted && are_taints_lifted)) missing.erase(node.metadata.name);
+  }
+  if (missing.empty() && scenario.is_kubeadm) {
+    const auto created = co_await create_kubeadm_objects_once(client);
+    if (!created) co_return created.error().message;
+    co_return co_await find_missing_addon(client);
   }
   co_return missing.empty() ? "" : fmt::format("{} nodes are not Ready, such as {}", missing.size(), *missing.begin());
 }

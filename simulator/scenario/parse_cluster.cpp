@@ -220,8 +220,15 @@ void parse_cluster(Source& source, const json& value, const std::string& pointer
   const json* pools = cluster.get("nodePools");
   parse_state_file(source, cluster, scenario.state);
   // With node pools or imported nodes the default is to have no plain nodes.
-  scenario.nodes =
-      static_cast<int>(cluster.integer("nodes", 0, kMaxNodes).value_or(pools || cluster.has("state") ? 0 : 3));
+  scenario.is_kubeadm = cluster.boolean("kubeadm");
+  const int usual_nodes = scenario.is_kubeadm ? 2 : 3;
+  scenario.nodes = static_cast<int>(
+      cluster.integer("nodes", 0, kMaxNodes).value_or(pools || cluster.has("state") ? 0 : usual_nodes));
+  for (const char* key : {"coldStart", "store", "etcdMembers", "apiservers", "state", "components", "realTimings"}) {
+    if (!scenario.is_kubeadm || !cluster.has(key)) continue;
+    source.fail("KL103", cluster.pointer(key),
+                fmt::format("\"{}\" does not go with \"kubeadm\", where the manifests decide", key));
+  }
   if (pools) parse_node_pools(source, *pools, cluster.pointer("nodePools"), scenario);
   if (const json* components = cluster.get("components")) {
     parse_components(source, *components, cluster.pointer("components"), scenario);

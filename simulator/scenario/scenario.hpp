@@ -180,6 +180,7 @@ struct Scenario {
   std::vector<NodePool> node_pools;
   std::map<std::string, ComponentSetup> components;  // by name; components with default setup are missing
   ControlPlane control_plane;
+  bool is_kubeadm = false;  // it has the node `controlplane` too, with static pods and add-ons
   kubelet_sim::ImageRules behaviours;
   StateFile state;
   bool starts_cold = false;  // the first step does not wait until the cluster is ready

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "kubelet-sim/addons/network_addons.hpp"
+#include "kubelet-sim/control-plane/programs.hpp"
 #include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "kubelet-sim/test-images/programs.hpp"
@@ -104,6 +105,7 @@ int play_program(Shell& shell, const Words& line) {
   const auto name = base_name(line[0]);
   const auto* image = shell.container().image;
   const bool is_own = image && (image->servers.contains(name) || image->servers.contains(line[0]));
+  if (const auto code = play_control_plane(shell, line)) return *code;
   if (is_listed(name, kStress)) return run_stress(shell, line);
   if (name == "agnhost" || name == "agnhost-2") return play_agnhost(shell, line);
   if (name == "nnp") return play_no_new_privileges(shell, line);

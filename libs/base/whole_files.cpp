@@ -1,4 +1,6 @@
-// Reads a file, and replaces one so that it is never seen half written. Declared in cluster_directory.hpp.
+// Reads a file, and replaces one so that it is never seen half written.
+#include "libs/base/whole_files.hpp"
+
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/stat.h>
@@ -10,9 +12,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "simulator/launcher/cluster_directory.hpp"
-
-namespace kubeloop::simulator {
+namespace kubeloop {
 namespace {
 
 constexpr int kDraftNames = 100;  // tried until one is free
@@ -73,4 +73,4 @@ Result<std::string> read_file(const std::string& path) {
   return std::string(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
 }
 
-}  // namespace kubeloop::simulator
+}  // namespace kubeloop
