@@ -42,7 +42,8 @@ awaitable<Result<void>> renew_cluster_info(client::ApiClient client, kubelet_sim
 
 awaitable<std::string> find_missing_addon(client::ApiClient client) {
   using Pointer = nlohmann::json::json_pointer;
-  for (const std::string kind : std::vector<std::string>{"daemonsets", "deployments"}) {
+  const std::vector<std::string> kinds = {"daemonsets", "deployments"};
+  for (const auto& kind : kinds) {
     const std::string path = "/apis/apps/v1/namespaces/kube-system/" + kind;
     const auto text = co_await client.raw("GET", path, "", "", client::Cause());
     if (!text) co_return text.error().message;
