@@ -76,7 +76,7 @@ def shellcheck(job: Job) -> Result:
                    f"--source-path={(job.root / path).parent}"]
         if not text.startswith("#!"):
             command.append("--shell=bash")
-        if pathlib.Path(path).name == "solution.sh":
+        if pathlib.Path(path).name == "solution.sh" or "labs" in pathlib.Path(path).parts:
             # A lab fills these in before bash reads the script.
             text = LAB_PLACEHOLDER.sub(lambda placeholder: "x" * len(placeholder.group()), text)
         findings += [path + line.removeprefix("-") for line in findings_of(run([*command, "-"], job.root, text))]
