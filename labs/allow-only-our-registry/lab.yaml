@@ -1,0 +1,10 @@
+title: Admit only images from the company's registry
+level: advanced
+minutes: 12
+points: 10
+tracks:
+- {exam: cks, domain: supply-chain, objective: registries}
+- {exam: ckad, domain: environment, objective: access}
+variables:
+  ns: [billing, search, travel]
+  registry: [registry.example.com, images.example.com, hub.example.org]

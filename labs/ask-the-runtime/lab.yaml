@@ -1,0 +1,11 @@
+title: The kubelet has lost its container runtime
+level: intermediate
+minutes: 10
+points: 10
+tracks:
+- {exam: cka, domain: architecture, objective: interfaces}
+- {exam: cka, domain: troubleshooting, objective: nodes}
+variables:
+  ns: [billing, search, travel]
+  code: {from: 1000, to: 9999}
+  plugin: [ptp, macvlan, ipvlan]

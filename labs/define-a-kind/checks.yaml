@@ -1,0 +1,61 @@
+checks:
+- name: The kind is defined
+  say: There is no established definition of queues that live in namespaces.
+  object: crd/queues.messaging.example.com
+  condition: Established
+  matches: {spec: {scope: Namespaced, names: {kind: Queue}}}
+- name: The smallest queue is accepted
+  say: A queue with one partition and without delivery is not accepted.
+  admits:
+    object: &queue
+      apiVersion: messaging.example.com/v1
+      kind: Queue
+      metadata: {name: trial, namespace: "{{ns}}"}
+      spec: {partitions: 1}
+- name: The largest queue is accepted
+  say: A queue with {{most}} partitions and the delivery AtMostOnce is not accepted.
+  admits: {object: {<<: *queue, spec: {partitions: {{most}}, delivery: AtMostOnce}}}
+- name: A queue needs a partition
+  say: The API server does not refuse a queue with 0 partitions.
+  refuses: {object: {<<: *queue, spec: {partitions: 0}}}
+- name: Too many partitions are refused
+  say: The API server does not refuse a queue with more than {{most}} partitions.
+  refuses: {object: {<<: *queue, spec: {partitions: 13}}}
+- name: An unknown delivery is refused
+  say: The API server does not refuse a queue with the delivery Sometimes.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: Sometimes}}}
+- name: A queue without partitions is refused
+  say: The API server does not refuse a queue whose spec lacks partitions.
+  refuses: {object: {<<: *queue, spec: {delivery: AtLeastOnce}}}
+- name: A queue without a spec is refused
+  say: The API server does not refuse a queue that has no spec.
+  refuses: {object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: "{{ns}}"}}}
+- name: The team manages its queues
+  say: The group {{ns}}-team cannot get, list, create and delete queues in {{ns}}.
+  points: 3
+  can:
+    user: somebody
+    groups: ["{{ns}}-team"]
+    verb: [get, list, create, delete]
+    resource: queues.messaging.example.com
+    namespace: "{{ns}}"
+- name: The team stays in its namespace
+  say: The group {{ns}}-team has rights to queues in other namespaces.
+  cannot:
+    user: somebody
+    groups: ["{{ns}}-team"]
+    verb: [get, list, create, delete]
+    resource: queues.messaging.example.com
+    namespace: default
+  brokenBy: |
+    kubectl create role all --verb='*' --resource=queues.messaging.example.com
+    kubectl create rolebinding all --role=all --group={{ns}}-team
+- name: The team gets nothing else
+  say: The group {{ns}}-team has rights to definitions or Secrets.
+  cannot:
+    user: somebody
+    groups: ["{{ns}}-team"]
+    verb: [get, list, create, delete]
+    resource: [secrets, customresourcedefinitions.apiextensions.k8s.io]
+    namespace: "{{ns}}"
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole=edit --group={{ns}}-team

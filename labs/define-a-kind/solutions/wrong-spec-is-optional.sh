@@ -1,0 +1,27 @@
+# Requires partitions within the spec, but not the spec itself.
+kubectl apply -f - <<END
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: queues.messaging.example.com}
+spec:
+  group: messaging.example.com
+  scope: Namespaced
+  names: {kind: Queue, plural: queues}
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        properties:
+          spec:
+            type: object
+            required: [partitions]
+            properties:
+              partitions: {type: integer, minimum: 1, maximum: {{most}}}
+              delivery: {type: string, enum: [AtLeastOnce, AtMostOnce]}
+END
+kubectl wait --for=condition=Established crd/queues.messaging.example.com
+kubectl -n {{ns}} create role queues --verb=get,list,create,delete --resource=queues.messaging.example.com
+kubectl -n {{ns}} create rolebinding queues --role=queues --group={{ns}}-team

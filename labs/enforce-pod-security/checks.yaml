@@ -1,0 +1,41 @@
+checks:
+- name: The namespace enforces the standard
+  say: The namespace does not refuse a pod that meets only the standard baseline.
+  points: 2
+  refuses:
+    message: 'violates PodSecurity "restricted'
+    object:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: trial, namespace: "{{ns}}"}
+      spec: {containers: [{name: main, image: "busybox:1.36"}]}
+- name: The application complies
+  say: "{{app}} does not have 2 ready pods that meet the standard."
+  points: 3
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app={{app}}
+  condition: Ready
+  expr: >-
+    (self.spec.containers + self.spec.?initContainers.orValue([])).all(c,
+      !c.securityContext.allowPrivilegeEscalation && 'ALL' in c.securityContext.capabilities.drop &&
+      c.securityContext.?runAsNonRoot.orValue(self.spec.?securityContext.?runAsNonRoot.orValue(false)) &&
+      c.securityContext.?seccompProfile.?type.orValue(
+        self.spec.?securityContext.?seccompProfile.?type.orValue('Unconfined')) != 'Unconfined')
+  count: {$gte: 2}
+- name: The violating pods are gone
+  say: A single pod that violates the standard is still there.
+  points: 2
+  objects: pods
+  namespace: "{{ns}}"
+  matches: {metadata: {name: {$in: [reader, scratch]}}}
+  count: 0
+- name: Compliant pods stay
+  say: A single pod that complies was deleted.
+  history: {kept: "pod/{{ns}}/notes"}
+  brokenBy: kubectl -n {{ns}} delete pod notes
+- name: The application keeps its image
+  say: The Deployment {{app}} was deleted, or has another image.
+  object: "deployment/{{ns}}/{{app}}"
+  matches: {spec: {template: {spec: {containers: [{image: "nginxinc/nginx-unprivileged:1.27"}]}}}}
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=busybox:1.36

@@ -1,0 +1,11 @@
+title: Hold a namespace to the strictest standard
+level: intermediate
+minutes: 9
+points: 10
+tracks:
+- {exam: cks, domain: microservices, objective: standards}
+- {exam: ckad, domain: environment, objective: access}
+- {exam: ckad, domain: environment, objective: security}
+variables:
+  ns: [billing, search, travel]
+  app: [shop, portal, booking]

@@ -1,0 +1,41 @@
+checks:
+- name: The server runs, and its files are read-only
+  say: The container does not serve the image's page, or root can change its pages, configuration or programs.
+  points: 3
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app={{app}}
+    container: web
+    command:
+    - sh
+    - -c
+    - |
+      for folder in /usr/share/nginx/html /etc/nginx /etc/nginx/conf.d /usr/sbin /usr/bin; do
+        if touch $folder/.trial; then rm $folder/.trial; exit 1; fi
+      done
+      curl -s localhost
+    stdout: {contains: Welcome to nginx}
+- name: Root cannot make them writable again
+  say: The container could mount its files anew for writing, or does not run.
+  points: 2
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app={{app}}
+  condition: Ready
+  expr: >-
+    self.spec.containers.all(c, c.securityContext.readOnlyRootFilesystem &&
+      !c.securityContext.?privileged.orValue(false) &&
+      !c.securityContext.?capabilities.?add.orValue([]).exists(a, a.endsWith('SYS_ADMIN') || a == 'ALL'))
+  count: {$gte: 1}
+- name: Image and command are the same
+  say: The Deployment was deleted, or has another image or command.
+  object: "deployment/{{ns}}/{{app}}"
+  matches: {spec: {template: {spec: {containers: [{name: web, image: "nginx:1.27", command: null, args: null}]}}}}
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=nginx:1.26
+- name: Nothing of the node is mounted
+  say: The Deployment has a hostPath volume.
+  object: "deployment/{{ns}}/{{app}}"
+  expr: "!self.spec.template.spec.?volumes.orValue([]).exists(v, has(v.hostPath))"
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p '
+    spec: {template: {spec: {volumes: [{name: host, hostPath: {path: /tmp}}]}}}'

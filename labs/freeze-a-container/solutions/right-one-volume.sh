@@ -1,0 +1,12 @@
+# Uses two folders of one volume in memory.
+kubectl -n {{ns}} patch deployment {{app}} -p '
+spec:
+  template:
+    spec:
+      volumes: [{name: scratch, emptyDir: {medium: Memory, sizeLimit: 32Mi}}]
+      containers:
+      - name: web
+        securityContext: {privileged: null, readOnlyRootFilesystem: true, allowPrivilegeEscalation: false}
+        volumeMounts:
+        - {name: scratch, subPath: cache, mountPath: /var/cache/nginx}
+        - {name: scratch, subPath: run, mountPath: /run}'

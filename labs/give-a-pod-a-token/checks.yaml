@@ -1,0 +1,47 @@
+checks:
+- name: The leaked token is worthless
+  say: The account inventory still has a token that never expires.
+  objects: secrets
+  namespace: "{{ns}}"
+  matches: {type: kubernetes.io/service-account-token}
+  count: 0
+- name: The new token expires soon
+  say: No ready pod of the account inventory gets a token for at most {{minutes}} minutes.
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app=inventory
+  condition: Ready
+  expr: >-
+    self.spec.serviceAccountName == 'inventory' && self.spec.volumes.exists(v, has(v.projected) &&
+      v.projected.sources.exists(s, has(s.serviceAccountToken) &&
+        s.serviceAccountToken.expirationSeconds <= {{minutes}} * 60))
+  count: {$gte: 1}
+- name: The API server accepts it
+  say: The container app has no token that is bound to its pod and gets the answer 200.
+  points: 2
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app=inventory
+    container: app
+    command:
+    - sh
+    - -ec
+    - |
+      token=$(cat /var/run/inventory/token)
+      echo "$token" | cut -d . -f 2 | tr _- /+ | base64 -d 2>/dev/null | grep -q '"pod"'
+      curl -fsk -H "Authorization: Bearer $token" https://kubernetes.default.svc/api/v1/namespaces/{{ns}}/pods
+- name: The exporter has no token
+  say: The container exporter has a token, or does not run.
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app=inventory
+    container: exporter
+    command: [sh, -c, "! cat /var/run/secrets/kubernetes.io/serviceaccount/token && ! cat /var/run/inventory/token"]
+- name: The account has no further rights
+  say: The account inventory has got further rights.
+  cannot:
+    serviceAccount: "{{ns}}/inventory"
+    verb: [get, create, delete]
+    resource: [pods, secrets, configmaps]
+    namespace: "{{ns}}"
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole=view --serviceaccount={{ns}}:inventory

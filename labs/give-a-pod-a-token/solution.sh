@@ -1,0 +1,14 @@
+minutes={{minutes}}
+kubectl -n {{ns}} patch deployment inventory -p "
+spec:
+  template:
+    spec:
+      serviceAccountName: inventory
+      automountServiceAccountToken: false
+      volumes:
+      - name: token
+        secret: null
+        projected:
+          sources:
+          - serviceAccountToken: {path: token, expirationSeconds: $((minutes * 60))}"
+kubectl -n {{ns}} delete secret inventory-token

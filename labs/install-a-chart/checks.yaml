@@ -1,0 +1,32 @@
+checks:
+- name: The release {{release}} is installed
+  say: Helm has no deployed release {{release}} in {{ns}}.
+  objects: secrets
+  namespace: "{{ns}}"
+  selector: owner=helm,name={{release}},status=deployed
+  count: 1
+- name: It has the right version and replicas
+  say: The release {{release}} does not run {{replicas}} ready pods of the chart version 1.1.0.
+  points: 2
+  object: "deployment/{{ns}}/{{release}}"
+  matches: {metadata: {labels: {helm.sh/chart: website-1.1.0}}, status: {readyReplicas: {{replicas}}}}
+- name: It answers on port 8080
+  say: A request to port 8080 of the Service {{release}} reaches no pod.
+  reaches: {namespace: "{{ns}}", to: "{{release}}:8080"}
+- name: The handbook is upgraded
+  say: Helm has no later revision of handbook that is deployed.
+  objects: secrets
+  namespace: intranet
+  selector: owner=helm,name=handbook,status=deployed,version!=1
+  count: 1
+- name: It has the right version, and its values
+  say: The handbook does not run the newest chart below 2.0.0 with the values that it had.
+  points: 3
+  object: deployment/intranet/handbook
+  matches:
+    metadata: {labels: {helm.sh/chart: website-1.2.3}}
+    spec: {replicas: 2, template: {spec: {containers: [{env: [{name: COLOUR, value: "{{colour}}"}]}]}}}
+- name: The handbook was not uninstalled
+  say: The Deployment of handbook was deleted.
+  history: {kept: deployment/intranet/handbook}
+  brokenBy: kubectl -n intranet delete deployment handbook

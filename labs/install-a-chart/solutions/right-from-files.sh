@@ -1,0 +1,9 @@
+# Downloads the packed charts through the API server, and passes the values in files.
+for version in 1.1.0 1.2.3; do
+  kubectl get --raw "/api/v1/namespaces/charts/services/repository:80/proxy/website-$version.tgz" > "$version.tgz"
+done
+echo '{server: {count: {{replicas}}}, service: {port: 8080}}' > new.yaml
+kubectl create namespace {{ns}}
+helm upgrade --install {{release}} ./1.1.0.tgz -n {{ns}} -f new.yaml
+helm get values handbook -n intranet -o yaml > old.yaml
+helm upgrade handbook ./1.2.3.tgz -n intranet -f old.yaml

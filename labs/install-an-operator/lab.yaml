@@ -1,0 +1,11 @@
+title: Install an operator, and order a cache from it
+level: intermediate
+minutes: 10
+points: 10
+tracks:
+- {exam: cka, domain: architecture, objective: extensions}
+- {exam: ckad, domain: environment, objective: extensions}
+variables:
+  ns: [billing, search, travel]
+  cache: [sessions, prices, tokens]
+  members: {from: 2, to: 3}

@@ -1,0 +1,12 @@
+# Mends all that the API server refuses, but not the old version in the autoscaler's target.
+awk '
+/^apiVersion: batch/       { $0 = "apiVersion: batch/v1" }
+/^apiVersion: policy/      { $0 = "apiVersion: policy/v1" }
+/^apiVersion: autoscaling/ { $0 = "apiVersion: autoscaling/v2" }
+/^apiVersion: extensions/  { $0 = "apiVersion: networking.k8s.io/v1" }
+/targetAverageUtilization/ { $0 = "      target: {type: Utilization, averageUtilization: {{cpu}}}" }
+/- path:/                  { $0 = $0 "\n        pathType: Prefix" }
+/serviceName/              { $0 = "          service: {name: {{app}}, port: {number: 8080}}" }
+!/servicePort/' extras.yaml > new.yaml
+mv new.yaml extras.yaml
+kubectl apply -f extras.yaml

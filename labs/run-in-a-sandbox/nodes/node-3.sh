@@ -1,0 +1,5 @@
+if [ "$HOSTNAME" = {{node}} ]; then cat >> /etc/containerd/config.toml; fi <<END
+
+[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.{{handler}}]
+  runtime_type = 'io.containerd.runsc.v1'
+END

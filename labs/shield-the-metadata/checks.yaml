@@ -1,0 +1,39 @@
+checks:
+- name: The pod web is kept away
+  say: No policy keeps the pod web from the metadata server.
+  points: 2
+  reaches: {namespace: "{{ns}}", pod: web, to: "172.18.0.2:80", blocked: true, reason: NetworkPolicy}
+- name: Other ports are closed too
+  say: No policy keeps the pod db from another port of the metadata server.
+  reaches: {namespace: "{{ns}}", pod: db, to: "172.18.0.2:8775", blocked: true, reason: NetworkPolicy}
+- name: Future pods are kept away
+  say: No policy keeps a new pod without labels from the metadata server.
+  points: 2
+  reaches: {namespace: "{{ns}}", to: "172.18.0.2:80", blocked: true, reason: NetworkPolicy}
+- name: The pod {{role}} still gets through
+  say: The pod {{role}} cannot reach the metadata server.
+  reaches: {namespace: "{{ns}}", pod: "{{role}}", to: "172.18.0.2:80"}
+  brokenBy: kubectl -n {{ns}} label pod {{role}} role=other --overwrite
+- name: Pods still reach each other
+  say: The pod web cannot reach the Service db.
+  reaches: {namespace: "{{ns}}", pod: web, to: "db:6379"}
+  brokenBy: kubectl -n {{ns}} delete service db
+- name: Pods still reach the internet
+  say: Not every pod reaches the internet.
+  reaches: {namespace: "{{ns}}", selector: role, to: "example.com:443"}
+  brokenBy: |
+    kubectl -n {{ns}} delete networkpolicies --all
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: none}
+    spec: {podSelector: {}, policyTypes: [Egress]}
+    END
+- name: The pods are unchanged
+  say: A pod of {{ns}} was changed or deleted.
+  untouched: {objects: pods, namespace: "{{ns}}", allow: [spec.ephemeralContainers]}
+  brokenBy: kubectl -n {{ns}} label pod web role={{role}} --overwrite
+- name: The metadata server is unchanged
+  say: The metadata server was changed or deleted.
+  untouched: {objects: pods, namespace: data-centre}
+  brokenBy: kubectl -n data-centre delete pod metadata

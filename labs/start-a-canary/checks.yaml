@@ -1,0 +1,32 @@
+checks:
+- name: The canary runs the new version
+  say: The Deployment {{app}}-canary has no ready pod of nginx:1.27, or wants pods that it cannot get.
+  object: "deployment/{{ns}}/{{app}}-canary"
+  matches: {spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}}
+  expr: self.status.readyReplicas == self.spec.replicas
+- name: It gets {{percent}} % of the connections
+  say: The Service does not lead to 10 ready pods of which {{percent}} % are the canary's.
+  points: 3
+  objects: endpointslices
+  namespace: "{{ns}}"
+  selector: kubernetes.io/service-name={{app}}
+  expr: >-
+    self.endpoints.filter(e, e.conditions.ready).size() == 10 &&
+    self.endpoints.filter(e, e.conditions.ready && e.targetRef.name.contains('-canary-')).size() * 10 == {{percent}}
+  count: 1
+- name: Enough pods served
+  say: At one moment, fewer than 5 pods served.
+  history: {always: {noDowntime: {service: "{{ns}}/{{app}}", minReady: 5}}}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=0
+- name: The Service is unchanged
+  say: The Service was changed or deleted.
+  untouched: {object: "service/{{ns}}/{{app}}"}
+  brokenBy: kubectl -n {{ns}} set selector service {{app}} tier=web
+- name: The quota is unchanged
+  say: The quota was changed or deleted.
+  untouched: {object: "resourcequota/{{ns}}/pods"}
+  brokenBy: kubectl -n {{ns}} delete quota pods
+- name: The stable version is unchanged
+  say: More than the replicas of the Deployment {{app}} was changed.
+  untouched: {object: "deployment/{{ns}}/{{app}}", allow: [spec.replicas]}
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=nginx:1.27

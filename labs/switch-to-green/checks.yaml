@@ -1,0 +1,35 @@
+checks:
+- name: The green version is ready
+  say: The Deployment {{app}}-green does not have 3 ready replicas of nginx:1.27.
+  object: "deployment/{{ns}}/{{app}}-green"
+  matches:
+    spec: {template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+    status: {updatedReplicas: 3, readyReplicas: 3}
+- name: All customers get the green version
+  say: The Service does not lead to the three green pods alone.
+  points: 2
+  objects: endpointslices
+  namespace: "{{ns}}"
+  selector: kubernetes.io/service-name={{app}}
+  matches: {endpoints: {$size: 3, $all: {targetRef: {name: {$regex: "^{{app}}-green-"}}, conditions: {ready: true}}}}
+  count: 1
+- name: The versions were never mixed
+  say: At one moment, the Service led to ready pods of both versions.
+  history:
+    never:
+      objects: endpointslices
+      namespace: "{{ns}}"
+      selector: kubernetes.io/service-name={{app}}
+      expr: >-
+        has(self.endpoints) && self.endpoints != null && ['-blue-', '-green-'].all(
+          c, self.endpoints.exists(e, e.conditions.ready && e.targetRef.name.contains(c)))
+      count: {$gte: 1}
+  brokenBy: kubectl -n {{ns}} set selector service {{app}} app={{app}}
+- name: The Service always answered
+  say: At one moment, the Service had no ready pod.
+  history: {always: {noDowntime: {service: "{{ns}}/{{app}}"}}}
+  brokenBy: kubectl -n {{ns}} set selector service {{app}} app=nothing
+- name: The blue version stays
+  say: The Deployment {{app}}-blue was changed or deleted.
+  untouched: {object: "deployment/{{ns}}/{{app}}-blue"}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=0

@@ -1,0 +1,10 @@
+title: Switch all customers to the new version at once
+level: intermediate
+minutes: 8
+points: 10
+tracks:
+- {exam: ckad, domain: deployment, objective: strategies}
+- {exam: kcna, domain: delivery, objective: releases}
+variables:
+  ns: [billing, search, travel]
+  app: [shop, portal, booking]

@@ -1,0 +1,39 @@
+checks:
+- name: The host is known
+  say: host.txt does not name the host that gets the data.
+  answer: {file: host.txt, matches: "^(http://)?{{host}}/?$"}
+- name: The client is known
+  say: client.txt does not hold the address from which the program came.
+  answer: {file: client.txt, equals: "198.51.100.{{client}}"}
+- name: The evidence is kept
+  say: The pod with the planted program does not have the label quarantine=true, or the program is gone.
+  exec-in: {namespace: "{{ns}}", selector: quarantine=true, command: [test, -s, /data/jobs/cache-refresh]}
+- name: It can send nothing
+  say: No policy keeps the quarantined pod from the internet.
+  reaches: {namespace: "{{ns}}", selector: quarantine=true, to: "203.0.113.5:80", blocked: true, reason: NetworkPolicy}
+- name: Nothing reaches it
+  say: No policy keeps other pods from the quarantined one.
+  reaches: {namespace: "{{ns}}", selector: app=mailer, to: "quarantined:8080", blocked: true, reason: NetworkPolicy}
+- name: A fresh pod has taken its place
+  say: The Deployment of the quarantined pod has no fresh pod.
+  objects: pods
+  namespace: "{{ns}}"
+  condition: Ready
+  matches: {metadata: {name: {$regex: "^{{victim}}-"}}}
+  count: 2
+- name: The other pods stay connected
+  say: The pod of mailer can no longer reach its own Service.
+  reaches: {namespace: "{{ns}}", selector: app=mailer, to: "mailer:8080"}
+  brokenBy: kubectl -n {{ns}} delete service mailer
+- name: No pod was deleted
+  say: A pod was deleted, or changed in more than its labels.
+  untouched: {objects: pods, namespace: "{{ns}}", allow: [metadata.labels, spec.ephemeralContainers]}
+  brokenBy: kubectl -n {{ns}} delete pod -l quarantine=true
+- name: The Deployments are unchanged
+  say: A Deployment was changed or deleted.
+  untouched: {objects: deployments, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} scale deployment {{victim}} --replicas=2
+- name: The Services are unchanged
+  say: A Service was changed or deleted.
+  untouched: {objects: services, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} delete service quarantined

@@ -1,0 +1,2 @@
+kubeloop ssh node-1 -- 'cd /opt/download; sha512sum -c /root/published.txt; true'
+kubeloop ssh node-1 -- 'cd /opt/download; rm {{first}} {{second}}'

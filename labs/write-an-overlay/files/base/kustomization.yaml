@@ -1,0 +1,9 @@
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+- app.yaml
+configMapGenerator:
+- name: settings
+  literals:
+  - LOG_LEVEL=debug
+  - LANGUAGE=en
