@@ -90,6 +90,18 @@ Situation take_situation(const simulator::Scenario& scenario, simulator::Virtual
   return situation;
 }
 
+Result<simulator::Scenario> parse_setup(const Lab& lab) {
+  const std::string path = lab.folder + "/setup.yaml";
+  auto scenario = simulator::parse_scenario(path, lab.setup);
+  if (!scenario || scenario->is_kubeadm == lab.is_kubeadm) return scenario;
+  if (!lab.is_kubeadm) return failure(400, "BadRequest", path + ":1: `kubeadm: true` belongs in lab.yaml");
+  if (!scenario->components.empty() || !scenario->state.path.empty() || scenario->starts_cold) {
+    return failure(400, "BadRequest", path + ":1: components, state and coldStart do not go with `kubeadm: true`");
+  }
+  scenario->is_kubeadm = true;
+  return scenario;
+}
+
 // The first failure of a run of the scenario in that file, with its line.
 Result<void> check_report(const std::string& path, const simulator::RunReport& report) {
   if (report.verdict == simulator::Verdict::kPassed) return {};
@@ -123,7 +135,7 @@ Result<Play> run_play(const Lab& lab, std::uint64_t seed) {
 }
 
 Result<simulator::RunReport> replay_setup(const Lab& lab, std::uint64_t seed) {
-  const auto scenario = simulator::parse_scenario(lab.folder + "/setup.yaml", lab.setup);
+  const auto scenario = parse_setup(lab);
   if (!scenario) return failure(scenario.error());
   return simulator::run_in_virtual_time(*scenario,
                                         {.seed = seed, .has_checkers = false, .detail = simulator::Detail::kObjects});
@@ -131,7 +143,7 @@ Result<simulator::RunReport> replay_setup(const Lab& lab, std::uint64_t seed) {
 
 Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
   const std::string path = lab.folder + "/setup.yaml";
-  auto scenario = simulator::parse_scenario(path, lab.setup);
+  auto scenario = parse_setup(lab);
   if (!scenario) return failure(scenario.error());
   const auto first = simulator::parse_scenario(path, kFirstSteps).value().steps;
   scenario->steps.insert(scenario->steps.begin(), first.begin(), first.end());

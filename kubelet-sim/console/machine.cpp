@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/console/programs.hpp"
 #include "kubelet-sim/control-plane/control_plane.hpp"
+#include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
 
@@ -221,6 +222,11 @@ void Machine::try_start(SystemService& service) {
     return fail(service, "1/FAILURE");
   }
   setup_ = *setup;
+  if (ControlPlane* plane = system->kernel.control_plane) {
+    plane->own_dns.erase(node.name);
+    if (setup_.name_servers != Words{traffic::kDnsAddress} || setup_.domain != "cluster.local")
+      plane->own_dns[node.name] = {setup_.name_servers, setup_.domain};
+  }
   kubelet_package_ = kubeadm::installed_version(*system->files, "kubelet");
   activate(service);
   if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/yaml.hpp"
+#include "libs/api/ip_address.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"
@@ -131,6 +132,7 @@ std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const
   flags.emplace("pod-manifest-path", config_text_at(*config, "/staticPodPath"));
   flags.emplace("client-ca-file", config_text_at(*config, "/authentication/x509/clientCAFile"));
   flags.emplace("container-runtime-endpoint", config_text_at(*config, "/containerRuntimeEndpoint"));
+  flags.emplace("cluster-domain", config_text_at(*config, "/clusterDomain"));
   flags.emplace("authorization-mode", config_text_at(*config, "/authorization/mode"));
   if (const auto error = add_typed_settings(*config, flags); !error.empty())
     return std::unexpected(failed + "failed to decode: " + error);
@@ -175,6 +177,10 @@ std::string read_node_settings(FileSystem& files, Settings& flags, KubeletSetup&
   if (pods.size() > 9 || !std::ranges::all_of(pods, is_digit))
     return fmt::format("invalid configuration: maxPods (--max-pods) {} must be a number that is not negative", pods);
   if (!pods.empty()) setup.max_pods = std::stoll(pods);
+  setup.domain = flags["cluster-domain"];
+  for (const auto server : split(flags["cluster-dns"], ',')) {
+    if (api::parse_ip(server)) setup.name_servers.emplace_back(server);
+  }
   for (const auto label : split(flags["node-labels"], ',')) add_assignment(setup.labels, label);
   for (const char* flag : {"kube-reserved", "system-reserved"}) {
     Settings amounts;

@@ -33,8 +33,8 @@ struct KubeletSetup {
   std::int64_t max_pods = 0;                                  // 0: as the machine has it
   std::map<std::string, std::int64_t> reserved;               // thousandths, by resource
   std::map<std::string, std::string> labels;
-
-  bool operator==(const KubeletSetup&) const = default;
+  Words name_servers;
+  std::string domain;
 };
 
 // What a kubelet meets outside its files.

@@ -21,6 +21,8 @@ struct ControlPlane {
   WebHandler api_server;  // passes a request to the hub
   // The network of the node with that address; null if there is none.
   std::function<std::shared_ptr<NetworkNamespace>(const std::string& address)> node_network;
+  // By node: clusterDNS and clusterDomain of its kubelet, if they are not the usual ones.
+  std::map<std::string, std::pair<std::vector<std::string>, std::string>> own_dns;
   bool is_serving = false;  // a hub answers at the cluster's port
   Signal began_serving;
 };

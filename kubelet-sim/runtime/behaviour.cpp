@@ -2,6 +2,9 @@
 #include "kubelet-sim/runtime/behaviour.hpp"
 
 #include <algorithm>
+#include <array>
+
+#include "kubelet-sim/runtime/pod_runtime.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -18,6 +21,12 @@ PullError pull_error_of(const std::string& name, const KnownImage* image, bool i
   if (image) return name.contains('@') || image->has_tag(tag) ? PullError::kNone : PullError::kNotFound;
   bool is_official = !repository.contains('/') || repository.starts_with("docker.io/library/");
   return is_official && !is_described ? PullError::kDenied : PullError::kNone;
+}
+
+// In the manifest of a component, an image that nobody knows is a misspelt one.
+bool is_control_plane_program(const api::Pod& pod, const api::Container& container) {
+  static constexpr std::array kPrograms = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"};
+  return !container.command.empty() && std::ranges::count(kPrograms, container.command[0]) > 0 && is_mirror(pod);
 }
 
 // The annotation for this container, else the one for all containers, else null.
@@ -81,6 +90,8 @@ Behaviour behaviour_of(const api::Pod& pod, const api::Container& container, con
   }
   behaviour.user = image_user(pod, container, image);
   pull.error = pull_error_of(container.image, image, is_replaced || !matching.empty());
+  if (!image && !is_replaced && matching.empty() && is_control_plane_program(pod, container))
+    pull.error = PullError::kNotFound;
   pull.is_guessed = pull.error != PullError::kNone;
 
   for (const auto* rule : matching) {

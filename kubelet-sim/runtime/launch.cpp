@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/control-plane/control_plane.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
@@ -92,6 +93,26 @@ std::vector<std::int64_t> probed_ports_of(const api::Container& container) {
   return ports;
 }
 
+// What its kubelet says about the cluster's DNS becomes the pod's own configuration.
+std::shared_ptr<const api::Pod> with_dns_of_node(api::Pod pod, const ControlPlane* plane, const std::string& node) {
+  auto& spec = pod.spec;
+  const bool follows_kubelet =
+      spec.dnsPolicy == "ClusterFirstWithHostNet" || (spec.dnsPolicy == "ClusterFirst" && !spec.hostNetwork);
+  if (plane && follows_kubelet && plane->own_dns.contains(node)) {
+    const auto& [servers, domain] = plane->own_dns.at(node);
+    spec.dnsPolicy = servers.empty() ? "Default" : "None";
+    auto& config = spec.dnsConfig ? *spec.dnsConfig : spec.dnsConfig.emplace();
+    config.nameservers.insert(config.nameservers.begin(), servers.begin(), servers.end());
+    if (!servers.empty())
+      config.options.insert(config.options.begin(), decltype(config.options)::value_type{"ndots", "5"});
+    if (!servers.empty() && !domain.empty()) {
+      config.searches.insert(config.searches.begin(),
+                             {pod.metadata.namespace_ + ".svc." + domain, "svc." + domain, domain});
+    }
+  }
+  return std::make_shared<const api::Pod>(std::move(pod));
+}
+
 void set_confinement(Container& inside, const api::Pod& pod, const api::Container& container) {
   inside.credentials = credentials_of(pod, container, image_user(pod, container, inside.image));
   inside.is_privileged = container.securityContext && container.securityContext->privileged.value_or(false);
@@ -125,7 +146,7 @@ void set_limits(Container& inside, const api::Pod& pod, const api::ResourceRequi
 
 std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
                                                 const ContainerRecord& record) {
-  if (!pod.spec) pod.spec = std::make_shared<const api::Pod>(api::Pod{spec.metadata, spec.spec, {}});
+  if (!pod.spec) pod.spec = with_dns_of_node(api::Pod{spec.metadata, spec.spec, {}}, kernel_.control_plane, pod.node);
   if (!pod.network && is_mirror(spec) && spec.spec.hostNetwork && links_.host_network)
     pod.network = links_.host_network(pod.node);
   if (!pod.network) {

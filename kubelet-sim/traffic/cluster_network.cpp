@@ -77,6 +77,9 @@ Party ClusterNetwork::party_of(const NetworkNamespace& network) const {
 Resolver ClusterNetwork::resolver_of(const NetworkNamespace& network) const {
   if (network.pod.empty()) return {{kNodeDnsAddress}};
   const auto* pod = party_of(network).pod;
+  const auto* running =
+      pod && runtime_.kernel().control_plane ? runtime_.find(network.node, identity_of(*pod)) : nullptr;
+  if (running && running->spec) pod = running->spec.get();  // it has the settings of its kubelet
   const auto unlisted = imaginary_pod(network.namespace_, network.pod, {}, "");
   return Resolver::parse(resolv_conf_text(pod ? *pod : unlisted), "");
 }
