@@ -5,6 +5,8 @@
 
 #include <ctime>
 
+#include "kubelet-sim/kubeadm/install.hpp"
+#include "kubelet-sim/kubeadm/node_programs.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -25,12 +27,14 @@ int run_as_root(Machine&, Shell& shell, const Words& line) {
   return shell.exec(command);
 }
 
-int run_daemon_by_hand(Machine&, Shell& shell, const Words& line) {
+int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
   const auto name = base_name(line[0]);
   if (!has_word(line, "--version")) {
     return shell.fail(fmt::format("kubeloop: {0} runs only as a service: systemctl start {0}", name));
   }
-  shell.print(name == "kubelet" ? fmt::format("Kubernetes {}\n", kKubeletVersion)
+  const std::string package = kubeadm::installed_version(*machine.system->files, "kubelet");
+  const std::string version = package.empty() ? kKubeletVersion : "v" + package.substr(0, package.find('-'));
+  shell.print(name == "kubelet" ? fmt::format("Kubernetes {}\n", version)
                                 : fmt::format("containerd v{}\n", kContainerdVersion));
   return 0;
 }
@@ -72,6 +76,7 @@ void add_node_programs(File& root, Machine& machine) {
         if (run) file->run = std::bind_front(run, std::ref(machine));
       }
     }
+    kubeadm::add_setup_programs(programs, machine);
   };
 }
 

@@ -20,7 +20,6 @@ constexpr KnownPackage kNodePackages[] = {
     {"ca-certificates", "20230311", "", "common CA certificates"},
     {"conntrack", "1:1.4.7-1", "", "tool for the kernel's table of connections"},
     {"containerd", "2.1.4-1", "containerd", "container runtime"},
-    {"cri-dockerd", "0.3.21", "", "CRI adapter for Docker Engine", false},
     {"cri-tools", "", "crictl", "command-line client for container runtimes"},
     {"curl", "7.88.1-10", "curl", "command-line tool for transferring data with URLs"},
     {"etcd-client", "3.6.6-1", "etcdctl etcdutl", "command-line clients of etcd"},
@@ -32,7 +31,7 @@ constexpr KnownPackage kNodePackages[] = {
     {"kubernetes-cni", "1.8.0-1.1", "", "basic network plugins for containers"},
     {"less", "590-2.1", "less", "pager"},
     {"nano", "7.2-1", "nano", "small text editor"},
-    {"openssl", "3.5.1-1", "openssl", "cryptographic tool"},
+    {"openssl", "3.0.17-1", "openssl", "cryptographic tool"},
     {"socat", "1.7.4.4-2", "", "relay for data between two channels"},
     {"vim", "2:9.0.1378-2", "vi vim", "text editor"},
     {"wget", "1.21.3-1", "wget", "retrieves files from the web"},
@@ -81,6 +80,10 @@ Words versions_in_repository(const KnownPackage& package, int minor_number) {
   return versions;
 }
 
+std::string package_list_path(int minor_number) {
+  return fmt::format("{}/pkgs.k8s.io_core:_stable:_v1.{}_deb_Packages", kPackageLists, minor_number);
+}
+
 InstalledPackages read_installed_packages(FileSystem& files) {
   InstalledPackages packages;
   const auto file = files.find(kPackageStatusFile);
@@ -111,7 +114,6 @@ void write_first_packages(NodeDisk& disk) {
   const Release release = Release::parse(kClusterVersion).value_or(Release());
   InstalledPackages packages;
   for (const auto& known : kNodePackages) {
-    if (!known.is_preinstalled) continue;
     InstalledPackage& package = packages[std::string(known.name)];
     package.version = known.version.empty() ? release.text().substr(1) + "-1.1" : std::string(known.version);
     package.is_held = known.version.empty() && known.name.starts_with("kube");
@@ -121,7 +123,7 @@ void write_first_packages(NodeDisk& disk) {
   disk.write(keyring, "A placeholder for the key that signs the packages.\n");
   disk.write(kKubernetesSources, fmt::format("deb [signed-by={}] https://pkgs.k8s.io/core:/stable:/v1.{}/deb/ /\n",
                                              keyring, release.minor_number));
-  disk.write(fmt::format("/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v1.{}_deb_Packages", release.minor_number), "");
+  disk.write(package_list_path(release.minor_number), "");
 }
 
 std::string installed_version(FileSystem& files, std::string_view package) {

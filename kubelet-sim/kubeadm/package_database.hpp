@@ -8,6 +8,7 @@
 namespace kubeloop::kubelet_sim::kubeadm {
 
 inline constexpr const char* kPackageStatusFile = "/var/lib/dpkg/status";
+inline constexpr const char* kPackageLists = "/var/lib/apt/lists";
 inline constexpr const char* kKubernetesSources = "/etc/apt/sources.list.d/kubernetes.list";
 
 struct KnownPackage {
@@ -15,7 +16,6 @@ struct KnownPackage {
   std::string_view version;   // "": it comes from the repository of Kubernetes, in the versions of that
   std::string_view programs;  // in /usr/bin, separated by blanks
   std::string_view description;
-  bool is_preinstalled = true;
 };
 
 std::span<const KnownPackage> known_packages();  // sorted by name
@@ -34,6 +34,8 @@ struct Release {
 std::optional<Release> newest_release(int minor_number);
 // What the repository of Kubernetes 1.MINOR has of that package, the newest first: "1.35.2-1.1".
 Words versions_in_repository(const KnownPackage& package, int minor_number);
+// The file that `apt-get update` leaves for that repository.
+std::string package_list_path(int minor_number);
 
 struct InstalledPackage {
   std::string version;

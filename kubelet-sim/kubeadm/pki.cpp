@@ -170,15 +170,21 @@ void Pki::store(const CertificateKind& kind, const crypto::Credential& credentia
   disk_.write(fmt::format("{}/{}.key", configuration_.pki_folder(), kind.file), credential.key_pem, 0600);
 }
 
+std::string Pki::kubeconfig_of(const std::string& user, const Words& groups, const std::string& endpoint) const {
+  const auto issuer = authority("ca");
+  const auto credential = issue({user, groups, {}, std::string(kForClients)}, issuer);
+  return api::to_yaml(kubeconfig_for(text_at(configuration_.cluster, "clusterName"), endpoint, issuer.certificate_pem,
+                                     user, embedded_user(credential)));
+}
+
 void Pki::create(const CertificateKind& kind) {
   if (kind.name == "ca" && plan_.has_keys()) return store(kind, plan_.ca);
-  const auto issuer = kind.is_authority() ? crypto::Credential() : authority(kind.authority);
-  const auto credential = issue(holder_of(kind), issuer);
-  if (!kind.is_kubeconfig()) return store(kind, credential);
-  const std::string endpoint = kind.organization.empty() ? configuration_.local_endpoint() : configuration_.endpoint();
-  const Json config = kubeconfig_for(text_at(configuration_.cluster, "clusterName"), endpoint, issuer.certificate_pem,
-                                     std::string(kind.common_name), embedded_user(credential));
-  disk_.write(path(kind), api::to_yaml(config), 0600);
+  const Holder holder = holder_of(kind);
+  if (!kind.is_kubeconfig())
+    return store(kind, issue(holder, kind.is_authority() ? crypto::Credential() : authority(kind.authority)));
+  const bool is_for_people = !kind.organization.empty();
+  const std::string endpoint = is_for_people ? configuration_.endpoint() : configuration_.local_endpoint();
+  disk_.write(path(kind), kubeconfig_of(holder.common_name, holder.organizations, endpoint), 0600);
 }
 
 void Pki::renew(const CertificateKind& kind) {

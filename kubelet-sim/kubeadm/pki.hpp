@@ -43,7 +43,8 @@ class Pki {
   void renew(const CertificateKind& kind);
   void create_token_keys();
 
-  // A credential of the kubelet that the cluster's authority has signed.
+  // A kubeconfig with a new client certificate.
+  std::string kubeconfig_of(const std::string& user, const Words& groups, const std::string& endpoint) const;
   crypto::Credential kubelet_client(const crypto::Credential& authority) const;
   crypto::Credential authority(std::string_view name) const;
   // kubelet.conf with its client certificate, and the kubelet's self-signed serving certificate.

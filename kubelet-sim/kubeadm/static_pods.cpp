@@ -34,7 +34,7 @@ constexpr const char* kControllerManagerFlags =  // in addition to the scheduler
     "service-account-private-key-file={P}/sa.key use-service-account-credentials=true";
 constexpr const char* kPodRangeFlags =
     " allocate-node-cidrs=true cluster-cidr={pods} service-cluster-ip-range={services}";
-constexpr const char* kEtcdFlags =
+constexpr const char* kEtcdManifestFlags =
     "advertise-client-urls=https://{address}:2379 cert-file={P}/etcd/server.crt client-cert-auth=true data-dir={data} "
     "feature-gates=InitialCorruptCheck=true initial-advertise-peer-urls=https://{address}:2380 "
     "key-file={P}/etcd/server.key listen-client-urls=https://127.0.0.1:2379,https://{address}:2379 "
@@ -108,7 +108,7 @@ StaticPod scheduler_pod() {
 }
 
 StaticPod etcd_pod(const Configuration& configuration, const std::string& other_members) {
-  StaticPod pod{kEtcdFlags, "etcd.local"};
+  StaticPod pod{kEtcdManifestFlags, "etcd.local"};
   if (!other_members.empty()) pod.flags += other_members + ",";
   pod.flags += "{node}=https://{address}:2380";
   if (!other_members.empty()) pod.flags += " initial-cluster-state=existing";

@@ -34,6 +34,15 @@ TEST_CASE("the files of nodes and claims have their effect, and survive a restar
   break_control_plane("files", "ok      a node needs a network plugin\n");
 }
 
+TEST_CASE("kubeadm manages tokens, refuses a wrong join or upgrade, and can set the cluster back") {
+  const RunningCluster cluster({"--kubeadm", "--nodes", "1"});
+  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  const auto result = run_command({source_folder() + "/tests/e2e/use_kubeadm", program("kubeloop")},
+                                  cluster.home.environment(), "", 300);
+  CHECK_MESSAGE(result.code == 0, result.all());
+  CHECK(result.out.ends_with("ok      and its plan\n"));
+}
+
 TEST_CASE("options that a manifest would decide are refused with --kubeadm, and leave nothing behind") {
   const Home home;
   for (const char* option : {"--insecure", "--store=memory", "--apiserver-flag=v=2", "--without=scheduler"}) {

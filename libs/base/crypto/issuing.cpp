@@ -1,10 +1,13 @@
 // Builds keys, requests and certificates with OpenSSL from texts that users have typed.
 #include "libs/base/crypto/issuing.hpp"
 
+#include <openssl/rand.h>
+
 #include <algorithm>
 #include <array>
 
 #include "libs/base/crypto/openssl_objects.hpp"
+#include "libs/base/invariant.hpp"
 
 namespace kubeloop::crypto {
 namespace {
@@ -111,6 +114,13 @@ Result<ossl::KeyHandle> describe_holder(X509* certificate, const CertificateOrde
 }
 
 }  // namespace
+
+std::string random_bytes(std::size_t count) {
+  std::string bytes(count, '\0');
+  must_hold(RAND_bytes(reinterpret_cast<unsigned char*>(bytes.data()), static_cast<int>(count)) == 1,
+            "the system has random numbers");
+  return bytes;
+}
 
 Result<std::string> make_private_key(const std::string& kind, int bits) {
   ossl::KeyHandle key;

@@ -13,6 +13,8 @@ namespace kubeloop::crypto {
 // In OpenSSL's notation: {"CN", "jane"} in a subject, {"subjectAltName", "DNS:a,IP:10.0.0.1"} as an extension.
 using Attributes = std::vector<std::pair<std::string, std::string>>;
 
+std::string random_bytes(std::size_t count);
+
 inline constexpr int kFewestRsaBits = 512, kMostRsaBits = 4096;
 
 // `kind` is "ED25519", a curve such as "P-256" or "prime256v1", or "RSA" with `bits`. The key is PKCS #8. An RSA key
