@@ -1,52 +1,11 @@
-// Takes labs as learners and teachers do, with real processes and kubectl: every lab with its solution, the handover
-// from virtual time, several labs side by side, an exam, and the results of a class.
+// Takes labs as learners and teachers do, with real processes and kubectl: the handover from virtual time, several labs
+// side by side, work on nodes, an exam, the results of a class, and the errors of `lab lint`.
 #include <doctest/doctest.h>
 
-#include <filesystem>
-
-#include "tests/e2e/cluster_fixture.hpp"
-#include "tests/e2e/kubectl_versions.hpp"
-#include "tests/support/skip.hpp"
+#include "tests/e2e/learner.hpp"
 
 namespace kubeloop::tests {
 namespace {
-
-// A user's shell. `enter ID` starts a lab of $MORE and pastes its export line.
-struct Learner {
-  ~Learner() { run("kubeloop lab stop --all; kubeloop exam finish"); }
-
-  CommandResult run(const std::string& script, int seconds = 200) const {
-    auto environment = home.environment();
-    environment["PATH"] = home.path() + ":" + program_folder() + ":" + std::getenv("PATH");
-    environment["LABS"] = source_folder() + "/labs";
-    environment["MORE"] = source_folder() + "/tests/e2e/labs";
-    const std::string prelude =
-        R"sh(cd; exec 2>&1; enter() { eval "$(kubeloop lab start $1 --labs $MORE --seed 1 | grep export)"; }; )sh";
-    return run_command({"bash", "-c", prelude + script}, environment, "", seconds);
-  }
-  // The output of the script must match the regular expression.
-  void expect(const std::string& script, const std::string& pattern) const {
-    const std::string output = run(script).all();
-    CHECK_MESSAGE(contains(output, pattern), script, "\n", output);
-  }
-  bool has_kubectl() const {
-    const auto all = find_kubectls();
-    if (all.empty()) skip_test(kNoRecentKubectl);
-    if (!all.empty()) std::filesystem::create_symlink(all.back().path, home.file("kubectl"));
-    return !all.empty();
-  }
-
-  Home home;
-};
-
-TEST_CASE("every lab gives no points at first and all after its solution, and each of its checks can fail") {
-  const Learner learner;
-  if (!learner.has_kubectl()) return;
-  const auto result = learner.run("ls -d $LABS/[a-z]*/ | xargs -n 1 -P 3 kubeloop lab lint", 550);
-  MESSAGE(result.all());
-  CHECK(result.code == 0);
-  CHECK(std::ranges::count(result.all(), '%') >= 2 * 25);
-}
 
 TEST_CASE("after the handover, pods have the ages, restarts, back-offs, logs, variables and files of the virtual run") {
   const Learner learner;
@@ -97,6 +56,65 @@ TEST_CASE("an exam names what it does not cover, gives no hints, and ends with a
                  "50 % in .*: not passed[^]*code 4\nbest-results\n$");
   learner.expect("sed s/ada/bob/ class/ada.json > class/bob.json; kubeloop lab results class",
                  "bob.json is left out: its checksum is wrong[^]*ada +50%");
+}
+
+TEST_CASE("an exam shows the titles, the ids and the debriefs of its labs only in its result") {
+  const Learner learner;
+  if (!learner.has_kubectl()) return;
+  const auto during = learner.run(R"(mkdir few; cp -r $LABS/tracks.yaml $MORE/on-nodes few
+    cp -r few/on-nodes few/needy; echo 'needs: [no-such-program]' >> few/needy/lab.yaml
+    KUBELOOP_LABS=few kubeloop exam start --track cks; kubeloop exam status -o json; kubeloop exam task 1 | tee task
+    eval $(grep export task); kubeloop lab reset; kubeloop lab task; kubeloop lab answer 1 a; kubeloop lab check
+    kubectl config view; kubeloop clusters; bash $MORE/on-nodes/solution.sh)");
+  CHECK_MESSAGE(contains(during.all(), "only 1 labs[^]*# Task 1 of 1 .*\n\nPaint the node[^]*labeled"), during.all());
+  CHECK_MESSAGE(!contains(during.all(), "[Oo]n.nodes"), during.all());
+  learner.expect(
+      "kubeloop exam finish",
+      "Task 1: On nodes .on-nodes.\n\n    Paint the node[^]*10 of 10 points\n\n    It was red[^]*: passed .67");
+  learner.expect("kubeloop lab start needy --labs few", "needs no-such-program, which is not in your PATH");
+  learner.expect("kubeloop lab lint few/needy; echo code $?", "^few/needy: skipped: needs no-such-program\ncode 0");
+}
+
+TEST_CASE("a prediction is not called wrong before the play") {
+  const Learner learner;
+  if (!learner.has_kubectl()) return;
+  learner.run("enter predict-a-start; kubeloop lab solution | grep 'lab answer' | bash");
+  const std::string before = learner.run("kubeloop lab check").all();
+  CHECK_MESSAGE(contains(before, "^ \\? Question 1 is not graded yet.\n   .answered; "), before);
+  CHECK_MESSAGE(!before.contains("✗"), before);
+  learner.expect("kubeloop lab play; kubeloop lab check", " ✓ Question 1[^]*Solved");
+}
+
+TEST_CASE("a reset prepares the nodes again, and a script that fails there ends the start") {
+  const Learner learner;
+  if (!learner.has_kubectl()) return;
+  learner.expect(R"(enter on-nodes; kubeloop ssh node-1 -- 'echo blue > /etc/app/colour; rm /etc/app/first'
+    kubeloop lab check; kubeloop lab reset; kubeloop ssh node-1 -- cat /etc/app/colour /etc/app/first; kubeloop lab stop)",
+                 "^ ✓ It is blue\n[^]*✗ Constraint: The first colour[^]*\nred\nred\n");
+  const std::string start = "; kubeloop lab start on-nodes --labs mine; echo code $?";
+  learner.expect(
+      "mkdir mine; cp -r $MORE/on-nodes mine; echo 'cat /nothing; true' > mine/on-nodes/nodes/node-1.sh" + start,
+      "mine/on-nodes/nodes/node-1.sh:1: it ends with 1: .*/nothing: No such file.*\ncode [12]");
+  learner.expect("echo yes > mine/on-nodes/nodes/node-1.sh" + start, "node-1.sh:1: it prints more than 1 MiB");
+  learner.expect("mv mine/on-nodes/nodes/node-{1,7}.sh" + start, "node-7.sh:1: there is no simulated node \"node-7\"");
+}
+
+TEST_CASE("lint names each other solution that is not graded as its name says") {
+  const Learner learner;
+  if (!learner.has_kubectl()) return;
+  learner.expect("kubeloop lab lint $MORE/on-nodes", "ok, .*; 1 other right and 1 wrong");
+  // The scheduler and the kubelet do the rest of the work after the script has ended.
+  learner.expect(R"(kubeloop lab new late > /dev/null; cd late/solutions; rm *
+    cat > ../checks.yaml <<< 'checks: [{name: a, say: b, object: pod/job, matches: {status: {phase: Succeeded}}}]'
+    echo 'kubectl run job --image=busybox --restart=Never -- sleep 3' > ../solution.sh
+    (echo '# The same.'; cat ../solution.sh) > wrong-same.sh; printf '# Fails.\nfalse\n' > wrong-fails.sh
+    cp wrong-fails.sh right-fails.sh; cd; kubeloop lab lint late)",
+                 "\nlate/solutions/right-fails.sh:2: the command ends with 1.*\nlate/solutions/wrong-fails.sh:2: .*\n"
+                 "late/solutions/wrong-same.sh:1: this wrong solution earns all points");
+  learner.expect("kubeloop lab lint late --only right-fails", "^note: .*\nlate/solutions/right-fails.sh:2: .*\n$");
+  learner.expect("kubeloop lab lint late --only x", "choose one of: solution, right-fails, wrong-fails, wrong-same");
+  learner.expect("echo true > late/solutions/right-fails.sh; kubeloop lab lint late --static", "must be a comment");
+  learner.expect("mv late/solutions/right{-,_}fails.sh; kubeloop lab lint late --static", "only under a name like");
 }
 
 TEST_CASE("a new lab works, and lint says in which line a solution fails") {
