@@ -89,7 +89,8 @@ TEST_CASE("a reset prepares the nodes again, and a script that fails there ends 
   const Learner learner;
   if (!learner.has_kubectl()) return;
   learner.expect(R"(enter on-nodes; kubeloop ssh node-1 -- 'echo blue > /etc/app/colour; rm /etc/app/first'
-    kubeloop lab check; kubeloop lab reset; kubeloop ssh node-1 -- cat /etc/app/colour /etc/app/first; kubeloop lab stop)",
+    kubeloop lab check; kubeloop lab reset; kubeloop ssh node-1 -- cat /etc/app/colour /etc/app/first
+    kubeloop lab stop)",
                  "^ ✓ It is blue\n[^]*✗ Constraint: The first colour[^]*\nred\nred\n");
   const std::string start = "; kubeloop lab start on-nodes --labs mine; echo code $?";
   learner.expect(
@@ -97,6 +98,27 @@ TEST_CASE("a reset prepares the nodes again, and a script that fails there ends 
       "mine/on-nodes/nodes/node-1.sh:1: it ends with 1: .*/nothing: No such file.*\ncode [12]");
   learner.expect("echo yes > mine/on-nodes/nodes/node-1.sh" + start, "node-1.sh:1: it prints more than 1 MiB");
   learner.expect("mv mine/on-nodes/nodes/node-{1,7}.sh" + start, "node-7.sh:1: there is no simulated node \"node-7\"");
+}
+
+TEST_CASE("a lab whose API server is down is graded as far as it can be, and only the learner mends it") {
+  const Learner learner;
+  if (!learner.has_kubectl()) return;
+  const std::string graded =
+      "^ ✓ It is blue\n ✗ A privileged pod gets in.\n \\? Constraint: Plain pods get in\n.*not judged.*\n"
+      " ✓ Constraint: .*\nThe API server does not answer.*\n5 of 10 points\n(A change may .*\n)?";
+  learner.run(R"(mkdir mine; cp -r $MORE/on-nodes mine; MORE=mine; cd mine/on-nodes; echo 'kubeadm: true' >> lab.yaml
+    sed -i 's/pgrep sleep && //' checks.yaml
+    echo 'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root' > nodes/controlplane.sh; cd; enter on-nodes
+    while kubectl get nodes; do sleep 0.1; done; kubeloop ssh node-1 -- 'echo blue > /etc/app/colour')");
+  learner.expect("kubeloop lab check", graded + "$");
+  learner.expect("kubeloop stop --name lab-on-nodes > stopped 2>&1 && kubeloop lab check", graded + "$");
+  const std::string in_lab = "eval $(kubeloop lab task | grep export); ";
+  learner.expect(in_lab + R"(kubeloop ssh controlplane -- mv kube-apiserver.yaml /etc/kubernetes/manifests
+    until kubectl label namespace default pod-security.kubernetes.io/enforce=baseline; do sleep 0.2; done
+    kubeloop lab check --watch)",
+                 "✓ Constraint: Plain pods[^]*10 of 10 points");
+  learner.expect(in_lab + "kubeloop lab reset; kubeloop ssh controlplane -- ls; kubeloop lab check",
+                 "kube-apiserver.yaml\n[^]*✗ The node is not blue");
 }
 
 TEST_CASE("lint names each other solution that is not graded as its name says") {
