@@ -83,6 +83,9 @@ struct Informers : InformerSet {
   OwnedPods owned_pods;
   OwnedIndex<api::ReplicaSet> owned_replica_sets;
   OwnedIndex<api::ControllerRevision> owned_revisions;
+
+  // The garbage collector, which watches CustomResourceDefinitions anyway, reports their changes here. May be empty.
+  std::function<void(const std::string& name, bool exists)> on_definition;
 };
 
 }  // namespace kubeloop::controller_manager

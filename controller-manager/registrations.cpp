@@ -102,6 +102,7 @@ constexpr Registration kRegistrations[] = {
      "volumeattributesclass-protection-controller", &make_attributes_class_protection},
     // Kubernetes leaves these to add-ons.
     {"default-storage-class", "", "default-storage-class", "storage-driver", &make_default_storage_class},
+    {"gateway", "", "gateway", "ingress-address", &make_gateway_controller},
     {"ingress-address", "", "ingress-address", "ingress-address", &make_ingress_addresses},
     {"stand-in", "", "stand-in", "replicaset-controller", &make_stand_ins},
     {"storage-driver", "", "storage-driver", "storage-driver", &make_storage_driver},

@@ -25,6 +25,9 @@ ControllerFactory make_role_aggregation;
 // ephemeral-volume/
 ControllerFactory make_ephemeral_volumes;
 
+// gateway/
+ControllerFactory make_gateway_controller;
+
 // load-balancer/
 ControllerFactory make_load_balancers, make_ingress_addresses;
 

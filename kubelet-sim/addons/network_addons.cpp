@@ -6,6 +6,8 @@
 
 #include <array>
 
+#include "kubelet-sim/clients/clients.hpp"
+
 namespace kubeloop::kubelet_sim {
 namespace {
 
@@ -43,9 +45,11 @@ void install_cni_configuration(Shell& shell, const NetworkPlugin& plugin) {
 
 }  // namespace
 
-std::optional<int> run_network_addon(Shell& shell, const Words&) {
+std::optional<int> run_network_addon(Shell& shell, const Words& line) {
   const Container& container = shell.container();
-  if (!container.kernel.control_plane || !shell.is_in_main_session()) return std::nullopt;
+  if (!container.kernel.control_plane || !shell.is_in_main_session() || !cluster_network(shell)) return std::nullopt;
+  if (base_name(line[0]) == "coredns") return run_coredns(shell, line);
+  if (base_name(line[0]) == "kube-proxy") return run_kube_proxy(shell, line);
   if (const auto* plugin = network_plugin_of(container.image_name)) install_cni_configuration(shell, *plugin);
   return std::nullopt;
 }

@@ -10,4 +10,8 @@ namespace kubeloop::kubelet_sim {
 // The exit code, if the line starts one of them and nothing more is to be done.
 std::optional<int> run_network_addon(Shell& shell, const Words& line);
 
+// Both need the network of a cluster.
+int run_coredns(Shell& shell, const Words& line);
+int run_kube_proxy(Shell& shell, const Words& line);
+
 }  // namespace kubeloop::kubelet_sim

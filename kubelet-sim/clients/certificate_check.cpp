@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/control-plane/control_plane.hpp"
+#include "kubelet-sim/traffic/gateway.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/api/container_requests.hpp"
 #include "libs/base/crypto/key_proof.hpp"
@@ -56,6 +57,15 @@ CertificateCheck check_ingress_certificate(const traffic::Cluster& cluster, cons
   return {shown.chain->subject(), shown.chain->issuer(), shown.chain->why_untrusted(trusted, now), shown.reason};
 }
 
+CertificateCheck check_gateway_certificate(const traffic::IngressCertificate& shown, const std::string& host,
+                                           const std::string& trusted, WallTime now) {
+  if (!shown.chain) return {"", "", "the server shows no certificate", shown.reason};
+  auto problem = shown.chain->why_untrusted(trusted, now);
+  if (problem.empty() && !shown.chain->has_name(host))
+    problem = "no alternative certificate subject name matches target hostname '" + host + "'";
+  return {shown.chain->subject(), shown.chain->issuer(), problem, shown.reason};
+}
+
 }  // namespace
 
 CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std::string& host,
@@ -66,15 +76,20 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
   const auto trusted = ca_file.empty() ? "" : shell.text_of_file(ca_file);
   const bool is_api = is_api_server(shell, dialed);
   const bool is_ingress = dialed.connection->peer == traffic::ingress_pod().status.podIP;
+  const auto* gateway = traffic::gateway_at(network->cluster(), dialed.connection->peer);
   CertificateCheck check;
   if (is_api) {
     check = check_api_certificate(shell, ca_file, trusted);
   } else if (is_ingress) {
     check = check_ingress_certificate(network->cluster(), host, trusted, shell.process().wall());
+  } else if (gateway) {
+    const auto port = static_cast<int>(dialed.connection->port);
+    check = check_gateway_certificate(traffic::gateway_certificate(network->cluster(), *gateway, port, to_lower(host)),
+                                      to_lower(host), trusted, shell.process().wall());
   }
   // The files of the public authorities are not simulated.
   if (ca_file.empty() || ca_file.starts_with("/etc/ssl/") || ca_file.starts_with("/etc/pki/")) return check;
-  const bool is_garbage = is_ingress && shell.find_file(ca_file) && !crypto::has_certificate(trusted);
+  const bool is_garbage = (is_ingress || gateway) && shell.find_file(ca_file) && !crypto::has_certificate(trusted);
   check.is_ca_file_bad = !shell.has_file(ca_file) || is_garbage;
   return check;
 }

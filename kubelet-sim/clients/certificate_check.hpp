@@ -1,5 +1,5 @@
-// What a client of https learns about its server. Nothing is encrypted, but the certificates of the Ingress controller
-// and of the API server are checked. That of any other server is taken to be right.
+// What a client of https learns about its server. Nothing is encrypted, but the certificates of the Ingress controller,
+// of Gateways and of the API server are checked. That of any other server is taken to be right.
 #pragma once
 #include "kubelet-sim/clients/clients.hpp"
 

@@ -49,12 +49,14 @@ struct NameQuery {
     }
     server = resolver.nameservers[0];
     if (!searches) resolver.searches.clear();
-    return traffic::search_dns(network->cluster(), network->party_of(own), resolver, name, type);
+    auto answer = traffic::search_dns(network->cluster(), network->party_of(own), resolver, name, type);
+    network->log_queries(answer, own.address, type);
+    return answer;
   }
 };
 
 std::string zone_data(const traffic::DnsRecord& record) {
-  return record.type == "A" ? record.data : record.data + ".";
+  return record.type.starts_with('A') ? record.data : record.data + ".";
 }
 
 int report_silent_dns(Shell& shell, const traffic::DnsAnswer& answer, Duration wait, int code) {
@@ -108,7 +110,7 @@ int play_nslookup(Shell& shell, const Words& line) {
     shell.print(answer.records.empty() ? "*** Can't find " + query.name + ": No answer\n\n" : "\n");
     return 0;
   }
-  shell.print("** server can't find " + query.name + ": NXDOMAIN\n\n");
+  shell.print(fmt::format("** server can't find {}: {}\n\n", query.name, traffic::response_code(answer.status)));
   return fail_by_rule(shell, "", answer.reason);
 }
 
@@ -138,7 +140,7 @@ int play_dig(Shell& shell, const Words& line) {
                   ";; ->>HEADER<<- opcode: QUERY, status: {1}, id: {2}\n"
                   ";; flags: qr aa rd; QUERY: 1, ANSWER: {3}, AUTHORITY: 0, ADDITIONAL: 0\n\n"
                   ";; QUESTION SECTION:\n;{4}.\tIN\t{5}\n\n{6};; Query time: 0 msec\n;; SERVER: {7}#53({7}) (UDP)\n\n",
-                  query.name, is_found ? "NOERROR" : "NXDOMAIN", shell.container().rng.below(65536),
+                  query.name, traffic::response_code(answer.status), shell.container().rng.below(65536),
                   answer.records.size(), records.empty() ? query.name : answer.records[0].name, query.type,
                   records.empty() ? "" : ";; ANSWER SECTION:\n" + records + "\n", query.server));
   if (is_found) return 0;
@@ -155,12 +157,16 @@ int play_host(Shell& shell, const Words& line) {
   query.reverse_address();
   const auto answer = query.ask(shell);
   if (answer.status == DnsStatus::kTimedOut) return report_silent_dns(shell, answer, options.seconds("W", 5s) * 2, 1);
-  if (answer.status == DnsStatus::kNoSuchName) {
-    shell.print("Host " + query.name + " not found: 3(NXDOMAIN)\n");
+  if (answer.status != DnsStatus::kFound) {
+    const int number = answer.status == DnsStatus::kNoSuchName ? 3 : answer.status == DnsStatus::kRefused ? 5 : 2;
+    shell.print(fmt::format("Host {} not found: {}({})\n", query.name, number, traffic::response_code(answer.status)));
     return fail_by_rule(shell, "", answer.reason);
   }
-  static const api::StringMap kVerbs{
-      {"A", "has address"}, {"CNAME", "is an alias for"}, {"SRV", "has SRV record"}, {"PTR", "domain name pointer"}};
+  static const api::StringMap kVerbs{{"A", "has address"},
+                                     {"AAAA", "has IPv6 address"},
+                                     {"CNAME", "is an alias for"},
+                                     {"SRV", "has SRV record"},
+                                     {"PTR", "domain name pointer"}};
   for (const auto& one : answer.records)
     shell.print(fmt::format("{} {} {}\n", one.name, kVerbs.at(one.type), zone_data(one)));
   if (answer.records.empty()) shell.print(fmt::format("{} has no {} record\n", query.name, query.type));

@@ -5,6 +5,7 @@
 #include <memory>
 #include <set>
 
+#include "libs/api/gateway_rules.hpp"
 #include "libs/api/views/network.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
@@ -13,7 +14,7 @@ namespace kubeloop::kubelet_sim::traffic {
 
 using Service = api::ProxiedService;
 
-// What a real cluster runs as add-ons is built in here, at these addresses.
+// What a real cluster runs as add-ons is built into a plain one, at these addresses.
 inline constexpr const char* kDnsAddress = "10.96.0.10";
 inline constexpr const char* kNodeDnsAddress = "172.18.255.253";  // knows only public names
 using api::kIngressAddress;
@@ -93,6 +94,15 @@ struct OpenPort {
   bool is_loopback_only = false;
 };
 
+struct Corefile;
+
+// What the add-ons of a kubeadm cluster do now. Either all three functions are set, or none.
+struct AddOns {
+  std::function<bool()> are_needed;
+  std::function<const Corefile*(const api::Pod&)> corefile_of;  // null if no CoreDNS runs in it
+  std::function<bool(const std::string& node)> has_kube_proxy;  // "": any node
+};
+
 struct Cluster {
   Table<api::Pod> pods;  // only those that have a node
   Table<api::Node> nodes;
@@ -105,6 +115,11 @@ struct Cluster {
   Table<api::DataObject> secrets;            // may be empty until an Ingress has spec.tls
   // Where the processes of a pod listen now. Without this function, they listen everywhere.
   std::function<std::vector<OpenPort>(const api::Pod&)> open_ports;
+  AddOns add_ons;
+  std::optional<api::GatewayObjects> gateway_api;  // may be empty until a Gateway has a Service
+
+  // If not, DNS and kube-proxy are built in.
+  bool depends_on_add_ons() const { return add_ons.are_needed && add_ons.are_needed(); }
 };
 
 // One end of a connection.

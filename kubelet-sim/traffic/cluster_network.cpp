@@ -6,6 +6,7 @@
 #include "kubelet-sim/control-plane/control_plane.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/servers/web_server.hpp"
+#include "kubelet-sim/traffic/gateway.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
@@ -28,10 +29,22 @@ http::Response ingress_error_page(int code, std::string rule) {
   return page;
 }
 
-http::Response ingress_redirect_page(const IngressRoute& found) {
-  auto page = error_page(found.status);
-  page.headers.add("Location", found.location.substr(0, found.location.find_first_of("\r\n")));
+http::Response redirect_page(int code, const std::string& location) {
+  auto page = error_page(code);
+  page.headers.add("Location", location.substr(0, location.find_first_of("\r\n")));
   return page;
+}
+
+void add_forwarding_headers(http::Headers& headers, const WebRequest& web, bool is_https) {
+  headers.set("X-Real-IP", web.connection.peer);
+  headers.set("X-Forwarded-For", web.connection.peer);
+  headers.set("X-Forwarded-Host", std::string(web.request.headers.get("Host")));
+  headers.set("X-Forwarded-Proto", is_https ? "https" : "http");
+}
+
+bool has_ended(const std::weak_ptr<Process>& process) {
+  const auto alive = process.lock();
+  return !alive || alive->exit_code().has_value();
 }
 
 }  // namespace
@@ -40,6 +53,13 @@ ClusterNetwork::ClusterNetwork(Cluster& cluster, Runtime& runtime, Rng rng)
     : cluster_(cluster), runtime_(runtime), balancer_(rng), canary_rng_(rng.fork("canaries")) {
   runtime.kernel().network = this;
   cluster.open_ports = [this](const api::Pod& pod) { return ports_of(pod); };
+  // While commands catch up after a restart, the add-ons have not begun again.
+  cluster.add_ons.are_needed = [&runtime] { return runtime.kernel().control_plane && !runtime.has_snapshot(); };
+  cluster.add_ons.has_kube_proxy = [this](const std::string& node) { return has_kube_proxy(node); };
+  cluster.add_ons.corefile_of = [this](const api::Pod& pod) -> const Corefile* {
+    const auto server = name_server_in(full_name(pod.metadata));
+    return server ? &server->corefile : nullptr;
+  };
 }
 
 ClusterNetwork::~ClusterNetwork() {
@@ -70,6 +90,37 @@ std::vector<OpenPort> ClusterNetwork::ports_of(const api::Pod& pod) const {
   return ports;
 }
 
+void ClusterNetwork::add_name_server(const NetworkNamespace& pod, const std::shared_ptr<NameServer>& server) {
+  std::erase_if(name_servers_, [](const auto& one) { return one.second.expired(); });
+  name_servers_[pod.namespace_ + "/" + pod.pod] = server;
+}
+
+std::shared_ptr<NameServer> ClusterNetwork::name_server_in(const std::string& pod) const {
+  const auto found = name_servers_.find(pod);
+  return found == name_servers_.end() ? nullptr : found->second.lock();
+}
+
+void ClusterNetwork::add_kube_proxy(Process& process) {
+  std::erase_if(kube_proxies_, [](const auto& one) { return has_ended(one.second); });
+  kube_proxies_.emplace(process.container().network->node, process.weak_from_this());
+}
+
+bool ClusterNetwork::has_kube_proxy(const std::string& node) const {
+  const auto [first, last] =
+      node.empty() ? std::pair(kube_proxies_.begin(), kube_proxies_.end()) : kube_proxies_.equal_range(node);
+  return std::any_of(first, last, [](const auto& one) { return !has_ended(one.second); });
+}
+
+void ClusterNetwork::log_queries(const DnsAnswer& answer, const std::string& client_ip, std::string_view type) const {
+  for (const auto& [pod, name, status] : answer.logged) {
+    const auto server = name_server_in(pod);
+    if (!server || !server->log) continue;
+    server->log->put(fmt::format("[INFO] {}:40053 - 1 \"{} IN {}. udp {} false 512\" {} qr,aa,rd 106 0.0001s\n",
+                                 client_ip, type, name, name.size() + 18, response_code(status)),
+                     runtime_.kernel().clock.wall());
+  }
+}
+
 Party ClusterNetwork::party_of(const NetworkNamespace& network) const {
   return {cluster_.pods.find(network.namespace_ + "/" + network.pod), network.address, network.node};
 }
@@ -86,6 +137,7 @@ Resolver ClusterNetwork::resolver_of(const NetworkNamespace& network) const {
 
 std::expected<Words, NetworkError> ClusterNetwork::resolve(const NetworkNamespace& from, const std::string& name) {
   const auto answer = traffic::resolve(cluster_, party_of(from), resolver_of(from), name);
+  log_queries(answer, from.address, "A");
   if (answer.status == DnsStatus::kFound) return answer.addresses();
   const bool is_late = answer.status == DnsStatus::kTimedOut;
   return std::unexpected(
@@ -128,6 +180,11 @@ Connection ClusterNetwork::open_built_in(const Route& route) {
   }
   WebHandler handler = route.receiver == Receiver::kApiServer ? api_server : WebHandler(internet_page);
   if (route.receiver == Receiver::kIngress) handler = [this](const WebRequest& web) { return pass_to_backend(web); };
+  if (route.receiver == Receiver::kGateway) {
+    handler = [this, key = full_name(route.proxy->metadata)](const WebRequest& web) {
+      return pass_through_gateway(key, web);
+    };
+  }
   NetworkNamespace server{route.server.ip};
   server.listen({.accept = serve_http(*built_in_->main(), std::move(handler))});
   return *server.connect(route.port.number, route.client_ip, now());
@@ -143,16 +200,39 @@ http::Response ClusterNetwork::pass_to_backend(const WebRequest& web) {
                              .headers = web.request.headers,
                              .draw = [this](std::uint64_t total) { return canary_rng_.below(total); }};
   const auto found = route_request(cluster_, asked, balancer_.chooser(web.connection.peer, now()));
-  if (!found.location.empty()) return ingress_redirect_page(found);
-  auto connection = open(found.route);
-  if (found.status == 504) web.process.sleep(kIngressConnectTimeout);
-  if (!connection) return ingress_error_page(found.status, found.route.reason);
+  if (!found.location.empty()) return redirect_page(found.status, found.location);
   auto request = web.request;
   request.target = found.target;
-  request.headers.set("X-Real-IP", web.connection.peer);
-  request.headers.set("X-Forwarded-For", web.connection.peer);
-  request.headers.set("X-Forwarded-Host", host);
-  request.headers.set("X-Forwarded-Proto", asked.is_https ? "https" : "http");
+  add_forwarding_headers(request.headers, web, asked.is_https);
+  return exchange_with_backend(web, found.route, found.status, std::move(request));
+}
+
+http::Response ClusterNetwork::pass_through_gateway(const std::string& gateway, const WebRequest& web) {
+  const GatewayRequest asked{gateway, static_cast<int>(web.connection.port), web.request,
+                             [this](std::uint64_t total) { return canary_rng_.below(total); }};
+  auto found = route_through_gateway(cluster_, asked, balancer_.chooser(web.connection.peer, now()));
+  add_forwarding_headers(found.request.headers, web, found.is_https);
+  // Routes must not be kept while a process waits, so the copies are sent by processes of their own.
+  for (const auto& mirror : found.mirrors) {
+    auto connection = open(mirror);
+    if (!connection) continue;
+    built_in_->spawn([connection = std::move(*connection), request = found.request](Process& self) mutable {
+      return exchange_http(self, connection, request, "", self.now() + kIngressReadTimeout) ? 0 : 1;
+    });
+  }
+  auto response = found.location.empty() ? exchange_with_backend(web, found.route, found.status, found.request)
+                                         : redirect_page(found.status, found.location);
+  for (const auto& change : found.response_changes) change_headers(response.headers, change);
+  return response;
+}
+
+// `status` is the answer if the route leads nowhere.
+http::Response ClusterNetwork::exchange_with_backend(const WebRequest& web, const Route& route, int status,
+                                                     http::Request request) {
+  auto connection = open(route);
+  if (status == 504) web.process.sleep(kIngressConnectTimeout);
+  if (!connection) return ingress_error_page(status, route.reason);
+  const std::string host(request.headers.get("Host"));
   auto response = exchange_http(web.process, *connection, std::move(request), host, now() + kIngressReadTimeout);
   if (!response)
     return ingress_error_page(response.error() == "timeout" ? 504 : 502, connection->peer + " gives no HTTP response");

@@ -1,7 +1,8 @@
 // The network that simulated processes use. It asks the model where a connection ends, and then joins the client to the
-// listener there, or to a built-in server: the Ingress controller, or the stand-in for the internet.
+// listener there, or to a built-in server: the Ingress controller, a Gateway, or the stand-in for the internet.
 #pragma once
 #include "kubelet-sim/kernel/sockets.hpp"
+#include "kubelet-sim/traffic/corefile.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "kubelet-sim/traffic/routing.hpp"
 #include "libs/http/message.hpp"
@@ -13,10 +14,16 @@ struct WebRequest;
 
 namespace kubeloop::kubelet_sim::traffic {
 
-// In an error page of the Ingress controller, this header names the rule that decided.
+// In an error page of the Ingress controller or of a Gateway, this header names the rule that decided.
 inline constexpr const char* kRuleHeader = "Kubeloop-Rule";
 // The clients of serve_on_loopback(), as the cluster sees them.
 inline constexpr const char* kHostAddress = "172.18.255.1";
+
+// A CoreDNS that runs.
+struct NameServer {
+  Corefile corefile;
+  StreamPointer log;  // may be null
+};
 
 class ClusterNetwork final : public Network {
  public:
@@ -35,6 +42,13 @@ class ClusterNetwork final : public Network {
   Route route_to(const Party& client, const std::string& ip, const Port& port);
   std::expected<Connection, NetworkError> open(const Route& route);
 
+  // The server answers in that pod for as long as the caller keeps it.
+  void add_name_server(const NetworkNamespace& pod, const std::shared_ptr<NameServer>& server);
+  // Services work on the node of this process until it ends.
+  void add_kube_proxy(Process& process);
+  // Writes the queries that led to an answer into the logs of the name servers that want them.
+  void log_queries(const DnsAnswer& answer, const std::string& client_ip, std::string_view type) const;
+
   // Answers what arrives at the Service `kubernetes`.
   std::function<http::Response(const WebRequest&)> api_server;
 
@@ -44,11 +58,17 @@ class ClusterNetwork final : public Network {
   std::vector<OpenPort> ports_of(const api::Pod& pod) const;
   Connection open_built_in(const Route& route);
   http::Response pass_to_backend(const WebRequest& web);
+  http::Response pass_through_gateway(const std::string& gateway, const WebRequest& web);
+  http::Response exchange_with_backend(const WebRequest& web, const Route& route, int status, http::Request request);
+  std::shared_ptr<NameServer> name_server_in(const std::string& pod) const;
+  bool has_kube_proxy(const std::string& node) const;
 
   Cluster& cluster_;
   Runtime& runtime_;
   Balancer balancer_;
   Rng canary_rng_;
+  std::map<std::string, std::weak_ptr<NameServer>> name_servers_;    // by the key of the pod
+  std::multimap<std::string, std::weak_ptr<Process>> kube_proxies_;  // by node
   std::unique_ptr<Container> built_in_;  // made at the first connection
 };
 

@@ -3,7 +3,7 @@
 #pragma once
 #include "kubelet-sim/traffic/cluster.hpp"
 #include "libs/base/task_group.hpp"
-#include "libs/client/informer.hpp"
+#include "libs/client/on_demand_informer.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 
@@ -18,9 +18,14 @@ class ClusterWatch {
         ingresses_(env, client, api::kIngresses, client::ListOptions()),
         classes_(env, client, api::kIngressClasses, client::ListOptions()),
         secrets_(env, client, api::kSecrets, client::ListOptions()),
+        gateways_(env, client, api::kGateways),
+        routes_(env, client, api::kHttpRoutes),
+        grants_(env, client, api::kReferenceGrants),
         cluster_{pods.objects(),       nodes.objects(),    namespaces_.objects(),
                  services_.objects(),  slices_.objects(),  policies_.objects(),
                  ingresses_.objects(), classes_.objects(), secrets_.objects()} {
+    cluster_.gateway_api.emplace(api::GatewayObjects{gateways_.objects(), routes_.objects(), grants_.objects(),
+                                                     namespaces_.objects(), services_.objects(), secrets_.objects()});
     keep_index(pods, cluster_.pods);
     keep_index(nodes, cluster_.nodes);
     keep_index(services_, cluster_.services);
@@ -33,8 +38,13 @@ class ClusterWatch {
     // Most clusters have no Ingress, and need not pay for these two watches.
     ingresses_.add_handler([this, &tasks](const auto&, const auto& after, std::uint64_t) {
       if (!std::exchange(watches_classes_, true)) tasks.spawn("ingressclasses", classes_.run());
-      if (after && !after->spec.tls.empty() && !std::exchange(watches_secrets_, true))
-        tasks.spawn("ingress secrets", secrets_.run());
+      if (after && !after->spec.tls.empty()) watch_secrets(tasks);
+    });
+    services_.add_handler([this, &tasks](const auto& before, const auto& after, std::uint64_t) {
+      const auto count_before = gateway_services_;
+      if (before && api::gateway_of_service(*before)) --gateway_services_;
+      if (after && api::gateway_of_service(*after)) ++gateway_services_;
+      if (gateway_services_ != count_before) watch_gateways(tasks, gateway_services_ > 0);
     });
     tasks.spawn("namespaces", namespaces_.run());
     tasks.spawn("services", services_.run());
@@ -50,12 +60,26 @@ class ClusterWatch {
     co_await ingresses_.wait_until_synced();
     if (watches_classes_) co_await classes_.wait_until_synced();
     if (watches_secrets_) co_await secrets_.wait_until_synced();
+    co_await gateways_.wait_until_settled();
+    co_await routes_.wait_until_settled();
+    co_await grants_.wait_until_settled();
   }
   Cluster& cluster() { return cluster_; }
 
   Signal services_changed;
 
  private:
+  void watch_secrets(TaskGroup& tasks) {
+    if (!std::exchange(watches_secrets_, true)) tasks.spawn("ingress secrets", secrets_.run());
+  }
+  // Only the Service of a Gateway tells that these kinds exist, and that there is anything to route.
+  void watch_gateways(TaskGroup& tasks, bool is_wanted) {
+    if (is_wanted) watch_secrets(tasks);
+    gateways_.keep_running(tasks, is_wanted);
+    routes_.keep_running(tasks, is_wanted);
+    grants_.keep_running(tasks, is_wanted);
+  }
+
   template <class T>
   static void keep_index(client::Informer<T>& informer, Table<T>& table) {
     informer.add_handler([&table](const auto& before, const auto& after, std::uint64_t) {
@@ -70,6 +94,10 @@ class ClusterWatch {
   client::Informer<api::Ingress> ingresses_;
   client::Informer<api::IngressClass> classes_;
   client::Informer<api::DataObject> secrets_;
+  client::OnDemandInformer<api::Gateway> gateways_;
+  client::OnDemandInformer<api::HttpRoute> routes_;
+  client::OnDemandInformer<api::ReferenceGrant> grants_;
+  int gateway_services_ = 0;
   bool watches_classes_ = false, watches_secrets_ = false;
   Cluster cluster_;
 };

@@ -8,6 +8,7 @@
 #include <span>
 
 #include "kubelet-sim/traffic/dns.hpp"
+#include "kubelet-sim/traffic/gateway.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
@@ -37,10 +38,6 @@ constexpr auto kOtherDomains = std::to_array<std::string_view>(
      "zone"});
 
 using NameLabels = std::span<const std::string_view>;
-
-std::string plain_dns_name(std::string_view name) {
-  return to_lower(name.ends_with('.') ? name.substr(0, name.size() - 1) : name);
-}
 
 std::string with_separator(std::string_view text, char from, std::string_view to) {
   return fmt::format("{}", fmt::join(split(text, from), to));
@@ -140,7 +137,8 @@ std::string why_no_service(const Cluster& cluster, const std::string& space, con
 
 // [PREFIX.]SERVICE.NAMESPACE.svc.cluster.local and 1-2-3-4.NAMESPACE.pod.cluster.local
 DnsAnswer cluster_records(const Cluster& cluster, const std::string& name, std::string_view type) {
-  if (name == kDnsServiceName) return one_address(name, kDnsAddress, "the cluster's DNS server");
+  if (name == kDnsServiceName && !cluster.depends_on_add_ons())
+    return one_address(name, kDnsAddress, "the cluster's DNS server");
   const auto labels = split(name, '.');
   const auto n = labels.size();
   if (n < 5 || (labels[n - 3] != "svc" && labels[n - 3] != "pod")) {
@@ -166,7 +164,7 @@ DnsAnswer cluster_records(const Cluster& cluster, const std::string& name, std::
 DnsAnswer pointer_records(const Cluster& cluster, const std::string& name) {
   const auto ip = reversed_labels(std::string_view(name).substr(0, name.size() - kReverseZone.size()));
   std::vector<DnsRecord> records;
-  if (ip == kDnsAddress) records.push_back({name, "PTR", kDnsServiceName});
+  if (ip == kDnsAddress && !cluster.depends_on_add_ons()) records.push_back({name, "PTR", kDnsServiceName});
   for (const auto* service : cluster.services.with(ip)) {
     if (service->spec.clusterIP == ip) records.push_back({name, "PTR", domain_of_service(*service)});
   }
@@ -212,16 +210,13 @@ DnsAnswer public_records(const Cluster& cluster, const std::string& name) {
   if (const auto* ingress = ingress_with_host(cluster, name)) {
     return one_address(name, kIngressAddress, "because Ingress " + full_name(ingress->metadata) + " has this host");
   }
+  if (const auto host = gateway_with_host(cluster, name)) {
+    return one_address(name, host->address, "because Gateway " + host->gateway + " has this host");
+  }
   if (!is_public_name(cluster, name)) {
     return no_such_name(name + " is neither the name of a Service nor a public name");
   }
   return one_address(name, fmt::format("203.0.113.{}", 1 + Rng(0).fork(name).below(254)), "in the simulated internet");
-}
-
-DnsAnswer of_record_type(DnsAnswer answer, std::string_view type) {
-  std::erase_if(answer.records,
-                [&](const auto& one) { return type != "ANY" && one.type != type && one.type != "CNAME"; });
-  return answer;
 }
 
 DnsAnswer follow_aliases(const Cluster& cluster, const std::string& name, std::string_view type, int aliases) {
@@ -245,6 +240,26 @@ std::vector<std::string> DnsAnswer::addresses() const {
     if (record.type == "A") found.push_back(record.data);
   }
   return found;
+}
+
+std::string_view response_code(DnsStatus status) {
+  if (status == DnsStatus::kFound) return "NOERROR";
+  if (status == DnsStatus::kNoSuchName) return "NXDOMAIN";
+  return status == DnsStatus::kRefused ? "REFUSED" : "SERVFAIL";
+}
+
+std::string plain_dns_name(std::string_view name) {
+  return to_lower(name.ends_with('.') ? name.substr(0, name.size() - 1) : name);
+}
+
+DnsAnswer of_record_type(DnsAnswer answer, std::string_view type) {
+  std::erase_if(answer.records,
+                [&](const auto& one) { return type != "ANY" && one.type != type && one.type != "CNAME"; });
+  return answer;
+}
+
+DnsAnswer kubernetes_records(const Cluster& cluster, const std::string& name, std::string_view type) {
+  return name.ends_with(kReverseZone) ? pointer_records(cluster, name) : cluster_records(cluster, name, type);
 }
 
 std::string reverse_name(std::string_view ip) {

@@ -100,23 +100,6 @@ std::vector<IngressMatch> ingress_matches(const std::vector<const api::Ingress*>
   return matches;
 }
 
-// The controller sends to the endpoints itself, so a headless Service works too.
-std::expected<Backend, std::string> ingress_backend(const Cluster& cluster, const std::string& key,
-                                                    const api::IngressServicePort& wanted, const Chooser& choose) {
-  const auto* service = cluster.services.find(key);
-  if (!service) return std::unexpected(fmt::format("Service {} does not exist", key));
-  if (service->spec.type == "ExternalName") {
-    const auto answer = query_cluster_dns(cluster, service->spec.externalName, "A");
-    if (answer.addresses().empty()) return std::unexpected(answer.reason);
-    return Backend{answer.addresses()[0], static_cast<int>(wanted.number)};
-  }
-  auto port = find_service_port(*service, wanted.name.empty() ? std::to_string(wanted.number) : wanted.name, "TCP");
-  if (!port) return std::unexpected(port.error());
-  const auto backends = backends_of(cluster, *service, **port, "", false);
-  if (backends.empty()) return std::unexpected(why_no_endpoints(cluster, *service, *port));
-  return backends[choose(*service, backends)];
-}
-
 // The backend that a canary has for the same host and path, or null.
 const api::IngressService* canary_service(const api::Ingress& canary, const IngressMatch& match) {
   if (!match.path_rule) return canary.spec.defaultBackend ? &canary.spec.defaultBackend->service : nullptr;
@@ -163,6 +146,22 @@ std::string why_no_ingress_rule(const Cluster& cluster, const std::string& host,
 
 std::string IngressRequest::host_name() const {
   return to_lower(host.substr(0, host.find(':')));
+}
+
+std::expected<Backend, std::string> ingress_backend(const Cluster& cluster, const std::string& key,
+                                                    const api::IngressServicePort& wanted, const Chooser& choose) {
+  const auto* service = cluster.services.find(key);
+  if (!service) return std::unexpected(fmt::format("Service {} does not exist", key));
+  if (service->spec.type == "ExternalName") {
+    const auto answer = query_cluster_dns(cluster, service->spec.externalName, "A");
+    if (answer.addresses().empty()) return std::unexpected(answer.reason);
+    return Backend{answer.addresses()[0], static_cast<int>(wanted.number)};
+  }
+  auto port = find_service_port(*service, wanted.name.empty() ? std::to_string(wanted.number) : wanted.name, "TCP");
+  if (!port) return std::unexpected(port.error());
+  const auto backends = backends_of(cluster, *service, **port, "", false);
+  if (backends.empty()) return std::unexpected(why_no_endpoints(cluster, *service, *port));
+  return backends[choose(*service, backends)];
 }
 
 bool fits_ingress_host(std::string_view rule, std::string_view host) {

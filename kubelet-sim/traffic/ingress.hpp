@@ -29,6 +29,11 @@ struct IngressRoute {
 };
 IngressRoute route_request(const Cluster& cluster, const IngressRequest& request, const Chooser& choose);
 
+// An endpoint of the Service with that key, or why there is none. A proxy sends to the endpoints itself, so a headless
+// Service works too.
+std::expected<Backend, std::string> ingress_backend(const Cluster& cluster, const std::string& key,
+                                                    const api::IngressServicePort& wanted, const Chooser& choose);
+
 // An Ingress that has a rule for this host, served or not; or null.
 const api::Ingress* ingress_with_host(const Cluster& cluster, std::string_view host);
 // Whether the host of a rule, which may begin with "*.", stands for `host`.

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/traffic/dns.hpp"
+#include "kubelet-sim/traffic/gateway.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
@@ -46,6 +47,55 @@ Route route_through_ingress(const Cluster& cluster, Route first, IngressRequest 
   return std::move(onward.route);
 }
 
+// Tries each of the backends among which the rule chooses. `ip` is the address that the client has used.
+class GatewayWalk {
+ public:
+  GatewayWalk(const Cluster& cluster, const Party& client, const std::string& ip, const WebAddress& address)
+      : cluster_(cluster), client_(client), ip_(ip), address_(address) {}
+
+  void add_routes(const Route& first, std::vector<Route>& routes) {
+    for (backend_ = 0; backend_ < backends_; ++backend_) {
+      endpoints_ = 1;
+      for (endpoint_ = 0; endpoint_ < endpoints_ && routes.size() < kMaxTriedEndpoints; ++endpoint_)
+        routes.push_back(follow(first, true));
+    }
+  }
+
+ private:
+  // It follows the redirect to https, as a browser would, and stops at any other.
+  Route follow(Route first, bool may_redirect) {
+    const Chooser choose = [&](const Service&, const std::vector<Backend>& backends) {
+      endpoints_ = std::max(endpoints_, backends.size());
+      return endpoint_ % backends.size();
+    };
+    GatewayRequest asked{full_name(first.proxy->metadata), first.port.number, http::Request("GET", address_.target)};
+    asked.request.headers.add("Host", address_.host);
+    asked.backend = backend_;
+    auto onward = route_through_gateway(cluster_, asked, choose);
+    backends_ = std::max(backends_, onward.backends);
+    first.steps.push_back(first.reason);
+    if (onward.is_https) {
+      const auto& gateway = *gateway_at(cluster_, first.server.ip);
+      first.steps.push_back(gateway_certificate(cluster_, gateway, asked.port, to_lower(address_.host)).reason);
+    }
+    const auto next = WebAddress::parse(onward.location);
+    if (may_redirect && !onward.is_https && next.scheme == "https" && next.host == to_lower(address_.host) &&
+        next.target == address_.target) {
+      first.steps.push_back(onward.route.reason);
+      onward.route = find_route(cluster_, client_, ip_, {next.port_or_default().value_or(443)}, choose);
+      if (onward.route.is_reached() && onward.route.proxy) onward.route = follow(onward.route, false);
+    }
+    onward.route.steps.insert(onward.route.steps.begin(), first.steps.begin(), first.steps.end());
+    return std::move(onward.route);
+  }
+
+  const Cluster& cluster_;
+  const Party& client_;
+  const std::string& ip_;
+  const WebAddress& address_;
+  std::size_t backend_ = 0, backends_ = 1, endpoint_ = 0, endpoints_ = 1;
+};
+
 std::vector<Route> all_routes(const Cluster& cluster, const Party& client, const std::vector<std::string>& ips,
                               const Port& port, const WebAddress& address) {
   std::vector<Route> routes;
@@ -61,7 +111,9 @@ std::vector<Route> all_routes(const Cluster& cluster, const Party& client, const
         count = std::max(count, backends.size());
         return index % backends.size();
       };
-      routes.push_back(route_through_ingress(cluster, find_route(cluster, client, ip, port, choose), request, choose));
+      const auto first = find_route(cluster, client, ip, port, choose);
+      if (first.is_reached() && first.proxy) return GatewayWalk(cluster, client, ip, address).add_routes(first, routes);
+      routes.push_back(route_through_ingress(cluster, first, request, choose));
     }
   };
   std::ranges::for_each(ips, try_endpoints);

@@ -40,11 +40,14 @@ std::vector<std::pair<std::string, std::vector<std::string>>> resolver_lines(std
 
 // Of several failures, returns the one that is nearest to what the client must have meant.
 DnsAnswer try_candidates(const Cluster& cluster, const Resolver& resolver, const std::string& name,
-                         std::string_view type, bool is_cluster_dns) {
+                         std::string_view type, const Route& way) {
   DnsAnswer best;
+  std::vector<LoggedQuery> logged;
   int best_rank = -1;
   for (const auto& candidate : resolver.candidates(name)) {
-    auto answer = (is_cluster_dns ? query_cluster_dns : query_public_dns)(cluster, candidate, type);
+    auto answer = query_name_server(cluster, way, candidate, type);
+    logged.insert(logged.end(), answer.logged.begin(), answer.logged.end());
+    answer.logged = logged;
     const bool exists = answer.status == DnsStatus::kFound;
     if (exists && !answer.records.empty()) return answer;
     if (exists) answer.reason = fmt::format("{} has no record of type {}", candidate, type);
@@ -52,6 +55,7 @@ DnsAnswer try_candidates(const Cluster& cluster, const Resolver& resolver, const
     if (rank > best_rank) best = std::move(answer);
     best_rank = std::max(best_rank, rank);
   }
+  best.logged = std::move(logged);
   return best;
 }
 
@@ -136,10 +140,10 @@ DnsAnswer search_dns(const Cluster& cluster, const Party& client, const Resolver
   if (name.empty() || name.size() > kMaxDnsNameBytes) return {DnsStatus::kNoSuchName, "a name has 1 to 253 characters"};
   std::string obstacle;
   for (const auto& server : resolver.nameservers) {
-    const auto way = find_route(cluster, client, server, {53, "UDP"}, [](const auto&, const auto&) { return 0; });
+    const auto way = route_to_name_server(cluster, client, server, {53, "UDP"});
     if (way.is_reached()) {
       const bool is_cluster_dns = way.receiver != Receiver::kInternet;
-      auto answer = try_candidates(cluster, resolver, name, type, is_cluster_dns);
+      auto answer = try_candidates(cluster, resolver, name, type, way);
       if (!is_cluster_dns && answer.status != DnsStatus::kFound) answer.reason = why_not_cluster_dns(client, server);
       return answer;
     }

@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <array>
 
+#include "kubelet-sim/traffic/gateway.hpp"
+
 namespace kubeloop::kubelet_sim::traffic {
 namespace {
 
@@ -27,7 +29,8 @@ class RouteFinder {
     const bool is_loopback = ip.starts_with("127.") || ip == "::1" || ip == "0.0.0.0";
     const bool is_on_node = !client_.pod || client_.pod->spec.hostNetwork;
     if (is_loopback && !is_on_node) return to_itself();
-    if (ip == kDnsAddress && port().number == 53) return arrive(Receiver::kDns, Party::of(dns_pod()));
+    if (ip == kDnsAddress && port().number == 53 && !cluster_.depends_on_add_ons())
+      return arrive(Receiver::kDns, Party::of(dns_pod()));
     const auto& address = is_loopback ? client_.ip : ip;
     is_loopback_ = is_loopback;
     const auto services = cluster_.services.with(address);
@@ -39,6 +42,8 @@ class RouteFinder {
       mismatch = found.error();
     }
     if (!nodes.empty()) return to_node_port(*nodes[0], address);
+    if (services.empty() && ip == kDnsAddress && cluster_.depends_on_add_ons())
+      return end(Outcome::kDropped, "no Service has the address " + ip + ", which belongs to kube-system/kube-dns");
     if (services.empty()) return to_host(address);
     return end(Outcome::kDropped,
                is_ping() ? "the address of a Service answers only on its ports, not to a ping" : mismatch);
@@ -82,6 +87,11 @@ class RouteFinder {
         return end(Outcome::kDropped,
                    fmt::format("Service {} has the label {}, so kube-proxy leaves it alone", name, label));
     }
+    if (cluster_.depends_on_add_ons() && !cluster_.add_ons.has_kube_proxy(node)) {
+      return end(Outcome::kDropped, fmt::format("no kube-proxy works on {}, so nothing there leads to Service {}",
+                                                node.empty() ? "any node" : "node " + node, name));
+    }
+    if (const auto* gateway = gateway_behind(cluster_, service)) return to_gateway(*gateway, service, port);
     // A client on that node itself is not external, whichever address it uses.
     const bool is_local =
         !node.empty() && (is_cluster_ip ? service.spec.internalTrafficPolicy == "Local"
@@ -102,6 +112,14 @@ class RouteFinder {
     is_loopback_ = false;
     if (name == "default/kubernetes") return arrive(Receiver::kApiServer, {nullptr, chosen.ip});
     return to_host(chosen.ip);
+  }
+
+  Route to_gateway(const api::Gateway& gateway, const Service& service, const api::ServicePort& port) {
+    route_.port.number = static_cast<int>(port.port);
+    if (auto why = why_no_listener(cluster_, gateway, route_.port.number); !why.empty())
+      return end(Outcome::kRejected, std::move(why));
+    route_.proxy = std::make_shared<const api::Pod>(gateway_pod(gateway, service.spec.clusterIP));
+    return arrive(Receiver::kGateway, Party::of(*route_.proxy));
   }
 
   // To an address that no Service translates.
@@ -150,6 +168,7 @@ class RouteFinder {
 
   std::string receiver_words() const {
     if (route_.receiver == Receiver::kApiServer) return "the API server";
+    if (route_.receiver == Receiver::kGateway) return "Gateway " + full_name(route_.proxy->metadata);
     if (route_.receiver == Receiver::kInternet) return route_.server.ip + " in the simulated internet";
     return route_.receiver == Receiver::kIngress ? "the Ingress controller" : route_.server.text();
   }

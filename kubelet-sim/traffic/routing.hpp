@@ -13,7 +13,7 @@ enum class Outcome {
   kDropped,   // the client waits until it gives up
 };
 
-enum class Receiver { kPod, kNode, kDns, kIngress, kApiServer, kInternet };
+enum class Receiver { kPod, kNode, kDns, kIngress, kGateway, kApiServer, kInternet };
 
 struct Route {
   Outcome outcome = Outcome::kReached;
@@ -24,6 +24,7 @@ struct Route {
   Party server;
   Port port;
   std::string client_ip;  // as the server sees it
+  std::shared_ptr<const api::Pod> proxy;  // of a Gateway; `server` points to it
 
   bool is_reached() const { return outcome == Outcome::kReached; }
 };

@@ -99,6 +99,7 @@ void GarbageCollector::on_object_change(std::string_view api_version, std::strin
     if (!std::exchange(has_definitions_, true)) context_.tasks.spawn("settle monitors", settle_monitors());
     monitors_.note_definition(metadata.name);
     kinds_.note_change();
+    if (const auto& report = context_.informers.on_definition) report(metadata.name, after != nullptr);
   }
   if (before && after && is_same_for_graph(*before, *after)) return;
   ObjectIdentity identity;

@@ -17,6 +17,7 @@ struct SessionAffinityConfig {
 BOOST_DESCRIBE_STRUCT(SessionAffinityConfig, (), (clientIP))
 struct ProxiedServiceSpec {
   std::string clusterIP, externalName, type, sessionAffinity, internalTrafficPolicy, externalTrafficPolicy;
+  std::string loadBalancerIP;
   SessionAffinityConfig sessionAffinityConfig;
   std::vector<std::string> externalIPs;
   std::vector<ServicePort> ports;
@@ -24,7 +25,7 @@ struct ProxiedServiceSpec {
 };
 BOOST_DESCRIBE_STRUCT(ProxiedServiceSpec, (),
                       (clusterIP, externalName, type, sessionAffinity, internalTrafficPolicy, externalTrafficPolicy,
-                       sessionAffinityConfig, externalIPs, ports, selector))
+                       loadBalancerIP, sessionAffinityConfig, externalIPs, ports, selector))
 struct LoadBalancerAddress {
   std::string ip;
 };
