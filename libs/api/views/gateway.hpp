@@ -2,6 +2,7 @@
 #pragma once
 #include "libs/api/codec/view.hpp"
 #include "libs/api/resource.hpp"
+#include "libs/api/views/container.hpp"
 #include "libs/api/views/meta.hpp"
 
 namespace kubeloop::api {
@@ -95,10 +96,6 @@ struct HttpMatch {
   std::string method;
 };
 BOOST_DESCRIBE_STRUCT(HttpMatch, (), (path, headers, queryParams, method))
-struct HttpHeader {
-  std::string name, value;
-};
-BOOST_DESCRIBE_STRUCT(HttpHeader, (), (name, value))
 struct HeaderChanges {
   std::vector<HttpHeader> set, add;
   std::vector<std::string> remove;
