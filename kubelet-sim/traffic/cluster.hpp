@@ -96,11 +96,12 @@ struct OpenPort {
 
 struct Corefile;
 
-// What the add-ons of a kubeadm cluster do now. Either all three functions are set, or none.
+// What the add-ons of a kubeadm cluster do now. Either all functions are set, or none.
 struct AddOns {
   std::function<bool()> are_needed;
   std::function<const Corefile*(const api::Pod&)> corefile_of;  // null if no CoreDNS runs in it
   std::function<bool(const std::string& node)> has_kube_proxy;  // "": any node
+  std::function<const api::Pod&(const api::Pod&)> as_started;   // with the DNS settings of its kubelet
 };
 
 struct Cluster {

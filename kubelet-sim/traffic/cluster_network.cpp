@@ -55,6 +55,10 @@ ClusterNetwork::ClusterNetwork(Cluster& cluster, Runtime& runtime, Rng rng)
   cluster.open_ports = [this](const api::Pod& pod) { return ports_of(pod); };
   // While commands catch up after a restart, the add-ons have not begun again.
   cluster.add_ons.are_needed = [&runtime] { return runtime.kernel().control_plane && !runtime.has_snapshot(); };
+  cluster.add_ons.as_started = [&runtime](const api::Pod& pod) -> const api::Pod& {
+    const auto* running = runtime.kernel().control_plane ? runtime.find(pod.spec.nodeName, identity_of(pod)) : nullptr;
+    return running && running->spec ? *running->spec : pod;
+  };
   cluster.add_ons.has_kube_proxy = [this](const std::string& node) { return has_kube_proxy(node); };
   cluster.add_ons.corefile_of = [this](const api::Pod& pod) -> const Corefile* {
     const auto server = name_server_in(full_name(pod.metadata));
@@ -128,9 +132,7 @@ Party ClusterNetwork::party_of(const NetworkNamespace& network) const {
 Resolver ClusterNetwork::resolver_of(const NetworkNamespace& network) const {
   if (network.pod.empty()) return {{kNodeDnsAddress}};
   const auto* pod = party_of(network).pod;
-  const auto* running =
-      pod && runtime_.kernel().control_plane ? runtime_.find(network.node, identity_of(*pod)) : nullptr;
-  if (running && running->spec) pod = running->spec.get();  // it has the settings of its kubelet
+  if (pod) pod = &cluster_.add_ons.as_started(*pod);
   const auto unlisted = imaginary_pod(network.namespace_, network.pod, {}, "");
   return Resolver::parse(resolv_conf_text(pod ? *pod : unlisted), "");
 }

@@ -163,7 +163,8 @@ Result<Reach> reach(const Cluster& cluster, const api::Pod& from, std::string_vi
   const auto client = Party::of(from);
   if (from.is_terminal()) return Reach{false, "refused: " + client.text() + " has ended"};
   if (client.ip.empty()) return Reach{false, "refused: " + client.text() + " has no address yet"};
-  const auto resolver = Resolver::parse(resolv_conf_text(from), hosts_text(from, client.ip));
+  const auto& started = cluster.depends_on_add_ons() ? cluster.add_ons.as_started(from) : from;
+  const auto resolver = Resolver::parse(resolv_conf_text(started), hosts_text(from, client.ip));
   const auto name = resolve(cluster, client, resolver, address.host);
   if (name.status != DnsStatus::kFound) return Reach{false, "refused: " + name.reason};
   const auto port = port_of_target(address, name.service);

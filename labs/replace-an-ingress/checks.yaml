@@ -1,0 +1,55 @@
+checks:
+- name: The Gateway edge is programmed
+  say: The namespace {{ns}} has no Gateway edge with the condition Programmed.
+  object: gateway/{{ns}}/edge
+  condition: Programmed
+# The controller gives the Gateway the Service edge-nginx.
+- name: The Gateway serves both applications over HTTPS
+  say: Through the Gateway, a path does not reach its application over HTTPS with the certificate.
+  points: 3
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      ip=$(getent hosts edge-nginx | cut -d' ' -f1)
+      via="--resolve {{host}}.example.test:443:$ip --resolve {{host}}.example.test:80:$ip"
+      for path in /news /api/orders; do
+        echo -n "$(curl -s -m 2 $via --cacert /trusted/ca.crt https://{{host}}.example.test$path) "
+      done
+    stdout: {contains: pages api}
+- name: The Gateway redirects HTTP to HTTPS
+  say: Through the Gateway, a request over plain HTTP is not redirected to HTTPS.
+  points: 2
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      ip=$(getent hosts edge-nginx | cut -d' ' -f1)
+      via="--resolve {{host}}.example.test:443:$ip --resolve {{host}}.example.test:80:$ip"
+      for path in /news /api/orders; do
+        curl -sI -m 2 $via http://{{host}}.example.test$path
+      done | grep -ci '^location: https://{{host}}.example.test/[na]'
+    stdout: {equals: "2"}
+- name: The Ingress is gone
+  say: There is still an Ingress.
+  objects: ingresses
+  namespace: "*"
+  count: 0
+- name: The Deployments are unchanged
+  say: One of the Deployments was changed or deleted.
+  untouched: {objects: deployments, namespace: {{ns}}}
+  brokenBy: kubectl -n {{ns}} delete deployment pages
+- name: The client trusts what it did
+  say: The ConfigMap trusted was changed or deleted.
+  untouched: {object: configmap/{{ns}}/trusted}
+  brokenBy: kubectl -n {{ns}} delete configmap trusted
+- name: The pod client is unchanged
+  say: The pod client was changed or deleted.
+  history: {kept: pod/{{ns}}/client}
+  brokenBy: kubectl -n {{ns}} delete pod client

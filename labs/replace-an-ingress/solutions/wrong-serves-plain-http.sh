@@ -1,0 +1,33 @@
+# One route on both listeners: the site also answers without TLS.
+kubectl -n {{ns}} apply -f - <<'EOF'
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata:
+  name: edge
+spec:
+  gatewayClassName: nginx
+  listeners:
+  - name: https
+    protocol: HTTPS
+    port: 443
+    hostname: "{{host}}.example.test"
+    tls:
+      certificateRefs: [{name: site-tls}]
+  - {name: http, protocol: HTTP, port: 80}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: site
+spec:
+  parentRefs:
+  - name: edge
+  hostnames: ["{{host}}.example.test"]
+  rules:
+  - matches:
+    - path: {type: PathPrefix, value: /api}
+    backendRefs: [{name: api, port: {{port}}}]
+  - backendRefs: [{name: pages, port: 80}]
+EOF
+kubectl -n {{ns}} wait gateway edge --for=condition=Programmed
+kubectl -n {{ns}} delete ingress site

@@ -1,0 +1,38 @@
+checks:
+- name: Both versions answer, and no request fails
+  say: One of the versions gets no requests, or some requests fail.
+  points: 2
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      echo $(for i in $(seq 150); do curl -s -m 2 {{host}}.example.test; done | sort -u)
+    stdout: {equals: current next}
+- name: The next version has {{percent}} % of the weight
+  say: The route does not give pages-next {{percent}} % of the weight.
+  points: 2
+  object: httproute/{{ns}}/site
+  expr: >-
+    size(self.spec.rules) > 0 && self.spec.rules.all(r,
+      r.backendRefs.exists(b, b.name == 'pages-next' && b.weight > 0) &&
+      r.backendRefs.map(b, b.name == 'pages-next' ? b.weight * 100 : 0).sum() ==
+      r.backendRefs.map(b, b.weight * {{percent}}).sum())
+- name: Only this use is permitted
+  say: The namespace {{other}} permits no reference, or more than the task asks for.
+  objects: referencegrants
+  namespace: {{other}}
+  expr: >-
+    size(objects) > 0 && objects.all(g,
+      g.spec.from.all(f, f.kind == 'HTTPRoute' && f['namespace'] == '{{ns}}') &&
+      g.spec.to.all(t, t.kind == 'Service' && t.?name.orValue('') == 'pages-next'))
+- name: The Deployments are unchanged
+  say: One of the Deployments was changed or deleted.
+  untouched: {objects: deployments, namespace: {{ns}}}
+  brokenBy: kubectl -n {{ns}} delete deployment pages
+- name: The pod client is unchanged
+  say: The pod client was changed or deleted.
+  history: {kept: pod/{{ns}}/client}
+  brokenBy: kubectl -n {{ns}} delete pod client

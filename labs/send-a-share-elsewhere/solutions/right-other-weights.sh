@@ -1,0 +1,24 @@
+# Weights need not add up to 100.
+kubectl -n {{ns}} apply -f - <<EOF
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: site
+spec:
+  parentRefs:
+  - name: edge
+  hostnames: ["{{host}}.example.test"]
+  rules:
+  - backendRefs:
+    - {name: pages, port: 80, weight: $((1000 - 10 * {{percent}}))}
+    - {name: pages-next, namespace: {{other}}, port: 80, weight: $((10 * {{percent}}))}
+EOF
+kubectl -n {{other}} apply -f - <<'EOF'
+apiVersion: gateway.networking.k8s.io/v1beta1
+kind: ReferenceGrant
+metadata:
+  name: canary
+spec:
+  from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: {{ns}}}]
+  to: [{group: "", kind: Service, name: pages-next}]
+EOF

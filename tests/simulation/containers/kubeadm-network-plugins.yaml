@@ -1,0 +1,68 @@
+apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata:
+  name: kubeadm-network-plugins
+  description: The pods of known network plugins put their configuration on their node.
+spec:
+  times: [virtual]
+  restless: true
+  cluster: {nodes: 1, kubeadm: true}
+  steps:
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: client}
+      spec:
+        nodeName: node-1
+        hostNetwork: true
+        containers:
+        - image: busybox
+          command: [sleep, 1d]
+          name: c
+          volumeMounts: [{name: host, mountPath: /host/etc/cni/net.d}]
+        volumes: [{name: host, hostPath: {path: /etc/cni/net.d}}]
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: calico}
+      spec:
+        nodeName: node-1
+        hostNetwork: true
+        containers:
+        - image: docker.io/calico/cni:v3.29.1
+          command: [/opt/cni/bin/install]
+          name: c
+          volumeMounts: [{name: host, mountPath: /host/etc/cni/net.d}]
+        volumes: [{name: host, hostPath: {path: /etc/cni/net.d}}]
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: cilium}
+      spec:
+        nodeName: node-1
+        hostNetwork: true
+        containers:
+        - image: quay.io/cilium/cilium:v1.16.5
+          command: [cilium-agent]
+          name: c
+          volumeMounts: [{name: host, mountPath: /host/etc/cni/net.d}]
+        volumes: [{name: host, hostPath: {path: /etc/cni/net.d}}]
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: weave}
+      spec:
+        nodeName: node-1
+        hostNetwork: true
+        containers:
+        - image: weaveworks/weave-kube:2.8.1
+          command: [/home/weave/init.sh]
+          name: c
+          volumeMounts: [{name: host, mountPath: /host/etc}]
+        volumes: [{name: host, hostPath: {path: /etc}}]
+  - wait:
+      exec-in:
+        pod: client
+        command: [ls, /host/etc/cni/net.d]
+        stdout: {contains: [05-cilium.conflist, 10-calico.conflist, 10-kubeloop.conflist, 10-weave.conflist]}
+      within: 3m
