@@ -3,7 +3,6 @@
 
 #include "libs/base/text.hpp"
 #include "tests/e2e/learner.hpp"
-#include "tests/support/effort.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -18,15 +17,10 @@ std::string helm_folder_for_labs() {
 TEST_CASE("every lab gives no points at first, all after each right solution, and not all after a wrong one") {
   const Learner learner;
   if (!learner.has_kubectl()) return;
-  REQUIRE(learner.run("cp -r $LABS labs").code == 0);
-  // Each script costs a cluster, so only a thorough run tries more than the first of each kind.
-  const char* thin_out = R"(for lab in labs/[a-z]*/; do for kind in right wrong; do
-    LC_ALL=C ls $lab/solutions/$kind-* | tail -n +2 | xargs rm -f; done; done)";
-  if (!is_thorough()) learner.run(thin_out);
   // The dozen clusters mostly wait. When they do not, other suites come first.
   const auto result = learner.run("PATH=$PATH:'" + helm_folder_for_labs() +
-                                      "'; ls -d labs/[a-z]*/ | nice -n 5 xargs -n 1 -P 4 kubeloop lab lint --jobs 3",
-                                  effort(1400, 3400));
+                                      "'; ls -d $LABS/[a-z]*/ | nice -n 5 xargs -n 1 -P 4 kubeloop lab lint --jobs 3",
+                                  1700);
   const std::string output = result.all();
   int proven = 0;
   for (auto line : split(output, '\n')) {

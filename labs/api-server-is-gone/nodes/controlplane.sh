@@ -1,0 +1,3 @@
+old=$(crictl ps -q --name kube-apiserver)
+sed -i 's/--authorization-mode=/--{{typo}}=/' /etc/kubernetes/manifests/kube-apiserver.yaml
+while crictl ps -q | grep -q "$old"; do sleep 0.05; done

@@ -1,0 +1,11 @@
+title: The API server starts, but never answers
+level: advanced
+minutes: 8
+points: 10
+kubeadm: true
+tracks:
+- {exam: cka, domain: troubleshooting, objective: components}
+variables:
+  ns: [harbour, market, garden]
+  app: [catalog, booking, gallery]
+  port: [2380, 2397, 23790]
