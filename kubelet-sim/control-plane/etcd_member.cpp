@@ -17,6 +17,7 @@ namespace {
 
 // Each store begins so far above the one before, so that no client ever sees a revision go backwards.
 constexpr std::int64_t kRevisionsOfStore = 1'000'000'000;
+constexpr Duration kEtcdPurgePeriod = 5s;  // so often it notices that its files are gone
 constexpr std::string_view kEtcdFlags =
     " advertise-client-urls auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention auto-tls"
     " backend-batch-interval backend-batch-limit bcrypt-cost cert-file cipher-suites client-cert-allowed-hostname"
@@ -57,14 +58,18 @@ class EtcdProgram {
     plane_.etcd_members.push_back(server);
     log("info", "ready to serve client requests");
     shell_.process().pretend_memory(40 << 20);
-    shell_.process().sleep(kLongestRun);
-    return 0;
+    const std::string mark = concatenated({kStoreMark, server->member.store, "\n"});
+    do {
+      shell_.process().sleep(plane_.host ? kEtcdPurgePeriod : kLongestRun);
+    } while (read_component_file(shell_, member_folder() + "/snap/db") == mark);
+    return log("fatal", "failed to purge snap db file", "its data folder has been removed or replaced"), 1;
   }
 
  private:
   std::string flag(std::string_view name, std::string otherwise = "") const {
     return component_flag(line_, name, std::move(otherwise));
   }
+  std::string member_folder() const { return flag("data-dir", flag("name", "default") + ".etcd") + "/member"; }
   void log(const char* level, const char* message, const std::string& error = "") {
     nlohmann::ordered_json entry = {
         {"level", level}, {"ts", api::format_micro_time(shell_.process().wall())}, {"msg", message}};
@@ -108,7 +113,7 @@ class EtcdProgram {
     return "";
   }
   std::string open_store(std::string& store) {
-    const std::string folder = flag("data-dir", flag("name", "default") + ".etcd") + "/member";
+    const std::string folder = member_folder();
     for (const char* part : {"/snap", "/wal"}) {
       if (const auto made = shell_.make_folders(folder + part); !made)
         return fmt::format("cannot access data directory: mkdir {}: {}", folder, to_lower(made.error()));
@@ -161,6 +166,14 @@ class EtcdProgram {
 };
 
 }  // namespace
+
+int print_etcd_help(Shell& shell) {
+  shell.print("Usage:\n\n  etcd [flags]\n\nFlags:\n");
+  for (const auto name : split(kEtcdFlags, ' ')) {
+    if (!name.empty()) shell.print(fmt::format("  --{}\n", name));
+  }
+  return 0;
+}
 
 int run_etcd_member(Shell& shell, const Words& line) {
   return EtcdProgram(shell, line).run();

@@ -77,7 +77,7 @@ Result<void> export_files(const std::string& root, const std::map<std::string, s
 class LocalDaemons final : public DaemonHost, public std::enable_shared_from_this<LocalDaemons> {
  public:
   struct Running {
-    std::string program, identity;  // both are empty for the store tool
+    std::string program, identity;  // both are empty for the store tool and for --help
     ProcessId process;
     int port = 0;
   };
@@ -151,7 +151,9 @@ class LocalProcess final : public HostProcess {
   }
   std::string take_written(const std::string& path) override {
     const std::string copy = below_root(host_->folder_of(number_) + "/root", path);
-    return files_[copy].take(copy);
+    std::string text = files_[copy].take(copy);
+    files_[copy].shorten(copy);
+    return text;
   }
 
  private:
@@ -190,6 +192,9 @@ std::string LocalDaemons::free_identity(const DaemonRequest& request) const {
 Result<std::unique_ptr<HostProcess>> LocalDaemons::start(const DaemonRequest& request) {
   const bool is_hub = request.component == Component::kApiServer;
   Running running{program_of(request.component), free_identity(request)};
+  const std::string path = options_.programs + "/" + running.program;
+  if (request.arguments == std::vector<std::string>{"--help"})
+    return launch({{path, "--help"}}, Running(), request, "");
   if (is_hub && std::ranges::any_of(running_, [](const auto& one) { return one.second.program == "apiserver"; }))
     return failure(409, "Conflict", "another API server runs");
   if (is_hub && !has_store(request.store)) return failure(404, "NotFound", "there is no store " + request.store);
@@ -200,7 +205,7 @@ Result<std::unique_ptr<HostProcess>> LocalDaemons::start(const DaemonRequest& re
   if (is_hub) routes.push_back(fmt::format("127.0.0.1:{0}={0}", options_.kubelet_port));
   DaemonStart start;
   start.argv = request.arguments;
-  start.argv.insert(start.argv.begin(), options_.programs + "/" + running.program);
+  start.argv.insert(start.argv.begin(), path);
   start.environment = {
       {kNodePortVariable, std::to_string(running.port)},
       {kNodeRoutesVariable, fmt::format("{}", fmt::join(routes, ","))},

@@ -36,14 +36,42 @@ struct FileExport {
   }
 };
 
+Component component_named(std::string_view program) {
+  if (program == "kube-apiserver") return Component::kApiServer;
+  return program == "kube-scheduler" ? Component::kScheduler : Component::kControllerManager;
+}
+
+int follow_daemon(Shell& shell, const DaemonRequest& request) {
+  const auto daemon = shell.container().kernel.control_plane->host->start(request);
+  if (!daemon) return shell.fail("kubeloop: " + daemon.error().message);
+  for (;; shell.process().sleep(kDaemonPoll)) {
+    const auto code = (*daemon)->exit_code();
+    pass_daemon_output(shell, **daemon);
+    if (code) return *code;
+  }
+}
+
+int print_component_help(Shell& shell, std::string_view program) {
+  if (program == "etcd") return print_etcd_help(shell);
+  if (!shell.container().kernel.control_plane->host) return not_simulated(shell);
+  return follow_daemon(shell, {.component = component_named(program), .arguments = {"--help"}});
+}
+
 }  // namespace
 
 std::optional<int> play_control_plane(Shell& shell, const Words& line) {
   const Container& container = shell.container();
   const auto name = base_name(line[0]);
-  if (!container.is_static || !container.kernel.control_plane || !shell.is_in_main_session()) return std::nullopt;
+  if (!container.is_static || !container.kernel.control_plane) return std::nullopt;
   const bool is_elected = name == "kube-scheduler" || name == "kube-controller-manager";
   if (!is_elected && name != "etcd" && name != "kube-apiserver") return std::nullopt;
+  if (line.size() == 2 && (line[1] == "--help" || line[1] == "-h")) return print_component_help(shell, name);
+  if (line.size() == 2 && line[1] == "--version") {
+    const std::string tag = image_tag(container.image_name);
+    shell.print(name == "etcd" ? "etcd Version: " + tag.substr(0, tag.find('-')) + "\n" : "Kubernetes " + tag + "\n");
+    return 0;
+  }
+  if (!shell.is_in_main_session()) return std::nullopt;
   Process& self = shell.process();
   self.handled.set(SIGTERM);
   self.on_signal = [&self](int) { self.exit_after(Duration(0), 0); };
@@ -60,14 +88,7 @@ int run_elected_component(Shell& shell, const Words& line) {
   self.pretend_memory(is_scheduler ? 25 << 20 : 50 << 20);
   if (!plane.host) return self.linger(), 0;
   for (const Instant end = self.now() + kWaitForHub; !plane.is_serving && self.now() < end;) self.sleep(5ms);
-  const auto component = is_scheduler ? Component::kScheduler : Component::kControllerManager;
-  const auto daemon = plane.host->start(daemon_request(shell, component, line));
-  if (!daemon) return shell.fail("kubeloop: " + daemon.error().message);
-  for (;; self.sleep(kDaemonPoll)) {
-    const auto code = (*daemon)->exit_code();
-    pass_daemon_output(shell, **daemon);
-    if (code) return *code;
-  }
+  return follow_daemon(shell, daemon_request(shell, component_named(base_name(line[0])), line));
 }
 
 std::string component_flag(const Words& line, std::string_view name, std::string otherwise) {

@@ -12,6 +12,7 @@ namespace kubeloop::kubelet_sim {
 // Nothing unless `line` is such a program in such a pod.
 std::optional<int> play_control_plane(Shell& shell, const Words& line);
 
+int print_etcd_help(Shell& shell);
 int run_etcd_member(Shell& shell, const Words& line);        // etcd_member.cpp
 int run_kube_apiserver(Shell& shell, const Words& line);     // api_server.cpp
 int run_elected_component(Shell& shell, const Words& line);  // the scheduler and the controller manager

@@ -117,7 +117,7 @@ std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Con
     const std::string path = absolute_path("/", mount.mountPath);
     if (volume == volumes.end() || path == "/") continue;
     auto& made = pod.volumes[mount.name];
-    if (!made) made = make_volume(pod, *volume);
+    if (!made || volume->hostPath) made = make_volume(pod, *volume);  // its path may lead elsewhere by now
     const std::string part = mount.subPath + with_variables(mount.subPathExpr, inside.variables);
     const auto& claim = volume->persistentVolumeClaim;
     files->mount(
