@@ -151,7 +151,9 @@ void replace_static_pod(KubeadmRun& run, ApiSession& api, const std::string& com
     return run.say(fmt::format("[upgrade/staticpods] The manifest of {} is up to date, skipping upgrade", component));
   const std::string pod_path =
       fmt::format("/api/v1/namespaces/kube-system/pods/{}-{}", component, run.configuration.node);
-  const std::string old_uid = text_at(api.find(pod_path), "metadata.uid");
+  std::string old_uid;
+  run.retry(kComponentPatience, "the API server has not come back",
+            [&] { old_uid = text_at(api.find(pod_path), "metadata.uid"); });
   const std::string backup = fmt::format("/etc/kubernetes/tmp/kubeadm-backup-manifests-{}/{}.yaml",
                                          node_time_text(run.disk.now, "%F-%H-%M-%S"), component);
   run.say(fmt::format("[upgrade/staticpods] Moving new manifest to {:?} and backing up old manifest to {:?}", path,
