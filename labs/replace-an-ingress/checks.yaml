@@ -14,7 +14,7 @@ checks:
     - sh
     - -c
     - |
-      ip=$(getent hosts edge-nginx | cut -d' ' -f1)
+      ip=$(curl -sk -m 2 -o /dev/null -w '%{remote_ip}' https://edge-nginx)
       via="--resolve {{host}}.example.test:443:$ip --resolve {{host}}.example.test:80:$ip"
       for path in /news /api/orders; do
         echo -n "$(curl -s -m 2 $via --cacert /trusted/ca.crt https://{{host}}.example.test$path) "
@@ -30,7 +30,7 @@ checks:
     - sh
     - -c
     - |
-      ip=$(getent hosts edge-nginx | cut -d' ' -f1)
+      ip=$(curl -sk -m 2 -o /dev/null -w '%{remote_ip}' https://edge-nginx)
       via="--resolve {{host}}.example.test:443:$ip --resolve {{host}}.example.test:80:$ip"
       for path in /news /api/orders; do
         curl -sI -m 2 $via http://{{host}}.example.test$path

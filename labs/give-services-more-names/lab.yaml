@@ -1,0 +1,11 @@
+title: Give Services more names
+level: intermediate
+minutes: 10
+points: 10
+kubeadm: true
+tracks:
+- {exam: cka, domain: networking, objective: dns}
+variables:
+  ns: [archive, library, museum]
+  domain: [east.internal, blue.internal, site-b.test]
+  alias: [intranet.office.test, portal.office.test]

@@ -1,0 +1,12 @@
+title: No name resolves
+level: intermediate
+minutes: 10
+points: 10
+kubeadm: true
+tracks:
+- {exam: cka, domain: networking, objective: dns}
+- {exam: cka, domain: troubleshooting, objective: services}
+variables:
+  ns: [harbour, orchard, quarry]
+  typo: [forwad, foward, forwards]
+  label: [coredns, core-dns, dns]

@@ -1,0 +1,53 @@
+checks:
+- name: /api leads to api
+  say: A request for /api or a path below it is not answered by api.
+  points: 2
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      echo $(curl -s -m 2 {{host}}.example.test/api) $(curl -s -m 2 {{host}}.example.test/api/orders/7)
+    stdout: {equals: api api}
+- name: Other paths lead to pages
+  say: A request for another path is not answered by pages.
+  points: 2
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      for path in / /news/today /apiary; do
+        echo -n "$(curl -s -m 2 {{host}}.example.test$path) "
+      done
+    stdout: {contains: pages pages pages}
+- name: Only this host is served
+  say: The host is not served, or other hosts are served too.
+  points: 1
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      curl -s -m 2 -o /dev/null -w '%{http_code} ' {{host}}.example.test/
+      for path in / /api; do
+        curl -s -m 2 -o /dev/null -w '%{http_code} ' -H 'Host: other.test' {{host}}.example.test$path
+      done
+    stdout: {contains: 200 404 404}
+- name: The Ingress is called site
+  say: The namespace {{ns}} has no Ingress site.
+  object: ingress/{{ns}}/site
+- name: The Deployments are unchanged
+  say: One of the Deployments was changed or deleted.
+  untouched: {objects: deployments, namespace: {{ns}}}
+  brokenBy: kubectl -n {{ns}} delete deployment pages
+- name: The pod client is unchanged
+  say: The pod client was changed or deleted.
+  history: {kept: pod/{{ns}}/client}
+  brokenBy: kubectl -n {{ns}} delete pod client

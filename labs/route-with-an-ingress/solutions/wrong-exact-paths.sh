@@ -1,0 +1,3 @@
+# Without the star, only /api itself fits.
+kubectl -n {{ns}} create ingress site --class=nginx \
+  --rule='{{host}}.example.test/api=api:{{port}}' --rule='{{host}}.example.test/*=pages:80'

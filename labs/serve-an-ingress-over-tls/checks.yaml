@@ -1,0 +1,33 @@
+checks:
+- name: The site answers over HTTPS with the certificate
+  say: A client that trusts only this certificate does not get the site.
+  points: 3
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      curl -s -m 2 --cacert /trusted/ca.crt https://{{host}}.example.test/
+    stdout: {equals: pages}
+- name: Plain HTTP redirects to HTTPS
+  say: A request over plain HTTP is not redirected to HTTPS.
+  points: 1
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      curl -sI -m 2 http://{{host}}.example.test/ | grep -i ^location
+    stdout: {contains: "https://{{host}}.example.test"}
+- name: The client trusts what it did
+  say: The ConfigMap trusted was changed or deleted.
+  untouched: {object: configmap/{{ns}}/trusted}
+  brokenBy: kubectl -n {{ns}} delete configmap trusted
+- name: The pod client is unchanged
+  say: The pod client was changed or deleted.
+  history: {kept: pod/{{ns}}/client}
+  brokenBy: kubectl -n {{ns}} delete pod client

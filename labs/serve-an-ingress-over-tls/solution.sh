@@ -1,0 +1,3 @@
+kubectl -n {{ns}} create secret tls site-tls --cert=tls.crt --key=tls.key
+kubectl -n {{ns}} patch ingress site \
+  -p '{"spec":{"tls":[{"hosts":["{{host}}.example.test"],"secretName":"site-tls"}]}}'

@@ -1,0 +1,5 @@
+# Replaces the Ingress, and gives the Secret another name.
+kubectl -n {{ns}} create secret tls certificate --cert=tls.crt --key=tls.key
+kubectl -n {{ns}} delete ingress site
+kubectl -n {{ns}} create ingress site --class=nginx \
+  --rule='{{host}}.example.test/*=pages:80,tls=certificate'
