@@ -1,0 +1,25 @@
+checks:
+- name: The node is Ready
+  say: node-1 is not Ready.
+  points: 2
+  object: node/node-1
+  condition: Ready
+- name: It takes {{pods}} pods
+  say: node-1 does not report room for exactly {{pods}} pods.
+  points: 2
+  object: node/node-1
+  matches: {status: {allocatable: {pods: "{{pods}}"}}}
+- name: It keeps memory for the system
+  say: node-1 does not hold {{reserved}}Mi of its memory back from pods.
+  object: node/node-1
+  # A kubelet may also hold back its threshold for evictions, 100Mi.
+  expr: >-
+    quantity(self.status.capacity.memory).sub(quantity(self.status.allocatable.memory)).asInteger() / 1048576
+      in [{{reserved}}, {{reserved}} + 100]
+- name: The kubelet starts at boot
+  say: The kubelet of node-1 would not start when the node boots.
+  onNode: {node: node-1, run: systemctl is-enabled kubelet}
+- name: The Node was kept
+  say: The Node node-1 was deleted.
+  history: {kept: node/node-1}
+  brokenBy: kubectl delete node node-1

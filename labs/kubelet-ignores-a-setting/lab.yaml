@@ -1,0 +1,10 @@
+title: A node has not come back from a change of its settings
+level: intermediate
+minutes: 9
+points: 10
+kubeadm: true
+tracks:
+- {exam: cka, domain: troubleshooting, objective: nodes}
+variables:
+  pods: [40, 60, 80]
+  reserved: [256, 512, 768]

@@ -1,0 +1,39 @@
+checks:
+- name: The folder of etcd is private
+  say: /var/lib/etcd does not belong to etcd:etcd, or others have access to it.
+  onNode: {node: controlplane, run: "stat -c '%U:%G %a' /var/lib/etcd", equals: "etcd:etcd 700"}
+- name: The API server has no profiling
+  say: The API server does not run with profiling turned off.
+  object: pod/kube-system/kube-apiserver-controlplane
+  expr: &off "'--profiling=false' in self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])"
+- name: The scheduler has no profiling
+  say: The scheduler does not run with profiling turned off.
+  object: pod/kube-system/kube-scheduler-controlplane
+  matches: {status: {containerStatuses: [{state: {running: {$exists: true}}}]}}
+  expr: *off
+- name: The kubelet refuses anonymous requests
+  say: The kubelet of {{worker}} is set up to take anonymous requests.
+  onNode:
+    node: "{{worker}}"
+    run: |
+      pgrep -f 'kubelet .*--anonymous-[a]uth=false' ||
+        ! sed 's/#.*//' /var/lib/kubelet/config.yaml | tr -d ' \n{' | grep -q anonymous:enabled:true
+- name: The kubelet has requests authorized
+  say: The kubelet of {{worker}} is set up to allow every request.
+  onNode:
+    node: "{{worker}}"
+    run: |
+      pgrep -f 'kubelet .*--authorization-[m]ode[= ]Webhook' ||
+        ! grep -q '^[^#]*AlwaysAllow' /var/lib/kubelet/config.yaml
+- name: The kubelet runs without a read-only port
+  say: The kubelet of {{worker}} does not run, or runs with a read-only port.
+  points: 2
+  onNode:
+    node: "{{worker}}"
+    run: |
+      systemctl is-active kubelet && ! pgrep -f 'kubelet .*--read-only-[p]ort[= ][1-9]' &&
+        ! grep -q '^readOnlyPort: *[1-9]' /var/lib/kubelet/config.yaml
+- name: etcd keeps its data
+  say: The data of etcd is no longer in /var/lib/etcd.
+  onNode: {node: controlplane, run: test -d /var/lib/etcd/member}
+  brokenBy: kubeloop ssh controlplane -- mv /var/lib/etcd/member /tmp
