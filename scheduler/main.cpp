@@ -38,6 +38,7 @@ int main(int argc, char** argv) {
     }
     config = std::move(*read);
     api::parse_as(api::kRealScheduler, line, argc, argv);  // sets the flags again
+    if (node_mode() && !config.kubeconfig.empty()) options.kubeconfig = config.kubeconfig;
   }
   client::choose_secure_port(line, options, kSecurePort);
   if (auto problem = client::check_election(config.election, config.is_elected); !problem.empty())

@@ -1,15 +1,5 @@
 // The store tool: what the program apiserver does instead of serving when kStoreToolVariable is set. It gives the etcd
 // of a kubeadm cluster its data, from the SQLite store in kNodeStoreVariable, whether a hub has that open or not.
-//
-//   revision            prints the newest revision
-//   save                prints a snapshot, which begins with "kubeloop snapshot" and keeps encrypted values encrypted
-//   status              prints "HASH REVISION KEYS BYTES" of the snapshot on its input, and needs no store
-//   restore [REVISION]  fills an empty store from the snapshot on its input. All its revisions are above REVISION and
-//                       above the snapshot's, and what is before them counts as compacted
-//   get FROM [END]      prints the key FROM, or those from FROM to before END ("": to the last), as pack() writes them:
-//                       the store's revision, then for each the key, its first and last revision, and its value
-//   keys FROM [END]     the same with empty values
-//   size                prints "REVISION BYTES"
 #pragma once
 #include <string>
 #include <string_view>
@@ -20,6 +10,15 @@
 namespace kubeloop::apiserver {
 
 // Runs one verb, and returns its output. Blocking.
+//   revision            prints the newest revision
+//   save                prints a snapshot, which begins with "kubeloop snapshot" and keeps encrypted values encrypted
+//   status              prints "HASH REVISION KEYS BYTES" of the snapshot on its input, and needs no store
+//   restore [REVISION]  fills an empty store from the snapshot on its input. All its revisions are above REVISION and
+//                       above the snapshot's, and what is before them counts as compacted
+//   get FROM [END]      prints the key FROM, or those from FROM to before END ("": to the last), as pack() writes them:
+//                       the store's revision, then for each the key, its first and last revision, and its value
+//   keys FROM [END]     the same with empty values
+//   size                prints "REVISION BYTES"
 Result<std::string> use_store_tool(const std::string& store, const std::vector<std::string>& arguments,
                                    std::string_view input);
 

@@ -32,9 +32,9 @@ namespace kubeloop::client {
 
 void add_component_flags(CommandLine& line, ComponentOptions& options) {
   line.set_version(version_line());
-  line.add("--kubeconfig", options.kubeconfig,
-           "kubeconfig file with the address of the API server and the client certificate")
-      .required();
+  auto kubeconfig = line.add("--kubeconfig", options.kubeconfig,
+                             "kubeconfig file with the address of the API server and the client certificate");
+  if (!node_mode()) kubeconfig.required();  // there, the scheduler's configuration may name it
   line.add("--secure-port", options.secure_port,
            "port of /livez, /readyz, /healthz and /metrics on 127.0.0.1; 0 = a free one, -1 = none")
       .in_range(-1, 65535)
@@ -226,6 +226,8 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   std::uint64_t seed = options.seed ? *options.seed : random_seed();
   auto make_env = [&] { return Env(context.get_executor(), clock, Rng(seed), log, faults); };
 
+  constexpr const char* kNoKubeconfig = "invalid configuration: no configuration has been provided; use --kubeconfig";
+  if (options.kubeconfig.empty()) return fail(options, log, Status(400, "BadRequest", kNoKubeconfig));
   auto config = api::load_kubeconfig(options.kubeconfig);
   if (!config) return fail(options, log, config.error());
   if (!options.master.empty()) config->server = options.master;

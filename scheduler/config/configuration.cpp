@@ -105,6 +105,7 @@ Result<Configuration> configuration_in(const json& document) {
   Configuration read;
   read.queue.initial_backoff = std::chrono::seconds(document.at("podInitialBackoffSeconds").get<int>());
   read.queue.max_backoff = std::chrono::seconds(document.at("podMaxBackoffSeconds").get<int>());
+  read.kubeconfig = document.value("clientConnection", json::object()).value("kubeconfig", "");
   const json election = document.value("leaderElection", json::object());
   read.is_elected = election.value("leaderElect", true);
   read.election = election_in(election);

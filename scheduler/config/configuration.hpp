@@ -18,6 +18,7 @@ struct Configuration {
   std::vector<ProfileSpec> profiles = {ProfileSpec()};  // at least one
   std::vector<ExtenderSpec> extenders;                  // the ignorable ones last
   QueueOptions queue;
+  std::string kubeconfig;  // of clientConnection; only node mode uses it
   bool is_elected = true;
   client::LeaderElectionOptions election;  // without an identity
 };
