@@ -92,7 +92,7 @@ Result<std::string> restore_rows(const std::string& store, std::string_view abov
   const auto [end, error] = std::from_chars(above.data(), above.data() + above.size(), revision);
   if (error != std::errc() || end != above.data() + above.size() || revision > kHighestRestoredRevision)
     return tool_error(fmt::format("\"{}\" is not a revision", above));
-  auto state = rows_of_snapshot(bytes);
+  auto state = bytes.empty() ? SqliteState() : rows_of_snapshot(bytes);
   if (!state) return failure(state.error());
   const auto lock = DirectoryLock::take(store);
   if (!lock) return failure(lock.error());

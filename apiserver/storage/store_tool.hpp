@@ -14,7 +14,7 @@ namespace kubeloop::apiserver {
 //   save                prints a snapshot, which begins with "kubeloop snapshot" and keeps encrypted values encrypted
 //   status              prints "HASH REVISION KEYS BYTES" of the snapshot on its input, and needs no store
 //   restore [REVISION]  fills an empty store from the snapshot on its input. All its revisions are above REVISION and
-//                       above the snapshot's, and what is before them counts as compacted
+//                       above the snapshot's, and what is before them counts as compacted. No input means no keys
 //   get FROM [END]      prints the key FROM, or those from FROM to before END ("": to the last), as pack() writes them:
 //                       the store's revision, then for each the key, its first and last revision, and its value
 //   keys FROM [END]     the same with empty values

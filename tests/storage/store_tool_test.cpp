@@ -81,6 +81,14 @@ TEST_CASE("a restored store has the snapshot's objects, above the given revision
   CHECK(text_of(*rows[0].object).contains("\"new\""));
 }
 
+TEST_CASE("a store that is restored from nothing is empty, and above the given revision") {
+  const tests::TemporaryFolder restored;
+  REQUIRE(use_store_tool(restored.path(), {"restore", "900"}, ""));
+  const SqliteState state = read_sqlite_state(restored.path()).value();
+  CHECK(state.revision > 900);
+  CHECK(state.rows.empty());
+}
+
 TEST_CASE("the store tool shows and saves encrypted values as they are") {
   const auto keys = parse_encryption_configuration(
       "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [pods], "
@@ -106,7 +114,7 @@ TEST_CASE("a damaged or forged snapshot restores nothing") {
   changed[changed.size() / 2] ^= 1;
   const std::string cut = snapshot.substr(0, snapshot.size() - 40);
   const tests::TemporaryFolder restored;
-  for (const std::string& bytes : {std::string(), changed, cut, cut + crypto::sha256(cut)})
+  for (const std::string& bytes : {std::string("text"), changed, cut, cut + crypto::sha256(cut)})
     CHECK(!use_store_tool(restored.path(), {"restore"}, bytes));
   CHECK(!use_store_tool(restored.path(), {"restore", "-1"}, snapshot));
   CHECK(!has_database(restored.path()));
