@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/console/programs.hpp"
 #include "kubelet-sim/control-plane/control_plane.hpp"
+#include "kubelet-sim/control-plane/etcdctl.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
@@ -66,6 +67,7 @@ void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, cons
   File& root = *runtime.machine(node.name);
   add_node_files(root, node, runtime);
   add_node_programs(root, *this);
+  if (node.role == NodeProfile::Role::kControlPlane) add_etcd_clients(root);
   if (install) install();
   for (auto& service : services) {
     service.unit = read_unit(*system->files, service.name);

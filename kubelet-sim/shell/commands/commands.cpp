@@ -6,6 +6,7 @@
 #include <charconv>
 #include <unordered_map>
 
+#include "kubelet-sim/control-plane/etcdctl.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -113,7 +114,8 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_ifconfig, "ifconfig"},
     {play_database_client,
      "pg_isready psql redis-cli valkey-cli mysqladmin mysql mariadb-admin mariadb mongo mongosh rabbitmq-diagnostics "
-     "rabbitmqctl cqlsh nodetool healthcheck.sh zkCli.sh zookeeper-ready etcdctl influx cypher-shell"},
+     "rabbitmqctl cqlsh nodetool healthcheck.sh zkCli.sh zookeeper-ready influx cypher-shell"},
+    {play_etcd_client, "etcdctl etcdutl"},
 };
 
 // A long option counts as its first letter, except these. '-' is a letter without a meaning.
