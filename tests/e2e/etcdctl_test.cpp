@@ -1,7 +1,10 @@
 // Uses etcdctl and etcdutl in a kubeadm cluster as the tasks of the exams do.
 #include <doctest/doctest.h>
 
+#include "libs/base/crypto/encoding.hpp"
 #include "tests/e2e/kubeadm_session.hpp"
+#include "tests/e2e/kubectl_versions.hpp"
+#include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -16,7 +19,8 @@ TEST_CASE("etcdctl shows the members and the keys, and says what is wrong with a
   const KubeadmSession node;
   CHECK(contains(node.ok(kEtcdctl + "endpoint health"), "^https://127.0.0.1:2379 is healthy"));
   CHECK(contains(node.ok(kEtcdctl + "member list -w table"), R"(started \| controlplane \| https://172.18.0.1:2380)"));
-  CHECK(node.ok(kEtcdctl + "endpoint status --cluster -w json | jq -r '.[0].Endpoint'") == "https://172.18.0.1:2379\n");
+  const auto status = nlohmann::json::parse(node.ok(kEtcdctl + "endpoint status --cluster -w json"));
+  CHECK(status.at(0).at("Endpoint") == "https://172.18.0.1:2379");
   CHECK(contains(node.ok("P=/etc/kubernetes/pki/etcd; ETCDCTL_API=3 ETCDCTL_CACERT=$P/ca.crt "
                          "ETCDCTL_CERT=$P/peer.crt ETCDCTL_KEY=$P/peer.key etcdctl member list"),
                  "^[0-9a-f]+, started, controlplane, "));
@@ -26,9 +30,11 @@ TEST_CASE("etcdctl shows the members and the keys, and says what is wrong with a
       contains(node.ok(kEtcdctl + "get /registry/secrets/default/s"), "^/registry/secrets/default/s\nk8s[^]*readable"));
   CHECK(node.ok(kEtcdctl + "get /registry/minions/ --prefix --keys-only") ==
         "/registry/minions/controlplane\n\n/registry/minions/node-1\n\n");
-  CHECK(node.ok(kEtcdctl + "get /registry/minions --prefix --limit 1 --order=DESCEND -w json | "
-                           "jq -c '[.count, .more, (.kvs[].key | @base64d)]'") ==
-        "[2,true,\"/registry/minions/node-1\"]\n");
+  const auto last =
+      nlohmann::json::parse(node.ok(kEtcdctl + "get /registry/minions --prefix --limit 1 --order=DESCEND -w json"));
+  CHECK(last.at("count") == 2);
+  CHECK(last.at("more") == true);
+  CHECK(last.at("kvs").at(0).at("key") == crypto::base64_encode("/registry/minions/node-1"));
   CHECK(node.ok(kEtcdctl + "get /registry/nothing").empty());
 
   for (const auto& [script, error] : std::vector<std::pair<std::string, std::string>>{
@@ -46,11 +52,15 @@ TEST_CASE("etcdctl shows the members and the keys, and says what is wrong with a
 }
 
 TEST_CASE("a snapshot that is saved in the pod of etcd brings deleted objects back") {
+  const auto kubectls = find_kubectls();
+  if (kubectls.empty()) return skip_test(kNoRecentKubectl);
   const KubeadmSession node;
   node.ok("kubectl create configmap before");
-  const std::string save = kEtcdctl + "snapshot save /var/lib/etcd/backup.db";
-  node.wait_for("kubectl -n kube-system exec etcd-controlplane -- sh -c '" + save + "'",
-                "Snapshot saved at /var/lib/etcd/backup.db");
+  node.wait_for("kubectl -n kube-system get pod etcd-controlplane", "Running");
+  const auto saved =
+      node.cluster.kubectl(kubectls.back().path, {"-n", "kube-system", "exec", "etcd-controlplane", "--", "sh", "-c",
+                                                  kEtcdctl + "snapshot save /var/lib/etcd/backup.db"});
+  REQUIRE_MESSAGE(saved.out == "Snapshot saved at /var/lib/etcd/backup.db\n", saved.all());
   node.ok("kubectl delete configmap before && kubectl create configmap after");
   CHECK(contains(node.ok("etcdutl snapshot status /var/lib/etcd/backup.db -w table"),
                  R"(HASH +\| REVISION \| TOTAL KEYS \| TOTAL SIZE[^]* [kM]B \|)"));
