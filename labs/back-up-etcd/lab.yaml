@@ -1,0 +1,11 @@
+title: Back up the cluster
+level: intermediate
+minutes: 7
+points: 10
+kubeadm: true
+tracks:
+- {exam: cka, domain: architecture, objective: maintenance}
+variables:
+  ns: [harbour, market, garden]
+  app: [catalog, booking, gallery]
+  name: [before-upgrade, nightly, release]
