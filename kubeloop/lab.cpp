@@ -412,9 +412,11 @@ awaitable<Result<int>> lab_reset(LabCall& call, Attempt& attempt) {
 awaitable<Result<int>> lab_solution(LabCall& /*call*/, Attempt& attempt) {
   attempt.progress.saw_solution = true;
   if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
-  // Nothing else, and in a pipe unchanged, so that bash can run it.
+  // Nothing else, and in a pipe without escapes, so that bash can run it.
   const std::string solution = paragraph(attempt.lab.solution);
-  fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? printable(solution) : solution);
+  // `kubeloop ssh` would take the rest of the script as its input, unless bash has read all of it before.
+  const std::string piped = solution.contains("kubeloop ssh") ? "{\n" + solution + "}\n" : solution;
+  fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? printable(solution) : piped);
   co_return 0;
 }
 

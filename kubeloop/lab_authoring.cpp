@@ -21,7 +21,7 @@ std::string proven_by(const std::vector<lab::Solution>& tried) {
   if (tried.front().file != lab::kOwnSolution) return "100 % after " + tried.front().file;
   const auto right = std::ranges::count_if(tried, &lab::Solution::is_right) - 1;
   const std::string others =
-      fmt::format("; {} other right and {} wrong ones are graded so", right, std::ssize(tried) - right - 1);
+      fmt::format("; the others are graded fairly: {} right, {} wrong", right, std::ssize(tried) - right - 1);
   return "0 % before its solution, 100 % after it" + (tried.size() > 1 ? others : "");
 }
 

@@ -92,6 +92,8 @@ TEST_CASE("a reset prepares the nodes again, and a script that fails there ends 
     kubeloop lab check; kubeloop lab reset; kubeloop ssh node-1 -- cat /etc/app/colour /etc/app/first
     kubeloop lab stop)",
                  "^ ✓ It is blue\n[^]*✗ Constraint: The first colour[^]*\nred\nred\n");
+  learner.expect("enter on-nodes; kubeloop lab solution | bash; kubeloop lab check; kubeloop lab stop",
+                 "10 of 10 points");
   const std::string start = "; kubeloop lab start on-nodes --labs mine; echo code $?";
   learner.expect(
       "mkdir mine; cp -r $MORE/on-nodes mine; echo 'cat /nothing; true' > mine/on-nodes/nodes/node-1.sh" + start,
@@ -124,7 +126,7 @@ TEST_CASE("a lab whose API server is down is graded as far as it can be, and onl
 TEST_CASE("lint names each other solution that is not graded as its name says") {
   const Learner learner;
   if (!learner.has_kubectl()) return;
-  learner.expect("kubeloop lab lint $MORE/on-nodes", "ok, .*; 1 other right and 1 wrong");
+  learner.expect("kubeloop lab lint $MORE/on-nodes", "ok, .*graded fairly: 1 right, 1 wrong");
   // The scheduler and the kubelet do the rest of the work after the script has ended.
   learner.expect(R"(kubeloop lab new late > /dev/null; cd late/solutions; rm *
     cat > ../checks.yaml <<< 'checks: [{name: a, say: b, object: pod/job, matches: {status: {phase: Succeeded}}}]'

@@ -306,6 +306,15 @@ TEST_CASE("an exam shares its tasks by the weights of the domains that have labs
   CHECK(draw_tasks(catalogue, "x", 50, Rng(1)).size() == 7);
 }
 
+TEST_CASE("each of our labs has another right solution and a wrong one") {
+  for (const auto& folder : lab_folders(source_folder() + "/labs")) {
+    const auto solutions = load_other_solutions(load_lab(folder, 1).value());
+    REQUIRE_MESSAGE(solutions.has_value(), solutions.error().message);
+    const auto right = std::ranges::count_if(*solutions, &Solution::is_right);
+    CHECK_MESSAGE((right > 0 && right < std::ssize(*solutions)), folder);
+  }
+}
+
 TEST_CASE("all our labs start with other seeds too, and each constraint says how to break it") {
   const auto catalogue = load_catalogue({source_folder() + "/labs"}).value();
   CHECK(catalogue.broken.empty());
