@@ -68,6 +68,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   // ---- For the console. Starting and stopping take effect with the next turn of the event loop.
   void start(SystemService& service);
   void stop(SystemService& service);
+  void log(const SystemService& service, std::string writer, std::string_view text, bool is_error = false);
   SystemService& containerd() { return services[0]; }
   SystemService& kubelet() { return services[1]; }
 
@@ -76,6 +77,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   Runtime& runtime;
   const std::shared_ptr<Container> system;  // the processes and files of the node itself
   std::array<SystemService, 2> services;
+  std::map<std::string, SystemService> other_services;  // other_units.hpp
   std::deque<JournalEntry> journal;  // the newest entries
   WaitList journal_changed;
 
@@ -89,7 +91,6 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   void activate(SystemService& service);
   void fail(SystemService& service, const std::string& exit_status);
   void set_state(SystemService& service, SystemService::State state);
-  void log(const SystemService& service, std::string writer, std::string_view text, bool is_error = false);
 
   Clock& clock_;
   std::function<void()> on_change_;

@@ -5,6 +5,7 @@
 
 #include <ctime>
 
+#include "kubelet-sim/console/tools.hpp"
 #include "kubelet-sim/kubeadm/install.hpp"
 #include "kubelet-sim/kubeadm/node_programs.hpp"
 #include "libs/base/text.hpp"
@@ -16,15 +17,6 @@ namespace {
 int run_service(Machine& machine, Shell& shell, const Words& line) {
   if (line.size() != 3) return shell.fail("Usage: service NAME COMMAND");
   return run_systemctl(machine, shell, {"systemctl", line[2], line[1]});
-}
-
-// `sudo -i`, `sudo su -` and `sudo COMMAND`. The user is root already.
-int run_as_root(Machine&, Shell& shell, const Words& line) {
-  auto rest = line.begin() + 1;
-  while (rest != line.end() && (rest->starts_with('-') || *rest == "root") && *rest != "-c") ++rest;
-  Words command(rest, line.end());
-  if (command.empty() || command[0] == "-c") command.insert(command.begin(), "bash");
-  return shell.exec(command);
 }
 
 int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
@@ -39,17 +31,6 @@ int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
   return 0;
 }
 
-// The exams have it as an alias. As a program it also works in scripts and after `watch`.
-int run_k(Machine&, Shell& shell, const Words& line) {
-  Words command = line;
-  command[0] = "kubectl";
-  return shell.exec(command);
-}
-
-int refuse_editor(Machine&, Shell& shell, const Words&) {
-  return shell.fail("kubeloop: editors are not simulated; use `sed -i s/OLD/NEW/ FILE` or `cat > FILE`", 127);
-}
-
 constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
     {run_systemctl, "systemctl"},
     {run_journalctl, "journalctl"},
@@ -57,19 +38,18 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
     {run_apparmor_parser, "apparmor_parser"},
     {run_apparmor_status, "aa-status apparmor_status"},
     {run_service, "service"},
-    {run_as_root, "sudo su"},
     {run_daemon_by_hand, "kubelet containerd"},
-    {run_k, "k"},
-    {refuse_editor, "vi vim nano"},
-    {nullptr, "ps pgrep pkill top watch curl wget nc nslookup ping kubectl"},  // as in containers
+    {nullptr, "pgrep pkill top watch curl wget nc nslookup ping"},  // as in containers
 };
 
 }  // namespace
 
 void add_node_programs(File& root, Machine& machine) {
+  add_kernel_files(root, machine);
   File& folder = *root.add("/usr/bin", File::Kind::kFolder);
   folder.fill = [&machine, add_usual = std::move(folder.fill)](File& programs) {
     if (add_usual) add_usual(programs);
+    add_node_tools(programs, machine);
     for (const auto& [run, names] : kNodePrograms) {
       for (auto name : split(names, ' ')) {
         const auto file = programs.add(name, File::Kind::kProgram);

@@ -41,6 +41,8 @@ class ApiSession {
   Json write(const std::string& method, const std::string& target, const Json& body);
   Json patch(const std::string& target, const std::string& type, const Json& body);
 
+  const std::string& server() const { return access_.server; }
+
   std::string own_namespace = "default";
 
  private:

@@ -127,9 +127,7 @@ void set_images(Invocation& run, const Words& words) {
   const auto split = split_off_changes(words, "=");
   if (split.second.empty()) give_up("at least one image update is required");
   run.for_each_object(split.first, [&](const Target& target) {
-    const Json::json_pointer where(target.kind.name == "Pod"       ? "/spec"
-                                   : target.kind.name == "CronJob" ? "/spec/jobTemplate/spec/template/spec"
-                                                                   : "/spec/template/spec");
+    const Json::json_pointer where(pod_spec_pointer(target.kind));
     const Json spec = target.manifest.value(where, Json());
     Json patch;
     for (const auto& change : split.second) {

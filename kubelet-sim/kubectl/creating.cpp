@@ -11,23 +11,6 @@
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
-Target new_object(Invocation& run, const Words& words, const std::string& group, const std::string& name) {
-  if (words.size() != 1) give_up(fmt::format("exactly one NAME is required, got {}", words.size()));
-  Kind kind{group, "v1", to_lower(name) + "s", to_lower(name), name};
-  kind.is_namespaced = name != "Namespace";
-  Target target = run.target_in_namespace(kind, words[0]);
-  target.manifest = {{"apiVersion", kind.api_version()}, {"kind", name}, {"metadata", {{"name", words[0]}}}};
-  if (kind.is_namespaced && run.flags.has("namespace")) target.manifest["metadata"]["namespace"] = target.namespace_;
-  return target;
-}
-
-// `what` comes before the server's message.
-void create_from_flags(Invocation& run, const Target& target, const std::string& what) {
-  const auto refusal = refusal_of([&] { create_object(run, target, "kubectl-create"); });
-  if (refusal)
-    give_up(refusal->code == 0 ? refusal->message : fmt::format("failed to create {} {}", what, refusal->message));
-}
-
 std::map<std::string, std::string> data_from_flags(Invocation& run) {
   std::map<std::string, std::string> data;
   const auto add = [&](std::string_view key, std::string_view value) {
@@ -74,12 +57,6 @@ void create_secret(Invocation& run, const Words& words, const std::string& type,
   create_from_flags(run, secret, "secret");
 }
 
-Json new_container(const Invocation& run, const std::string& name, const std::string& image) {
-  Json container{{"name", name}, {"image", image}, {"resources", Json::object()}};
-  if (!run.flags.command.empty()) container["command"] = run.flags.command;
-  return container;
-}
-
 void copy_job_template(Invocation& run, Json& job) {
   const Target source = run.fetch(run.targets({run.flags.value("from")}).at(0)).at(0);
   if (source.kind.name != "CronJob") give_up("unknown object type " + source.kind.name);
@@ -98,6 +75,28 @@ void copy_job_template(Invocation& run, Json& job) {
 }
 
 }  // namespace
+
+Target new_object(Invocation& run, const Words& words, const std::string& group, const std::string& name) {
+  if (words.size() != 1) give_up(fmt::format("exactly one NAME is required, got {}", words.size()));
+  Kind kind{group, "v1", to_lower(name) + (name.ends_with('s') ? "es" : "s"), to_lower(name), name};
+  kind.is_namespaced = name != "Namespace" && name != "PriorityClass" && !name.starts_with("Cluster");
+  Target target = run.target_in_namespace(kind, words[0]);
+  target.manifest = {{"apiVersion", kind.api_version()}, {"kind", name}, {"metadata", {{"name", words[0]}}}};
+  if (kind.is_namespaced && run.flags.has("namespace")) target.manifest["metadata"]["namespace"] = target.namespace_;
+  return target;
+}
+
+void create_from_flags(Invocation& run, const Target& target, const std::string& what) {
+  const auto refusal = refusal_of([&] { create_object(run, target, "kubectl-create"); });
+  if (refusal)
+    give_up(refusal->code == 0 ? refusal->message : fmt::format("failed to create {} {}", what, refusal->message));
+}
+
+Json new_container(const Invocation& run, const std::string& name, const std::string& image) {
+  Json container{{"name", name}, {"image", image}, {"resources", Json::object()}};
+  if (!run.flags.command.empty()) container["command"] = run.flags.command;
+  return container;
+}
 
 void create_config_map(Invocation& run, const Words& words) {
   Target map = new_object(run, words, "", "ConfigMap");

@@ -39,10 +39,10 @@ Words Flags::operands_of(const Words& line, std::string_view known) {
 }
 
 Flags::Flags(const Words& line, std::string_view known, bool is_strict) {
-  constexpr std::size_t kMaxWords = 2000;
+  constexpr std::size_t kMaxWords = 2000, kMostLetters = 4;
   if (line.size() > kMaxWords) give_up("kubeloop: the command line has too many words");
   for (std::size_t i = 1; i < line.size(); ++i) {
-    const std::string& word = line[i];
+    std::string word = line[i];
     if (word == "--") {
       command.assign(line.begin() + static_cast<std::ptrdiff_t>(i) + 1, line.end());
       return;
@@ -50,6 +50,12 @@ Flags::Flags(const Words& line, std::string_view known, bool is_strict) {
     if (word.size() < 2 || word[0] != '-') {
       operands.push_back(word);
       continue;
+    }
+    // In "-it", each letter but the last is a flag without a value.
+    for (; word[1] != '-' && word.size() > 2 && word.size() <= kMostLetters && word[2] != '='; word.erase(1, 1)) {
+      const auto letter = find_known_flag(known, word.substr(1, 1));
+      if (!letter || letter->takes_value) break;
+      given_[letter->name].emplace_back("true");
     }
     const std::size_t end = word[1] == '-' ? std::min(word.find('='), word.size()) : 2;
     const auto found = find_known_flag(known, word[1] == '-' ? word.substr(2, end - 2) : word.substr(1, 1));
@@ -89,6 +95,12 @@ std::int64_t Flags::number(const std::string& name, std::int64_t otherwise) cons
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), otherwise);
   if (error == std::errc() && end == text.data() + text.size()) return otherwise;
   give_up(fmt::format(R"(invalid argument "{}" for "--{}" flag)", text, name));
+}
+
+Flags Flags::without(const std::string& name) const {
+  Flags rest = *this;
+  rest.given_.erase(name);
+  return rest;
 }
 
 Duration Flags::duration(const std::string& name, Duration otherwise) const {

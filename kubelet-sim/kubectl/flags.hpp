@@ -29,6 +29,7 @@ class Flags {
   Words all(const std::string& name) const { return has(name) ? given_.at(name) : Words(); }
   std::string required(const std::string& name) const;
   std::int64_t number(const std::string& name, std::int64_t otherwise) const;
+  Flags without(const std::string& name) const;
   Duration duration(const std::string& name, Duration otherwise) const;
 
   Words operands;

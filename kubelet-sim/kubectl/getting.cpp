@@ -99,6 +99,27 @@ void print_tables(Invocation& run, const std::vector<Target>& targets) {
   if (tables.empty()) report_none_found(run, !targets.empty() && targets[0].kind.is_namespaced);
 }
 
+// Asks every second, and prints the rows of the objects that have changed.
+void watch_table(Invocation& run, const Target& target) {
+  const auto path = (target.name.empty() ? target.collection_path() : target.path()) + run.list_query();
+  std::set<std::string> known;
+  for (bool has_head = run.flags.is_on("no-headers");; run.shell.process().sleep(1s)) {
+    run.shell.set_memory(0);
+    const Json table = run.api.get(path, kAcceptTable);
+    const auto rows = table_rows(run, target, table, false);
+    const auto before = std::exchange(known, {});
+    std::vector<Words> changed;
+    for (std::size_t i = 1; i < rows.size(); ++i) {
+      const Json& metadata = json_at(table["rows"][i - 1], "object.metadata");
+      const std::string version = text_at(metadata, "uid") + text_at(metadata, "resourceVersion");
+      known.insert(version);
+      if (!before.contains(version)) changed.push_back(rows[i]);
+    }
+    if (!changed.empty() && !std::exchange(has_head, true)) changed.insert(changed.begin(), rows[0]);
+    run.print_rows(changed);
+  }
+}
+
 void describe_object(Invocation& run, const Target& target) {
   constexpr std::string_view kNextLine = "\n              ";
   Json object = target.manifest;
@@ -131,6 +152,11 @@ void get_objects(Invocation& run, const Words& words) {
   if (run.flags.has("raw")) return run.shell.print(run.api.send("GET", run.flags.value("raw")));
   const auto targets = run.targets(words, true);
   const std::string output = run.flags.value("output");
+  if (run.flags.is_on("watch")) {
+    if (targets.size() != 1 || run.flags.has("sort-by") || (!output.empty() && output != "wide"))
+      give_up("kubeloop: --watch is simulated only for the table of one kind");
+    return watch_table(run, targets[0]);
+  }
   if (output.empty() || output == "wide") return print_tables(run, targets);
   Json items = Json::array();
   for (const auto& target : targets) {

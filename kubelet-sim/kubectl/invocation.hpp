@@ -3,6 +3,10 @@
 #pragma once
 #include "kubelet-sim/kubectl/api_session.hpp"
 
+namespace kubeloop::kubelet_sim {
+class Machine;
+}
+
 namespace kubeloop::kubelet_sim::kubectl {
 
 // A kind of objects, as discovery describes it.
@@ -29,7 +33,8 @@ struct Target {
 
 class Invocation {
  public:
-  Invocation(Shell& s, Flags f) : shell(s), flags(std::move(f)), api(shell, flags) {}
+  Invocation(Shell& s, Flags f, ApiSession session, Machine* node)
+      : shell(s), flags(std::move(f)), api(std::move(session)), machine(node) {}
 
   // discovery.cpp. They give up if the server has no such kind.
   const std::vector<Kind>& all_kinds();
@@ -63,6 +68,7 @@ class Invocation {
   Shell& shell;
   Flags flags;
   ApiSession api;
+  Machine* machine;  // on which it runs; null in a container
   int exit_code = 0;
 
  private:

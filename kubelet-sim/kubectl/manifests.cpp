@@ -105,14 +105,30 @@ void apply_on_client(Invocation& run, Target& target) {
   run.report(target, result, result == live ? "unchanged" : "configured");
 }
 
+void replace_by_force(Invocation& run, Target& target) {
+  if (run.flags.has("dry-run")) give_up("--dry-run can not be used when --force is set");
+  Json options{{"propagationPolicy", "Background"}};
+  if (const auto grace = run.flags.number("grace-period", -1); grace >= 0) options["gracePeriodSeconds"] = grace;
+  const std::string uid = text_at(run.api.find(target.path()), "metadata.uid");
+  if (!uid.empty()) {
+    run.api.write("DELETE", target.path(), options);
+    run.shell.print(
+        fmt::format("{} \"{}\" deleted\n", target.kind.with_group(to_lower(target.kind.name)), target.name));
+    for (; text_at(run.api.find(target.path()), "metadata.uid") == uid; run.shell.process().sleep(500ms))
+      run.shell.set_memory(0);
+  }
+  target.manifest["metadata"].erase("resourceVersion");
+  create_object(run, target, "kubectl-replace", "replaced");
+}
+
 }  // namespace
 
-void create_object(Invocation& run, Target target, const std::string& manager) {
+void create_object(Invocation& run, Target target, const std::string& manager, const std::string& done) {
   if (run.flags.is_on("save-config")) note_as_applied(target.manifest);
   if (!run.is_dry_run("client"))
     target.manifest = run.api.write("POST", target.collection_path() + manifest_query(run, manager), target.manifest);
   target.name = text_at(target.manifest, "metadata.name");
-  run.report(target, target.manifest, "created");
+  run.report(target, target.manifest, done);
 }
 
 void create_from_files(Invocation& run, const Words& words) {
@@ -131,6 +147,7 @@ void apply_files(Invocation& run, const Words& words) {
 
 void replace_from_files(Invocation& run, const Words& words) {
   for_each_manifest(run, words, "replace", [&](Target& target) {
+    if (run.flags.is_on("force")) return replace_by_force(run, target);
     while_doing(target, "replacing", [&] {
       if (text_at(target.manifest, "metadata.resourceVersion").empty())
         target.manifest["metadata"]["resourceVersion"] =

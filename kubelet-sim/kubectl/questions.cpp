@@ -5,19 +5,53 @@
 #include <algorithm>
 #include <set>
 
+#include "kubelet-sim/console/programs.hpp"
+#include "kubelet-sim/kubeadm/install.hpp"
 #include "kubelet-sim/kubectl/verbs.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
+namespace {
+
+void list_own_rights(Invocation& run) {
+  const Json review = run.api.write("POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews",
+                                    {{"spec", {{"namespace", run.namespace_()}}}});
+  const auto listed = [](const Json& rule, const char* key) {
+    return fmt::format("[{}]", fmt::join(rule.value(key, Words()), " "));
+  };
+  std::vector<Words> rows = {{"Resources", "Non-Resource URLs", "Resource Names", "Verbs"}};
+  for (const Json& rule : json_at(review, "status.resourceRules")) {
+    for (const auto& group : rule.value("apiGroups", Words{""})) {
+      for (const auto& resource : rule.value("resources", Words())) {
+        run.shell.use_memory(sizeof(Words));
+        rows.push_back({Kind{group}.with_group(resource), "[]", listed(rule, "resourceNames"), listed(rule, "verbs")});
+      }
+    }
+  }
+  for (const Json& rule : json_at(review, "status.nonResourceRules"))
+    rows.push_back({"", listed(rule, "nonResourceURLs"), "[]", listed(rule, "verbs")});
+  run.print_rows(rows);
+}
+
+}  // namespace
 
 void show_version(Invocation& run, const Words& /*words*/) {
+  const std::string package = run.machine ? kubeadm::installed_version(*run.machine->system->files, "kubectl") : "";
+  const std::string own = package.empty() ? "1.35.0" : package.substr(0, package.find('-'));
+  const std::string minor = std::to_string(whole_number(own.substr(own.find('.') + 1)));
   Json versions{
-      {"clientVersion", {{"major", "1"}, {"minor", "35"}, {"gitVersion", "v1.35.0"}, {"platform", "linux/amd64"}}}};
+      {"clientVersion", {{"major", "1"}, {"minor", minor}, {"gitVersion", "v" + own}, {"platform", "linux/amd64"}}}};
   const bool is_text = run.flags.value("output").empty();
-  if (is_text) run.shell.print("Client Version: v1.35.0\n");
+  if (is_text) run.shell.print("Client Version: v" + own + "\n");
   if (!run.flags.is_on("client")) run.attempt([&] { versions["serverVersion"] = run.api.get("/version"); });
   if (!is_text) return run.print_object(versions);
   if (const auto server = text_at(versions, "serverVersion.gitVersion"); !server.empty())
     run.shell.print("Server Version: " + server + "\n");
+}
+
+void show_cluster_info(Invocation& run, const Words& words) {
+  if (!words.empty()) give_up("kubeloop: kubectl cluster-info " + words[0] + " is not simulated");
+  run.api.get("/api/v1/namespaces/kube-system/services");
+  run.shell.print("Kubernetes control plane is running at " + run.api.server() + "\n");
 }
 
 void list_resources(Invocation& run, const Words& /*words*/) {
@@ -46,6 +80,7 @@ void list_versions(Invocation& run, const Words& /*words*/) {
 }
 
 void ask_can_i(Invocation& run, const Words& words) {
+  if (run.flags.is_on("list")) return list_own_rights(run);
   if (words.size() != 2) give_up("you must specify two arguments: verb resource or verb resource/resourceName.");
   Json spec;
   if (words[1].starts_with('/')) {

@@ -12,7 +12,7 @@
 
 namespace kubeloop::kubelet_sim {
 
-enum class Channel : std::uint8_t { kInput = 0, kOutput = 1, kErrors = 2, kStatus = 3, kSize = 4 };
+enum class Channel : std::uint8_t { kInput = 0, kOutput = 1, kErrors = 2, kStatus = 3, kSize = 4, kEdit = 5 };
 
 struct ChannelInput {
   Channel channel = Channel::kInput;
@@ -40,6 +40,7 @@ class Channels {
 // What the client asked for.
 struct ChannelRequest {
   bool has_input = false, has_output = false, has_errors = false, has_terminal = false;
+  bool is_console = false, has_editor = false;  // of `kubeloop ssh` (terminal/user_terminal.hpp)
 };
 
 // Chooses the protocol and sets the headers of the answer 101. Null when the client offers none that we know;

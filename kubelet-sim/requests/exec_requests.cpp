@@ -70,7 +70,9 @@ http::Response serve_console(KubeletSim& sim, const std::string& node, const htt
   const Machine* machine = sim.machine(node);
   if (!machine) return http::status_response(404, "NotFound", fmt::format("there is no simulated node \"{}\"", node));
   if (!url.has("command")) return refusal(400, "you must specify at least 1 command");
-  const auto wanted = channels_in(url);
+  auto wanted = channels_in(url);
+  wanted.is_console = true;
+  wanted.has_editor = http::is_switched_on(url, "editor");
   http::Response response;
   if (auto channels = open_channels(request.headers, wanted, response)) {
     response.body =

@@ -32,7 +32,10 @@ class ExecStream final : public http::Duplex {
   awaitable<Result<void>> write(std::string bytes) override {
     if (!session_) co_return Result<void>();
     for (const auto& input : channels_->read(bytes, out_)) {
-      if (input.channel != Channel::kInput) continue;
+      if (input.channel != Channel::kInput) {
+        session_->receive_about_terminal(input.channel, input.bytes);
+        continue;
+      }
       session_->receive(input.bytes);
       if (input.is_end) session_->end_input();
     }
@@ -58,6 +61,7 @@ class ExecStream final : public http::Duplex {
     const auto output = session_->take_output();
     if (!output.printed.empty()) channels_->write(Channel::kOutput, output.printed, out_);
     if (!output.errors.empty()) channels_->write(Channel::kErrors, output.errors, out_);
+    if (!output.edit_request.empty()) channels_->write(Channel::kEdit, output.edit_request, out_);
     if (const auto status = session_->final_status(); status && output.empty()) {
       channels_->finish(*status, out_);
       close();

@@ -45,6 +45,11 @@ std::unique_ptr<UserSession> UserSession::exec(std::shared_ptr<Container> contai
                                                  : nowhere};
   self->process_->session->is_attended = true;
   if (wanted.has_input) self->input_ = input.writer;
+  if (wanted.is_console && wanted.has_terminal && wanted.has_input && wanted.has_output) {
+    self->console_ = std::make_shared<UserTerminal>(output.writer, wanted.has_editor);
+    self->process_->streams = {self->console_, self->console_, self->console_};
+    self->input_ = nullptr;
+  }
   self->output_ = output.reader;
   self->errors_ = errors.reader;
   return self;
@@ -72,6 +77,7 @@ UserSession::~UserSession() {
 }
 
 void UserSession::receive(std::string_view input) {
+  if (console_ && console_->type(input)) container_->signal(*process_->session, SIGINT);
   if (!input_ || input.empty() || process_->exit_code()) return;
   if (!has_terminal_) return void(input_->put(input, WallTime()));
   for (const auto& entry : terminal_.type(input, echo_)) {
@@ -87,7 +93,22 @@ void UserSession::receive(std::string_view input) {
   container_->log.append(std::exchange(echo_, ""), false, container_->kernel.clock.wall());
 }
 
+void UserSession::receive_about_terminal(Channel channel, std::string_view bytes) {
+  constexpr std::size_t kMaxSizeBytes = 100;
+  if (console_ && channel == Channel::kEdit) console_->receive_edit_answer(bytes);
+  if (!console_ || channel != Channel::kSize) return;
+  auto size = nlohmann::json::parse(bytes.substr(0, kMaxSizeBytes), nullptr, false);
+  if (size.is_object() && size["Width"].is_number_integer() && size["Height"].is_number_integer())
+    console_->resize(size["Width"].get<std::int64_t>(), size["Height"].get<std::int64_t>());
+}
+
+bool UserSession::is_full() const {
+  if (console_) return console_->has_unread_flood();
+  return (input_ && input_->is_full()) || echo_.size() > kPipeBytes;
+}
+
 void UserSession::end_input() {
+  if (console_) console_->end_input();
   if (is_attached_ && input_ && !closes_input_) has_detached_ = true;
   input_ = nullptr;
   if (closes_input_) container_->input = nullptr;
@@ -102,6 +123,7 @@ UserSession::Output UserSession::take_output() {
     (piece->is_error && !has_terminal_ ? output.errors : output.printed) = std::move(piece->text);
   }
   if (has_terminal_) output.printed = std::exchange(echo_, "") + for_terminal(output.printed);
+  if (console_ && output.empty()) output.edit_request = console_->take_edit_request();
   return output;
 }
 
@@ -113,7 +135,7 @@ std::optional<std::string> UserSession::final_status() const {
 }
 
 void UserSession::watch(const std::shared_ptr<Waiter>& waiter) {
-  for (const auto& stream : {input_, output_, errors_}) {
+  for (const auto& stream : {input_, output_, errors_, StreamPointer(console_)}) {
     if (stream) stream->watch(waiter);
   }
   if (process_) process_->ended.add(waiter);

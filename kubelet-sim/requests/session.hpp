@@ -8,7 +8,7 @@
 
 #include "kubelet-sim/kernel/container.hpp"
 #include "kubelet-sim/requests/channels.hpp"
-#include "kubelet-sim/requests/terminal.hpp"
+#include "kubelet-sim/terminal/user_terminal.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -16,7 +16,8 @@ class UserSession {
  public:
   struct Output {
     std::string printed, errors;
-    bool empty() const { return printed.empty() && errors.empty(); }
+    std::string edit_request;  // only after all that was printed before it
+    bool empty() const { return printed.empty() && errors.empty() && edit_request.empty(); }
   };
 
   // Starts the command. If the session is destroyed while that runs, it is killed with all that it has started.
@@ -28,10 +29,12 @@ class UserSession {
   ~UserSession();
 
   void receive(std::string_view input);
+  // What the client sends on Channel::kSize and Channel::kEdit. Only a console heeds it.
+  void receive_about_terminal(Channel channel, std::string_view bytes);
   // This ends an attached session if the container's input stays open, as in containerd.
   void end_input();
   // The process has not read what it got: the client must wait.
-  bool is_full() const { return (input_ && input_->is_full()) || echo_.size() > kPipeBytes; }
+  bool is_full() const;
   // The next piece, of bounded size; empty if there is none now.
   Output take_output();
   // Once the process or the session has ended: the Status for the client, as JSON. Output may be left.
@@ -52,6 +55,7 @@ class UserSession {
   std::size_t log_position_ = 0;  // of an attached session, which reads the container's log
   Terminal terminal_;
   std::string echo_;
+  std::shared_ptr<UserTerminal> console_;  // of `kubeloop ssh`, in place of `input_` and `terminal_`
 };
 
 // The upgraded connection that carries a session (exec_stream.cpp).

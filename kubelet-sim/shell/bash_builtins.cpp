@@ -9,6 +9,7 @@
 
 #include "kubelet-sim/shell/expansion.hpp"
 #include "kubelet-sim/shell/reading.hpp"
+#include "kubelet-sim/terminal/prompt.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -235,6 +236,8 @@ CommandFunction find_bash_builtin(std::string_view name) {
                                                                              {"builtin", BashBuiltins::builtin},
                                                                              {"caller", BashBuiltins::caller},
                                                                              {"compgen", BashBuiltins::compgen},
+                                                                             {"complete", play_true},
+                                                                             {"history", play_history},
                                                                              {"jobs", BashBuiltins::jobs},
                                                                              {"hash", BashBuiltins::hash},
                                                                              {"disown", BashBuiltins::disown}};

@@ -12,6 +12,7 @@
 #include "kubelet-sim/shell/quoting.hpp"
 #include "kubelet-sim/shell/reading.hpp"
 #include "kubelet-sim/shell/scanning.hpp"
+#include "kubelet-sim/terminal/prompt.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -384,10 +385,10 @@ CommandFunction find_builtin(std::string_view name, ShellKind kind) {
                                                                              {"let", Builtins::let},
                                                                              {"umask", play_umask},
                                                                              {"ulimit", Builtins::quiet},
-                                                                             {"alias", Builtins::quiet},
+                                                                             {"alias", play_alias},
                                                                              {"hash", Builtins::quiet},
                                                                              {"jobs", Builtins::quiet},
-                                                                             {"unalias", Builtins::quiet},
+                                                                             {"unalias", play_unalias},
                                                                              {"echo", play_echo},
                                                                              {"printf", play_printf},
                                                                              {"test", play_test},

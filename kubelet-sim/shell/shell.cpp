@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "kubelet-sim/terminal/prompt.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -87,11 +88,17 @@ void Shell::play_input() {
   constexpr std::size_t kMaxCommandBytes = 256 << 10;
   is_interactive_ = input()->is_terminal;
   process_->handled[SIGINT] = is_interactive_;
+  if (const auto path = variable("HOME") + "/.bashrc"; is_bash() && has_line_editing(*this) && find_file(path)) {
+    run({"source", path});
+    if (jump_ != Jump::kExit) jump_ = Jump::kNone;
+  }
   std::string text;
   while (is_live()) {
-    if (is_interactive_) write(2, text.empty() ? prompt() : "> ");
+    const std::string shown = !is_interactive_ ? "" : text.empty() ? prompt() : "> ";
+    if (is_interactive_) write(2, shown);
     process_->is_interruptible = true;
-    const auto line = process_->read_line(*input());
+    const auto line =
+        has_line_editing(*this) ? read_edited_line(*this, shown, !text.empty()) : process_->read_line(*input());
     process_->is_interruptible = false;
     if (line && line->empty()) break;
     text = line ? text + *line : "";
@@ -110,7 +117,8 @@ std::string Shell::prompt() const {
   const bool is_root = container().credentials.user == 0;
   const std::string folder = scope_.folder == variable("HOME") ? "~" : scope_.folder, sign = is_root ? "# " : "$ ";
   if (kind_ != ShellKind::kBash) return kind_ == ShellKind::kBusybox ? folder + " " + sign : sign;
-  return fmt::format("{}@{}:{}{}", is_root ? "root" : "I have no name!", container().network->hostname, folder, sign);
+  const std::string user = container().network->pod.empty() ? variable("USER") : "I have no name!";
+  return fmt::format("{}@{}:{}{}", is_root ? "root" : user, container().network->hostname, folder, sign);
 }
 
 void Shell::report_syntax(const ParsedScript& script) {

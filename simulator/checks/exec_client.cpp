@@ -20,12 +20,17 @@ constexpr char kStdinChannel = 0, kStderrChannel = 2, kStatusChannel = 3, kEndOf
 
 awaitable<void> send_stdin(http::Duplex& connection, const ExecStreams& streams) {
   for (;;) {
-    const std::string bytes = co_await streams.read_input();
+    std::string message(1, kStdinChannel);
+    if (streams.read_message) {
+      message = co_await streams.read_message();
+    } else {
+      message += co_await streams.read_input();
+    }
+    const bool is_end = message.size() == 1;
     std::string frame;
-    append_client_frame(frame, http::FrameKind::kBinary,
-                        bytes.empty() ? std::string{kEndOfChannel, kStdinChannel} : kStdinChannel + bytes);
+    append_client_frame(frame, http::FrameKind::kBinary, is_end ? kEndOfChannel + message : message);
     const auto written = co_await connection.write(std::move(frame));
-    if (!written || bytes.empty()) co_return;  // the command may end without reading all
+    if (!written || is_end) co_return;  // the command may end without reading all
   }
 }
 
@@ -63,6 +68,10 @@ awaitable<Result<int>> read_until_exit(http::Duplex& connection, const ExecStrea
       char channel = frame->payload[0];
       auto message = std::string_view(frame->payload).substr(1);
       if (channel == kStatusChannel) co_return exit_code_in(message);
+      if (channel > kStatusChannel) {
+        if (streams.take_message) streams.take_message(channel, message);
+        continue;
+      }
       if (auto taken = streams.take_output(message, channel == kStderrChannel); !taken)
         co_return failure(taken.error());
     }
@@ -90,7 +99,7 @@ awaitable<Result<int>> run_exec(const Env& env, http::Transport& server, http::R
   if (!upgraded) co_return failure(api::parse_status(response->code, response->text()));
   // Input and output flow at the same time: `cat` reads no more while nobody takes what it prints.
   TaskGroup sending(env);
-  if (streams.read_input) sending.spawn("stdin", send_stdin(**upgraded, streams));
+  if (streams.read_input || streams.read_message) sending.spawn("stdin", send_stdin(**upgraded, streams));
   Result<int> code;
   std::exception_ptr error;
   try {

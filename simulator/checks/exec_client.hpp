@@ -24,6 +24,10 @@ struct ExecStreams {
   std::function<awaitable<std::string>()> read_input;
   // Gets each piece of stdout and stderr. An error ends the session.
   std::function<Result<void>(std::string_view bytes, bool is_error)> take_output;
+  // For the channels beyond those. Either may be null. `read_message` takes the place of `read_input`, and returns the
+  // number of a channel, followed by the bytes for it.
+  std::function<awaitable<std::string>()> read_message;
+  std::function<void(char channel, std::string_view bytes)> take_message;
 };
 
 // The request that opens a session. `target` must already have a query, which names the streams.

@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "kubelet-sim/requests/session.hpp"
-#include "kubelet-sim/requests/terminal.hpp"
+#include "kubelet-sim/terminal/terminal.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 

@@ -70,6 +70,7 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_mount, "mount"},
     {play_bc, "bc"},
     {play_free, "free"},
+    {play_dmesg, "dmesg"},
     {play_uptime, "uptime"},
     {play_clear, "clear"},
     {play_watch, "watch"},

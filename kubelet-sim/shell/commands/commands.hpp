@@ -110,7 +110,9 @@ Command play_jq;
 Command play_tar;
 // system_commands.cpp
 Command play_true, play_false, play_sleep, play_hostname, play_id, play_whoami, play_nproc, play_uname, play_sysctl,
-    play_top, play_free, play_uptime, play_clear, play_editor, play_which;
+    play_top, play_free, play_uptime, play_clear, play_editor, play_which, play_dmesg;
+// What `id` prints about that user.
+int print_ids(Shell& shell, const Words& line, const Credentials& who);
 // packages.cpp
 Command play_install;
 // wrappers.cpp: programs that run another command

@@ -9,6 +9,14 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
+namespace {
+
+// The runtime notes the kernel that gVisor pretends to be among the settings of such a pod.
+bool is_in_gvisor(const Shell& shell) {
+  return sysctl_value(*shell.container().network, "kernel.osrelease") == "4.4.0";
+}
+
+}  // namespace
 
 std::optional<Duration> sleep_length(std::string text) {
   int hours = text.ends_with('d') ? 24 : 1;
@@ -68,8 +76,11 @@ int play_hostname(Shell& shell, const Words& line) {
 }
 
 int play_id(Shell& shell, const Words& line) {
+  return print_ids(shell, line, shell.container().credentials);
+}
+
+int print_ids(Shell& shell, const Words& line, const Credentials& who) {
   const CommandLine options(line, "");
-  const Credentials& who = shell.container().credentials;
   auto shown = [&](std::string_view table, std::int64_t id) {
     const std::string number = std::to_string(id), name = account_name(shell, table, id);
     return options.has('n') ? name : name == number || !options.options.empty() ? number : number + "(" + name + ")";
@@ -107,11 +118,24 @@ int play_nproc(Shell& shell, const Words& /*line*/) {
 
 int play_uname(Shell& shell, const Words& line) {
   CommandLine options(line, "");
-  if (options.has('a')) return shell.print("Linux " + shell.variable("HOSTNAME") + " 6.8.0 #1 SMP x86_64 Linux\n"), 0;
+  const std::string release = is_in_gvisor(shell) ? "4.4.0" : "6.8.0";
+  if (options.has('a'))
+    return shell.print(fmt::format("Linux {} {} #1 SMP x86_64 Linux\n", shell.variable("HOSTNAME"), release)), 0;
   shell.print(options.has('m')   ? "x86_64\n"
-              : options.has('r') ? "6.8.0\n"
+              : options.has('r') ? release + "\n"
               : options.has('n') ? shell.variable("HOSTNAME") + "\n"
                                  : "Linux\n");
+  return 0;
+}
+
+int play_dmesg(Shell& shell, const Words& /*line*/) {
+  if (is_in_gvisor(shell)) {
+    shell.print("[    0.000000] Starting gVisor...\n[    0.412093] Setting up VFS...\n[    0.858211] Ready!\n");
+    return 0;
+  }
+  if (!shell.container().is_privileged || shell.container().credentials.user != 0)
+    return shell.fail("dmesg: read kernel buffer failed: Operation not permitted");
+  shell.print("[    0.000000] Linux version 6.8.0 #1 SMP\n[    0.000000] Command line: root=/dev/vda1 ro\n");
   return 0;
 }
 

@@ -1,6 +1,6 @@
 // Knows the keys that people use at a prompt: Enter, Backspace, Ctrl-C, Ctrl-D, Ctrl-U, and the arrows up and down for
 // earlier lines. Other escape sequences do nothing.
-#include "kubelet-sim/requests/terminal.hpp"
+#include "kubelet-sim/terminal/terminal.hpp"
 
 #include <utility>
 

@@ -1,0 +1,28 @@
+// How a node asks `kubeloop ssh` to open the user's editor, and how the text comes back. The messages travel on a
+// channel of their own, so nothing that a process prints can be taken for one. Pure.
+#pragma once
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace kubeloop::kubelet_sim {
+
+inline constexpr char kEditChannel = 5;
+inline constexpr std::size_t kMaxEditedBytes = 1 << 20;
+inline constexpr std::size_t kMaxEditMessageBytes = 2 * kMaxEditedBytes;
+
+// The receiver must trust none of its parts.
+struct EditMessage {
+  std::string editor;  // of a request: the name that was typed. Of an answer: why there is no text, or ""
+  std::string name;    // of the file
+  std::string text;
+};
+
+// One line.
+std::string encode_edit_message(const EditMessage& message);
+// Removes the first line from `received`; nothing while that is not complete. A malformed or overlong line gives a
+// message whose `editor` says so.
+std::optional<EditMessage> take_edit_message(std::string& received);
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,108 @@
+// The tools of a node: logins, accounts, the network, the kernel, and units.
+#include "tests/kubelet-sim/node_shell.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+using doctest::Contains;
+
+TEST_CASE("ssh and scp reach other nodes") {
+  NodeShell node;
+  CHECK(node.run("ssh -o StrictHostKeyChecking=no root@node-2 'hostname; exit 3'; echo $?") == "node-2\n3\n");
+  CHECK(node.run("echo piped | ssh $(ssh node-2 hostname -I) sudo cat") == "piped\n");
+  CHECK(node.run("ssh nope; echo $?") == "ssh: Could not resolve hostname nope: Name or service not known\n255\n");
+  CHECK(node.run("ssh jane@node-2 true") == "jane@node-2: Permission denied (publickey).\n");
+  CHECK(node.run("mkdir -p d/e; echo x > d/e/f.txt; scp -r d node-2:; scp 'node-2:d/e/*.txt' /tmp; cat /tmp/f.txt") ==
+        "x\n");
+  CHECK(node.run("scp d node-2:/tmp; scp -r d d/e") ==
+        "scp: /root/d: not a regular file\nscp: /root/d: cannot be copied into itself\n");
+  CHECK(node.run("timeout 1 ssh node-2 sleep 99; sleep 1; ssh node-2 pgrep sleep; echo $?") == "1\n");
+}
+
+TEST_CASE("users of a node have their own rights") {
+  NodeShell node;
+  CHECK(node.run("groupadd ops; useradd -m -s /bin/bash -G ops jane; id jane; stat -c %U /home/jane") ==
+        "uid=1000(jane) gid=1001(jane) groups=1001(jane),1000(ops)\njane\n");
+  CHECK(node.run("useradd jane; echo $?") == "useradd: user 'jane' already exists\n9\n");
+  CHECK(node.run("sudo -u jane whoami; su - jane -c 'pwd; touch /etc/x; systemctl stop kubelet; sudo id'") ==
+        "jane\n/home/jane\ntouch: cannot touch '/etc/x': Permission denied\n"
+        "Failed to stop: Interactive authentication required.\njane is not in the sudoers file.\n");
+  CHECK(node.run("echo '%ops ALL=(ALL) ALL' > /etc/sudoers.d/ops; su jane -c 'sudo whoami'") == "root\n");
+  CHECK(node.run("export A=1; cd /tmp; sudo B=2 sh -c 'echo $A$B'; sudo -E printenv A; sudo -i pwd") ==
+        "2\n1\n/root\n");
+  CHECK(
+      node.run("touch f; chown jane:ops f; stat -c %U:%G f; userdel -r jane; id jane; ls /home; grep ops /etc/group") ==
+      "jane:ops\nid: 'jane': no such user\nops:x:1000:\n");
+}
+
+TEST_CASE("a node shows its addresses, ports and processes") {
+  NodeShell node;
+  node.create_pod(node.pod_body("web", "nginx", "node-1"));
+  REQUIRE(node.run_until(1min, [&] { return node.has_phase("web", "Running"); }));
+  CHECK(node.run("ip -4 a s eth0 | grep -c \"inet $(hostname -I)/16\"; ip -br addr show cni0 | tr -s ' '") ==
+        "1\ncni0 UP 10.128.1.1/24\n");
+  CHECK(node.run("ip route get 10.128.2.7 | grep -c \"via $(ssh node-2 hostname -I)\"") == "1\n");
+  CHECK(node.run("ip link set eth0 down") == Contains("only showing"));
+  CHECK(node.run("ps aux | grep -c '[n]ginx'") == "1\n");
+  CHECK(node.run("ss -tlnp | grep 10250") == Contains("users:((\"kubelet\",pid="));
+  CHECK(
+      node.run("nc -lk -p 7000 & sleep 1; [ $(lsof -t -i:7000) = $! ] && netstat -tlnp | grep -c \":7000 .*$!/nc\"") ==
+      "1\n");
+  CHECK(node.run("systemctl stop kubelet; ss -tln | grep -c ':102\\|:80 '") == "0\n");
+}
+
+TEST_CASE("settings, modules and swap of a node's kernel") {
+  NodeShell node;
+  const auto& settings = node.sim->machine("node-1")->system->network->sysctls;
+  CHECK(node.run("sysctl net.ipv4.ip_forward; echo 0 > /proc/sys/net/ipv4/ip_forward") == "net.ipv4.ip_forward = 1\n");
+  CHECK(settings.at("net.ipv4.ip_forward") == "0");
+  CHECK(node.run("modprobe -r br_netfilter; lsmod | grep -c br_net; cd /etc/sysctl.d\n"
+                 "printf '# k8s\\nnet.ipv4.ip_forward = 1\\nnet.bridge.bridge-nf-call-iptables=1\\n' > k.conf; sysctl "
+                 "-q --system") ==
+        "0\nsysctl: cannot stat /proc/sys/net/bridge/bridge-nf-call-iptables: No such file or directory\n");
+  CHECK(settings.at("net.ipv4.ip_forward") == "1");
+  CHECK(node.run("modprobe br_netfilter; sysctl -n -p /etc/sysctl.d/k.conf; sysctl -w vm.swappiness=x") ==
+        "1\n1\nsysctl: setting key \"vm.swappiness\": Invalid argument\n");
+  CHECK(node.run("echo install sctp /bin/false > /etc/modprobe.d/no.conf; modprobe sctp || modprobe nope") ==
+        Contains("Module nope not found"));
+  CHECK(node.run("fallocate -l 2M /swap; echo '/swap none swap sw 0 0' >> /etc/fstab; swapon -a\n"
+                 "free -m | awk '{print $2}'; swapoff -a; swapon --show; wc -l < /proc/swaps") == "used\n8192\n2\n1\n");
+  CHECK(node.run("whereis kubelet; printf 'ab\\0hello\\1' | strings") == "kubelet: /usr/bin/kubelet\nhello\n");
+}
+
+TEST_CASE("a unit file on a node becomes a service") {
+  NodeShell node;
+  node.run(R"sh(cd /usr/lib/systemd/system
+    printf '[Service]\nExecStart=/bin/sh -c "echo hello; exec nc -lk -p 21"\nRestart=on-failure\n' > ftp.service
+    printf '[Service]\nType=oneshot\nExecStart=/bin/false\n' > once.service)sh");
+  CHECK(node.run("systemctl enable --now ftp 2>/dev/null; ss -tln | grep -c ':21 '; journalctl -u ftp -o cat -n 1") ==
+        "1\nhello\n");
+  CHECK(node.run("pkill -9 nc; sleep 0.5; systemctl is-active ftp; sleep 2; systemctl is-active ftp") ==
+        "activating\nactive\n");
+  CHECK(node.run("systemctl mask --now ftp 2>/dev/null; pgrep nc; systemctl daemon-reload; systemctl start ftp") ==
+        "Failed to start ftp.service: Unit ftp.service is masked.\n");
+  CHECK(node.run("systemctl list-unit-files --state=masked --no-legend") == "ftp.service   masked   enabled\n");
+  CHECK(node.run("systemctl unmask ftp 2>/dev/null; systemctl start ftp; systemctl show ftp -p SubState --value") ==
+        "running\n");
+  CHECK(node.run("systemctl start once 2>/dev/null || systemctl is-failed once") == "failed\n");
+}
+
+TEST_CASE("dmesg shows gVisor in a pod whose handler is runsc") {
+  NodeShell node;
+  node.run("echo \"[plugins.x.containerd.runtimes.runsc]\" >> /etc/containerd/config.toml");
+  const Json sandbox{{"metadata", {{"name", "gvisor"}}}, {"handler", "runsc"}};
+  REQUIRE(node.hub.post("/apis/node.k8s.io/v1/runtimeclasses", sandbox).code == 201);
+  for (const std::string name : {"gvisor", "plain"}) {
+    Json pod = node.pod_body(name, "nginx", "node-1");
+    if (name == "gvisor") pod["spec"]["runtimeClassName"] = name;
+    node.create_pod(pod);
+    REQUIRE(node.run_until(1min, [&] { return node.has_phase(name, "Running"); }));
+  }
+  node.give_kubeconfig();
+  CHECK(node.run("k exec gvisor -- dmesg | head -1") == "[    0.000000] Starting gVisor...\n");
+  CHECK(node.run("k exec plain -- dmesg") ==
+        "dmesg: read kernel buffer failed: Operation not permitted\ncommand terminated with exit code 1\n");
+}
+
+}  // namespace
+}  // namespace kubeloop::kubelet_sim
