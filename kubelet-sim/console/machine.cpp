@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "kubelet-sim/console/other_units.hpp"
 #include "kubelet-sim/console/programs.hpp"
 #include "kubelet-sim/control-plane/control_plane.hpp"
 #include "kubelet-sim/control-plane/etcdctl.hpp"
@@ -82,6 +83,7 @@ void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, cons
     activate(service);
     service.since = journal.back().at = at;
   }
+  start_enabled_units(*this);
   if (!kubelet_stopped_at) return;
   stop(kubelet());
   kubelet().since = *kubelet_stopped_at;

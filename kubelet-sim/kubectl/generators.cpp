@@ -11,7 +11,7 @@
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
-constexpr const char* kRbacGroup = "rbac.authorization.k8s.io";
+constexpr const char* kGroupOfRoles = "rbac.authorization.k8s.io";
 
 Json number_or_name(std::string_view text) {
   return !text.empty() && std::ranges::all_of(text, is_digit) ? Json(whole_number(text)) : Json(text);
@@ -108,7 +108,7 @@ std::string pod_spec_pointer(const Kind& kind) {
 }
 
 void create_role(Invocation& run, const Words& words) {
-  Target role = new_object(run, words, kRbacGroup, is_for_cluster(run) ? "ClusterRole" : "Role");
+  Target role = new_object(run, words, kGroupOfRoles, is_for_cluster(run) ? "ClusterRole" : "Role");
   const Words verbs = list_in_flag(run.flags, "verb");
   if (verbs.empty()) give_up("at least one verb must be specified");
   Json& rules = role.manifest["rules"];
@@ -123,15 +123,15 @@ void create_role(Invocation& run, const Words& words) {
 }
 
 void create_binding(Invocation& run, const Words& words) {
-  Target binding = new_object(run, words, kRbacGroup, is_for_cluster(run) ? "ClusterRoleBinding" : "RoleBinding");
+  Target binding = new_object(run, words, kGroupOfRoles, is_for_cluster(run) ? "ClusterRoleBinding" : "RoleBinding");
   if (run.flags.has("role") == run.flags.has("clusterrole"))
     give_up("exactly one of clusterrole or role must be specified");
-  binding.manifest["roleRef"] = {{"apiGroup", kRbacGroup},
+  binding.manifest["roleRef"] = {{"apiGroup", kGroupOfRoles},
                                  {"kind", run.flags.has("role") ? "Role" : "ClusterRole"},
                                  {"name", run.flags.value("role", run.flags.value("clusterrole"))}};
   for (const auto& [flag, kind] : {std::pair("user", "User"), {"group", "Group"}}) {
     for (const auto& name : run.flags.all(flag))
-      binding.manifest["subjects"].push_back({{"apiGroup", kRbacGroup}, {"kind", kind}, {"name", name}});
+      binding.manifest["subjects"].push_back({{"apiGroup", kGroupOfRoles}, {"kind", kind}, {"name", name}});
   }
   for (const auto& account : run.flags.all("serviceaccount")) {
     const auto parts = split(account, ':');
