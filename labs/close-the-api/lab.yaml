@@ -1,0 +1,10 @@
+title: The API answers strangers
+level: advanced
+minutes: 14
+points: 10
+kubeadm: true
+tracks:
+- {exam: cks, domain: hardening, objective: api}
+- {exam: cks, domain: hardening, objective: access}
+variables:
+  binding: [dashboard-access, status-page, metrics-reader]
