@@ -40,6 +40,27 @@ std::string access_review(const AccessCheck& check, const std::string& verb, con
   return json{{"apiVersion", "authorization.k8s.io/v1"}, {"kind", "SubjectAccessReview"}, {"spec", spec}}.dump();
 }
 
+awaitable<Result<std::string>> ask_in_one_scope(const HubAccess& hub, const AccessCheck& check) {
+  for (const auto& resource : check.resources) {
+    for (const auto& verb : check.verbs) {
+      const auto answer =
+          co_await hub.client.raw("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", "application/json",
+                                  access_review(check, verb, resource), client::Cause());
+      if (!answer) co_return failure(api::service_unavailable(answer.error().message));
+      const json review = json::parse(*answer, nullptr, false);
+      const json* allowed = at(review, {"status", "allowed"});
+      if ((allowed && *allowed == true) == check.is_allowed) continue;
+      AccessCheck found = check;
+      found.is_allowed = !check.is_allowed;
+      found.verbs.assign(1, verb);
+      found.resources.assign(1, resource);
+      const std::string reason = text_at(review, {"status", "reason"});
+      co_return describe(found) + (reason.empty() ? "" : ": ") + reason;
+    }
+  }
+  co_return std::string();
+}
+
 }  // namespace
 
 AccessCheck parse_access(Source& source, const json& value, const std::string& pointer, bool is_allowed) {
@@ -69,34 +90,35 @@ AccessCheck parse_access(Source& source, const json& value, const std::string& p
     source.fail(fields.pointer("resource"), "\"" + resource + "\" is no known resource; write others as PLURAL.GROUP");
   }
   check.namespace_ = fields.text("namespace");
+  check.outside = fields.text("outside");
+  if (!check.namespace_.empty() && !check.outside.empty())
+    source.fail("KL107", pointer, R"(write either "namespace" or "outside")");
   check.name = fields.text("name");
   fields.finish();
   return check;
 }
 
 std::string describe(const AccessCheck& check) {
+  std::string scope = check.namespace_.empty() ? " at the cluster scope" : " in " + check.namespace_;
+  if (!check.outside.empty()) scope = " outside " + check.outside;
   return fmt::format("{} {} {} {}{}{}", check.user, check.is_allowed ? "can" : "cannot", fmt::join(check.verbs, ", "),
-                     fmt::join(check.resources, ", "), check.name.empty() ? "" : " named " + check.name,
-                     check.namespace_.empty() ? " at the cluster scope" : " in " + check.namespace_);
+                     fmt::join(check.resources, ", "), check.name.empty() ? "" : " named " + check.name, scope);
 }
 
 awaitable<Result<std::string>> ask_authorizer(const HubAccess& hub, const AccessCheck& check) {
-  for (const auto& resource : check.resources) {
-    for (const auto& verb : check.verbs) {
-      const auto answer =
-          co_await hub.client.raw("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", "application/json",
-                                  access_review(check, verb, resource), client::Cause());
-      if (!answer) co_return failure(api::service_unavailable(answer.error().message));
-      const json review = json::parse(*answer, nullptr, false);
-      const json* allowed = at(review, {"status", "allowed"});
-      if ((allowed && *allowed == true) == check.is_allowed) continue;
-      AccessCheck found = check;
-      found.is_allowed = !check.is_allowed;
-      found.verbs.assign(1, verb);
-      found.resources.assign(1, resource);
-      const std::string reason = text_at(review, {"status", "reason"});
-      co_return describe(found) + (reason.empty() ? "" : ": ") + reason;
-    }
+  if (check.outside.empty()) co_return co_await ask_in_one_scope(hub, check);
+  const auto text = co_await hub.client.list(api::kNamespaces, client::ListOptions());
+  if (!text) co_return failure(api::service_unavailable(text.error().message));
+  const json list = json::parse(*text, nullptr, false);
+  const json* items = at(list, {"items"});
+  if (!items) co_return failure(api::service_unavailable("the hub's answer is not a list"));
+  AccessCheck inside = check;
+  inside.outside.clear();
+  for (const auto& item : *items) {
+    inside.namespace_ = key_of(item);
+    if (inside.namespace_ == check.outside) continue;
+    auto problem = co_await ask_in_one_scope(hub, inside);
+    if (!problem || !problem->empty()) co_return problem;
   }
   co_return std::string();
 }

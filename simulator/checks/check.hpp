@@ -132,6 +132,7 @@ struct AccessCheck {
   std::vector<std::string> groups, verbs;
   std::vector<std::string> resources;  // "pods/log", "deployments", or a path such as "/metrics"
   std::string namespace_, name;        // "": all
+  std::string outside;                 // instead of `namespace_`: ask in each namespace but this one
 };
 
 struct Check {

@@ -9,6 +9,7 @@
 
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
+#include "simulator/checks/effect_operators.hpp"
 #include "simulator/checks/pattern.hpp"
 #include "simulator/scenario/object_reference.hpp"
 
@@ -114,6 +115,11 @@ std::string match_one(const std::string& name, const json& document, const json&
   if (name == "$exists") return operand == true ? "" : mismatch_text(path, document, "no value");
   if (name == "$size") return match_size(document, operand, path);
   if (name == "$all" || name == "$any" || name == "$none") return match_elements(name, document, operand, path);
+  if (is_effect_operator(name)) {
+    if (has_effect(name, document, operand)) return "";
+    const std::string expected = describe_effect(name, operand);
+    return document.is_object() ? path + " is not " + expected : mismatch_text(path, document, expected);
+  }
   auto order = compare_values(document, operand);
   if (!order) return path + " is " + document.dump() + ", which cannot be compared with " + operand.dump();
   return holds(name, *order) ? "" : mismatch_text(path, document, comparison_words(name) + operand.dump());
@@ -139,10 +145,12 @@ std::string describe_one(const std::string& name, const json& operand) {
   if (name == "$all") return "with every element like " + pattern_words();
   if (name == "$any") return "with an element like " + pattern_words();
   if (name == "$none") return "with no element like " + pattern_words();
+  if (is_effect_operator(name)) return describe_effect(name, operand);
   return comparison_words(name) + operand.dump();
 }
 
 std::string check_operand(const std::string& name, const json& operand) {
+  if (is_effect_operator(name)) return check_effect_operand(name, operand);
   if (name == "$exists") return operand.is_boolean() ? "" : "$exists takes true or false, it is " + operand.dump();
   if (name == "$in") return operand.is_array() && !operand.empty() ? "" : "$in takes a list that is not empty";
   if (name == "$size") return check_count(operand).empty() ? "" : "$size takes a whole number or operators on it";
@@ -156,7 +164,8 @@ std::string check_operand(const std::string& name, const json& operand) {
   return is_comparable ? "" : name + " takes a number, a quantity or a time, it is " + operand.dump();
 }
 
-const std::string kNames = "$all, $any, $exists, $gt, $gte, $in, $lt, $lte, $ne, $none, $regex, $size";
+const std::string kNames =
+    "$all, $allowsNode, $any, $exists, $gt, $gte, $in, $lt, $lte, $ne, $none, $refusesNode, $regex, $schedule, $size";
 
 bool is_known(const std::string& name) {
   return (", " + kNames + ",").find(", " + name + ",") != std::string::npos;

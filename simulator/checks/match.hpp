@@ -29,6 +29,7 @@ bool is_operator(const nlohmann::json& pattern);
 // - $ne also holds for a missing field. $regex searches anywhere in a string.
 // - $size counts elements, members or characters.
 // - $all, $any and $none take a pattern, or a list of alternatives, that every, some or no element must match.
+// - $schedule, $allowsNode and $refusesNode: see effect_operators.hpp.
 std::string match_operator(const nlohmann::json* document, const nlohmann::json& pattern, const std::string& path);
 
 // "at least 3", `one of "a", "b"`, "unset": fits after "expected".

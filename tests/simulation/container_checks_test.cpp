@@ -68,6 +68,13 @@ TEST_CASE("can and cannot name the first request that is decided otherwise") {
       {"can: {user: jane, verb: get, resource: [/version, pods], namespace: dev}", "jane cannot get pods in dev"},
       {"cannot: {user: jane, verb: [put, get], resource: /apis}", "jane can get /apis at the cluster scope: RBAC: "},
       {"cannot: {user: jane, groups: 'system:masters', verb: get, resource: a.b.c}", "jane can get a.b.c"},
+      // A RoleBinding gives the scheduler this right in kube-system.
+      {"cannot: {user: 'system:kube-scheduler', verb: get, resource: cm, name: extension-apiserver-authentication, "
+       "outside: default}",
+       "system:kube-scheduler can get cm named extension-apiserver-authentication in kube-system"},
+      {"cannot: {user: 'system:kube-scheduler', verb: get, resource: cm, name: extension-apiserver-authentication, "
+       "outside: kube-system}",
+       ""},
   });
 }
 

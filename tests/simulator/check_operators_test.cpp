@@ -40,6 +40,43 @@ TEST_CASE("$ne, $in and $regex") {
   CHECK(match_texts(R"({"a":1})", R"({"a":{"$regex":"1"}})") == "a is 1, expected a string");
 }
 
+TEST_CASE("$schedule compares the times at which schedules fire") {
+  const auto is_equal = [](const char* found, const char* wanted) {
+    return match_partially(found, json{{"$schedule", wanted}}).empty();
+  };
+  for (const char* same : {"30 03 ? * *", "30 3 * * 0-6", "30 3-3 */1 JAN-DEC *", "30 3 1-31 * MON"})
+    CHECK_MESSAGE(is_equal(same, "30 3 * * *"), same);
+  for (const char* other : {"3 3 * * *", "30 15 * * *", "30 3 * * 1-5", "30 3 1-30 * *", "@every 24h", "soon"})
+    CHECK_MESSAGE(!is_equal(other, "30 3 * * *"), other);
+  CHECK(is_equal("@weekly", "0 0 * * sun"));
+  CHECK(is_equal("0 0 1-30 4 *", "0 0 * 4 *"));
+  CHECK(is_equal("@every 60m", "@every 1h"));
+  CHECK_FALSE(is_equal("@every 2h", "@every 1h"));
+  CHECK(match_texts(R"({"a":"@daily"})", R"({"a":{"$schedule":"@hourly"}})") ==
+        R"(a is "@daily", expected a schedule with the times of "@hourly")");
+}
+
+TEST_CASE("$allowsNode and $refusesNode follow selectors, affinity, taints and nodeName") {
+  const json node =
+      json::parse(R"({"name":"big","labels":{"disk":"ssd"},"taints":[{"key":"a","effect":"NoSchedule"}]})");
+  const auto allows = [&node](const std::string& rules) {
+    const json spec = json::parse(R"({"containers":[],)" + rules + "}");
+    const bool is_allowed = match_partially(spec, json{{"$allowsNode", node}}).empty();
+    CHECK(match_partially(spec, json{{"$refusesNode", node}}).empty() != is_allowed);
+    return is_allowed;
+  };
+  const std::string tolerant = R"("tolerations":[{"operator":"Exists"}],)";
+  CHECK(allows(tolerant + R"("nodeSelector":{"disk":"ssd","kubernetes.io/hostname":"big"})"));
+  CHECK_FALSE(allows(tolerant + R"("nodeSelector":{"disk":"hdd"})"));
+  CHECK_FALSE(allows(R"("nodeSelector":{"disk":"ssd"})"));
+  CHECK_FALSE(allows(tolerant + R"("affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":
+      {"nodeSelectorTerms":[{"matchExpressions":[{"key":"disk","operator":"DoesNotExist"}]}]}}})"));
+  CHECK(allows(R"("nodeName":"big")"));
+  CHECK_FALSE(allows(tolerant + R"("nodeName":"small")"));
+  CHECK(match_texts(R"({"a":{"replicas":1}})", R"({"a":{"$refusesNode":{"name":"big"}}})") ==
+        R"(a is not the spec of a pod that may not run on the node "big")");
+}
+
 TEST_CASE("$exists and $size") {
   CHECK(match_texts(R"({"a":1})", R"({"a":{"$exists":true}})") == "");
   CHECK(match_texts(R"({"a":1})", R"({"a":{"$exists":false}})") == "a is 1, expected no value");
@@ -81,13 +118,19 @@ TEST_CASE("invalid patterns are refused, and the error names the position") {
   };
   CHECK(problem(R"({"a":{"$gte":3},"b":[{"$in":["x"]}]})") == "");
   CHECK(problem(R"({"a":{"$gtt":3}})") ==
-        "/a/$gtt: unknown operator \"$gtt\" (known: $all, $any, $exists, $gt, $gte, $in, $lt, $lte, $ne, $none, "
-        "$regex, $size)");
+        "/a/$gtt: unknown operator \"$gtt\" (known: $all, $allowsNode, $any, $exists, $gt, $gte, $in, $lt, $lte, "
+        "$ne, $none, $refusesNode, $regex, $schedule, $size)");
   CHECK(problem(R"({"a":[{"$gt":1,"b":2}]})") == "/a/0/$gt: \"$gt\" cannot be combined with plain keys");
   CHECK(problem(R"({"a":{"$gt":"soon"}})") == "/a/$gt: $gt takes a number, a quantity or a time, it is \"soon\"");
   CHECK(problem(R"({"a":{"$regex":"("}})") == "/a/$regex: \"(\" is not a valid regular expression (ECMAScript)");
   CHECK(problem(R"({"a":{"$exists":1}})") == "/a/$exists: $exists takes true or false, it is 1");
   CHECK(problem(R"({"a/b":{"$in":[]}})") == "/a~1b/$in: $in takes a list that is not empty");
+  CHECK(problem(R"({"a":{"$schedule":"61 * * * *"}})").starts_with("/a/$schedule: $schedule takes the schedule"));
+  CHECK(problem(R"({"a":{"$schedule":5}})").ends_with("it is 5"));
+  for (const std::string node : {R"("big")", R"({"labels":{}})", R"({"name":"a","label":{}})",
+                                 R"({"name":"a","labels":{"b":1}})", R"({"name":"a","taints":[{"key":"b"}]})"}) {
+    CHECK_MESSAGE(problem((R"({"$allowsNode":)" + node + "}").c_str()).contains("takes a node such as"), node);
+  }
   CHECK(check_count(json(-1)) == "must not be negative");
   CHECK(check_count(json("x")) == "must be a whole number or operators like {$gte: 3}, it is \"x\"");
   CHECK(check_count(json::parse(R"({"$gte":1,"$lte":3})")) == "");

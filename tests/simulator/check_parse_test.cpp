@@ -38,6 +38,7 @@ TEST_CASE("invalid checks: the text and the line of the error") {
     CHECK_MESSAGE(error.starts_with("x.yaml:6:"), error);
   };
   says("cannot: {user: jane, verb: get, resource: secretes}", "no known resource");
+  says("can: {user: jane, verb: get, resource: pods, namespace: a, outside: b}", R"(either "namespace" or "outside")");
   says("can: {serviceAccount: robot, verb: get, resource: pods}", "NAMESPACE/NAME");
   says("condition: Ready", "needs \"object\"");
   says("object: pod/a/b, objects: pods, count: 1", "\"object\" and \"objects\" are two checks: write them separately");
