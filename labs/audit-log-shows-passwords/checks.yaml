@@ -1,7 +1,7 @@
 checks:
 - name: Reading a Secret is recorded
   say: audit.log has no event without bodies for a read of the Secret db.
-  answer: {file: audit.log, matches: "\"level\":\"Metadata\"[^\n]*/secrets/db[^\"]*\",\"verb\":\"get\""}
+  answer: {file: audit.log, matches: "\"level\":\"(Metadata|Request)\"[^\n]*/secrets/db[^\"]*\",\"verb\":\"get\""}    # a get has no request body
 - name: Changing a Secret is recorded without its values
   say: audit.log has no event without bodies for a change of the Secret db.
   answer: {file: audit.log, matches: "\"level\":\"Metadata\"[^\n]*/secrets/db[^\"]*\",\"verb\":\"(patch|update)\""}

@@ -3,7 +3,7 @@ level: advanced
 minutes: 9
 points: 10
 tracks:
-- {exam: cka, domain: troubleshooting, objective: evidence}
+- {exam: cks, domain: runtime, objective: audit}
 - {exam: kcna, domain: orchestration, objective: security}
 variables:
   ns: [billing, search, travel]

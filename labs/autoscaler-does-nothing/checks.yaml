@@ -5,10 +5,22 @@ checks:
   object: hpa/{{ns}}/{{app}}
   condition: AbleToScale
 - name: The autoscaler has added pods
-  say: The autoscaler has not scaled the Deployment up. After a change, it needs a few seconds.
-  points: 3
+  say: The autoscaler has not scaled the Deployment up because of its load. After a change, it needs a few seconds.
+  points: 2
   object: hpa/{{ns}}/{{app}}
-  matches: {status: {desiredReplicas: 3, lastScaleTime: {$exists: true}}}
+  condition: ScalingActive
+  matches: {spec: {scaleTargetRef: {name: {{app}}}}, status: {desiredReplicas: 3}}
+- name: The load is compared with what a pod is meant to handle
+  say: The autoscaler does not compare the load of a pod with {{request}}.
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  matches:
+    spec:
+      $in:
+      - {containers: [{resources: {requests: {cpu: {{request}}}}}]}
+      - {resources: {requests: {cpu: {{request}}}}}
+  count: {$gte: 1}
 - name: The autoscaler has its bounds and its metric
   say: The autoscaler was deleted, or has other bounds or another metric.
   untouched: {object: hpa/{{ns}}/{{app}}, allow: [spec.scaleTargetRef]}

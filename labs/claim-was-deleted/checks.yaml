@@ -1,9 +1,11 @@
 checks:
-- name: The claim has its old volume
-  say: There is no claim data that is bound to the volume with the old data.
+- name: The old volume has a claim again
+  say: No claim in {{ns}} is bound to the volume with the old data.
   points: 2
-  object: pvc/{{ns}}/data
+  objects: pvc
+  namespace: {{ns}}
   matches: {spec: {volumeName: share}, status: {phase: Bound}}
+  count: 1
 - name: The application has its data
   say: No pod of {{app}} finds the old /data/book.
   points: 3

@@ -4,6 +4,7 @@ minutes: 10
 points: 10
 tracks:
 - {exam: cka, domain: storage, objective: claims}
+- {exam: cka, domain: storage, objective: volumes}
 - {exam: kcna, domain: orchestration, objective: storage}
 variables:
   ns: [bank, market, office]

@@ -4,7 +4,9 @@ minutes: 8
 points: 10
 tracks:
 - {exam: cka, domain: troubleshooting, objective: evidence}
+- {exam: cka, domain: troubleshooting, objective: usage}
 - {exam: ckad, domain: observability, objective: evidence}
+- {exam: ckad, domain: observability, objective: monitoring}
 - {exam: kcna, domain: architecture, objective: observability}
 variables:
   ns: [parcels, freight, courier]

@@ -20,9 +20,9 @@ checks:
   say: In the running container, LOG_LEVEL is not {{level}}.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [printenv, LOG_LEVEL], stdout: {equals: {{level}}}}
 - name: The container can read the password
-  say: The running container does not find the password in /etc/login/password.
+  say: The running container does not find exactly the password, without a line break, in /etc/login/password.
   explain: true
-  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [cat, /etc/login/password], stdout: {equals: tulip-{{pin}}}}
+  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [sh, -c, 'cat /etc/login/password && echo "<end"'], stdout: {equals: "tulip-{{pin}}<end"}}
 - name: The container runs as user {{user}}
   say: The container does not run with the user ID {{user}}.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [id, -u], stdout: {equals: "{{user}}"}}

@@ -4,6 +4,8 @@ minutes: 9
 points: 10
 tracks:
 - {exam: ckad, domain: environment, objective: configuration}
+- {exam: ckad, domain: environment, objective: secrets}
+- {exam: ckad, domain: environment, objective: security}
 - {exam: cka, domain: workloads, objective: configuration}
 variables:
   ns: [support, helpdesk, outreach]

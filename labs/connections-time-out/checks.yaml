@@ -9,13 +9,25 @@ checks:
 - name: Other pods are kept out
   say: Nothing keeps a new pod without labels from connecting to db.
   reaches: {namespace: {{ns}}, to: "db:6379", blocked: true, reason: NetworkPolicy}
+- name: The rest of the backend stays out
+  say: The pod newsletter can now connect to db.
+  reaches: {namespace: {{ns}}, pod: newsletter, to: "db:6379", blocked: true}
+  brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"ingress":[{"from":[{"podSelector":{}}]}]}}'
+- name: Other namespaces stay out
+  say: The pod copy of the namespace sandbox can now connect to db.
+  reaches: {namespace: sandbox, pod: copy, to: "db.{{ns}}:6379", blocked: true}
+  brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"ingress":[{"from":[{"namespaceSelector":{}}]}]}}'
+- name: New pods of other namespaces stay out
+  say: A new pod without labels in the namespace default could now connect to db.
+  reaches: {namespace: default, to: "db.{{ns}}:6379", blocked: true}
+  brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"ingress":[{}]}}'
 - name: The security team's objects are unchanged
   say: The NetworkPolicy baseline was changed or deleted.
   untouched: {objects: networkpolicies, namespace: {{ns}}, selector: owner=security}
   brokenBy: kubectl -n {{ns}} delete networkpolicy baseline
 - name: The pods are unchanged
-  say: One of the three pods was changed or deleted.
-  untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers]}
+  say: A pod was changed or deleted.
+  untouched: {objects: pods, namespace: "*", allow: [spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} label pod {{app}} tier=frontend --overwrite
 - name: The Service is unchanged
   say: The Service db was changed or deleted.

@@ -28,6 +28,20 @@ spec:
         containers: [{name: app, image: "busybox:1.36", command: [sleep, infinity]}]
   - apply:
       apiVersion: v1
+      kind: Pod
+      metadata: {name: newsletter, namespace: {{ns}}, labels: {app: newsletter, tier: backend}}
+      spec:
+        containers: [{name: app, image: "busybox:1.36", command: [sleep, infinity]}]
+  - apply: {apiVersion: v1, kind: Namespace, metadata: {name: sandbox}}
+  - wait: {object: serviceaccount/sandbox/default, within: 60s}
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: copy, namespace: sandbox, labels: {app: {{app}}, tier: backend}}
+      spec:
+        containers: [{name: app, image: "busybox:1.36", command: [sleep, infinity]}]
+  - apply:
+      apiVersion: v1
       kind: Service
       metadata: {name: db, namespace: {{ns}}}
       spec: {selector: {app: db}, ports: [{port: 6379}]}

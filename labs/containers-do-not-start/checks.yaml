@@ -9,7 +9,13 @@ checks:
   say: The Deployment api does not have one ready pod that gets the database host from the ConfigMap.
   object: deployment/{{ns}}/api
   matches:
-    spec: {template: {spec: {containers: [{env: [{name: DB_HOST, valueFrom: {configMapKeyRef: {name: settings, key: database-host}}}]}]}}}
+    spec:
+      template:
+        spec:
+          containers:
+            $any:
+            - env: [{name: DB_HOST, valueFrom: {configMapKeyRef: {name: settings, key: database-host}}}]
+            - {envFrom: [{configMapRef: {name: settings}}], env: [{name: DB_HOST, value: {$regex: '^\$\(.*database-host\)$'}}]}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
 - name: The ConfigMap is unchanged
   say: The ConfigMap settings was changed or deleted.

@@ -13,11 +13,11 @@ checks:
       strategy:
         $in:
         - {type: Recreate}
-        - {rollingUpdate: {maxUnavailable: {$in: [1, "100%"]}}}
+        - {rollingUpdate: {maxUnavailable: {$in: [{$gte: 1}, "100%"]}}}
         - {rollingUpdate: {maxSurge: {$in: [0, "0%"]}}}
 - name: The pod template is unchanged
   say: The Deployment was deleted, or changed in more than how it rolls out.
-  untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.strategy, spec.replicas]}
+  untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.strategy, spec.replicas, spec.progressDeadlineSeconds, spec.minReadySeconds, spec.revisionHistoryLimit]}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=nginx:1.27
 - name: The node stayed cordoned
   say: node-1 was uncordoned.

@@ -4,7 +4,7 @@ minutes: 10
 points: 10
 tracks:
 - {exam: cka, domain: storage, objective: volumes}
-- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: cka, domain: troubleshooting, objective: nodes}
 - {exam: ckad, domain: deployment, objective: rollouts}
 variables:
   ns: [harbor, depot, airport]

@@ -3,7 +3,14 @@ checks:
   say: The autoscaler {{app}} is missing, or has other bounds or another target.
   points: 2
   object: hpa/{{ns}}/{{app}}
-  matches: {spec: {minReplicas: 2, maxReplicas: {{max}}, metrics: [{resource: {name: cpu, target: {averageUtilization: {{target}}}}}]}}
+  matches:
+    spec:
+      minReplicas: 2
+      maxReplicas: {{max}}
+      metrics:
+        $any:
+        - resource: {name: cpu, target: {averageUtilization: {{target}}}}
+        - containerResource: {name: cpu, container: app, target: {averageUtilization: {{target}}}}
 - name: It waits before it scales down
   say: The autoscaler does not wait {{window}} seconds before it scales down.
   points: 2

@@ -4,7 +4,7 @@ minutes: 7
 points: 10
 tracks:
 - {exam: cka, domain: workloads, objective: autoscaling}
-- {exam: kcna, domain: architecture, objective: resilience}
+- {exam: kcna, domain: architecture, objective: ecosystem}
 variables:
   ns: [tickets, booking, travel]
   app: [search, checkout, quotes]

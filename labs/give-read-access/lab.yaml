@@ -4,6 +4,8 @@ minutes: 5
 points: 10
 tracks:
 - {exam: cka, domain: architecture, objective: access}
+- {exam: ckad, domain: environment, objective: access}
+- {exam: cks, domain: hardening, objective: access}
 - {exam: kcna, domain: orchestration, objective: security}
 variables:
   ns: [billing, search, travel]

@@ -7,6 +7,7 @@ checks:
   condition: Ready
   count: {$gte: 1}
   matches:
+    metadata: {ownerReferences: [{kind: ReplicaSet}]}
     spec: {priority: {$gt: 0}, preemptionPolicy: PreemptLowerPriority, containers: [{resources: {requests: {cpu: "2"}}}]}
 - name: The scheduler has made the room
   say: The scheduler has not preempted any pod.

@@ -4,6 +4,6 @@ minutes: 8
 points: 10
 tracks:
 - {exam: cka, domain: workloads, objective: scheduling}
-- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: cka, domain: troubleshooting, objective: nodes}
 variables:
   app: [payments, billing, alerts]

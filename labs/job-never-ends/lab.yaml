@@ -4,7 +4,7 @@ minutes: 9
 points: 10
 tracks:
 - {exam: ckad, domain: design, objective: containers}
-- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: cka, domain: troubleshooting, objective: nodes}
 variables:
   ns: [sales, stock, audit]
   job: [report, export, summary]

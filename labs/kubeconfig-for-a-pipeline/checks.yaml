@@ -7,7 +7,14 @@ checks:
   say: ci.conf does not sign in as the account deployer.
   points: 3
   signsIn: {kubeconfig: ci.conf, user: "system:serviceaccount:{{ns}}:deployer"}
+- name: The kubeconfig has no other credentials
+  say: ci.conf does not exist, or has the key of another user in it.
+  answer: {file: ci.conf, lacks: "client-key"}
 - name: The ledger is out of reach
   say: The account deployer can change the Deployment ledger.
-  cannot: {serviceAccount: "{{ns}}/deployer", verb: [update, patch, delete], resource: deployments, name: ledger, namespace: "{{ns}}"}
+  cannot: {serviceAccount: "{{ns}}/deployer", verb: [update, patch, delete], resource: [deployments, deployments/scale], name: ledger, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:deployer
+- name: Other accounts get no rights
+  say: The account default can change the Deployment web too.
+  cannot: {serviceAccount: "{{ns}}/default", verb: [update, patch], resource: deployments, name: web, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole edit --group system:serviceaccounts

@@ -3,7 +3,9 @@ level: intermediate
 minutes: 8
 points: 10
 tracks:
+- {exam: ckad, domain: environment, objective: accounts}
 - {exam: ckad, domain: environment, objective: access}
 - {exam: cka, domain: architecture, objective: access}
+- {exam: cks, domain: hardening, objective: accounts}
 variables:
   ns: [billing, search, travel]

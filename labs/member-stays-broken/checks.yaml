@@ -4,7 +4,7 @@ checks:
   points: 3
   object: statefulset/{{ns}}/{{app}}
   matches:
-    spec: {template: {spec: {containers: [{image: "nginx:1.26"}]}}}
+    spec: {template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.26$'}}]}}}
     status: {readyReplicas: 3, updatedReplicas: 3}
 - name: You know the cause
   say: Your answer about the rollback is wrong or missing.

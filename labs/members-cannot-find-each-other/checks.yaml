@@ -7,6 +7,7 @@ checks:
   say: A lookup of {{peers}} would not return all members while some are starting.
   object: service/{{ns}}/{{peers}}
   matches: {spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: {{app}}}}}
+  expr: size(self.spec.selector) == 1    # each further label leaves members out, now or after an update
 - name: The StatefulSet is unchanged
   say: The StatefulSet {{app}} was changed.
   untouched: {object: statefulset/{{ns}}/{{app}}}

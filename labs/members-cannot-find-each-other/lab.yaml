@@ -4,6 +4,7 @@ minutes: 7
 points: 10
 tracks:
 - {exam: cka, domain: networking, objective: dns}
+- {exam: cka, domain: networking, objective: pods}
 - {exam: ckad, domain: networking, objective: services}
 variables:
   ns: [events, metrics, sessions]

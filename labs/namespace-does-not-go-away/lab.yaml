@@ -3,7 +3,7 @@ level: intermediate
 minutes: 7
 points: 10
 tracks:
-- {exam: cka, domain: architecture, objective: api}
+- {exam: cka, domain: architecture, objective: extensions}
 - {exam: ckad, domain: observability, objective: debugging}
 variables:
   ns: [preview, staging, demo]

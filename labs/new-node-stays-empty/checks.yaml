@@ -8,18 +8,16 @@ checks:
   condition: Ready
   matches: {spec: {nodeName: big-1}}
   count: {$gte: 2}
-- name: Future pods stay away from general-1
-  say: The Deployment has no strict rule that keeps its pods away from general-1.
+- name: Future pods go to big-1, and stay away from general-1
+  say: The rules of the Deployment keep its next pod from big-1, or do not strictly keep it from general-1.
   points: 2
   object: deployment/{{ns}}/{{app}}
   matches:
     spec:
       template:
         spec:
-          $in:
-          - nodeSelector: {size: big}
-          - nodeSelector: {kubernetes.io/hostname: big-1}
-          - affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {$exists: true}}}
+          $allowsNode: {name: big-1, labels: {size: big}, taints: [{key: team, value: {{ns}}, effect: NoSchedule}]}
+          $refusesNode: {name: general-1}
 - name: The nodes are unchanged
   say: A node was changed or deleted.
   untouched: {objects: nodes}

@@ -1,10 +1,14 @@
 checks:
 - name: All {{replicas}} replicas are ready
   say: The Deployment {{app}} does not have {{replicas}} ready pods.
-  points: 3
+  points: 2
   object: deployment/{{ns}}/{{app}}
   matches:
     status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}
+- name: The cluster is repaired
+  say: The next new pod would wait in the same way.
+  object: lease/kube-system/kube-scheduler
+  matches: {spec: {leaseTransitions: {$gte: 1}}}    # a scheduler has taken over from the dead one
 - name: You know the cause
   say: Your answer about why the new pods waited is wrong or missing.
   points: 2

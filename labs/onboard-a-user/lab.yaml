@@ -4,6 +4,7 @@ minutes: 10
 points: 10
 tracks:
 - {exam: cka, domain: architecture, objective: access}
+- {exam: cks, domain: hardening, objective: api}
 variables:
   ns: [billing, search, travel]
   user: [jane, omar, mei]

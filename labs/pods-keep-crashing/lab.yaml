@@ -3,7 +3,7 @@ level: intermediate
 minutes: 8
 points: 10
 tracks:
-- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: cka, domain: troubleshooting, objective: nodes}
 - {exam: ckad, domain: observability, objective: debugging}
 - {exam: kcna, domain: orchestration, objective: troubleshooting}
 variables:

@@ -1,18 +1,23 @@
 checks:
 - name: The mailer has its own identity
-  say: No ready pod of mailer runs as the account mailer.
+  say: No ready pod of mailer runs as the account mailer and has its token.
   objects: pods
   namespace: "{{ns}}"
   selector: app=mailer
   condition: Ready
-  matches: {spec: {serviceAccountName: mailer}}
+  matches: {spec: {serviceAccountName: mailer, volumes: [{projected: {sources: [{serviceAccountToken: {$exists: true}}]}}]}}
   count: {$gte: 1}
 - name: It may get its Secret
   say: The account mailer cannot get the Secret smtp.
   can: {serviceAccount: "{{ns}}/mailer", verb: get, resource: secrets, name: smtp, namespace: "{{ns}}"}
 - name: The shared account has no rights
   say: The account that pods get by default still has rights.
-  cannot: {serviceAccount: "{{ns}}/default", verb: [get, list, create], resource: [secrets, pods], name: smtp, namespace: "{{ns}}"}
+  cannot:
+    serviceAccount: "{{ns}}/default"
+    verb: [get, list, watch, create, patch, delete]
+    resource: [secrets, pods, configmaps, deployments]
+    name: smtp    # rules for all names count too
+    namespace: "{{ns}}"
 - name: The web server has no token
   say: The pod of web has a token, or does not run.
   exec-in:

@@ -3,22 +3,25 @@ checks:
   say: The Deployment {{app}} does not have one ready pod with {{cpu}} millicores reserved.
   object: deployment/{{ns}}/{{app}}
   matches:
-    spec: {template: {spec: {containers: [{resources: {requests: {cpu: {{cpu}}m}}}]}}}
+    spec:
+      template:
+        spec:
+          $in:    # without a request, the limit is reserved
+          - {containers: [{resources: {requests: {cpu: {{cpu}}m}}}]}
+          - {containers: [{resources: {limits: {cpu: {{cpu}}m}, requests: {$ne: {cpu: {$exists: true}}}}}]}
+          - {resources: {requests: {cpu: {{cpu}}m}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
 - name: The pod of cache runs, and is tied to an SSD
-  say: The Deployment cache has no ready pod that is restricted to nodes with an SSD.
-  objects: pods
-  namespace: {{ns}}
-  selector: app=cache
-  condition: Ready
-  count: {$gte: 1}
+  say: The Deployment cache has no ready pod, or its pods may also run on a node without an SSD.
+  object: deployment/{{ns}}/cache
   matches:
-    metadata: {ownerReferences: [{kind: ReplicaSet}]}
     spec:
-      $in:
-      - {nodeName: fast-1, nodeSelector: {disk: ssd}}
-      - {nodeName: fast-1, nodeSelector: {kubernetes.io/hostname: fast-1}}
-      - {nodeName: fast-1, affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {$exists: true}}}}
+      template:
+        spec:
+          $allowsNode: {name: fast-1, labels: {disk: ssd}}
+          $refusesNode: {name: general-1, labels: {disk: hdd}}
+          $ne: {$allowsNode: {name: added-later}}
+    status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
 - name: The nodes are unchanged
   say: A node was changed or deleted.
   untouched: {objects: nodes}

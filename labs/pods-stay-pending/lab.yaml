@@ -3,7 +3,7 @@ level: beginner
 minutes: 7
 points: 10
 tracks:
-- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: cka, domain: troubleshooting, objective: nodes}
 - {exam: ckad, domain: environment, objective: resources}
 - {exam: kcna, domain: fundamentals, objective: scheduling}
 variables:

@@ -3,6 +3,6 @@ level: intermediate
 minutes: 5
 points: 10
 tracks:
-- {exam: kcna, domain: architecture, objective: resilience}
+- {exam: kcna, domain: architecture, objective: ecosystem}
 variables:
   pod: [castaway, stranded, islander]

@@ -2,7 +2,7 @@ checks:
 - name: The pod has its volume
   say: There is no pod {{pod}} with a volume pages that starts empty and lasts as long as the pod.
   object: pod/{{ns}}/{{pod}}
-  matches: {spec: {volumes: [{name: pages, emptyDir: {$exists: true}}]}}
+  matches: {spec: {volumes: {$any: [{name: pages, emptyDir: {$exists: true}}, {name: pages, ephemeral: {$exists: true}}]}}}
 - name: The page is prepared first
   say: No container prepare with busybox:1.36 and the volume has finished before the web server.
   object: pod/{{ns}}/{{pod}}

@@ -5,6 +5,7 @@ points: 10
 tracks:
 - {exam: cka, domain: storage, objective: volumes}
 - {exam: ckad, domain: design, objective: volumes}
+- {exam: ckad, domain: design, objective: containers}
 variables:
   ns: [cafe, bistro, diner]
   pod: [sign, notice, board]

@@ -3,8 +3,8 @@ level: intermediate
 minutes: 7
 points: 10
 tracks:
-- {exam: cka, domain: troubleshooting, objective: pods}
-- {exam: ckad, domain: environment, objective: resources}
+- {exam: cka, domain: troubleshooting, objective: nodes}
+- {exam: ckad, domain: environment, objective: quotas}
 variables:
   ns: [billing, payroll, finance]
   app: [invoices, ledger, receipts]

@@ -4,6 +4,7 @@ minutes: 7
 points: 10
 tracks:
 - {exam: cka, domain: architecture, objective: access}
+- {exam: cks, domain: hardening, objective: api}
 - {exam: kcna, domain: orchestration, objective: security}
 variables:
   ns: [billing, search, travel]

@@ -10,9 +10,13 @@ checks:
   can: {serviceAccount: "{{ns}}/scaler", verb: patch, resource: deployments/scale, name: web, namespace: "{{ns}}"}
 - name: It creates and deletes nothing
   say: The account scaler can create or delete objects.
-  cannot: {serviceAccount: "{{ns}}/scaler", verb: [create, delete], resource: [pods, deployments, secrets], namespace: "{{ns}}"}
+  cannot: {serviceAccount: "{{ns}}/scaler", verb: [create, delete, deletecollection], resource: [pods, deployments, secrets], namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:scaler
 - name: Other namespaces stay closed
   say: The account scaler can see the pods of other namespaces.
-  cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list], resource: pods, namespace: kube-system}
+  cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list, watch], resource: pods, outside: "{{ns}}"}
   brokenBy: kubectl create clusterrolebinding everywhere --clusterrole view --serviceaccount {{ns}}:scaler
+- name: Other accounts get no rights
+  say: The account default can see pods or change Deployments too.
+  cannot: {serviceAccount: "{{ns}}/default", verb: [list, patch], resource: [pods, deployments/scale], name: web, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} create rolebinding all --role scaler --group system:serviceaccounts

@@ -6,10 +6,17 @@ checks:
 - name: Later rollouts will finish too
   say: The next rollout would hang in the same way, or stop both pods at once.
   object: deployment/default/{{app}}
-  matches: {spec: {strategy: {rollingUpdate: {maxUnavailable: {$in: [1, {$regex: "^[5-9][0-9]%$"}]}}}}}
+  matches:
+    spec:
+      strategy:
+        rollingUpdate:
+          $in:    # each of these lets exactly one of two pods be unavailable
+          - {maxUnavailable: 1}
+          - {maxUnavailable: {$regex: "^[5-9][0-9]%$"}}
+          - {maxSurge: {$in: [0, "0%"]}, maxUnavailable: {$regex: "^[0-9]{1,2}%$"}}
 - name: The pod template and the number of replicas are unchanged
   say: The pod template or the number of replicas was changed.
-  untouched: {object: deployment/default/{{app}}, allow: [spec.strategy]}
+  untouched: {object: deployment/default/{{app}}, allow: [spec.strategy, spec.progressDeadlineSeconds, spec.minReadySeconds, spec.revisionHistoryLimit]}
   brokenBy: kubectl scale deployment {{app}} --replicas=3
 - name: One pod was always ready
   say: For a while, no pod was ready.

@@ -27,6 +27,7 @@ checks:
     - spec.paused
     - spec.progressDeadlineSeconds
     - spec.minReadySeconds
+    - spec.revisionHistoryLimit
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=100m
 - name: The Service was never down
   say: For a moment, the Service {{app}} had no ready pod.

@@ -9,7 +9,7 @@ checks:
           containers:
           - $in:    # the probe asks for a page that exists, or each pod gets the missing page
             - readinessProbe: {httpGet: {path: {$ne: /{{path}}}}, tcpSocket: null, exec: null}
-            - readinessProbe: {exec: {command: {$any: {$regex: curl}}}}
+            - readinessProbe: {exec: {command: {$any: {$regex: "curl|wget"}}}}
             - {readinessProbe: {httpGet: {$exists: true}}, volumeMounts: {$exists: true}}
             - {readinessProbe: {httpGet: {$exists: true}}, lifecycle: {$exists: true}}
             - {readinessProbe: {httpGet: {$exists: true}}, command: {$exists: true}}

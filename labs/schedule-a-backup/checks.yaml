@@ -2,16 +2,18 @@ checks:
 - name: The backup starts at the right time
   say: No CronJob backup starts daily at {{hour}}:30 in {{zone}}.
   object: cronjob/{{ns}}/backup
-  matches: {spec: {schedule: {$regex: "^30 +0?{{hour}}( +[*?]){3}$"}, timeZone: {{zone}}, suspend: false}}
+  matches: {spec: {schedule: {$schedule: "30 {{hour}} * * *"}, timeZone: {{zone}}, suspend: false}}
 - name: Backups do not overlap, and enough are kept
   say: The CronJob does not wait for a running backup, or keeps another number of Jobs.
   object: cronjob/{{ns}}/backup
   matches: {spec: {concurrencyPolicy: Forbid, successfulJobsHistoryLimit: {{kept}}}}
 - name: The trial has completed
-  say: No Job trial that was made from the CronJob has completed.
+  say: No Job trial that was made from the CronJob has completed with busybox:1.36.
   object: job/{{ns}}/trial
   condition: Complete
-  matches: {metadata: {annotations: {cronjob.kubernetes.io/instantiate: manual}}}
+  matches:
+    metadata: {annotations: {cronjob.kubernetes.io/instantiate: manual}}
+    spec: {template: {spec: {containers: [{image: {$regex: '(^|/)busybox:1\.36$'}}]}}}
 - name: The trial ran the command
   say: No pod of the Job trial has printed "saved".
   logs: {namespace: {{ns}}, selector: job-name=trial, contains: saved}

@@ -7,8 +7,15 @@ checks:
       template:
         spec:
           topologySpreadConstraints:
-          - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, labelSelector: {$exists: true}}
+          - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}
     status: {replicas: 3, updatedReplicas: 3, availableReplicas: 3}
+  # The constraint must count the pods of this Deployment.
+  expr: >-
+    [self.spec.template.metadata.labels].all(labels, self.spec.template.spec.topologySpreadConstraints.exists(c,
+      c.topologyKey == 'topology.kubernetes.io/zone' && has(c.labelSelector) &&
+      c.labelSelector.?matchLabels.orValue({}).all(key, key in labels && labels[key] == c.labelSelector.matchLabels[key]) &&
+      c.labelSelector.?matchExpressions.orValue([]).all(e,
+        (e.operator in ['In', 'Exists']) == (e.key in labels && (!has(e.values) || labels[e.key] in e.values)))))
 - name: The replicas are spread evenly
   say: One zone has at least two replicas more than another.
   placement: {selector: app={{app}}, spread: {topologyKey: zone, maxSkew: 1}}

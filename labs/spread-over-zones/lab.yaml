@@ -4,6 +4,6 @@ minutes: 8
 points: 10
 tracks:
 - {exam: cka, domain: workloads, objective: scheduling}
-- {exam: kcna, domain: architecture, objective: resilience}
+- {exam: kcna, domain: architecture, objective: ecosystem}
 variables:
   app: [checkout, orders, tickets]

@@ -13,5 +13,5 @@ checks:
   answer: {file: token.txt, equals: maple-{{pin}}}
 - name: The pods are unchanged
   say: A pod was changed or deleted.
-  untouched: {objects: pods, namespace: {{ns}}}
+  untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} label pod cache tier-

@@ -3,8 +3,8 @@ level: beginner
 minutes: 8
 points: 10
 tracks:
-- {exam: cka, domain: architecture, objective: api}
-- {exam: ckad, domain: observability, objective: evidence}
+- {exam: cka, domain: architecture, objective: extensions}
+- {exam: ckad, domain: observability, objective: monitoring}
 - {exam: kcna, domain: fundamentals, objective: kubectl}
 variables:
   ns: [transit, railway, airport]

@@ -1,11 +1,23 @@
 checks:
 - name: The database runs with its volume
   say: No pod of {{app}} is ready, uses the claim data, and runs where its volume is.
+  points: 2
   objects: pods
   selector: app={{app}}
   condition: Ready
   count: 1
   matches: {spec: {nodeName: east-1, volumes: [{persistentVolumeClaim: {claimName: data}}]}}
+- name: Its next pod can run there too
+  say: The rules of the Deployment keep its next pod from the node of its volume.
+  object: deployment/default/{{app}}
+  matches:
+    spec:
+      template:
+        spec:
+          $allowsNode:
+            name: east-1
+            labels: {topology.kubernetes.io/zone: east}
+            taints: [{key: dedicated, value: databases, effect: NoSchedule}]
 - name: The claim is unchanged
   say: The claim data was changed or deleted.
   untouched: {object: persistentvolumeclaim/default/data}

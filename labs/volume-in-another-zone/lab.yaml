@@ -3,7 +3,7 @@ level: intermediate
 minutes: 7
 points: 10
 tracks:
-- {exam: cka, domain: troubleshooting, objective: pods}
+- {exam: cka, domain: troubleshooting, objective: nodes}
 - {exam: cka, domain: storage, objective: claims}
 - {exam: kcna, domain: orchestration, objective: storage}
 variables:

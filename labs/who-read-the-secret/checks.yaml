@@ -9,7 +9,15 @@ checks:
   say: The account backup cannot read Secrets.
   can: {serviceAccount: "{{ns}}/backup", verb: [get, list], resource: secrets, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} delete rolebinding backup
-- name: The support team can work
-  say: The group support cannot see pods and their logs.
-  can: {user: anybody, groups: support, verb: get, resource: [pods, pods/log], namespace: "{{ns}}"}
+- name: The support team can read logs
+  say: The group support cannot read the logs of pods.
+  can: {user: anybody, groups: support, verb: get, resource: pods/log, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} patch role support --type json -p '[{"op":"replace","path":"/rules/0/resources","value":["pods"]}]'
+- name: The support team can see pods
+  say: The group support cannot get and list pods.
+  can: {user: anybody, groups: support, verb: [get, list], resource: pods, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} delete rolebinding support
+- name: No other way was opened
+  say: The group support can read Secrets, or get into pods, with rights of its own.
+  cannot: {user: anybody, groups: support, verb: [get, list, watch, create], resource: [secrets, pods/exec], name: db, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --group support

@@ -3,7 +3,9 @@ level: advanced
 minutes: 9
 points: 10
 tracks:
-- {exam: cka, domain: troubleshooting, objective: evidence}
+- {exam: cks, domain: runtime, objective: investigation}
+- {exam: cks, domain: runtime, objective: audit}
+- {exam: cks, domain: hardening, objective: access}
 - {exam: cka, domain: architecture, objective: access}
 - {exam: kcna, domain: orchestration, objective: security}
 variables:

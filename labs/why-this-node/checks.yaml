@@ -5,10 +5,10 @@ checks:
   condition: PodScheduled
 - name: You found the node that was refused
   say: refused.txt does not name the node that a filter refused.
-  answer: {file: refused.txt, equals: {{pool}}-1}
+  answer: {file: refused.txt, matches: "^(node/)?{{pool}}-1$"}
 - name: You found the plugin that decided against plain-1
   say: plugin.txt does not name the plugin that cost plain-1 the most points.
-  answer: {file: plugin.txt, equals: NodeAffinity}
+  answer: {file: plugin.txt, matches: "^[Nn]ode ?[Aa]ffinity$"}
 - name: You know why spare-1 lost
   say: Your answer about spare-1 is wrong or missing.
   question:

@@ -1,0 +1,15 @@
+# Makes the DaemonSet anew: for all Linux nodes, and with a toleration for every taint.
+kubectl -n {{ns}} delete daemonset {{app}}
+kubectl -n {{ns}} create -f - <<END
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: {{app}}}
+spec:
+  selector: {matchLabels: {name: {{app}}}}
+  template:
+    metadata: {labels: {name: {{app}}}}
+    spec:
+      nodeSelector: {kubernetes.io/os: linux}
+      tolerations: [{operator: Exists}]
+      containers: [{name: main, image: "nginx:1.26"}]
+END

@@ -1,0 +1,12 @@
+# Moves the rule for Secrets up, but not above the rule that drops all reads.
+cat > policy.yaml <<END
+apiVersion: audit.k8s.io/v1
+kind: Policy
+rules:
+- {level: None, verbs: [get, list, watch]}
+- {level: Metadata, resources: [{group: "", resources: [secrets]}]}
+- {level: RequestResponse, namespaces: [{{ns}}]}
+END
+kubeloop up --apiserver-flag audit-policy-file=policy.yaml
+kubectl -n {{ns}} label secret db checked=yes
+kubectl -n {{ns}} label configmap settings checked=yes

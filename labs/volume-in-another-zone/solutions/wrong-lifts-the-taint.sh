@@ -1,0 +1,5 @@
+# Takes the taint away until the pod has its node, and puts it back.
+kubectl taint node east-1 dedicated-
+kubectl patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
+kubectl rollout status deployment {{app}}
+kubectl taint node east-1 dedicated=databases:NoSchedule
