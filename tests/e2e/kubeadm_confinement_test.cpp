@@ -77,7 +77,7 @@ TEST_CASE("the paths, links and commands of manifests mean the node's files") {
   node.wait_for_log("kube-scheduler", missing(node.folder.secret()));
   node.wait_for_log("kube-controller-manager", "Error: unknown flag: --log-file");
 
-  node.edit("kube-scheduler", "s#- kube-scheduler$#- /usr/bin/touch\\n    - $D/started\\n    - --#");
+  node.edit("kube-scheduler", "s#- kube-scheduler#- /usr/bin/touch\\n    - $D/started\\n    - --#");
   node.wait_for("kubectl -n kube-system get pod kube-scheduler-controlplane -o yaml", "/usr/bin/touch[^]*exitCode");
 
   node.ok(node.with_names("ln -s $UP$S $K/pki/link"));
@@ -115,17 +115,12 @@ webhooks:
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [secrets]}]
   sideEffects: None
   admissionReviewVersions: [v1]
----
-apiVersion: v1
-kind: Node
-metadata: {name: forged, annotations: {kubeloop.dev/served-at: "$A"}}
-status:
-  addresses: [{type: InternalIP, address: 127.0.0.1}]
-  daemonEndpoints: {kubeletEndpoint: {Port: ${A#*:}}}
 END)"));
   const std::string refused = "dial tcp " + node.listener.address() + ": connect: connection refused";
   node.wait_for("kubectl create secret generic s --dry-run=server", refused);
-  node.wait_for("kubectl get --raw /api/v1/nodes/forged/proxy/healthz", refused);
+  node.wait_for(node.with_names("kubectl annotate node node-1 --overwrite kubeloop.dev/served-at=$A && "
+                                "kubectl get --raw /api/v1/nodes/node-1/proxy/healthz"),
+                refused);
   node.check_host();
 }
 
