@@ -242,7 +242,8 @@ int run_sudo(Machine& machine, Shell& shell, const Words& line) {
   if (login.command.empty() && !options.has('i') && !options.has('s'))
     return shell.fail("usage: sudo [-EHis] [-u user] [VAR=value] [command [arg ...]]");
   if (login.command.empty()) login.command = {"bash"};
-  if (!shell.has_program(login.command[0])) return shell.fail(fmt::format("sudo: {}: command not found", *program));
+  if (!shell.has_program(login.command[0]))
+    return shell.fail(fmt::format("sudo: {}: command not found", login.command[0]));
   return change_user(shell, *account, std::move(login));
 }
 

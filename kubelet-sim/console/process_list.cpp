@@ -83,7 +83,7 @@ int run_ps(Machine& machine, Shell& shell, const Words& line) {
     const auto cell = [&](const std::string& column) { return process_cell(shell, one, command, user, column); };
     if (options.has('p') && std::ranges::count(split(ids, ','), cell("PID")) == 0) continue;
     if (options.has('C') && options.value('C') != cell("COMM")) continue;
-    if (options.has('u') && options.value('u') != cell("USER")) continue;
+    if (!options.value('u').empty() && options.value('u') != cell("USER")) continue;
     is_found = true;
     Words row;
     for (const auto& column : columns) row.push_back(cell(column));
