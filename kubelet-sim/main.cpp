@@ -13,6 +13,31 @@
 
 using namespace kubeloop;
 
+namespace {
+
+struct KubeadmFlags {
+  std::string folder;
+  int api_port = 0;
+  std::optional<kubelet_sim::KubeadmOptions> options;
+
+  void add_to(CommandLine& line) {
+    line.add("--kubeadm", folder, "the folder of a cluster whose control plane runs in static pods");
+    line.add("--kubeadm-port", api_port, "the port of its API server on 127.0.0.1").in_range(1, 65535);
+  }
+  Result<void> read(int own_port) {
+    if (folder.empty()) return {};
+    std::error_code ignored;
+    const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
+    auto found =
+        kubelet_sim::local_kubeadm_options(std::filesystem::absolute(folder, ignored), programs, api_port, own_port);
+    if (!found) return failure(400, "BadRequest", "--kubeadm: " + found.error().message);
+    options = std::move(*found);
+    return {};
+  }
+};
+
+}  // namespace
+
 int main(int argc, char** argv) {
   client::ComponentOptions options;
   options.program = "kubelet-sim";
@@ -46,10 +71,8 @@ int main(int argc, char** argv) {
   int ingress_port = 0;
   line.add("--serve", ingress_port, "serve Ingresses at this port of 127.0.0.1, and node ports at their own")
       .in_range(1, 65535);
-  std::string cluster_folder;
-  int api_port = 0;
-  line.add("--kubeadm", cluster_folder, "the folder of a cluster whose control plane runs in static pods");
-  line.add("--kubeadm-port", api_port, "the port of its API server on 127.0.0.1").in_range(1, 65535);
+  KubeadmFlags kubeadm;
+  kubeadm.add_to(line);
   if (auto code = line.parse(argc, argv)) return *code;
   std::optional<kubelet_sim::Options> config;
   if (!config_path.empty()) {
@@ -60,20 +83,12 @@ int main(int argc, char** argv) {
   }
   const auto snapshot = kubelet_sim::read_snapshot(snapshot_path);
   if (!snapshot) return line.refuse("--resume: " + snapshot.error().message);
-  std::optional<kubelet_sim::KubeadmOptions> kubeadm;
-  if (!cluster_folder.empty()) {
-    std::error_code ignored;
-    const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
-    auto found = kubelet_sim::local_kubeadm_options(std::filesystem::absolute(cluster_folder, ignored), programs,
-                                                    api_port, options.secure_port);
-    if (!found) return line.refuse("--kubeadm: " + found.error().message);
-    kubeadm = std::move(*found);
-  }
+  if (const auto read = kubeadm.read(options.secure_port); !read) return line.refuse(read.error().message);
 
   return client::run_component(options, [&](Env env, http::Transport& hub) {
     auto chosen = names.empty() ? kubelet_sim::Options::with_nodes(count) : kubelet_sim::Options::with_names(names);
     if (config) chosen = *config;
-    if (kubeadm) chosen.add_control_plane(*kubeadm);
+    if (kubeadm.options) chosen.add_control_plane(*kubeadm.options);
     chosen.timings = timings;
     chosen.snapshot = *snapshot;
     if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());

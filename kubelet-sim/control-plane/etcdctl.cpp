@@ -56,7 +56,7 @@ bool has_etcd_command(const Call& call, const CommandRow& row) {
 }
 
 // Of the commands that begin with `typed`. False if there are none.
-bool print_etcd_help(const Call& call, const std::string& typed) {
+bool print_etcdctl_help(const Call& call, const std::string& typed) {
   std::string text;
   for (const auto& row : kEtcdCommands) {
     const std::string name = concatenated({row.name, " "});
@@ -106,13 +106,13 @@ int choose_etcd_command(Call& call) {
   if (has_help_word) call.operands.erase(call.operands.begin());
   std::string typed;
   for (const auto& word : call.operands) typed += word + " ";
-  if ((has_help_word || call.is_on("help")) && print_etcd_help(call, typed)) return 0;
+  if ((has_help_word || call.is_on("help")) && print_etcdctl_help(call, typed)) return 0;
   for (const auto& row : kEtcdCommands) {
     if (has_etcd_command(call, row) && typed.starts_with(concatenated({row.name, " "})))
       return run_etcd_command(call, row);
   }
   if (call.is_on("version")) return call.fail("unknown flag: --version");
-  if (print_etcd_help(call, typed)) return 0;
+  if (print_etcdctl_help(call, typed)) return 0;
   const std::string_view program = call.is_etcdutl ? "etcdutl" : "etcdctl";
   const std::string& first = call.operands.front();
   typed = call.operands.size() > 1 && (first == "member" || first == "endpoint" || first == "snapshot")
