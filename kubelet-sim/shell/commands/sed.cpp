@@ -159,11 +159,8 @@ class SedParser {
       if (command.signs.size() != command.text.size()) error = "strings for `y' command are different lengths";
     } else if (std::string_view("aic").contains(command.name)) {
       while (next() == ' ') ++at_;
-      if (take('\\')) {
-        take('\n');
-        while (next() == ' ') ++at_;
-      }
-      command.text = rest_of_line("\n");
+      if (take('\\')) take('\n');  // blanks after this belong to the text
+      command.text = text_with_escapes();
     } else if (std::string_view(":bt").contains(command.name)) {
       while (next() == ' ') ++at_;
       command.text = rest_of_line(command.name == ':' ? "\n;" : "\n;}");
@@ -173,6 +170,18 @@ class SedParser {
       while (next() == ' ') ++at_;
       command.number = is_digit(next()) ? number() : 0;
     }
+  }
+
+  // A backslash at the end of a line continues it.
+  std::string text_with_escapes() {
+    std::string result;
+    for (; at_ < text_.size() && text_[at_] != '\n'; ++at_) {
+      const bool is_escaped = text_[at_] == '\\';
+      if (is_escaped && ++at_ == text_.size()) break;
+      const char c = text_[at_];
+      result += is_escaped && c == 'n' ? '\n' : is_escaped && c == 't' ? '\t' : c;
+    }
+    return result;
   }
 
   std::string rest_of_line(std::string_view ends) {
