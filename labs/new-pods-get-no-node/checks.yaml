@@ -1,0 +1,15 @@
+checks:
+- name: All {{replicas}} replicas are ready
+  say: The Deployment {{app}} does not have {{replicas}} ready pods.
+  points: 3
+  object: deployment/{{ns}}/{{app}}
+  matches: {status: {replicas: {{replicas}}, availableReplicas: {{replicas}}}}
+- name: The control plane is whole again
+  say: A part of the control plane does not run.
+  points: 2
+  object: pod/kube-system/kube-scheduler-controlplane
+  condition: Ready
+- name: The Deployment is unchanged
+  say: The Deployment {{app}} was changed or deleted.
+  untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
+  brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'

@@ -1,0 +1,3 @@
+# The scheduler's container cannot start, because there is no such program in its image.
+kubectl -n kube-system get pods -l tier=control-plane
+kubeloop ssh controlplane -- "sed -i 's/- {{typo}}$/- kube-scheduler/' /etc/kubernetes/manifests/kube-scheduler.yaml"

@@ -1,0 +1,20 @@
+checks:
+- name: The Secret is back
+  say: The Secret licence is missing, or does not have its old content.
+  points: 3
+  object: secret/{{ns}}/licence
+  matches: {data: {key: "{{key}}"}}
+- name: The Deployment runs again
+  say: The Deployment {{app}} is missing, or has no ready pod.
+  points: 1
+  object: deployment/{{ns}}/{{app}}
+  shows: {READY: 1/1}
+- name: What the script made is gone
+  say: The API server does not answer, or something that the script made is still there.
+  points: 1
+  object: configmap/{{ns}}/left-by-the-script
+  absent: true
+- name: The snapshot is kept
+  say: /opt/backup/evening.db is gone.
+  onNode: {node: controlplane, run: 'test -s /opt/backup/evening.db'}
+  brokenBy: kubeloop ssh controlplane -- rm /opt/backup/evening.db
