@@ -241,7 +241,11 @@ int run_sudo(Machine& machine, Shell& shell, const Words& line) {
   login.command.assign(program, command.end());
   if (login.command.empty() && !options.has('i') && !options.has('s'))
     return shell.fail("usage: sudo [-EHis] [-u user] [VAR=value] [command [arg ...]]");
-  if (login.command.empty()) login.command = {"bash"};
+  if (login.command.empty()) {
+    login.command = {"bash"};
+  } else if (options.has('i') || options.has('s')) {
+    login.command.insert(login.command.begin(), {"bash", "-c", "\"$@\"", "bash"});  // it may be a builtin
+  }
   if (!shell.has_program(login.command[0]))
     return shell.fail(fmt::format("sudo: {}: command not found", login.command[0]));
   return change_user(shell, *account, std::move(login));

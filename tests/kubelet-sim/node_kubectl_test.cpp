@@ -28,7 +28,7 @@ TEST_CASE("kubectl on a node makes objects from flags") {
   NodeShell node;
   node.give_kubeconfig();
   const auto made = [&](const std::string& command, const std::string& path) {
-    return node.run("k " + command + " -o jsonpath='{" + path + "}'");
+    return node.run("k -o jsonpath='{" + path + "}' " + command);
   };
   CHECK(made("create role r --verb=get,list --resource=deploy,pods/log", ".rules[*].resources") ==
         R"(["pods/log"] ["deployments"])");
