@@ -149,3 +149,17 @@ spec:
         listeners: [{name: http, protocol: HTTP, port: 80}]
   - wait: {object: gateway/default/again, condition: Programmed, within: 5s}
   - wait: {reaches: {pod: client, to: "again-nginx:80", blocked: true, reason: "no HTTPRoute on listener http"}, within: 5s}
+  # A class that is left to another controller.
+  - apply:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: GatewayClass
+      metadata: {name: theirs, annotations: {kubeloop.dev/controller: none}}
+      spec: {controllerName: example.com/theirs}
+  - apply:
+      apiVersion: gateway.networking.k8s.io/v1
+      kind: Gateway
+      metadata: {name: theirs}
+      spec: {gatewayClassName: theirs, listeners: [{name: http, protocol: HTTP, port: 80}]}
+  - sleep: 10s
+  - assert: {object: gatewayclass/theirs, matches: {status: null}}
+  - assert: {object: gateway/default/theirs, matches: {status: null}}

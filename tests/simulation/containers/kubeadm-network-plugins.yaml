@@ -60,9 +60,33 @@ spec:
           name: c
           volumeMounts: [{name: host, mountPath: /host/etc}]
         volumes: [{name: host, hostPath: {path: /etc}}]
+  - apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: flannel}, data: {cni-conf.json: "{}"}}
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: flannel}
+      spec:
+        nodeName: node-1
+        hostNetwork: true
+        initContainers:
+        - name: program
+          image: ghcr.io/flannel-io/flannel-cni-plugin:v1.7.1-flannel1
+          command: [cp, -f, /flannel, /opt/cni/bin/flannel]
+          volumeMounts: [{name: programs, mountPath: /opt/cni/bin}]
+        - name: configuration
+          image: ghcr.io/flannel-io/flannel:v0.27.0
+          command: [cp, -f, /etc/kube-flannel/cni-conf.json, /etc/cni/net.d/10-flannel.conflist]
+          volumeMounts: [{name: host, mountPath: /etc/cni/net.d}, {name: own, mountPath: /etc/kube-flannel}]
+        containers:
+        - {name: c, image: "ghcr.io/flannel-io/flannel:v0.27.0", command: [/opt/bin/flanneld, --ip-masq]}
+        volumes:
+        - {name: programs, hostPath: {path: /opt/cni/bin}}
+        - {name: host, hostPath: {path: /etc/cni/net.d}}
+        - {name: own, configMap: {name: flannel}}
+  - wait: {object: pod/flannel, condition: Ready, within: 3m}
   - wait:
       exec-in:
         pod: client
         command: [ls, /host/etc/cni/net.d]
-        stdout: {contains: [05-cilium.conflist, 10-calico.conflist, 10-kubeloop.conflist, 10-weave.conflist]}
+        stdout: {contains: [05-cilium.conflist, 10-calico.conflist, 10-flannel.conflist, 10-kubeloop.conflist, 10-weave.conflist]}
       within: 3m

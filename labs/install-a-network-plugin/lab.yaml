@@ -1,0 +1,8 @@
+title: Give a cluster its network back
+level: intermediate
+minutes: 8
+points: 10
+kubeadm: true
+tracks:
+- {exam: cka, domain: architecture, objective: interfaces}
+- {exam: cka, domain: networking, objective: pods}
