@@ -91,7 +91,7 @@ TEST_CASE("a reset prepares the nodes again, and a script that fails there ends 
   learner.expect(R"(enter on-nodes; kubeloop ssh node-1 -- 'echo blue > /etc/app/colour; rm /etc/app/first'
     kubeloop lab check; kubeloop lab reset; kubeloop ssh node-1 -- cat /etc/app/colour /etc/app/first
     kubeloop lab stop)",
-                 "^ ✓ It is blue\n[^]*✗ Constraint: The first colour[^]*\nred\nred\n");
+                 "\n ✓ It is blue\n[^]*✗ Constraint: The first colour[^]*\nred\nred\n");
   learner.expect("enter on-nodes; kubeloop lab solution | bash; kubeloop lab check; kubeloop lab stop",
                  "10 of 10 points");
   const std::string start = "; kubeloop lab start on-nodes --labs mine; echo code $?";
