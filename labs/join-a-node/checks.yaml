@@ -1,0 +1,16 @@
+checks:
+- name: The node has joined
+  say: The cluster has no Node node-2 that is Ready.
+  points: 3
+  object: node/node-2
+  shows: {STATUS: Ready}
+- name: It has an identity of its own
+  say: The kubelet of node-2 does not sign in as system:node:node-2.
+  onNode: {node: node-2, run: kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami, matches: "system:node:node-2"}
+- name: It survives a reboot
+  say: The kubelet of node-2 would not start when the machine boots.
+  onNode: {node: node-2, run: systemctl is-enabled kubelet}
+- name: All tokens expire
+  say: There is a bootstrap token that never expires.
+  onNode: {node: controlplane, run: "! kubeadm token list | grep -q forever"}
+  brokenBy: kubeloop ssh controlplane -- kubeadm token create --ttl 0
