@@ -16,7 +16,7 @@ TEST_CASE("kubectl on a node needs a kubeconfig, and can change it") {
         "Context \"own\" modified.\nshop");
   CHECK(node.run("k config view") == Contains("client-certificate-data: DATA+OMITTED"));
   CHECK(node.run(
-            "export KUBECONFIG=/tmp/more:~/.kube/config; k config set-context bot --cluster own --user bot\n"
+            "export KUBECONFIG=/tmp/more:$HOME/.kube/config; k config set-context bot --cluster own --user bot\n"
             "k config set-credentials bot --client-key /nope; k config get-contexts -o name; k --context bot get ns") ==
         "Context \"bot\" created.\nUser \"bot\" set.\nbot\nown\n"
         "error: unable to read client-key /nope for bot due to open /nope: no such file or directory\n");
