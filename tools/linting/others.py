@@ -79,6 +79,8 @@ def shellcheck(job: Job) -> Result:
         if pathlib.Path(path).name == "solution.sh" or "labs" in pathlib.Path(path).parts:
             # A lab fills these in before bash reads the script.
             text = LAB_PLACEHOLDER.sub(lambda placeholder: "x" * len(placeholder.group()), text)
+            # Learners read them, so they have no directives. A name may be a number; $(NAME) is for the kubelet.
+            command.append("--exclude=SC2016,SC2154")
         findings += [path + line.removeprefix("-") for line in findings_of(run([*command, "-"], job.root, text))]
     return Result(findings)
 
