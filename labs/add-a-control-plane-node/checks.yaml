@@ -1,0 +1,22 @@
+checks:
+- name: The node has joined the control plane
+  say: The cluster has no control-plane node node-2 that is Ready.
+  points: 2
+  object: node/node-2
+  shows: {STATUS: Ready, ROLES: control-plane}
+- name: It runs an API server
+  say: No API server is ready on node-2.
+  object: pod/kube-system/kube-apiserver-node-2
+  condition: Ready
+- name: It runs a scheduler
+  say: No scheduler is ready on node-2.
+  object: pod/kube-system/kube-scheduler-node-2
+  condition: Ready
+- name: It runs a member of etcd
+  say: No member of etcd is ready on node-2.
+  object: pod/kube-system/etcd-node-2
+  condition: Ready
+- name: The worker has no key of the authority
+  say: node-1 has a file ca.key.
+  onNode: {node: node-1, run: "! find /etc /root /tmp -name ca.key | grep -q ."}
+  brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > ca.key'

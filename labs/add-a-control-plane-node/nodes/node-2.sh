@@ -1,0 +1,2 @@
+kubeadm reset -f
+ssh controlplane kubectl delete node node-2

@@ -1,0 +1,3 @@
+key=$(kubeloop ssh controlplane -- kubeadm init phase upload-certs --upload-certs | tail -n 1)
+join=$(kubeloop ssh controlplane -- kubeadm token create --print-join-command --certificate-key "$key")
+kubeloop ssh node-2 -- "$join"

@@ -1,0 +1,27 @@
+checks:
+- name: The components are upgraded
+  say: Not all of API server, controller manager and scheduler run v{{version}}.
+  points: 3
+  onNode:
+    node: controlplane
+    run: |
+      kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get pods -l tier=control-plane \
+        --field-selector status.phase=Running -o 'jsonpath={.items[*].spec.containers[0].image}' |
+        tr ' ' '\n' | grep -c ':v{{version}}$'
+    equals: "3"
+- name: The add-ons are upgraded
+  say: kube-proxy is not at v{{version}}.
+  object: daemonset/kube-system/kube-proxy
+  matches: {spec: {template: {spec: {containers: [{image: "registry.k8s.io/kube-proxy:v{{version}}"}]}}}}
+- name: The node is back with the new kubelet
+  say: The node controlplane does not report v{{version}}, is not Ready, or is cordoned.
+  points: 2
+  object: node/controlplane
+  shows: {STATUS: Ready, VERSION: "v{{version}}"}
+- name: The packages are upgraded and on hold
+  say: Not all of kubeadm, kubelet and kubectl are at {{version}} and on hold.
+  onNode: {node: controlplane, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* {{version}}-'", equals: "3"}
+- name: The worker was left alone
+  say: The kubelet package of node-1 was changed.
+  onNode: {node: node-1, run: kubelet --version, equals: Kubernetes v1.35.0}
+  brokenBy: kubeloop ssh node-1 -- apt-get install -y --allow-change-held-packages kubelet

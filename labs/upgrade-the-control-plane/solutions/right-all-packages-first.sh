@@ -1,0 +1,3 @@
+# Installs all packages at once, and restarts the kubelet only after the control plane.
+kubeloop ssh controlplane -- 'apt install -y --allow-change-held-packages kube{adm,let,ctl}="{{version}}-*" &&
+  echo y | kubeadm upgrade apply {{version}} && service kubelet restart && apt-mark hold kubeadm kubelet kubectl'

@@ -1,0 +1,3 @@
+# Upgrades the packages and restarts the kubelet, but never runs kubeadm.
+kubeloop ssh controlplane -- 'apt install -y --allow-change-held-packages kube{adm,let,ctl}="{{version}}-*" &&
+  systemctl restart kubelet && apt-mark hold kubeadm kubelet kubectl'
