@@ -1,0 +1,16 @@
+checks:
+- name: The certificates are renewed
+  say: Not all certificates of the control plane are valid for most of a year.
+  points: 2
+  onNode:
+    node: controlplane
+    run: kubeadm certs check-expiration | grep -Ec 'UTC +(3[0-9][0-9]d|[0-9]+y) '
+    equals: "14"
+- name: kubectl works on the node
+  say: kubectl does not work for root on controlplane.
+  onNode: {node: controlplane, run: kubectl --request-timeout=3s get nodes}
+- name: The control plane works
+  say: The Deployment {{app}} does not have 2 ready pods.
+  points: 2
+  object: deployment/default/{{app}}
+  shows: {READY: 2/2}

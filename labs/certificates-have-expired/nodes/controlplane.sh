@@ -1,0 +1,4 @@
+echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, certificateValidityPeriod: 0s}' |
+  kubeadm certs renew all --config -
+cp /etc/kubernetes/admin.conf /root/.kube/config
+crictl ps | awk '/etcd|kube-(api|sch|con)/ {print $1}' | xargs crictl stop
