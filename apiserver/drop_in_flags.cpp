@@ -63,6 +63,7 @@ std::string apply_node_mode(const CommandLine& line, ServerProgramOptions& optio
   options.etcd = EtcdFlags();
   options.kubelet_key_file = node->key_file;
   options.hub.secure_port = options.secure_port;
+  if (!line.has_option("--authorization-mode")) options.authorization.read_modes("AlwaysAllow");  // Kubernetes' default
   if (options.drop_in.cert_dir.empty()) options.drop_in.cert_dir = "/var/run/kubernetes";
   if (!line.has_option("--etcd-compaction-interval")) options.hub.compaction_interval = 24h;  // labs read the history
   return "";

@@ -52,6 +52,7 @@ std::vector<std::string> editor_command(const fs::path& editor, const fs::path& 
 bool run_at_terminal(std::vector<std::string> command) {
   constexpr int kCannotRun = 127, kMostOpenFiles = 1024;
   std::vector<char*> arguments;
+  arguments.reserve(command.size() + 1);
   for (auto& word : command) arguments.push_back(word.data());
   arguments.push_back(nullptr);
   // Ctrl-C is meant for the editor, and must not end the session.

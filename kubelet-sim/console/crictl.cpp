@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/console/programs.hpp"
+#include "kubelet-sim/shell/patterns.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
@@ -63,8 +64,13 @@ struct Crictl {
   std::string state_of(const ContainerRecord& record) const {
     return record.has_exited(now()) ? "Exited" : record.has_started(now()) ? "Running" : "Created";
   }
+  bool is_matched(const std::string& text, char option) const {
+    if (options.value(option).empty()) return true;
+    const auto pattern = RegularExpression::parse(options.value(option), true, false);
+    return pattern && pattern->matches(text);
+  }
   bool is_selected(const std::string& name, const std::string& namespace_, const std::string& state) const {
-    return name.contains(options.value('N')) && namespace_.contains(options.value('M')) &&
+    return is_matched(name, 'N') && is_matched(namespace_, 'M') &&
            to_lower(options.value('s', state)) == to_lower(state);
   }
   // With -q, prints only the whole ids.

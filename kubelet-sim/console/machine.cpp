@@ -17,6 +17,7 @@ namespace {
 
 constexpr Duration kServiceRestartDelay = 10s;
 constexpr Duration kManifestDelay = 500ms;  // so that the kubelet seldom reads a half-written file
+constexpr Duration kControlPlaneDelay = 100ms;  // in a kubeadm cluster, where a lab waits for it at its start
 constexpr std::size_t kMaxJournalEntries = 1000, kMaxJournalEntryBytes = 1024;
 constexpr int kFirstServicePid = 412;
 constexpr const char* kSystemd = "systemd[1]";
@@ -184,7 +185,7 @@ void Machine::stop(SystemService& service) {
 }
 
 void Machine::wake() {
-  settle_at(clock_.now() + kManifestDelay);
+  settle_at(clock_.now() + (node.role == NodeProfile::Role::kPlain ? kManifestDelay : kControlPlaneDelay));
 }
 
 void Machine::settle_at(Instant at) {

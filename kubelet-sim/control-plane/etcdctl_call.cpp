@@ -29,7 +29,7 @@ bool is_flag_among(std::string_view names, std::string_view name) {
 }
 
 std::string set_flag(Call& call, const std::string& name, std::string value) {
-  const auto invalid = fmt::format(R"(invalid argument "{}" for "--{}" flag)", value, name);
+  auto invalid = fmt::format(R"(invalid argument "{}" for "--{}" flag)", value, name);
   if (is_flag_among(kSwitches, name)) {
     const auto is_on = api::parse_go_bool(value);
     if (!is_on) return invalid;
@@ -102,7 +102,8 @@ std::string check_flags(const Call& call, std::string_view known) {
 
 std::string Call::value(std::string_view flag, std::string otherwise) const {
   const auto found = flags.find(flag);
-  return found == flags.end() ? std::move(otherwise) : found->second;
+  if (found == flags.end()) return otherwise;
+  return found->second;
 }
 
 int Call::fail(std::string_view text, int code) const {

@@ -134,6 +134,7 @@ class LocalProcess final : public HostProcess {
   LocalProcess(std::shared_ptr<LocalDaemons> host, int number, const LocalDaemons::Running& running)
       : host_(std::move(host)), number_(number), process_(running.process), program_(running.program) {}
   LocalProcess(const LocalProcess&) = delete;
+  // NOLINTNEXTLINE(bugprone-exception-escape): dump() replaces what is not UTF-8, and does not throw
   ~LocalProcess() override {
     if (!exit_code_) kill_child(process_);
     host_->forget(number_);
@@ -267,7 +268,8 @@ void LocalDaemons::write_list() const {
   }
   // Without the file, the daemons look dead to `kubeloop status`, and work all the same.
   [[maybe_unused]] const auto written =
-      write_file(in_cluster(kRunningDaemonsFile), list.dump(2) + "\n", 0600, Durability::kNone);
+      write_file(in_cluster(kRunningDaemonsFile),
+                 list.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n", 0600, Durability::kNone);
 }
 
 }  // namespace

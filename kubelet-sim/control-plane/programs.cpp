@@ -26,8 +26,9 @@ struct FileExport {
   void add(const std::string& path, int depth) {
     const auto file = ++visited <= kMaxExportedFiles ? files.find(path) : nullptr;
     if (!file || file->refresh || path == without) return;
-    if (file->kind == File::Kind::kRegular && file->text().size() <= kMaxExportedFileBytes &&
-        (bytes += file->text().size()) <= kMaxExportedBytes) {
+    const std::size_t size = file->text().size();
+    if (file->kind == File::Kind::kRegular && size <= kMaxExportedFileBytes && bytes + size <= kMaxExportedBytes) {
+      bytes += size;
       copies[path] = file->text();
     }
     if (!file->is_folder() || depth == kMaxExportedDepth) return;

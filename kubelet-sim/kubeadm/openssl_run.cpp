@@ -78,7 +78,7 @@ std::string OpensslRun::read(const std::string& path) const {
 }
 
 std::string OpensslRun::read_pem(std::string_view type) const {
-  const std::string text = read(value("in"));
+  std::string text = read(value("in"));
   if (to_lower(value("inform")) != "der") return text;
   return fmt::format("-----BEGIN {0}-----\n{1}-----END {0}-----\n", type, base64_lines(text));
 }

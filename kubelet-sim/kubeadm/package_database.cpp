@@ -55,8 +55,9 @@ std::optional<Release> Release::parse(std::string_view text) {
   if (parts.size() != 3) return std::nullopt;
   std::array<int, 3> numbers{};
   for (std::size_t i = 0; i < numbers.size(); ++i) {
-    const char* end = parts[i].data() + parts[i].size();
-    const auto read = std::from_chars(parts[i].data(), end, numbers.at(i));
+    const std::string digits(parts[i]);
+    const char* end = digits.data() + digits.size();
+    const auto read = std::from_chars(digits.data(), end, numbers.at(i));
     if (read.ec != std::errc() || read.ptr != end || numbers.at(i) > kLargestNumber) return std::nullopt;
   }
   return Release{numbers[0], numbers[1], numbers[2]};

@@ -14,7 +14,7 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr Duration kPredecessorPoll = 100ms;
+constexpr Duration kPredecessorPoll = 20ms;
 
 // The mistakes that would keep a pod from running. The API server finds all others, and refuses its mirror.
 std::string manifest_problem(const api::PodSpec& spec) {

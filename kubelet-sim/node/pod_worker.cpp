@@ -30,6 +30,12 @@ api::ObjectReference reference_to(const api::Pod& pod, const std::string& field_
   return about;
 }
 
+// People wait for each restart of the control plane, so its pods are looked at more often than a kubelet would.
+const Timings& manifest_timings() {
+  static const Timings kQuick{.relist = 50ms, .status_retry = 1s, .volume_mount = 10ms, .pod_cleanup = 10ms};
+  return kQuick;
+}
+
 awaitable<void> post_note(client::ApiClient client, std::string note, client::Cause cause) {
   co_await client.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), cause);
 }
@@ -92,7 +98,7 @@ Observation PodWorker::observe(const api::Pod& pod) const {
   observed.rejection = rejection_;
   observed.eviction = eviction_;
   observed.resize_refusal = resize_refusal_;
-  observed.timings = &context_.timings;
+  observed.timings = context_.runs_manifests() && is_mirror(pod) ? &manifest_timings() : &context_.timings;
   observed.relist_origin = context_.relist_origin;
   observed.now = env_.clock.now();
   observed.wall = env_.clock.wall();

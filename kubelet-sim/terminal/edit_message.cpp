@@ -18,7 +18,7 @@ std::optional<EditMessage> take_edit_message(std::string& received) {
   if (end == std::string::npos && received.size() <= kMaxEditMessageBytes) return std::nullopt;
   const std::string line = received.substr(0, end);
   received.erase(0, line.size() + 1);
-  const EditMessage malformed{"the message is malformed", "", ""};
+  EditMessage malformed{"the message is malformed", "", ""};
   const auto parts = split(line, ' ');
   if (parts.size() != 3) return malformed;
   const auto editor = crypto::base64_decode(parts[0]);

@@ -111,13 +111,13 @@ std::optional<std::size_t> LineEditor::target_of_move(const std::string& key) co
   if (is_control(key, 'A') || is_cursor_key(key, 'H') || key == "\x1b[1~") return 0;
   if (is_control(key, 'E') || is_cursor_key(key, 'F') || key == "\x1b[4~") return line_.size();
   if (is_control(key, 'B') || is_cursor_key(key, 'D')) {
-    while (at > 0 && continues_character(line_[--at])) {
-    }
+    if (at > 0) --at;
+    while (at > 0 && continues_character(line_[at])) --at;
     return at;
   }
   if (is_control(key, 'F') || is_cursor_key(key, 'C')) {
-    while (at < line_.size() && continues_character(line_[++at])) {
-    }
+    if (at < line_.size()) ++at;
+    while (at < line_.size() && continues_character(line_[at])) ++at;
     return at;
   }
   if (key == "\033b" || key == "\x1b[1;5D") return word_before(kWordSeparators);

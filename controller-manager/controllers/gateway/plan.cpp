@@ -169,7 +169,7 @@ Effects plan_gateway(const GatewayWorld& world, const api::Gateway& gateway) {
     conditions.set("Programmed", idle);
   }
   const json status{{"addresses", addresses}, {"listeners", listeners}, {"conditions", conditions.list()}};
-  const auto written = write_status(api::kGateways, gateway.metadata, before, status);
+  auto written = write_status(api::kGateways, gateway.metadata, before, status);
   // Its Service is the only sign that a Gateway was served, and so goes last.
   if (world.controller_of(gateway).empty() && !written.writes.empty()) return written;
   auto effects = plan_gateway_service(world, gateway);
