@@ -21,6 +21,9 @@ checks:
 - name: Too many partitions are refused
   say: The API server does not refuse a queue with more than {{most}} partitions.
   refuses: {object: {<<: *queue, spec: {partitions: 13}}}
+- name: Half a partition is refused
+  say: The API server does not refuse a queue with 1.5 partitions.
+  refuses: {object: {<<: *queue, spec: {partitions: 1.5}}}
 - name: An unknown delivery is refused
   say: The API server does not refuse a queue with the delivery Sometimes.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: Sometimes}}}
@@ -50,7 +53,7 @@ checks:
   brokenBy: |
     kubectl create role all --verb='*' --resource=queues.messaging.example.com
     kubectl create rolebinding all --role=all --group={{ns}}-team
-- name: The team gets nothing else
+- name: The team gets no definitions or Secrets
   say: The group {{ns}}-team has rights to definitions or Secrets.
   cannot:
     user: somebody

@@ -5,7 +5,7 @@ checks:
   condition: Programmed
 # The controller gives the Gateway the Service edge-nginx.
 - name: The Gateway serves both applications over HTTPS
-  say: Through the Gateway, a path does not reach its application over HTTPS with the certificate.
+  say: Over HTTPS with the certificate, /news does not reach pages, or /api/orders does not reach api.
   points: 3
   exec-in:
     pod: client

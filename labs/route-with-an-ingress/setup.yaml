@@ -6,6 +6,11 @@ metadata:
 spec:
   cluster: {nodes: 1}
   steps:
+  - apply:
+      apiVersion: networking.k8s.io/v1
+      kind: IngressClass
+      metadata: {name: nginx}
+      spec: {controller: k8s.io/ingress-nginx}
   - apply: {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
   - wait: {object: serviceaccount/{{ns}}/default, within: 60s}
   - apply:

@@ -22,7 +22,7 @@ checks:
       kubectl -n {{ns}} create deployment $id --image=nginx --dry-run=server
       for _ in 1 2 3 4 5; do tail -n 200 $log | grep $id | grep -q requestObject && exit 0; sleep 0.2; done; exit 1
 - name: Nothing else is recorded
-  say: The log on the node is missing, or shows requests that the task does not ask for.
+  say: The log on the node does not show the reading of a Secret as the only one of four requests.
   points: 2
   onNode:
     node: controlplane

@@ -11,6 +11,12 @@ checks:
   matches:
     spec: {replicas: {{replicas}}, template: {spec: {containers: [{image: "nginx:1.27"}]}}}
     status: {updatedReplicas: {{replicas}}, readyReplicas: {{replicas}}}
+- name: Replicas and version come from the overlay
+  say: What was applied for prod-{{app}} does not have {{replicas}} replicas of nginx:1.27.
+  object: "deployment/production/prod-{{app}}"
+  expr: >-
+    self.metadata.annotations.all(key, !key.endsWith('last-applied-configuration') ||
+      ['"replicas":{{replicas}},', 'nginx:1.27"'].all(part, self.metadata.annotations[key].contains(part)))
 - name: The generated ConfigMap has all settings
   say: No generated ConfigMap in production has the new log level together with the other settings.
   objects: configmaps
