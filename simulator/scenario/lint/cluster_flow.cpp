@@ -28,13 +28,15 @@ void add_nodes(std::set<std::string>& nodes, const std::string& prefix, std::int
   for (std::int64_t i = 1; i <= count; ++i) nodes.insert(fmt::format("{}-{}", prefix, i));
 }
 
-// The nodes in spec.cluster: node-1 to node-N, and those of the pools.
+// The nodes in spec.cluster: node-1 to node-N, those of the pools, and that of a control plane.
 std::set<std::string> nodes_of_cluster(const Source& source) {
   std::set<std::string> nodes;
   const json* cluster = find_in_spec(source, "cluster");
   bool is_given = cluster && cluster->is_object();
   const json* pools = is_given && cluster->contains("nodePools") ? &(*cluster)["nodePools"] : nullptr;
-  add_nodes(nodes, "node", is_given ? read_count(*cluster, "nodes", pools ? 0 : 3) : 3);
+  const bool is_kubeadm = is_given && cluster->value("kubeadm", json()) == true;
+  if (is_kubeadm) nodes.insert("controlplane");
+  add_nodes(nodes, "node", is_given ? read_count(*cluster, "nodes", pools ? 0 : is_kubeadm ? 2 : 3) : 3);
   if (!pools || !pools->is_array()) return nodes;
   for (const auto& pool : *pools) {
     bool is_named = pool.is_object() && pool.contains("name") && pool["name"].is_string();

@@ -33,7 +33,7 @@ class InventoryBuilder {
 
   Inventory build() {
     const json* cluster = find_in_spec(source_, "cluster");
-    if (cluster && cluster->contains("state")) inventory_.unknown_from = 0;
+    if (cluster && (cluster->contains("state") || cluster->contains("kubeadm"))) inventory_.unknown_from = 0;
     for (std::size_t i = 0; i < inventory_.steps.size(); ++i) {
       const auto& step = inventory_.steps[i];
       if (step.name == "exec") inventory_.unknown_from = std::min(inventory_.unknown_from, i);
