@@ -82,7 +82,7 @@ kubeloop_test(kubeloop kubeloop_cli)
 kubeloop_long_test(simulation kubeloop_simulator kubeloop_malloc)
 kubeloop_link_with_mistakes(test_simulation)
 kubeloop_long_test(e2e kubeloop_simulator)
-set_tests_properties(e2e/every_lab PROPERTIES COST 1000 TIMEOUT 1800)  # the longest begins first
+set_tests_properties(e2e/every_lab PROPERTIES RUN_SERIAL ON TIMEOUT 1800)  # it fills the machine
 add_executable(kubeloop-with-mistakes ${CMAKE_SOURCE_DIR}/kubeloop/main.cpp)
 target_link_libraries(kubeloop-with-mistakes PRIVATE kubeloop_cli kubeloop_malloc)
 kubeloop_link_with_mistakes(kubeloop-with-mistakes)

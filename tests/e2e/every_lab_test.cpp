@@ -17,9 +17,11 @@ std::string helm_folder_for_labs() {
 TEST_CASE("every lab gives no points at first, all after each right solution, and not all after a wrong one") {
   const Learner learner;
   if (!learner.has_kubectl()) return;
-  // The dozen clusters mostly wait. When they do not, other suites come first.
-  const auto result = learner.run("PATH=$PATH:'" + helm_folder_for_labs() +
-                                      "'; ls -d $LABS/[a-z]*/ | nice -n 5 xargs -n 1 -P 4 kubeloop lab lint --jobs 3",
+  // A dozen clusters run at once, and mostly wait. When they do not, a time limit of a solution may pass, so a lab that
+  // fails is judged again by itself.
+  const auto result = learner.run("PATH=$PATH:'" + helm_folder_for_labs() + R"('; touch again
+    ls -d $LABS/[a-z]*/ | xargs -n 1 -P 4 bash -c 'kubeloop lab lint --jobs 3 $0 || echo $0 >> again'
+    cat again; (($(wc -l < again) <= 3)) && xargs -r -n 1 kubeloop lab lint --jobs 1 < again)",
                                   1700);
   const std::string output = result.all();
   int proven = 0;
@@ -29,7 +31,7 @@ TEST_CASE("every lab gives no points at first, all after each right solution, an
   }
   MESSAGE(output);
   CHECK(result.code == 0);
-  CHECK(proven >= 50);
+  CHECK(proven >= 100);
 }
 
 }  // namespace
