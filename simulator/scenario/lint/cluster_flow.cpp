@@ -48,7 +48,9 @@ std::set<std::string> nodes_of_cluster(const Source& source) {
 class ClusterFlowLint {
  public:
   ClusterFlowLint(Source& source, const Inventory& inventory) : source_(source), nodes_(nodes_of_cluster(source)) {
-    is_certain_ = inventory.unknown_from > 0 && std::ranges::none_of(inventory.objects, [](const auto& made) {
+    // The objects of a kubeadm cluster are not known here, but its nodes are.
+    const bool are_nodes_known = inventory.unknown_from > 0 || nodes_.contains("controlplane");
+    is_certain_ = are_nodes_known && std::ranges::none_of(inventory.objects, [](const auto& made) {
                     return builtin_name(*made.kind) == "Node";
                   });
     apply_planned_faults();
