@@ -123,6 +123,8 @@ awaitable<void> StaticPods::keep() {
     bool is_settled = co_await sync();
     if (is_settled) {
       co_await changed_.wait();
+    } else if (own_) {  // the new mirror follows as soon as the old one is gone
+      co_await changed_.wait_until(context_.env, context_.env.clock.now() + kRetry);
     } else {
       co_await sleep_for(context_.env, kRetry);
     }
