@@ -26,7 +26,7 @@ exams:
           maintenance: Drain, upgrade, back up and restore a cluster
           installation:
             title: Keep the control plane available when a part of it fails
-            partly: A lab has one API server and one member of etcd.
+            partly: Only one API server works at a time, and etcd needs no quorum.
           packages: Install parts of a cluster with Helm and Kustomize
           interfaces:
             title: Know the plugins for network, storage and containers
