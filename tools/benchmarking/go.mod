@@ -1,0 +1,3 @@
+module kubeloop.dev/tools/benchmarking
+
+go 1.19
