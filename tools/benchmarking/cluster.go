@@ -9,20 +9,17 @@ import (
 	"time"
 )
 
-const (
-	podsPerDeployment = 100
-	deploymentsPath   = "/apis/apps/v1/namespaces/default/deployments"
-)
+const deploymentsPath = "/apis/apps/v1/namespaces/default/deployments"
 
 type deployment struct {
 	name     string
 	replicas int
 }
 
-func deploymentsFor(pods int) (all []deployment) {
-	for ; pods > 0; pods -= podsPerDeployment {
-		one := deployment{fmt.Sprintf("web-%d", len(all)+1), podsPerDeployment}
-		if pods < podsPerDeployment {
+func deploymentsFor(of size) (all []deployment) {
+	for pods := of.Pods; pods > 0; pods -= of.Replicas {
+		one := deployment{fmt.Sprintf("web-%d", len(all)+1), of.Replicas}
+		if pods < of.Replicas {
 			one.replicas = pods
 		}
 		all = append(all, one)
@@ -46,7 +43,7 @@ func measureCluster(t *trial, s side, of size) ([]sample, error) {
 		return nil, err
 	}
 	workload := fmt.Sprintf("pod from create to Ready (%s pods, %s nodes)", commas(of.Pods), commas(of.Nodes))
-	result, err := t.measure(workload, of.Pods, func() ([]float64, error) { return deploy(t.ctx, c, of.Pods) })
+	result, err := t.measure(workload, of.Pods, func() ([]float64, error) { return deploy(t.ctx, c, of) })
 	if err != nil {
 		return nil, err
 	}
@@ -81,10 +78,10 @@ func waitForCluster(t *trial, c *client, nodes int) error {
 }
 
 // deploy returns for each pod how long after the creation of its Deployment the status of that counted it as ready.
-func deploy(ctx context.Context, c *client, pods int) (latencies []float64, err error) {
+func deploy(ctx context.Context, c *client, of size) (latencies []float64, err error) {
 	var created sync.Map
 	create := func(ctx context.Context) error {
-		for _, one := range deploymentsFor(pods) {
+		for _, one := range deploymentsFor(of) {
 			created.Store(one.name, time.Now())
 			if err := c.send(ctx, deploymentsPath, one.manifest()); err != nil {
 				return err
@@ -100,11 +97,11 @@ func deploy(ctx context.Context, c *client, pods int) (latencies []float64, err 
 			for ; isOurs && ready[name] < one.Status.ReadyReplicas; ready[name]++ {
 				latencies = append(latencies, time.Since(began.(time.Time)).Seconds())
 			}
-			return len(latencies) >= pods
+			return len(latencies) >= of.Pods
 		})
 	}
 	if err := together(ctx, create, watch); err != nil {
-		return nil, fmt.Errorf("%d of %d pods are Ready: %w", len(latencies), pods, err)
+		return nil, fmt.Errorf("%d of %d pods are Ready: %w", len(latencies), of.Pods, err)
 	}
 	return latencies, nil
 }

@@ -1,4 +1,4 @@
-// The peers' side: etcd and Kubernetes' control plane, set up much as kubeadm does, and KWOK for the kubelets.
+// The peers' side: etcd and Kubernetes' control plane, and KWOK for the kubelets.
 package main
 
 import (
@@ -11,10 +11,11 @@ import (
 // So high that no controller waits for its own rate limit, while the idle cost of the cluster adds up.
 var unthrottled = []string{"--kube-api-qps=5000", "--kube-api-burst=10000"}
 
+// As in kubeloop, the controllers do not act as service accounts. Their manager then needs the rights of them all.
 var subjects = map[string]pkix.Name{
 	"admin":                   {CommonName: "kubernetes-admin", Organization: []string{"system:masters"}},
 	"kube-apiserver":          {CommonName: "kube-apiserver"},
-	"kube-controller-manager": {CommonName: "system:kube-controller-manager"},
+	"kube-controller-manager": {CommonName: "system:kube-controller-manager", Organization: []string{"system:masters"}},
 	"kube-scheduler":          {CommonName: "system:kube-scheduler"},
 	"service-accounts":        {CommonName: "service-accounts"},
 }
@@ -77,7 +78,7 @@ func (k kubernetes) startCluster(t *trial, c *client, nodes int) error {
 		"kwok":           kwok,
 		"kube-scheduler": append([]string{"--kubeconfig=kube-scheduler.conf", "--secure-port=0"}, unthrottled...),
 		"kube-controller-manager": append([]string{"--kubeconfig=kube-controller-manager.conf", "--secure-port=0",
-			"--use-service-account-credentials", "--service-account-private-key-file=service-accounts.key",
+			"--service-account-private-key-file=service-accounts.key",
 			"--root-ca-file=ca.crt", "--allocate-node-cidrs", "--cluster-cidr=10.128.0.0/9",
 			"--flex-volume-plugin-dir=" + t.path("volume-plugins")}, unthrottled...),
 	} {

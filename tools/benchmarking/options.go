@@ -38,6 +38,7 @@ Options:
   --story               sizes: in virtual time, also record and tell the story
   --creates N           requests: how many pods the 16 clients create; other counts follow (default: 4000)
   --cluster-size SIZE   cluster: its nodes and pods (default: 100x1000)
+  --replicas N          cluster and sizes: the pods of each Deployment (default: 100)
   --timeout DURATION    fail if one turn takes longer (default: 1h)
   --max-memory GB       fail if the processes of a turn take more (default: 80% of what is available)
 
@@ -50,8 +51,9 @@ const (
 )
 
 type size struct {
-	Nodes int `json:"nodes"`
-	Pods  int `json:"pods"`
+	Nodes    int `json:"nodes"`
+	Pods     int `json:"pods"`
+	Replicas int `json:"replicas"` // of each Deployment
 }
 
 func (s size) String() string { return fmt.Sprintf("%dx%d", s.Nodes, s.Pods) }
@@ -81,11 +83,11 @@ func parseSize(text string) (size, error) {
 	if nodes > mostNodes || pods > nodes*podsPerNode {
 		return size{}, fmt.Errorf("%s is too large: at most %d nodes, with %d pods each", text, mostNodes, podsPerNode)
 	}
-	return size{nodes, pods}, nil
+	return size{Nodes: nodes, Pods: pods}, nil
 }
 
 func parseOptions(arguments []string) (options, error) {
-	o := options{peers: map[string]string{}, clusterSize: size{100, 1000}}
+	o := options{peers: map[string]string{}, clusterSize: size{Nodes: 100, Pods: 1000}}
 	flags := flag.NewFlagSet("benchmark", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	path := func(name string, set func(string)) { // absolute, as the programs run in another folder
@@ -106,6 +108,7 @@ func parseOptions(arguments []string) (options, error) {
 	flags.IntVar(&o.runs, "runs", 5, "")
 	flags.IntVar(&o.creates, "creates", 4000, "")
 	flags.Func("cluster-size", "", func(text string) (err error) { o.clusterSize, err = parseSize(text); return })
+	replicas := flags.Int("replicas", 100, "")
 	flags.StringVar(&o.json, "json", "", "")
 	flags.StringVar(&o.plot, "plot", "", "")
 	flags.StringVar(&o.time, "time", "", "")
@@ -130,6 +133,10 @@ func parseOptions(arguments []string) (options, error) {
 	}
 	if err := o.chooseParts(words); err != nil {
 		return o, err
+	}
+	o.clusterSize.Replicas = *replicas
+	for i := range o.sizes {
+		o.sizes[i].Replicas = *replicas
 	}
 	return o, o.check()
 }
@@ -166,8 +173,8 @@ func (o *options) chooseParts(words []string) error {
 
 func (o *options) check() error {
 	switch {
-	case o.runs < 1:
-		return errors.New("--runs must be at least 1")
+	case o.runs < 1 || o.clusterSize.Replicas < 1:
+		return errors.New("--runs and --replicas must be at least 1")
 	case o.creates < 4:
 		return errors.New("--creates must be at least 4")
 	case o.timeout <= 0 || o.maxMemory < 0:

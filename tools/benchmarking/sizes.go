@@ -22,10 +22,10 @@ func scenario(of size) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: size}\nspec:\n"+
 		"  restless: true\n  cluster: {nodes: %d}\n  steps:\n", of.Nodes)
-	for _, one := range deploymentsFor(of.Pods) {
+	for _, one := range deploymentsFor(of) {
 		fmt.Fprintf(&text, "  - apply: {inline: %s}\n", one.manifest())
 	}
-	for _, one := range deploymentsFor(of.Pods) {
+	for _, one := range deploymentsFor(of) {
 		fmt.Fprintf(&text, "  - wait: {object: deployment/%s, matches: {status: {readyReplicas: %d}}, within: 1h}\n",
 			one.name, one.replicas)
 	}
