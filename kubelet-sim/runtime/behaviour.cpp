@@ -55,7 +55,7 @@ ProbeReply ProbeScript::reply_at(Duration since_start) const {
   return ProbeReply();
 }
 
-const std::optional<api::Probe>& probe_of(const api::Container& container, ProbeKind kind) {
+const Boxed<api::Probe>& probe_of(const api::Container& container, ProbeKind kind) {
   if (kind == ProbeKind::kStartup) return container.startupProbe;
   return kind == ProbeKind::kLiveness ? container.livenessProbe : container.readinessProbe;
 }

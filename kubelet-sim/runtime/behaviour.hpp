@@ -38,7 +38,7 @@ struct StopBehaviour {
 
 enum class ProbeKind { kStartup, kLiveness, kReadiness };
 enum class HookKind { kPostStart, kPreStop };
-const std::optional<api::Probe>& probe_of(const api::Container& container, ProbeKind kind);
+const Boxed<api::Probe>& probe_of(const api::Container& container, ProbeKind kind);
 
 // What a probe or a hook gets from the container.
 struct ProbeReply {

@@ -195,11 +195,25 @@ void Object::append_metadata_to(std::string& out, std::string_view version) cons
   out += '}';
 }
 
-std::shared_ptr<const void> Object::find_view(const ViewType* type) const {
+Result<std::shared_ptr<const void>> Object::view_of_type(const ViewType& type, std::shared_ptr<void> (*make)(),
+                                                         Depth depth) const {
   for (const auto& [known, view] : views_) {
-    if (known == type) return view;
+    if (known == &type) return view;
   }
-  return nullptr;
+  auto made = make();
+  if (!is_complete() || document_) depth = Depth::kWhole;
+  if (document_) {
+    read_document_view(*document_, type, made.get());
+  } else {
+    const std::string with_revision = is_complete() ? std::string() : text();
+    const std::string& whole = is_complete() ? text_->json : with_revision;
+    if (!read_plain_view(whole, type, made.get(), depth)) {
+      made = make();
+      if (auto read = read_view(whole, type, made.get()); !read) return std::unexpected(std::move(read.error()));
+    }
+  }
+  if (depth == Depth::kWhole) views_.emplace_back(&type, made);
+  return made;
 }
 
 void Object::forget() const {

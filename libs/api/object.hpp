@@ -71,21 +71,13 @@ class Object final : public http::Content {
   // The object as a PartialObjectMetadata of meta.k8s.io/`version`.
   void append_metadata_to(std::string& out, std::string_view version) const;
 
-  // A typed view (libs/api/views), decoded once for all readers. 400 when a received text cannot be read.
+  // A typed view (libs/api/views), decoded once for all readers. 400 when a received text cannot be read. `depth` is
+  // what the caller needs at least: an object of this process has one whole view for everybody.
   template <class T>
-  Result<std::shared_ptr<const T>> view() const {
-    const ViewType* type = &view_detail::view_type<T>();
-    if (auto known = find_view(type)) return std::static_pointer_cast<const T>(std::move(known));
-    auto made = std::make_shared<T>();
-    if (document_) {
-      read_document_view(*document_, *type, made.get());
-    } else {
-      auto decoded = decode_view<T>(is_complete() ? stored()->json : text());
-      if (!decoded) return std::unexpected(std::move(decoded.error()));
-      *made = std::move(*decoded);
-    }
-    views_.emplace_back(type, made);
-    return std::shared_ptr<const T>(std::move(made));
+  Result<std::shared_ptr<const T>> view(Depth depth = Depth::kWhole) const {
+    auto made = view_of_type(view_detail::view_type<T>(), &make_empty<T>, depth);
+    if (!made) return std::unexpected(std::move(made.error()));
+    return std::static_pointer_cast<const T>(std::move(*made));
   }
 
   // Drops the document and the views, which take some ten times the memory of the text.
@@ -93,7 +85,12 @@ class Object final : public http::Content {
 
  private:
   bool is_complete() const { return text_ && text_->revision_at == 0; }  // received
-  std::shared_ptr<const void> find_view(const ViewType* type) const;
+  template <class T>
+  static std::shared_ptr<void> make_empty() {
+    return std::make_shared<T>();
+  }
+  Result<std::shared_ptr<const void>> view_of_type(const ViewType& type, std::shared_ptr<void> (*make)(),
+                                                   Depth depth) const;
 
   std::uint64_t revision_ = 0;
   mutable std::size_t weight_ = 0;

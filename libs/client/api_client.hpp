@@ -38,6 +38,7 @@ struct ListOptions {
   std::string continue_token;
   int timeout_seconds = 0;     // for a watch; 0 = the server decides
   bool metadata_only = false;  // objects come as PartialObjectMetadata
+  api::Depth depth = api::Depth::kWhole;  // of an informer's views
 
   ListOptions() = default;
 };

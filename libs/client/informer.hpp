@@ -64,7 +64,7 @@ class Informer {
     using ListWatch::ListWatch;
 
     Result<Entry> read(const api::Object& object) const override {
-      auto view = object.view<T>();
+      auto view = object.view<T>(depth());
       if (!view) return std::unexpected(std::move(view.error()));
       Entry entry;
       entry.key = key_of(**view);

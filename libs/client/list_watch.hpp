@@ -33,6 +33,7 @@ class ListWatch {
     std::uint64_t revision = 0;
     std::shared_ptr<const void> object;
   };
+  api::Depth depth() const { return options_.depth; }
   virtual Result<Entry> read(const api::Object& object) const = 0;
   // Stores the object and calls the handlers, unless this revision or a later one is already stored.
   virtual void put(Entry entry) = 0;

@@ -4,6 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include <functional>
+
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::api {
@@ -13,6 +15,25 @@ constexpr std::size_t kMaxDepth = 100;
 
 std::string in_quotes(const std::string& text) {
   return json_text(nlohmann::json(text));
+}
+
+// The slot for a value that is not null. An optional becomes present if its type `takes` such a value.
+template <class Takes>
+ViewType::Slot slot_for(ViewType::Slot slot, Takes takes) {
+  if (!slot.type) return slot;
+  if (!slot.type->inner) return std::invoke(takes, *slot.type) ? slot : ViewType::Slot{};
+  const ViewType& inner = slot.type->inner();
+  return std::invoke(takes, inner) ? ViewType::Slot{&inner, slot.type->fill(slot.at)} : ViewType::Slot{};
+}
+
+void put_string(const ViewType::Slot& slot, std::string_view value) {
+  if (const auto to = slot_for(slot, &ViewType::string); to.type) to.type->string(to.at, value);
+}
+void put_integer(const ViewType::Slot& slot, std::int64_t value) {
+  if (const auto to = slot_for(slot, &ViewType::integer); to.type) to.type->integer(to.at, value);
+}
+void put_boolean(const ViewType::Slot& slot, bool value) {
+  if (const auto to = slot_for(slot, &ViewType::boolean); to.type) to.type->boolean(to.at, value);
 }
 
 // Writes parse events back as compact JSON, until the first value is complete.
@@ -72,7 +93,7 @@ class Reader final : public nlohmann::json_sax<nlohmann::json> {
     if (raw_.is_active()) return write(value ? "true" : "false");
     auto slot = take();
     if (begins_raw(slot)) return write(value ? "true" : "false");
-    if (slot.type && slot.type->boolean) slot.type->boolean(slot.at, value);
+    put_boolean(slot, value);
     return true;
   }
   bool number_integer(number_integer_t value) override { return integer(value); }
@@ -81,15 +102,14 @@ class Reader final : public nlohmann::json_sax<nlohmann::json> {
     if (raw_.is_active()) return write(text);
     auto slot = take();
     if (begins_raw(slot)) return write(text);
-    std::string copy = text;
-    if (slot.type && slot.type->string) slot.type->string(slot.at, copy);
+    put_string(slot, text);
     return true;
   }
   bool string(string_t& value) override {
     if (raw_.is_active()) return write(in_quotes(value));
     auto slot = take();
     if (begins_raw(slot)) return write(in_quotes(value));
-    if (slot.type && slot.type->string) slot.type->string(slot.at, value);
+    put_string(slot, value);
     return true;
   }
   bool binary(binary_t&) override { return true; }  // not in JSON
@@ -98,8 +118,7 @@ class Reader final : public nlohmann::json_sax<nlohmann::json> {
     if (raw_.is_active()) return open('{');
     auto slot = take();
     if (begins_raw(slot)) return open('{');
-    if (slot.type && slot.type->member) slot.type->member(slot.at, "");
-    return push(slot, slot.type && slot.type->member, false);
+    return push(slot_for(slot, &ViewType::is_object), false);
   }
   bool key(string_t& name) override {
     if (raw_.is_active()) {
@@ -115,7 +134,7 @@ class Reader final : public nlohmann::json_sax<nlohmann::json> {
     if (raw_.is_active()) return open('[');
     auto slot = take();
     if (begins_raw(slot)) return open('[');
-    return push(slot, slot.type && slot.type->element, true);
+    return push(slot_for(slot, &ViewType::element), true);
   }
   bool end_array() override { return pop(']'); }
   bool parse_error(std::size_t, const std::string&, const nlohmann::detail::exception& e) override {
@@ -163,15 +182,15 @@ class Reader final : public nlohmann::json_sax<nlohmann::json> {
     if (raw_.is_active()) return write(std::to_string(value));
     auto slot = take();
     if (begins_raw(slot)) return write(std::to_string(value));
-    if (slot.type && slot.type->integer) slot.type->integer(slot.at, value);
+    put_integer(slot, value);
     return true;
   }
-  bool push(ViewType::Slot slot, bool fits, bool is_array) {
+  bool push(ViewType::Slot slot, bool is_array) {
     if (stack_.size() >= kMaxDepth) {
       error = "nested too deep";
       return false;
     }
-    stack_.push_back({fits ? slot : ViewType::Slot{}, is_array});
+    stack_.push_back({slot, is_array});
     return true;
   }
   bool pop(char bracket) {
@@ -190,22 +209,22 @@ class Reader final : public nlohmann::json_sax<nlohmann::json> {
 
 class PlainReader {
  public:
-  explicit PlainReader(std::string_view text) : json_(text) {}
+  PlainReader(std::string_view text, Depth depth) : json_(text), skips_details_(depth == Depth::kOutline) {}
 
   bool read(ViewType::Slot slot) { return value(slot, 0) && json_.peek() == '\0'; }
   const char* at() const { return json_.at(); }
 
  private:
   bool value(const ViewType::Slot& slot, int depth) {
-    if (!slot.type) return json_.skip(depth);
+    if (!slot.type || (slot.is_detail && skips_details_)) return json_.skip(depth);
     if (depth >= PlainJson::kMaxDepth) return false;
     char first = json_.peek();
     if (slot.type->is_raw && first != 'n') return raw(*static_cast<RawJson*>(slot.at), depth);
     switch (first) {
       case '{':
-        return object(slot, depth);
+        return object(slot_for(slot, &ViewType::is_object), depth);
       case '[':
-        return list(slot, depth);
+        return list(slot_for(slot, &ViewType::element), depth);
       case '"':
         return string(slot);
       case 'n':
@@ -213,13 +232,13 @@ class PlainReader {
       case 't':
       case 'f': {
         bool is_true = first == 't';
-        if (slot.type->boolean) slot.type->boolean(slot.at, is_true);
+        put_boolean(slot, is_true);
         return json_.word(is_true ? "true" : "false");
       }
       default: {
         std::int64_t number = 0;
         if (!json_.integer(number)) return false;
-        if (slot.type->integer) slot.type->integer(slot.at, number);
+        put_integer(slot, number);
         return true;
       }
     }
@@ -228,35 +247,31 @@ class PlainReader {
   bool string(const ViewType::Slot& slot) {
     std::string_view text;
     if (!json_.string(text)) return false;
-    if (!slot.type->string) return true;
-    std::string copy(text);
-    slot.type->string(slot.at, copy);
+    put_string(slot, text);
     return true;
   }
 
   bool object(const ViewType::Slot& slot, int depth) {
+    if (!slot.type) return json_.skip(depth);
     json_.take('{');
-    auto member = slot.type->member;
-    if (member) member(slot.at, "");
     if (json_.take('}')) return true;
     do {
       std::string_view key;
       if (json_.peek() != '"' || !json_.string(key)) return false;
-      ViewType::Slot next = member ? member(slot.at, key) : ViewType::Slot{};
+      ViewType::Slot next = slot.type->member(slot.at, key);
       if (!json_.take(':') || !value(next, depth + 1)) return false;
     } while (json_.take(','));
     return json_.take('}');
   }
 
   bool list(const ViewType::Slot& slot, int depth) {
+    if (!slot.type) return json_.skip(depth);
     json_.take('[');
     if (json_.take(']')) return true;
-    auto element = slot.type->element;
     do {
-      json_.peek();
-      ViewType::Slot next = element ? element(slot.at) : ViewType::Slot{};
-      if (!value(next, depth + 1)) return false;
+      if (!value(slot.type->element(slot.at), depth + 1)) return false;
     } while (json_.take(','));
+    slot.type->end_list(slot.at);
     return json_.take(']');
   }
 
@@ -270,12 +285,13 @@ class PlainReader {
   }
 
   PlainJson json_;
+  bool skips_details_;
 };
 
 }  // namespace
 
-bool read_plain_view(std::string_view text, const ViewType& type, void* at) {
-  PlainReader reader(text);
+bool read_plain_view(std::string_view text, const ViewType& type, void* at, Depth depth) {
+  PlainReader reader(text, depth);
   return reader.read({&type, at}) && reader.at() == text.data() + text.size();
 }
 
@@ -285,41 +301,34 @@ void read_document_view(const nlohmann::json& document, const ViewType& type, vo
     if (!document.is_null()) static_cast<RawJson*>(at)->text = json_text(document);
     return;
   }
+  const ViewType::Slot slot{&type, at};
   switch (document.type()) {
     case Kind::object:
-      if (!type.member) return;
-      type.member(at, "");
-      for (const auto& [key, value] : document.get_ref<const nlohmann::json::object_t&>()) {
-        auto slot = type.member(at, key);
-        if (slot.type) read_document_view(value, *slot.type, slot.at);
+      if (const auto object = slot_for(slot, &ViewType::is_object); object.type) {
+        for (const auto& [key, value] : document.get_ref<const nlohmann::json::object_t&>()) {
+          const auto member = object.type->member(object.at, key);
+          if (member.type) read_document_view(value, *member.type, member.at);
+        }
       }
       return;
     case Kind::array:
-      if (!type.element) return;
-      for (const auto& value : document) {
-        auto slot = type.element(at);
-        read_document_view(value, *slot.type, slot.at);
+      if (const auto list = slot_for(slot, &ViewType::element); list.type) {
+        for (const auto& value : document.get_ref<const nlohmann::json::array_t&>()) {
+          const auto element = list.type->element(list.at);
+          read_document_view(value, *element.type, element.at);
+        }
+        list.type->end_list(list.at);
       }
       return;
     case Kind::string:
-      if (type.string) {
-        std::string copy = document.get_ref<const std::string&>();
-        type.string(at, copy);
-      }
-      return;
+      return put_string(slot, document.get_ref<const std::string&>());
     case Kind::boolean:
-      if (type.boolean) type.boolean(at, document.get<bool>());
-      return;
+      return put_boolean(slot, document.get<bool>());
     case Kind::number_integer:
     case Kind::number_unsigned:
-      if (type.integer) type.integer(at, document.get<std::int64_t>());
-      return;
+      return put_integer(slot, document.get<std::int64_t>());
     case Kind::number_float:
-      if (type.string) {
-        std::string copy = document.dump();
-        type.string(at, copy);
-      }
-      return;
+      return put_string(slot, document.dump());
     default:
       return;
   }

@@ -7,12 +7,14 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include <cstdint>
+#include <initializer_list>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "libs/base/boxed.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::api {
@@ -24,26 +26,55 @@ struct RawJson {
   bool operator==(const RawJson&) const = default;
 };
 
+// How much of an object a reader needs. An outline lacks the members that kDetails names, and so takes less memory.
+enum class Depth : std::uint8_t { kWhole, kOutline };
+
+// The members of the view T that its outline lacks, by their JSON keys, each followed by a space.
+template <class T>
+inline constexpr std::string_view kDetails = "";
+
 // How to fill a C++ type from parse events: one static table for each type. `at` points to the value being filled.
 struct ViewType {
-  void (*string)(void* at, std::string& value) = nullptr;
-  void (*integer)(void* at, std::int64_t value) = nullptr;
-  void (*boolean)(void* at, bool value) = nullptr;
-  // The member `key` of an object, or the next element of an array. A null type means: skip the value.
+  // Where a value goes. A null type means: skip the value.
   struct Slot {
     const ViewType* type = nullptr;
     void* at = nullptr;
+    bool is_detail = false;
   };
-  Slot (*member)(void* at, std::string_view key) = nullptr;
+  struct Member {
+    std::string_view key;
+    std::ptrdiff_t offset = 0;
+    const ViewType& (*type)() = nullptr;
+    bool is_detail = false;
+  };
+
+  void (*string)(void* at, std::string_view value) = nullptr;
+  void (*integer)(void* at, std::int64_t value) = nullptr;
+  void (*boolean)(void* at, bool value) = nullptr;
+  // Of a map: adds the entry `key`.
+  Slot (*entry)(void* at, std::string_view key) = nullptr;
+  // Of a list: adds an element; frees the spare room after the last one.
   Slot (*element)(void* at) = nullptr;
+  void (*end_list)(void* at) = nullptr;
+  // Of an optional: the type of its value, and the function that makes that present.
+  const ViewType& (*inner)() = nullptr;
+  void* (*fill)(void* at) = nullptr;
+  // Of a struct: a hash table, whose size is a power of two.
+  std::vector<Member> members;
   // The type is RawJson, which takes the whole value.
   bool is_raw = false;
+
+  bool is_object() const { return entry != nullptr || !members.empty(); }
+  // The place of the member `key` of the struct or map at `at`.
+  Slot member(void* at, std::string_view key) const;
+  // The type of a struct. Each key may end in an underscore.
+  static ViewType of_struct(std::initializer_list<Member> members, std::string_view details);
 };
 
 // Fills `at` from `text`. 400 when the text is not JSON or is nested deeper than 100 levels.
 Result<void> read_view(std::string_view text, const ViewType& type, void* at);
 // The same, but faster and only for plain text (PlainJson). False for other text; `at` may then be partly filled.
-bool read_plain_view(std::string_view text, const ViewType& type, void* at);
+bool read_plain_view(std::string_view text, const ViewType& type, void* at, Depth depth = Depth::kWhole);
 // The same from a parsed document.
 void read_document_view(const nlohmann::json& document, const ViewType& type, void* at);
 
@@ -51,104 +82,48 @@ namespace view_detail {
 
 template <class T>
 const ViewType& view_type();
-
-template <class T>
-concept Described = boost::describe::has_describe_members<T>::value;
-
-template <Described T>
-ViewType::Slot find_member(void* at, std::string_view key) {
-  ViewType::Slot slot;
-  if (key.empty()) return slot;
-  T& object = *static_cast<T*>(at);
-  auto fits = [&](auto member) {
-    static constexpr std::string_view kName = [] {
-      std::string_view name = decltype(member)::name;
-      if (name.ends_with('_')) name.remove_suffix(1);
-      return name;
-    }();
-    if (key.size() != kName.size() || key[0] != kName[0] || key != kName) return false;
-    auto& field = object.*member.pointer;
-    slot.type = &view_type<std::remove_cvref_t<decltype(field)>>();
-    slot.at = &field;
-    return true;
-  };
-  using Members = boost::describe::describe_members<T, boost::describe::mod_public>;
-  [&]<class... M>(boost::mp11::mp_list<M...>) {
-    (void)(fits(M()) || ...);
-  }(boost::mp11::mp_rename<Members, boost::mp11::mp_list>());
-  return slot;
-}
+template <>
+const ViewType& view_type<std::string>();
+template <>
+const ViewType& view_type<RawJson>();
+template <>
+const ViewType& view_type<std::int64_t>();
+template <>
+const ViewType& view_type<bool>();
 
 template <class T>
 struct Maker {
+  static_assert(boost::describe::has_describe_members<T>::value,
+                "a view's member must be described, or a string, integer, bool, optional, vector or map of such");
+
+  template <template <class...> class List, class... M>
+  static ViewType of_members(List<M...>) {
+    const T example{};
+    const auto* begin = reinterpret_cast<const char*>(&example);
+    return ViewType::of_struct({{M::name, reinterpret_cast<const char*>(&(example.*M::pointer)) - begin,
+                                 &view_type<std::remove_cvref_t<decltype(example.*M::pointer)>>}...},
+                               kDetails<T>);
+  }
+  static ViewType make() { return of_members(boost::describe::describe_members<T, boost::describe::mod_public>()); }
+};
+
+template <class Optional>
+struct OptionalMaker {
+  static_assert(!std::is_same_v<typename Optional::value_type, RawJson>, "an absent RawJson has no text");
   static ViewType make() {
-    static_assert(Described<T>,
-                  "a view's member must be described, or a string, integer, bool, optional, vector or map of such");
     ViewType type;
-    type.member = &find_member<T>;
+    type.inner = &view_type<typename Optional::value_type>;
+    type.fill = [](void* at) -> void* {
+      auto& value = *static_cast<Optional*>(at);
+      return value ? &*value : &value.emplace();
+    };
     return type;
   }
 };
-
-template <>
-struct Maker<std::string> {
-  static ViewType make() {
-    ViewType type;
-    type.string = [](void* at, std::string& value) { *static_cast<std::string*>(at) = std::move(value); };
-    // Quantities and IntOrStrings can be numbers in JSON.
-    type.integer = [](void* at, std::int64_t value) { *static_cast<std::string*>(at) = std::to_string(value); };
-    return type;
-  }
-};
-
-template <>
-struct Maker<RawJson> {
-  static ViewType make() {
-    ViewType type;
-    type.is_raw = true;
-    return type;
-  }
-};
-
-template <>
-struct Maker<std::int64_t> {
-  static ViewType make() {
-    ViewType type;
-    type.integer = [](void* at, std::int64_t value) { *static_cast<std::int64_t*>(at) = value; };
-    return type;
-  }
-};
-
-template <>
-struct Maker<bool> {
-  static ViewType make() {
-    ViewType type;
-    type.boolean = [](void* at, bool value) { *static_cast<bool*>(at) = value; };
-    return type;
-  }
-};
-
 template <class T>
-struct Maker<std::optional<T>> {
-  static_assert(!std::is_same_v<T, RawJson>, "an absent RawJson has no text");
-  static T& inside(void* at) {
-    auto& value = *static_cast<std::optional<T>*>(at);
-    return value ? *value : value.emplace();
-  }
-  static ViewType make() {
-    const ViewType& inner = view_type<T>();
-    ViewType type;
-    if (inner.string) type.string = [](void* at, std::string& v) { view_type<T>().string(&inside(at), v); };
-    if (inner.integer) type.integer = [](void* at, std::int64_t v) { view_type<T>().integer(&inside(at), v); };
-    if (inner.boolean) type.boolean = [](void* at, bool v) { view_type<T>().boolean(&inside(at), v); };
-    // An empty object ("limits: {}") must set the optional too, so an empty key is looked up at its start.
-    if (inner.member) {
-      type.member = [](void* at, std::string_view key) { return view_type<T>().member(&inside(at), key); };
-    }
-    if (inner.element) type.element = [](void* at) { return view_type<T>().element(&inside(at)); };
-    return type;
-  }
-};
+struct Maker<std::optional<T>> : OptionalMaker<std::optional<T>> {};
+template <class T>
+struct Maker<Boxed<T>> : OptionalMaker<Boxed<T>> {};
 
 template <class T>
 struct Maker<std::vector<T>> {
@@ -157,6 +132,7 @@ struct Maker<std::vector<T>> {
     type.element = [](void* at) {
       return ViewType::Slot{&view_type<T>(), &static_cast<std::vector<T>*>(at)->emplace_back()};
     };
+    type.end_list = [](void* at) { static_cast<std::vector<T>*>(at)->shrink_to_fit(); };
     return type;
   }
 };
@@ -165,8 +141,7 @@ template <class T>
 struct Maker<std::map<std::string, T>> {
   static ViewType make() {
     ViewType type;
-    type.member = [](void* at, std::string_view key) {
-      if (key.empty()) return ViewType::Slot{};
+    type.entry = [](void* at, std::string_view key) {
       return ViewType::Slot{&view_type<T>(), &(*static_cast<std::map<std::string, T>*>(at))[std::string(key)]};
     };
     return type;

@@ -90,7 +90,7 @@ struct EnvVarSource {
 BOOST_DESCRIBE_STRUCT(EnvVarSource, (), (configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef))
 struct EnvVar {
   std::string name, value;
-  std::optional<EnvVarSource> valueFrom;
+  Boxed<EnvVarSource> valueFrom;
 };
 BOOST_DESCRIBE_STRUCT(EnvVar, (), (name, value, valueFrom))
 struct EnvFromSource {
@@ -158,9 +158,9 @@ struct Container {
   std::vector<ContainerRestartRule> restartPolicyRules;
   std::vector<ContainerResizePolicy> resizePolicy;
   ResourceRequirements resources;
-  std::optional<Probe> livenessProbe, readinessProbe, startupProbe;
-  std::optional<Lifecycle> lifecycle;
-  std::optional<SecurityContext> securityContext;
+  Boxed<Probe> livenessProbe, readinessProbe, startupProbe;
+  Boxed<Lifecycle> lifecycle;
+  Boxed<SecurityContext> securityContext;
   bool stdin_ = false, stdinOnce = false, tty = false;
 };
 BOOST_DESCRIBE_STRUCT(Container, (),
@@ -168,5 +168,10 @@ BOOST_DESCRIBE_STRUCT(Container, (),
                        envFrom, volumeMounts, restartPolicyRules, resizePolicy, resources, livenessProbe,
                        readinessProbe, startupProbe, lifecycle, securityContext, stdin_, stdinOnce, tty,
                        terminationMessagePath, workingDir, targetContainerName))
+// Only a kubelet reads how a container is run.
+template <>
+inline constexpr std::string_view kDetails<Container> =
+    "command args env envFrom volumeMounts livenessProbe readinessProbe startupProbe lifecycle securityContext "
+    "terminationMessagePath terminationMessagePolicy workingDir ";
 
 }  // namespace kubeloop::api

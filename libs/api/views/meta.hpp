@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "libs/api/codec/view.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/result.hpp"
 
@@ -40,6 +41,8 @@ struct ObjectMeta {
 BOOST_DESCRIBE_STRUCT(ObjectMeta, (),
                       (name, generateName, uid, resourceVersion, creationTimestamp, deletionTimestamp, namespace_,
                        generation, deletionGracePeriodSeconds, labels, annotations, finalizers, ownerReferences))
+// Compiled once, in codec/view_types.cpp.
+extern template const ViewType& view_detail::view_type<ObjectMeta>();
 
 struct Condition {
   std::string type, status, reason, message, lastTransitionTime, lastProbeTime, lastHeartbeatTime, lastUpdateTime;

@@ -125,7 +125,7 @@ BOOST_DESCRIBE_STRUCT(HostPathVolume, (), (path, type))
 struct DownwardApiFile {
   std::string path;
   std::optional<ObjectFieldSelector> fieldRef;
-  std::optional<ResourceFieldSelector> resourceFieldRef;
+  Boxed<ResourceFieldSelector> resourceFieldRef;
   std::optional<std::int64_t> mode;
 };
 BOOST_DESCRIBE_STRUCT(DownwardApiFile, (), (path, fieldRef, resourceFieldRef, mode))
@@ -150,8 +150,8 @@ struct TokenProjection {
 BOOST_DESCRIBE_STRUCT(TokenProjection, (), (path, audience, expirationSeconds))
 struct VolumeProjection {
   std::optional<TokenProjection> serviceAccountToken;
-  std::optional<ConfigMapVolume> configMap, secret;
-  std::optional<DownwardApiVolume> downwardAPI;
+  Boxed<ConfigMapVolume> configMap, secret;
+  Boxed<DownwardApiVolume> downwardAPI;
 };
 BOOST_DESCRIBE_STRUCT(VolumeProjection, (), (serviceAccountToken, configMap, secret, downwardAPI))
 struct ProjectedVolume {
@@ -165,15 +165,15 @@ struct EphemeralVolume {
 BOOST_DESCRIBE_STRUCT(EphemeralVolume, (), (volumeClaimTemplate))
 struct Volume {
   std::string name;
-  std::optional<ConfigMapVolume> configMap;
-  std::optional<SecretVolume> secret;
-  std::optional<ClaimVolume> persistentVolumeClaim;
-  std::optional<ProjectedVolume> projected;
-  std::optional<HostPathVolume> hostPath;
-  std::optional<DownwardApiVolume> downwardAPI;
-  std::optional<EphemeralVolume> ephemeral;
-  std::optional<EmptyDirVolume> emptyDir;
-  std::optional<NfsVolume> nfs;
+  Boxed<ConfigMapVolume> configMap;
+  Boxed<SecretVolume> secret;
+  Boxed<ClaimVolume> persistentVolumeClaim;
+  Boxed<ProjectedVolume> projected;
+  Boxed<HostPathVolume> hostPath;
+  Boxed<DownwardApiVolume> downwardAPI;
+  Boxed<EphemeralVolume> ephemeral;
+  Boxed<EmptyDirVolume> emptyDir;
+  Boxed<NfsVolume> nfs;
   // Disks that the pod names directly. They are rare, so they stay text until the scheduler reads them.
   RawJson gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi, rbd;
 };
@@ -181,6 +181,8 @@ BOOST_DESCRIBE_STRUCT(Volume, (),
                       (name, configMap, secret, persistentVolumeClaim, projected, hostPath, downwardAPI, ephemeral,
                        emptyDir, nfs, gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi,
                        rbd))
+template <>
+inline constexpr std::string_view kDetails<Volume> = "configMap secret projected downwardAPI emptyDir ";
 
 struct PodOS {
   std::string name;
@@ -206,7 +208,7 @@ BOOST_DESCRIBE_STRUCT(PodDnsConfig, (), (nameservers, searches, options))
 struct PodSpec {
   std::string nodeName, schedulerName, serviceAccountName, restartPolicy, priorityClassName, preemptionPolicy;
   std::string hostname, subdomain, dnsPolicy, hostnameOverride, runtimeClassName;
-  std::optional<PodDnsConfig> dnsConfig;
+  Boxed<PodDnsConfig> dnsConfig;
   std::vector<HostAlias> hostAliases;
   bool hostNetwork = false, shareProcessNamespace = false, enableServiceLinks = true, setHostnameAsFQDN = false;
   std::optional<std::int64_t> priority, terminationGracePeriodSeconds, activeDeadlineSeconds;
@@ -214,10 +216,10 @@ struct PodSpec {
   std::vector<Volume> volumes;
   std::vector<Toleration> tolerations;
   StringMap nodeSelector, overhead;
-  std::optional<ResourceRequirements> resources;
-  std::optional<Affinity> affinity;
-  std::optional<SecurityContext> securityContext;
-  std::optional<PodOS> os;
+  Boxed<ResourceRequirements> resources;
+  Boxed<Affinity> affinity;
+  Boxed<SecurityContext> securityContext;
+  Boxed<PodOS> os;
   std::vector<PodSchedulingGate> schedulingGates;
   std::vector<PodReadinessGate> readinessGates;
   std::vector<TopologySpreadConstraint> topologySpreadConstraints;
@@ -230,6 +232,8 @@ BOOST_DESCRIBE_STRUCT(PodSpec, (),
                        initContainers, ephemeralContainers, volumes, tolerations, nodeSelector, overhead, resources,
                        affinity, securityContext, os, schedulingGates, readinessGates, topologySpreadConstraints,
                        resourceClaims, hostnameOverride, runtimeClassName, setHostnameAsFQDN))
+template <>
+inline constexpr std::string_view kDetails<PodSpec> = "dnsConfig hostAliases securityContext ";
 
 struct ContainerStateRunning {
   std::string startedAt;
@@ -249,8 +253,8 @@ struct ContainerStateTerminated {
 BOOST_DESCRIBE_STRUCT(ContainerStateTerminated, (), (exitCode, reason, message, startedAt, finishedAt, containerID))
 struct ContainerState {
   std::optional<ContainerStateRunning> running;
-  std::optional<ContainerStateWaiting> waiting;
-  std::optional<ContainerStateTerminated> terminated;
+  Boxed<ContainerStateWaiting> waiting;
+  Boxed<ContainerStateTerminated> terminated;
   bool operator==(const ContainerState&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(ContainerState, (), (running, waiting, terminated))
@@ -274,14 +278,16 @@ struct ContainerStatus {
   std::int64_t restartCount = 0;
   ContainerState state, lastState;
   StringMap allocatedResources;
-  std::optional<ResourceRequirements> resources;
+  Boxed<ResourceRequirements> resources;
   std::vector<VolumeMount> volumeMounts;
-  std::optional<ContainerUser> user;
+  Boxed<ContainerUser> user;
   bool operator==(const ContainerStatus&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(ContainerStatus, (),
                       (name, image, imageID, containerID, ready, started, restartCount, state, lastState,
                        allocatedResources, resources, volumeMounts, user))
+template <>
+inline constexpr std::string_view kDetails<ContainerStatus> = "imageID containerID lastState volumeMounts user ";
 
 struct PodIP {
   std::string ip;
@@ -310,5 +316,9 @@ struct Pod {
   bool is_terminal() const { return status.phase == "Succeeded" || status.phase == "Failed"; }
 };
 BOOST_DESCRIBE_STRUCT(Pod, (), (metadata, spec, status))
+
+// Compiled once, in codec/view_types.cpp.
+extern template const ViewType& view_detail::view_type<Pod>();
+extern template const ViewType& view_detail::view_type<PodSpec>();
 
 }  // namespace kubeloop::api
