@@ -14,7 +14,7 @@ endif()
 project(kubeloop CXX C)
 
 option(KUBELOOP_TESTS "build the tests too" OFF)
-set(KUBELOOP_UNIT 24 CACHE STRING "how many source files are compiled at once, at most")
+set(KUBELOOP_UNIT 48 CACHE STRING "how many source files are compiled at once, at most")
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -25,10 +25,13 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
-set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
+# The optimisation is chosen for each target (cmake/compile.cmake).
+set(CMAKE_CXX_FLAGS_RELEASE "-DNDEBUG")
 
 add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initializers -Wno-deprecated-declarations
-                    -ffp-contract=off -fno-plt)
+                    -ffp-contract=off -fno-plt -ffunction-sections
+                    -fno-omit-frame-pointer -momit-leaf-frame-pointer)  # so that `perf record -g` finds the callers
+add_link_options(LINKER:--gc-sections)
 # Makes Asio allocate its own memory with operator new, like all other code.
 add_compile_definitions(BOOST_ASIO_DISABLE_STD_ALIGNED_ALLOC BOOST_ASIO_DISABLE_BOOST_ALIGN
                         BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
@@ -36,8 +39,12 @@ add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_SEPARATE_COMPILATION
 
 include(cmake/dependencies.cmake)
 include(cmake/compile.cmake)
-kubeloop_precompile(base libs/base/precompiled.hpp)
-kubeloop_precompile(client libs/client/precompiled.hpp)
+include(cmake/cold_code.cmake)
+kubeloop_precompile(base libs/base/precompiled.hpp ${KUBELOOP_OPTIMISE})
+kubeloop_precompile(unoptimised libs/client/precompiled.hpp)
+if(KUBELOOP_OPTIMISE)
+  kubeloop_precompile(client libs/client/precompiled.hpp ${KUBELOOP_OPTIMISE})
+endif()
 
 # These two files are separate libraries, because tests of other libraries use them without the rest of the simulator.
 set(virtual_time simulator/sim_loop.cpp)
@@ -60,10 +67,21 @@ function(kubeloop_library name folder)
   if(planted)
     list(REMOVE_ITEM sources ${planted})
   endif()
-  kubeloop_units(units ${name} ${sources})
-  kubeloop_units(planted_units ${name}_planted ${planted})
+  set(cold ${sources})
+  list(FILTER cold INCLUDE REGEX "${KUBELOOP_COLD}")
+  list(FILTER sources EXCLUDE REGEX "${KUBELOOP_COLD}")
+  kubeloop_units(units ${name} ${KUBELOOP_HOT_UNIT} ${sources})
+  kubeloop_units(planted_units ${name}_planted ${KUBELOOP_UNIT} ${planted})
   set_property(GLOBAL APPEND PROPERTY KUBELOOP_PLANTED ${planted_units})
-  kubeloop_objects(${name} "${units};${planted_units}" ${ARGN})
+  list(APPEND units ${planted_units})
+  if(cold)
+    kubeloop_units(cold_units ${name}_cold ${KUBELOOP_COLD_UNIT} ${cold})
+    add_library(${name}_cold OBJECT ${cold_units})
+    target_link_libraries(${name}_cold PRIVATE ${ARGN})
+    kubeloop_use_precompiled(${name}_cold unoptimised)
+    list(APPEND units $<TARGET_OBJECTS:${name}_cold>)
+  endif()
+  kubeloop_objects(${name} "${units}" ${ARGN})
 endfunction()
 
 # kubeloop_objects(name sources [dependencies...]): a library with exactly these sources.
@@ -72,23 +90,24 @@ function(kubeloop_objects name sources)
   target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC ${ARGN})
   if("${ARGN}" MATCHES "kubeloop_(client|scheduler|simulator|lab_runner)")
-    kubeloop_use_precompiled(${name} client)
+    kubeloop_compile_optimised(${name} client)
   else()
-    kubeloop_use_precompiled(${name} base)
+    kubeloop_compile_optimised(${name} base)
   endif()
 endfunction()
 
 # kubeloop_program(name library folder): the program with folder/main.cpp, linked with the library.
 function(kubeloop_program name library folder)
   add_executable(${name} ${folder}/main.cpp)
-  target_link_libraries(${name} PRIVATE ${library})
-  kubeloop_use_precompiled(${name} base)
+  target_link_libraries(${name} PRIVATE ${library} kubeloop_malloc)
+  kubeloop_use_precompiled(${name} unoptimised)
+  kubeloop_link_optimised_first(${name} ${library})
 endfunction()
 
 kubeloop_library(kubeloop_base libs/base Threads::Threads fmt::fmt spdlog::spdlog OpenSSL::Crypto)
 kubeloop_objects(kubeloop_sim_loop ${virtual_time} kubeloop_base)
 kubeloop_objects(kubeloop_power_loss ${power_loss} kubeloop_base SQLite::SQLite3)
-# A faster malloc for the programs that allocate most; the sanitizers bring their own.
+# A faster malloc; the sanitizers bring their own.
 add_library(kubeloop_malloc INTERFACE)
 if(JEMALLOC AND NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
   add_library(malloc_conf OBJECT cmake/malloc_conf.c)
@@ -122,9 +141,6 @@ kubeloop_program(scheduler kubeloop_scheduler scheduler)
 kubeloop_program(controller-manager kubeloop_controller_manager controller-manager)
 kubeloop_program(kubelet-sim kubeloop_kubelet_sim kubelet-sim)
 kubeloop_program(kubeloop kubeloop_cli kubeloop)
-foreach(program apiserver kubeloop)
-  target_link_libraries(${program} PRIVATE kubeloop_malloc)
-endforeach()
 
 include(cmake/install.cmake)
 

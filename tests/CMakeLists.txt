@@ -20,10 +20,13 @@ function(kubeloop_test_program folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
   list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/storage/kill_writer.cpp)
   string(REPLACE "-" "_" name test_${folder})
-  kubeloop_units(units ${name} ${sources})
+  kubeloop_units(units ${name} ${KUBELOOP_UNIT} ${sources})
   add_executable(${name} ${units})
   target_link_libraries(${name} PRIVATE kubeloop_test_main ${ARGN})
   kubeloop_compile_tests(${name})
+  if(NOT folder STREQUAL simulation)
+    kubeloop_link_optimised_first(${name} "${ARGN}")
+  endif()
 endfunction()
 
 # kubeloop_test(folder libraries...): one program, one suite.
@@ -51,14 +54,11 @@ get_property(planted_units GLOBAL PROPERTY KUBELOOP_PLANTED)
 add_library(kubeloop_mistakes OBJECT ${planted_units} support/planted.cpp)
 target_compile_definitions(kubeloop_mistakes PRIVATE KUBELOOP_PLANTS_MISTAKES)
 target_link_libraries(kubeloop_mistakes PRIVATE kubeloop_apiserver kubeloop_client)
-kubeloop_use_precompiled(kubeloop_mistakes base)
+kubeloop_compile_optimised(kubeloop_mistakes client)
 
-# Links these files instead of those of the libraries. The libraries' other objects come before the program's own: where
-# both have a copy of a template, the linker takes the first, and only the libraries are optimised.
+# Links these files instead of those of the libraries.
 function(kubeloop_link_with_mistakes name)
-  set(objects base http api cel client apiserver scheduler controller_manager kubelet_sim sim_loop power_loss simulator)
-  list(TRANSFORM objects REPLACE "(.+)" "$<FILTER:$<TARGET_OBJECTS:kubeloop_\\1>,EXCLUDE,_planted/>")
-  target_link_options(${name} PRIVATE ${objects})
+  kubeloop_link_optimised_first(${name} kubeloop_simulator WITHOUT _planted/)
   target_link_libraries(${name} PRIVATE kubeloop_mistakes)
 endfunction()
 
@@ -72,8 +72,6 @@ kubeloop_long_test(apiserver kubeloop_apiserver kubeloop_sim_loop)
 kubeloop_test(storage kubeloop_apiserver kubeloop_power_loss kubeloop_sim_loop)
 kubeloop_test(controller-manager kubeloop_controller_manager kubeloop_scheduler kubeloop_apiserver kubeloop_sim_loop)
 kubeloop_test(scheduler kubeloop_scheduler kubeloop_apiserver kubeloop_sim_loop)
-# As above, the optimised copies of templates come first: this test reads 19 MB of JSON.
-target_link_options(test_scheduler PRIVATE $<TARGET_OBJECTS:kubeloop_api> $<TARGET_OBJECTS:kubeloop_scheduler>)
 kubeloop_test(kubelet-sim kubeloop_kubelet_sim kubeloop_apiserver kubeloop_sim_loop)
 kubeloop_test(contract kubeloop_client kubeloop_apiserver kubeloop_power_loss kubeloop_sim_loop)
 kubeloop_long_test(simulator kubeloop_simulator)
@@ -85,13 +83,14 @@ kubeloop_long_test(e2e kubeloop_simulator)
 set_tests_properties(e2e/every_lab PROPERTIES RUN_SERIAL ON TIMEOUT 1800)  # it fills the machine
 add_executable(kubeloop-with-mistakes ${CMAKE_SOURCE_DIR}/kubeloop/main.cpp)
 target_link_libraries(kubeloop-with-mistakes PRIVATE kubeloop_cli kubeloop_malloc)
+kubeloop_use_precompiled(kubeloop-with-mistakes unoptimised)
 kubeloop_link_with_mistakes(kubeloop-with-mistakes)
 add_dependencies(test_e2e apiserver scheduler controller-manager kubelet-sim kubeloop kubeloop-with-mistakes)
 
 # The program that the storage tests kill.
 add_executable(kill_writer storage/kill_writer.cpp)
 target_link_libraries(kill_writer PRIVATE kubeloop_apiserver)
-kubeloop_use_precompiled(kill_writer base)
+kubeloop_compile_optimised(kill_writer base)
 add_dependencies(test_storage kill_writer)
 
 # Benchmarks: `ninja -C build benchmarks` builds them, nothing runs them by itself.
@@ -99,7 +98,8 @@ add_custom_target(benchmarks)
 function(kubeloop_benchmark name)
   add_executable(${name} EXCLUDE_FROM_ALL bench/${name}.cpp)
   target_link_libraries(${name} PRIVATE ${ARGN})
-  kubeloop_use_precompiled(${name} base)
+  kubeloop_compile_optimised(${name} client)
+  kubeloop_link_optimised_first(${name} "${ARGN}")
   add_dependencies(benchmarks ${name})
 endfunction()
 kubeloop_benchmark(store_bench kubeloop_apiserver)
@@ -115,25 +115,26 @@ file(GLOB fuzz_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/*.cpp)
 add_executable(fuzz_apiserver EXCLUDE_FROM_ALL ${fuzz_sources} support/command.cpp support/folders.cpp
                ${CMAKE_SOURCE_DIR}/simulator/launcher/process.cpp)
 target_link_libraries(fuzz_apiserver PRIVATE kubeloop_api kubeloop_malloc)
-kubeloop_use_precompiled(fuzz_apiserver base)
+kubeloop_compile_optimised(fuzz_apiserver base)
 add_dependencies(fuzz_apiserver apiserver)
 
 # The fuzzer of the simulated shell; .ci/run and .ci/nightly build it with the sanitizers.
 add_executable(fuzz_shell EXCLUDE_FROM_ALL fuzz-shell/main.cpp)
 target_link_libraries(fuzz_shell PRIVATE kubeloop_kubelet_sim kubeloop_sim_loop)
-kubeloop_use_precompiled(fuzz_shell base)
+kubeloop_compile_optimised(fuzz_shell base)
+kubeloop_link_optimised_first(fuzz_shell kubeloop_kubelet_sim)
 
 # The fuzzer of the schemas of custom kinds; .ci/nightly builds it with the sanitizers.
 add_executable(fuzz_schemas EXCLUDE_FROM_ALL fuzz-schemas/main.cpp fuzz/change_json.cpp apiserver/random_schemas.cpp)
 target_link_libraries(fuzz_schemas PRIVATE kubeloop_apiserver)
-kubeloop_use_precompiled(fuzz_schemas base)
+kubeloop_compile_optimised(fuzz_schemas base)
 
 # The fuzzer of the parsers, only with the preset `fuzz`.
 if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
   add_executable(fuzz_parsers EXCLUDE_FROM_ALL fuzz-parsers/main.cpp cel/random_expressions.cpp)
   target_link_libraries(fuzz_parsers PRIVATE kubeloop_apiserver kubeloop_sim_loop)
   target_link_options(fuzz_parsers PRIVATE -fsanitize=fuzzer)
-  kubeloop_use_precompiled(fuzz_parsers base)
+  kubeloop_compile_optimised(fuzz_parsers base)
 endif()
 
 set(python_tests Python3::Interpreter -B -W ignore)

@@ -38,7 +38,45 @@
 #include <variant>
 #include <vector>
 
+#include "libs/base/env.hpp"
+#include "libs/base/result.hpp"
+
 namespace kubeloop::precompiled {
+
+template <std::size_t Length>
+inline constexpr char kLiteral[Length] = {};
+
+// Each length of a literal is a type of its own, for which nlohmann::json examines all its conversions.
+template <std::size_t... Lengths>
+void use_literals(std::index_sequence<Lengths...>) {
+  (nlohmann::json({{kLiteral<Lengths + 1>, 0}}), ...);
+}
+
+template <class T>
+awaitable<T> use_value(awaitable<T> task, const T& value) {
+  T copy = value;
+  copy = value;
+  copy = co_await std::move(task);
+  co_return copy;
+}
+
+template <class T>
+void use_in_containers(const T& value) {
+  std::optional<T> maybe = value;
+  maybe = std::optional<T>(maybe);
+  maybe = value;
+  std::vector<T> list = {value};
+  list.push_back(T(value));
+  list = std::vector<T>(list);
+  std::map<std::string, T> map;
+  map.erase(map.emplace(std::string(), map[std::string()]).first);
+  map = std::map<std::string, T>(map);
+  std::shared_ptr<const T> shared = std::make_shared<T>(value);
+  Result<T> result = failure(Status());
+  result = value;
+  (void)use_value<T>({}, value);
+  (void)use_value<Result<T>>({}, result);
+}
 
 // Never called. The templates that it uses are instantiated once, here, instead of in every unit.
 inline boost::asio::awaitable<void> use_common_templates(const std::string& text, std::string_view view,
@@ -62,6 +100,12 @@ inline boost::asio::awaitable<void> use_common_templates(const std::string& text
   json.push_back(Json::array({json.value("key", ""), json.value("key", 0), json.value("key", json), json.dump()}));
   for (const auto& item : json.items()) json.erase(item.value().get<std::string>());
   std::vector<Json>().push_back(*std::as_const(json).find("key"));
+  use_literals(std::make_index_sequence<32>());
+  use_in_containers(text);
+  use_in_containers(json);
+  use_in_containers(std::int64_t(1));
+  use_in_containers(true);
+  (void)use_value<Result<void>>({}, {});
   co_await std::move(task);
 }
 

@@ -1,8 +1,15 @@
 // The precompiled header of the components and of everything that is built on them. No file may rely on it: each file
 // includes what it uses.
 #pragma once
+#include "libs/api/views/apps.hpp"
+#include "libs/api/views/core.hpp"
+#include "libs/api/views/devices.hpp"
+#include "libs/api/views/network.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
+#include "libs/api/views/service.hpp"
+#include "libs/api/views/storage.hpp"
+#include "libs/api/views/workload.hpp"
 #include "libs/base/precompiled.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/informer.hpp"
@@ -13,6 +20,7 @@ namespace kubeloop::precompiled {
 inline void use_views(std::pair<api::Pod, api::Node> views) {
   auto copy = views;
   views = copy;
+  views = std::move(copy);
 }
 
 }  // namespace kubeloop::precompiled

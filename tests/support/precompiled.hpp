@@ -2,4 +2,4 @@
 #pragma once
 #include <doctest/doctest.h>
 
-#include "libs/base/precompiled.hpp"
+#include "libs/client/precompiled.hpp"

@@ -1,0 +1,11 @@
+# The code that no build optimises, because a person starts it and it is done at once: commands, the tools on nodes,
+# linters. Optimising takes three times as long as compiling without. KUBELOOP_COLD matches the paths of its files.
+set(cold_paths
+    kubelet-sim/addons/ kubelet-sim/console/ kubelet-sim/control-plane/ kubelet-sim/kubeadm/ kubelet-sim/kubectl/
+    kubelet-sim/terminal/ kubelet-sim/test-images/
+    kubeloop/
+    lab-runner/
+    simulator/envtest/ simulator/launcher/ simulator/scenario/lint/ simulator/scenario/parse simulator/sweep/)
+list(JOIN cold_paths "|" cold_paths)
+string(REGEX REPLACE "[^A-Za-z0-9/]" "." source_folder ${CMAKE_SOURCE_DIR})
+set(KUBELOOP_COLD "^${source_folder}/(${cold_paths})")
