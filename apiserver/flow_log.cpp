@@ -7,6 +7,11 @@
 #include <ranges>
 
 namespace kubeloop::apiserver {
+namespace {
+
+constexpr std::size_t kEventsPerBlock = 1024;
+
+}  // namespace
 
 std::size_t FlowLog::weight(const FlowEvent& event) {
   std::size_t bytes = sizeof(FlowEvent) + (event.data ? sizeof(std::string) + event.data->size() : 0);
@@ -26,16 +31,24 @@ std::uint64_t FlowLog::add(WallTime now, FlowEvent&& event) {
   bool is_awaited = followers_of_[static_cast<std::size_t>(event.kind)] > 0;
   events_.push_back(std::move(event));
   bytes_ += weight(events_.back());
-  while (bytes_ > max_bytes_ && first_ + 1 < next_) drop_before(first_ + 1);
+  if (events_.size() >= 2 * kEventsPerBlock) pack_oldest();
+  while (bytes_ > max_bytes_ && first_ + 1 < next_) drop_before(blocks_.empty() ? first_ + 1 : blocks_.front().end());
   if (is_awaited) added_.notify();
   return next_ - 1;
 }
 
+void FlowLog::pack_oldest() {
+  const auto end = events_.begin() + kEventsPerBlock;
+  const std::vector<FlowEvent> oldest(std::make_move_iterator(events_.begin()), std::make_move_iterator(end));
+  events_.erase(events_.begin(), end);
+  for (const auto& event : oldest) bytes_ -= weight(event);
+  bytes_ += blocks_.emplace_back(oldest).bytes();
+}
+
 void FlowLog::drop_before(std::uint64_t number) {
-  for (; first_ < std::min(number, next_); ++first_) {
-    bytes_ -= weight(events_.front());
-    events_.pop_front();
-  }
+  first_ = std::max(first_, std::min(number, next_));
+  for (; !blocks_.empty() && blocks_.front().end() <= first_; blocks_.pop_front()) bytes_ -= blocks_.front().bytes();
+  for (; first_unpacked() < first_; events_.pop_front()) bytes_ -= weight(events_.front());
 }
 
 std::uint64_t FlowLog::read(std::uint64_t from, FlowKinds kinds, const Take& take) const {
@@ -49,7 +62,14 @@ std::uint64_t FlowLog::read(std::uint64_t from, FlowKinds kinds, const Take& tak
     if (!take(gap)) return from;
   }
   if (from >= next_) return from;
-  for (const auto& event : events_ | std::views::drop(from - first_)) {
+  for (auto block = std::ranges::upper_bound(blocks_, from, {}, &FlowBlock::end); block != blocks_.end(); ++block) {
+    for (const auto& event : block->unpack()) {
+      if (event.seq < from) continue;
+      ++from;
+      if (kinds.has(event.kind) && !take(event)) return from;
+    }
+  }
+  for (const auto& event : events_ | std::views::drop(from - first_unpacked())) {
     ++from;
     if (kinds.has(event.kind) && !take(event)) break;
   }

@@ -8,6 +8,7 @@
 #include <functional>
 #include <string>
 
+#include "apiserver/flow_block.hpp"
 #include "apiserver/flow_event.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/signal.hpp"
@@ -58,14 +59,17 @@ class FlowLog {
 
  private:
   static std::size_t weight(const FlowEvent& event);
+  void pack_oldest();
+  std::uint64_t first_unpacked() const { return next_ - events_.size(); }
   bool has_any(std::uint64_t from, FlowKinds kinds) const;
   void count_follower(FlowKinds kinds, int change);
 
   std::size_t max_bytes_;
   std::size_t bytes_ = 0;
-  std::uint64_t first_ = 1;  // the number of events_.front()
+  std::uint64_t first_ = 1;  // the number of the oldest event that is kept
   std::uint64_t next_ = 1;
-  std::deque<FlowEvent> events_;
+  std::deque<FlowBlock> blocks_;                  // the older events
+  std::deque<FlowEvent> events_;                  // the latest ones
   std::array<std::uint64_t, kFlowKinds> last_{};  // the number of the last event of each kind
   std::array<int, kFlowKinds> followers_of_{};
   int followers_ = 0;
