@@ -35,6 +35,8 @@ class FormattedEvents final : public http::BodyReader {
   awaitable<Result<http::Body>> next() override {
     auto chunk = co_await events_->next();
     if (!chunk || chunk->empty()) co_return chunk;
+    const auto* batch = dynamic_cast<const api::WatchEvents*>(chunk->content().get());
+    if (is_protobuf_ && batch && batch->metadata_version.empty()) co_return co_await shared_messages(batch);
     const std::string lines = std::move(*chunk).text();
     auto convert = [&] { return converted(lines); };
     auto out = co_await run_aside(hub_->options.worker, lines.size(), convert);
@@ -42,20 +44,49 @@ class FormattedEvents final : public http::BodyReader {
   }
 
  private:
+  // Encodes only the events that no other watch has had just before.
+  awaitable<http::Body> shared_messages(const api::WatchEvents* batch) {
+    std::vector<std::string> texts;  // messages, or lines that are yet to be encoded
+    std::vector<std::size_t> lines;
+    std::size_t line_bytes = 0;
+    for (const auto& event : batch->events) {
+      const auto* known = hub_->encoded_events.find(event);
+      texts.push_back(known ? *known : line_of(event));
+      if (known) continue;
+      lines.push_back(texts.size() - 1);
+      line_bytes += texts.back().size();
+    }
+    auto encode = [&] {
+      for (const std::size_t i : lines) texts[i] = message_of(texts[i]);
+      return true;
+    };
+    if (!lines.empty()) co_await run_aside(hub_->options.worker, line_bytes, encode);
+    std::string out;
+    for (const auto& message : texts) append_message(out, message);
+    for (const std::size_t i : lines) hub_->encoded_events.keep(batch->events[i], std::move(texts[i]));
+    co_return http::Body(std::move(out));
+  }
+
+  static std::string line_of(const api::WatchEvent& event) {
+    api::WatchEvents one;
+    one.events.push_back(event);
+    return one.text();
+  }
+
+  std::string message_of(std::string_view line) const { return api::encode_watch_event(*schema_, line).value_or(""); }
+
   std::string converted(std::string_view lines) const {
     std::string out;
     out.reserve(lines.size());
     while (!lines.empty()) {
       const auto line = lines.substr(0, lines.find('\n') + 1);
       lines.remove_prefix(line.size());
-      append_event(out, line);
+      is_protobuf_ ? append_message(out, message_of(line)) : http::append_frame(out, http::FrameKind::kText, line);
     }
     return out;
   }
 
-  void append_event(std::string& out, std::string_view line) const {
-    if (!is_protobuf_) return http::append_frame(out, http::FrameKind::kText, line);
-    const auto message = api::encode_watch_event(*schema_, line).value_or("");
+  void append_message(std::string& out, std::string_view message) const {
     if (is_websocket_) return http::append_frame(out, http::FrameKind::kBinary, message);
     for (int shift = 24; shift >= 0; shift -= 8) out += static_cast<char>(message.size() >> shift);
     out += message;

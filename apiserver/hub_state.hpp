@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "apiserver/encoded_events.hpp"
 #include "apiserver/endpoints/schema_documents.hpp"
 #include "apiserver/filters.hpp"
 #include "apiserver/flow_recorder.hpp"
@@ -54,6 +55,7 @@ struct HubState {
   std::shared_ptr<AdmissionPolicies> policies;
   std::shared_ptr<Webhooks> webhooks;
   WatchHub watches;
+  EncodedEvents encoded_events;
   Signal applied;         // after every batch of changes
   Signal conditions_due;  // an object has changed on which the conditions depend that the hub maintains
 

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/json_writer.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::scheduler {
@@ -39,32 +40,23 @@ std::string cut_note(const std::string& note) {
 }
 
 std::string EventSeries::make_body(const PodEvent& event, const std::string& name, WallTime now) const {
-  ordered_json body = ordered_json::object();
-  body["apiVersion"] = "events.k8s.io/v1";
-  body["kind"] = "Event";
-  body["metadata"] = ordered_json::object();
-  body["metadata"]["name"] = name;
-  body["metadata"]["namespace"] = event.namespace_;
-  body["eventTime"] = api::format_micro_time(now);
-  body["reportingController"] = event.controller;
-  body["reportingInstance"] = event.controller + "-" + host_;
-  body["action"] = event.action;
-  body["reason"] = event.reason;
-  auto& regarding = body["regarding"] = ordered_json::object();
-  regarding["kind"] = "Pod";
-  regarding["namespace"] = event.namespace_;
-  regarding["name"] = event.name;
-  regarding["uid"] = event.uid;
-  regarding["apiVersion"] = "v1";
-  regarding["resourceVersion"] = event.resource_version;
+  api::JsonWriter body;
+  auto refer = [&body](const char* role, const std::string& namespace_, const std::string& pod, const std::string& uid,
+                       const std::string& revision) {
+    body.name(role).object().member("apiVersion", "v1").member("kind", "Pod").member("name", pod);
+    body.member("namespace", namespace_).member("resourceVersion", revision).member("uid", uid).end();
+  };
+  body.object().member("action", event.action).member("apiVersion", "events.k8s.io/v1");
+  body.member("eventTime", api::format_micro_time(now)).member("kind", "Event");
+  body.name("metadata").object().member("name", name).member("namespace", event.namespace_).end();
+  body.member("note", cut_note(event.note)).member("reason", event.reason);
+  refer("regarding", event.namespace_, event.name, event.uid, event.resource_version);
   if (event.related) {
     const auto& meta = event.related->metadata;
-    body["related"] = {{"kind", "Pod"},   {"namespace", meta.namespace_}, {"name", meta.name},
-                       {"uid", meta.uid}, {"apiVersion", "v1"},           {"resourceVersion", meta.resourceVersion}};
+    refer("related", meta.namespace_, meta.name, meta.uid, meta.resourceVersion);
   }
-  body["note"] = cut_note(event.note);
-  body["type"] = event.type;
-  return api::json_text(body);
+  body.member("reportingController", event.controller).member("reportingInstance", event.controller + "-" + host_);
+  return body.member("type", event.type).end().take();
 }
 
 EventWrite EventSeries::patch_of(const Known& known) const {

@@ -5,73 +5,60 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <ranges>
 
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/json_writer.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::scheduler {
 namespace {
 
-using nlohmann::ordered_json;
-
 constexpr std::size_t kMaxNodes = 50;    // on larger clusters, equal reasons are grouped
 constexpr std::size_t kMaxExamples = 3;  // nodes named for each group
 constexpr std::size_t kMaxScores = 5;    // scores listed on larger clusters; `kubeloop explain` has all
 
-ordered_json rejected_everywhere(const PluginStatus& status, std::size_t count) {
-  ordered_json entry = ordered_json::object();
-  entry["count"] = count;
-  if (!status.plugin.empty()) entry["plugin"] = status.plugin;
-  entry["reason"] = status.message();
-  return entry;
-}
-
-ordered_json every_rejection(const Diagnosis& diagnosis) {
-  ordered_json list = ordered_json::array();
+void write_every_rejection(api::JsonWriter& out, const Diagnosis& diagnosis) {
   for (const auto& verdict : diagnosis.nodes) {
-    ordered_json entry = ordered_json::object();
-    entry["node"] = verdict.node->name;
-    entry["plugin"] = verdict.status.plugin;
-    entry["reason"] = verdict.status.message();
-    list.push_back(std::move(entry));
+    out.object().member("node", verdict.node->name).member("plugin", verdict.status.plugin);
+    out.member("reason", verdict.status.message()).end();
   }
-  return list;
 }
 
-ordered_json grouped_rejections(const Diagnosis& diagnosis) {
+void write_grouped_rejections(api::JsonWriter& out, const Diagnosis& diagnosis) {
   struct Group {
     std::size_t count = 0;
-    std::vector<std::string> examples;
+    std::vector<std::string_view> examples;
   };
-  std::map<std::pair<std::string, std::string>, Group> groups;
+  std::map<std::pair<std::string_view, std::string>, Group> groups;
   for (const auto& verdict : diagnosis.nodes) {
-    auto& group = groups[{std::string(verdict.status.plugin), verdict.status.message()}];
+    auto& group = groups[{verdict.status.plugin, verdict.status.message()}];
     if (++group.count <= kMaxExamples) group.examples.push_back(verdict.node->name);
   }
-  ordered_json list = ordered_json::array();
-  for (auto& [key, group] : groups) {
-    ordered_json entry = ordered_json::object();
-    entry["count"] = group.count;
-    entry["plugin"] = key.first;
-    entry["reason"] = key.second;
-    entry["examples"] = std::move(group.examples);
-    list.push_back(std::move(entry));
+  for (const auto& [key, group] : groups) {
+    out.object().member("count", group.count).name("examples").list();
+    for (const auto node : group.examples) out.value(node);
+    out.end().member("plugin", key.first).member("reason", key.second).end();
   }
-  return list;
 }
 
-ordered_json filtered(const Verdict& verdict) {
+void write_filtered(api::JsonWriter& out, const Verdict& verdict) {
   const auto& diagnosis = verdict.diagnosis;
-  const bool is_large = verdict.node_count > kMaxNodes;
-  ordered_json list = is_large ? grouped_rejections(diagnosis) : every_rejection(diagnosis);
   const std::size_t absent = verdict.node_count - std::min(verdict.node_count, diagnosis.nodes.size());
-  if (!diagnosis.absent_nodes.reasons.empty() && absent > verdict.feasible_count) {
-    list.push_back(rejected_everywhere(diagnosis.absent_nodes, absent - verdict.feasible_count));
+  const PluginStatus& elsewhere = diagnosis.absent_nodes;
+  const bool has_absent = !elsewhere.reasons.empty() && absent > verdict.feasible_count;
+  if (diagnosis.nodes.empty() && !has_absent) return;
+  out.name("filtered").list();
+  verdict.node_count > kMaxNodes ? write_grouped_rejections(out, diagnosis) : write_every_rejection(out, diagnosis);
+  if (has_absent) {
+    out.object().member("count", absent - verdict.feasible_count);
+    if (!elsewhere.plugin.empty()) out.member("plugin", elsewhere.plugin);
+    out.member("reason", elsewhere.message()).end();
   }
-  return list;
+  out.end();
 }
 
-ordered_json scores(const ScoreTable& table, std::size_t limit) {
+void write_scores(api::JsonWriter& out, const ScoreTable& table, std::size_t limit) {
   std::vector<std::size_t> rows(table.nodes.size());
   for (std::size_t i = 0; i < rows.size(); ++i) rows[i] = i;
   auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::min(limit, rows.size()));
@@ -80,52 +67,43 @@ ordered_json scores(const ScoreTable& table, std::size_t limit) {
     return table.nodes[a]->name < table.nodes[b]->name;
   });
   rows.erase(end, rows.end());
-  ordered_json list = ordered_json::array();
+  std::map<std::string_view, std::size_t> columns;
+  for (std::size_t i = 0; i < table.columns.size(); ++i) columns[table.columns[i].plugin] = i;
+  out.name("scores").list();
   for (auto row : rows) {
-    ordered_json entry = ordered_json::object();
-    entry["node"] = table.nodes[row]->name;
-    entry["total"] = table.totals[row];
-    auto& plugins = entry["plugins"] = ordered_json::object();
-    for (std::size_t column = 0; column < table.columns.size(); ++column) {
-      ordered_json cell = ordered_json::object();
-      cell["score"] = table.score(row, column);
-      cell["weight"] = table.columns[column].weight;
-      plugins[std::string(table.columns[column].plugin)] = std::move(cell);
+    out.object().member("node", table.nodes[row]->name).name("plugins").object();
+    for (const auto& [plugin, column] : columns) {
+      out.name(plugin).object().member("score", table.score(row, column));
+      out.member("weight", table.columns[column].weight).end();
     }
-    list.push_back(std::move(entry));
+    out.end().member("total", table.totals[row]).end();
   }
-  return list;
+  out.end();
 }
 
 }  // namespace
 
+// The members are sorted by name, as the flow log keeps them.
 std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict) {
   const auto& meta = pod.pod->metadata;
-  ordered_json note = ordered_json::object();
-  note["pod"] = pod.key;
-  note["uid"] = meta.uid;
-  note["attempt"] = attempt;
-  note["nodes"] = verdict.node_count;
-  note["feasible"] = verdict.feasible_count;
-  if (auto list = filtered(verdict); !list.empty()) note["filtered"] = std::move(list);
+  const bool is_scheduled = verdict.outcome == Verdict::Outcome::kScheduled;
+  api::JsonWriter note;
+  note.object().member("attempt", attempt).member("feasible", verdict.feasible_count);
+  write_filtered(note, verdict);
+  note.member("nodes", verdict.node_count).member("pod", pod.key).member("revision", meta.revision());
   const auto& table = verdict.scores;
   const std::size_t limit = verdict.node_count > kMaxNodes ? kMaxScores : kMaxNodes;
-  if (!table.nodes.empty()) note["scores"] = scores(table, limit);
-  if (table.nodes.size() > limit) note["scores_omitted"] = table.nodes.size() - limit;
-  if (verdict.outcome == Verdict::Outcome::kScheduled) {
-    note["selected"] = verdict.node;
-  } else {
-    note["verdict"] = verdict.message;
+  if (!table.nodes.empty()) write_scores(note, table, limit);
+  if (table.nodes.size() > limit) note.member("scores_omitted", table.nodes.size() - limit);
+  if (is_scheduled) note.member("selected", verdict.node);
+  if (const auto nodes = verdict.tied(); !nodes.empty()) {
+    note.name("tie").object().member("broken_by", "search order").member("count", nodes.size()).name("nodes").list();
+    for (const auto& node : nodes | std::views::take(kMaxNodes)) note.value(node);
+    note.end().end();
   }
-  if (auto nodes = verdict.tied(); !nodes.empty()) {
-    auto& tie = note["tie"] = ordered_json::object();
-    tie["count"] = nodes.size();
-    nodes.resize(std::min(nodes.size(), kMaxNodes));
-    tie["nodes"] = std::move(nodes);
-    tie["broken_by"] = "search order";
-  }
-  note["revision"] = meta.revision();
-  return api::json_text(note);
+  note.member("uid", meta.uid);
+  if (!is_scheduled) note.member("verdict", verdict.message);
+  return note.end().take();
 }
 
 std::optional<std::string> failure_patch(const api::Pod& pod, const FailureStatus& failure, WallTime now) {

@@ -25,6 +25,7 @@ client::ClientIdentity identity() {
 client::ListOptions live_pods() {
   client::ListOptions options;
   options.field_selector = "status.phase!=Succeeded,status.phase!=Failed";
+  options.depth = api::Depth::kOutline;
   return options;
 }
 

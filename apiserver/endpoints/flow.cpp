@@ -7,6 +7,8 @@
 
 #include "apiserver/responses.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/json_writer.hpp"
 #include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
@@ -99,8 +101,10 @@ http::Response add_notes(HubState& hub, const RequestContext& ctx) {
   }
   std::vector<std::string> notes;
   // The body is either one JSON value, possibly over several lines, or one value on each line.
-  if (auto whole = api::parse_json(rest)) {
-    notes.push_back(whole->dump());
+  if (api::is_canonical_json(rest)) {
+    notes.emplace_back(rest);
+  } else if (auto whole = api::parse_json(rest)) {
+    notes.push_back(api::json_text(*whole));
   } else {
     while (!rest.empty()) {
       auto end = rest.find('\n');
@@ -109,7 +113,7 @@ http::Response add_notes(HubState& hub, const RequestContext& ctx) {
       if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
       auto note = api::parse_json(line);
       if (!note) return status_response(ctx, api::bad_request("a note is not valid JSON: " + note.error().message));
-      notes.push_back(note->dump());
+      notes.push_back(api::json_text(*note));
     }
   }
   std::uint64_t last = hub.flow.log().next_number() - 1;

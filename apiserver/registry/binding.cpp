@@ -123,7 +123,7 @@ awaitable<http::Response> bind(HubPtr hub, RequestPtr ctx, Endpoint pods) {
     auto current = hub->objects.get(key);
     if (!current) co_return status_response(*ctx, api::not_found("pods", name));
     if (auto ok = check_binding_preconditions(*current, *binding); !ok) co_return status_response(*ctx, ok.error());
-    Json pod = current->object->document();
+    Json pod = current->object->copy_document();
     if (auto ok = check_pod(pod, name); !ok) co_return status_response(*ctx, ok.error());
     assign(pod, *binding, hub->env.clock.wall());
     if (ctx->is_dry_run()) co_return success;

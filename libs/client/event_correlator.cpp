@@ -13,15 +13,14 @@ constexpr Duration kSimilarWindow = std::chrono::minutes(10);
 constexpr double kSpamBurst = 25;
 constexpr double kSpamRefillSeconds = 300;
 
-template <class... Parts>
-std::string join(const Parts&... parts) {
-  std::string key;
-  ((key += parts, key += '\0'), ...);
-  return key;
-}
-
-std::string object_key(const api::ObjectReference& about) {
-  return join(about.kind, about.namespace_, about.name, about.uid, about.apiVersion);
+// FNV-1a, continued from `hash`, with a zero after each part.
+std::uint64_t event_hash(std::initializer_list<std::string_view> parts, std::uint64_t hash = 0xcbf29ce484222325) {
+  constexpr std::uint64_t kPrime = 0x100000001b3;
+  for (const auto part : parts) {
+    for (const char c : part) hash = (hash ^ static_cast<unsigned char>(c)) * kPrime;
+    hash *= kPrime;
+  }
+  return hash;
 }
 
 // Limits the size of the map: when it is full, drops the least recently used half.
@@ -39,16 +38,17 @@ void trim(Map& map) {
 
 EventVerdict EventCorrelator::observe(const EventFacts& facts, WallTime now, const std::string& name) {
   ++clock_;
-  std::string object = object_key(facts.about);
-  std::string group = join(object, facts.type, facts.reason);
+  const auto& about = facts.about;
+  const Hash object = event_hash({about.kind, about.namespace_, about.name, about.uid, about.apiVersion});
+  const Hash group = event_hash({facts.type, facts.reason}, object);
   EventVerdict verdict;
-  std::string key;
-  if (is_aggregated(group, facts.message, now)) {
+  Hash key = 0;
+  if (is_aggregated(group, event_hash({facts.message}), now)) {
     verdict.message = "(combined from similar events): " + facts.message;
     key = group;
   } else {
     verdict.message = facts.message;
-    key = join(group, facts.about.fieldPath, facts.message);
+    key = event_hash({about.fieldPath, facts.message}, group);
   }
   auto& written = written_[key];
   written.touched = clock_;
@@ -65,19 +65,19 @@ EventVerdict EventCorrelator::observe(const EventFacts& facts, WallTime now, con
   return verdict;
 }
 
-bool EventCorrelator::is_aggregated(const std::string& group_key, const std::string& message, WallTime now) {
-  auto& similar = similar_[group_key];
+bool EventCorrelator::is_aggregated(Hash group, Hash message, WallTime now) {
+  auto& similar = similar_[group];
   if (now - similar.last > kSimilarWindow) similar.messages.clear();
   similar.last = now;
   similar.touched = clock_;
-  similar.messages.insert(message);
+  if (std::ranges::count(similar.messages, message) == 0) similar.messages.push_back(message);
   bool is_many = similar.messages.size() >= kSimilarAllowed;
   if (similar.messages.size() > kSimilarAllowed) similar.messages.erase(similar.messages.begin());
   trim(similar_);
   return is_many;
 }
 
-bool EventCorrelator::is_spam(const std::string& object, WallTime now) {
+bool EventCorrelator::is_spam(Hash object, WallTime now) {
   auto [it, is_new] = buckets_.try_emplace(object);
   auto& bucket = it->second;
   if (is_new) {

@@ -4,8 +4,8 @@
 #pragma once
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
+#include <vector>
 
 #include "libs/api/views/core.hpp"
 #include "libs/base/time.hpp"
@@ -32,6 +32,8 @@ class EventCorrelator {
   EventVerdict observe(const EventFacts& facts, WallTime now, const std::string& name);
 
  private:
+  // Texts are remembered by their hashes: thousands of kubelets may share a process.
+  using Hash = std::uint64_t;
   struct Written {
     std::string name;
     std::int64_t count = 0;
@@ -39,7 +41,7 @@ class EventCorrelator {
     std::uint64_t touched = 0;
   };
   struct Similar {
-    std::set<std::string> messages;
+    std::vector<Hash> messages;  // the oldest first
     WallTime last;
     std::uint64_t touched = 0;
   };
@@ -49,13 +51,13 @@ class EventCorrelator {
     std::uint64_t touched = 0;
   };
 
-  bool is_spam(const std::string& object_key, WallTime now);
+  bool is_spam(Hash object, WallTime now);
   // Whether this event is folded into the one that represents all similar events.
-  bool is_aggregated(const std::string& group_key, const std::string& message, WallTime now);
+  bool is_aggregated(Hash group, Hash message, WallTime now);
 
-  std::map<std::string, Written> written_;
-  std::map<std::string, Similar> similar_;
-  std::map<std::string, Bucket> buckets_;
+  std::map<Hash, Written> written_;
+  std::map<Hash, Similar> similar_;
+  std::map<Hash, Bucket> buckets_;
   std::uint64_t clock_ = 0;  // counts observations, to find the least recently used entries
 };
 

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/json_writer.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/client/event_correlator.hpp"
@@ -29,20 +30,11 @@ struct Pending {
   Cause cause;
 };
 
-void set_if(json& object, const char* key, const std::string& value) {
-  if (!value.empty()) object[key] = value;
-}
-
-json reference_json(const api::ObjectReference& about) {
-  json object = json::object();
-  set_if(object, "apiVersion", about.apiVersion);
-  set_if(object, "fieldPath", about.fieldPath);
-  set_if(object, "kind", about.kind);
-  set_if(object, "name", about.name);
-  set_if(object, "namespace", about.namespace_);
-  set_if(object, "resourceVersion", about.resourceVersion);
-  set_if(object, "uid", about.uid);
-  return object;
+void write_reference(api::JsonWriter& out, const api::ObjectReference& about) {
+  out.object().member_unless_empty("apiVersion", about.apiVersion).member_unless_empty("fieldPath", about.fieldPath);
+  out.member_unless_empty("kind", about.kind).member_unless_empty("name", about.name);
+  out.member_unless_empty("namespace", about.namespace_).member_unless_empty("resourceVersion", about.resourceVersion);
+  out.member_unless_empty("uid", about.uid).end();
 }
 
 // The low 16 bits of event names, which tell recorders apart.
@@ -73,28 +65,17 @@ struct EventRecorder::State {
   }
 
   std::string new_event(const Pending& pending, const EventVerdict& verdict, const std::string& namespace_) const {
-    json metadata = json::object();
-    metadata["name"] = verdict.name;
-    metadata["namespace"] = namespace_;
-    json source = json::object();
-    set_if(source, "component", component);
-    set_if(source, "host", host);
-    json event = json::object();
-    event["apiVersion"] = "v1";
-    event["kind"] = "Event";
-    event["metadata"] = std::move(metadata);
-    event["involvedObject"] = reference_json(pending.facts.about);
-    event["reason"] = pending.facts.reason;
-    event["message"] = verdict.message;
-    event["source"] = std::move(source);
-    event["firstTimestamp"] = api::format_time(verdict.first);
-    event["lastTimestamp"] = api::format_time(pending.at);
-    event["count"] = verdict.count;
-    event["type"] = pending.facts.type;
-    event["eventTime"] = nullptr;
-    event["reportingComponent"] = component;
-    event["reportingInstance"] = host;
-    return api::json_text(event);
+    api::JsonWriter event;
+    event.object().member("apiVersion", "v1").member("count", verdict.count).name("eventTime").raw("null");
+    event.member("firstTimestamp", api::format_time(verdict.first));
+    write_reference(event.name("involvedObject"), pending.facts.about);
+    event.member("kind", "Event").member("lastTimestamp", api::format_time(pending.at));
+    event.member("message", verdict.message);
+    event.name("metadata").object().member("name", verdict.name).member("namespace", namespace_).end();
+    event.member("reason", pending.facts.reason);
+    event.member("reportingComponent", component).member("reportingInstance", host);
+    event.name("source").object().member_unless_empty("component", component).member_unless_empty("host", host).end();
+    return event.member("type", pending.facts.type).end().take();
   }
 
   awaitable<Result<std::string>> write(const Pending& pending, const EventVerdict& verdict) {

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "libs/base/text.hpp"
+
 namespace kubeloop::http {
 namespace {
 
@@ -67,6 +69,13 @@ awaitable<std::optional<std::string>> ClientConnection::exchange(std::string_vie
 awaitable<std::optional<std::string>> ClientConnection::write_request(std::string_view head, std::string_view body,
                                                                       Duration limit) {
   constexpr std::size_t kSlice = 256 * 1024;
+  // A small body goes with the head, which saves both sides a system call and a TLS record.
+  constexpr std::size_t kGatheredBody = 32 * 1024;
+  std::string gathered;
+  if (!body.empty() && body.size() <= kGatheredBody) {
+    gathered = concatenated({head, std::exchange(body, {})});
+    head = gathered;
+  }
   bool is_first = true;
   while (is_first || !body.empty()) {
     set_deadline(limit);

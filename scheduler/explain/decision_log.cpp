@@ -16,7 +16,7 @@ RefusedNode::RefusedNode(const NodeInfo& info, PluginStatus refusal, const PodIn
   }
 }
 
-DecisionRecord::DecisionRecord(const PodInfo& pod, Verdict& verdict, const Snapshot& snapshot)
+DecisionRecord::DecisionRecord(const PodInfo& pod, const Verdict& verdict, const Snapshot& snapshot)
     : outcome(verdict.outcome),
       node(verdict.node),
       message(verdict.message),
@@ -27,9 +27,7 @@ DecisionRecord::DecisionRecord(const PodInfo& pod, Verdict& verdict, const Snaps
       other_nodes(verdict.diagnosis.absent_nodes) {
   refused.reserve(verdict.diagnosis.nodes.size());
   for (const auto& one : verdict.diagnosis.nodes) refused.emplace_back(*one.node, one.status, pod, snapshot);
-  if (outcome == Verdict::Outcome::kScheduled) scores = std::move(verdict.scores);  // an error leaves half a table
-  scored.reserve(scores.nodes.size());
-  for (auto& one : scores.nodes) scored.push_back(std::exchange(one, nullptr)->name);
+  if (outcome == Verdict::Outcome::kScheduled) scores = PackedScores(verdict.scores);  // an error leaves half a table
   if (const auto* chosen = verdict.preemption.chosen()) {
     eviction = Eviction{0, chosen->node->name, {}, chosen->budget_violations, verdict.preemption.candidates.size()};
     for (const auto& victim : chosen->victims) eviction->victims.emplace_back(victim->key, victim->priority);
@@ -42,7 +40,7 @@ void DecisionLog::add(const std::string& uid, DecisionRecord record) {
     if (!record.eviction) record.eviction = std::move(earlier->second->second.eviction);
     erase(earlier->second);
   }
-  node_count_ += record.refused.size() + record.scored.size();
+  node_count_ += record.refused.size() + record.scores.node_count();
   by_uid_[uid] = records_.emplace(records_.end(), uid, std::move(record));
   while (records_.size() > kMaxKeptDecisions || node_count_ > kMaxKeptNodes) erase(records_.begin());
 }
@@ -60,7 +58,7 @@ const DecisionRecord* DecisionLog::find(const std::string& uid) const {
 }
 
 void DecisionLog::erase(Records::iterator record) {
-  node_count_ -= record->second.refused.size() + record->second.scored.size();
+  node_count_ -= record->second.refused.size() + record->second.scores.node_count();
   by_uid_.erase(record->first);
   records_.erase(record);
 }

@@ -5,12 +5,13 @@
 #include <unordered_map>
 
 #include "libs/base/time.hpp"
+#include "scheduler/explain/packed_scores.hpp"
 #include "scheduler/schedule_pod.hpp"
 
 namespace kubeloop::scheduler {
 
 inline constexpr std::size_t kMaxKeptDecisions = 5'000;
-inline constexpr std::size_t kMaxKeptNodes = 250'000;  // refused or scored, in all records; about 140 bytes each
+inline constexpr std::size_t kMaxKeptNodes = 250'000;  // refused or scored, in all records; at most 140 bytes each
 
 // A node as it was when a filter refused it.
 struct RefusedNode {
@@ -24,8 +25,7 @@ struct RefusedNode {
 
 struct DecisionRecord {
   DecisionRecord() = default;
-  // Moves the scores out of the verdict.
-  DecisionRecord(const PodInfo& pod, Verdict& verdict, const Snapshot& snapshot);
+  DecisionRecord(const PodInfo& pod, const Verdict& verdict, const Snapshot& snapshot);
 
   int attempt = 0;
   WallTime time{};
@@ -38,9 +38,8 @@ struct DecisionRecord {
   ResourceAmounts requests;
   std::size_t node_count = 0, feasible_count = 0;
   std::vector<RefusedNode> refused;
-  PluginStatus other_nodes;         // why a PreFilter has ruled out the rest, if it has
-  ScoreTable scores;                // its `nodes` are null
-  std::vector<std::string> scored;  // their names
+  PluginStatus other_nodes;  // why a PreFilter has ruled out the rest, if it has
+  PackedScores scores;
 
   // Of the last attempt that has preempted.
   struct Eviction {

@@ -224,7 +224,7 @@ class PodExplanation {
   void keep_only(const std::string& node, DecisionRecord& decision) {
     std::erase_if(decision.refused, [&](const RefusedNode& one) { return one.node->metadata.name != node; });
     decision.node_count = 1;
-    decision.feasible_count = decision.node == node || std::ranges::count(decision.scored, node) > 0;
+    decision.feasible_count = decision.node == node || std::ranges::count(decision.scores.node_names(), node) > 0;
     if (!decision.refused.empty() || decision.feasible_count > 0 || decision.other_nodes.is_rejected()) return;
     note(node + " was not looked at: the search had found enough nodes, or it has joined since.");
   }

@@ -14,14 +14,14 @@ struct ScoreGroup {
 };
 
 // The best first, and the winner before all others.
-std::vector<ScoreGroup> group_scores(const DecisionRecord& decision, const std::string& only) {
-  const ScoreTable& table = decision.scores;
+std::vector<ScoreGroup> group_scores(const DecisionRecord& decision, const ScoreTable& table, const std::string& only) {
+  const auto names = decision.scores.node_names();
   std::vector<std::size_t> rows;
-  for (std::size_t row = 0; row < decision.scored.size(); ++row) {
-    if (only.empty() || decision.scored[row] == only || decision.scored[row] == decision.node) rows.push_back(row);
+  for (std::size_t row = 0; row < names.size(); ++row) {
+    if (only.empty() || names[row] == only || names[row] == decision.node) rows.push_back(row);
   }
-  std::ranges::stable_sort(
-      rows, {}, [&](auto row) { return std::pair(-table.totals[row], decision.scored[row] != decision.node); });
+  std::ranges::stable_sort(rows, {},
+                           [&](auto row) { return std::pair(-table.totals[row], names[row] != decision.node); });
   std::vector<ScoreGroup> groups;
   std::map<std::vector<std::int64_t>, std::size_t> positions;
   for (const std::size_t row : rows) {
@@ -30,7 +30,7 @@ std::vector<ScoreGroup> group_scores(const DecisionRecord& decision, const std::
       cells.insert(cells.end(), {table.raw_score(row, i), table.score(row, i)});
     const auto [position, is_new] = positions.emplace(std::move(cells), groups.size());
     if (is_new) groups.push_back({row});
-    groups[position->second].nodes.push_back(decision.scored[row]);
+    groups[position->second].nodes.push_back(names[row]);
   }
   return groups;
 }
@@ -57,8 +57,8 @@ std::string why_without_scores(const DecisionRecord& decision) {
 }  // namespace
 
 void add_choice(nlohmann::json& document, const DecisionRecord& decision, const std::string& only) {
-  const ScoreTable& table = decision.scores;
-  const auto groups = group_scores(decision, only);
+  const ScoreTable table = decision.scores.table();
+  const auto groups = group_scores(decision, table, only);
   if (groups.empty()) {
     document["why"] = fmt::format("{} {}.", decision.node, why_without_scores(decision));
     return;

@@ -63,7 +63,8 @@ TEST_CASE("the log drops its oldest decisions at either limit") {
   for (std::size_t i = 0; i <= kMaxKeptDecisions; ++i) log.add(std::to_string(i), {});
   CHECK(log.find("0") == nullptr);
   DecisionRecord large;
-  large.scored.resize(kMaxKeptNodes / 2 + 1);
+  const NodeInfo node;
+  large.scores = PackedScores(ScoreTable{.nodes = std::vector(kMaxKeptNodes / 2 + 1, &node)});
   log.add("2", large);
   log.add("2", large);
   CHECK(log.find("1") != nullptr);
