@@ -57,7 +57,10 @@ class FlowPacker {
   }
   void request(const FlowRequest* value) {
     if (!value) return number(0);
+    if (value == last_request_) return number(last_number_);
     const auto [known, is_new] = requests_.try_emplace(value, requests_.size() + 1);
+    last_request_ = value;
+    last_number_ = known->second;
     number(known->second);
     if (!is_new) return;
     pack(out_, value->id);
@@ -68,6 +71,8 @@ class FlowPacker {
   std::string& out_;
   std::vector<const char*>& stages_;
   std::uint64_t time_ = 0;
+  const FlowRequest* last_request_ = nullptr;
+  std::size_t last_number_ = 0;
   boost::unordered_flat_map<std::string_view, std::size_t, std::hash<std::string_view>> texts_;
   boost::unordered_flat_map<const FlowRequest*, std::size_t> requests_;
 };
@@ -123,9 +128,12 @@ class FlowUnpacker {
 
 }  // namespace
 
-FlowBlock::FlowBlock(std::span<const FlowEvent> events) : first_(events.front().seq), end_(first_ + events.size()) {
+FlowBlock::FlowBlock(const std::deque<FlowEvent>& events, std::size_t count)
+    : first_(events.front().seq), end_(first_ + count) {
+  constexpr std::size_t kUsualBytes = 32;  // of an event
+  packed_.reserve(count * kUsualBytes);
   FlowPacker packer(packed_, stages_);
-  for (const auto& event : events) packer.add(event);
+  for (std::size_t i = 0; i < count; ++i) packer.add(events[i]);
   packed_.shrink_to_fit();
 }
 

@@ -2,7 +2,7 @@
 // never read.
 #pragma once
 #include <cstdint>
-#include <span>
+#include <deque>
 #include <string>
 #include <vector>
 
@@ -12,8 +12,8 @@ namespace kubeloop::apiserver {
 
 class FlowBlock {
  public:
-  // `events` is not empty.
-  explicit FlowBlock(std::span<const FlowEvent> events);
+  // Packs the first `count` events, at least one.
+  FlowBlock(const std::deque<FlowEvent>& events, std::size_t count);
 
   std::vector<FlowEvent> unpack() const;
   std::uint64_t end() const { return end_; }  // the number after that of its last event

@@ -38,11 +38,8 @@ std::uint64_t FlowLog::add(WallTime now, FlowEvent&& event) {
 }
 
 void FlowLog::pack_oldest() {
-  const auto end = events_.begin() + kEventsPerBlock;
-  const std::vector<FlowEvent> oldest(std::make_move_iterator(events_.begin()), std::make_move_iterator(end));
-  events_.erase(events_.begin(), end);
-  for (const auto& event : oldest) bytes_ -= weight(event);
-  bytes_ += blocks_.emplace_back(oldest).bytes();
+  bytes_ += blocks_.emplace_back(events_, kEventsPerBlock).bytes();
+  for (std::size_t i = 0; i < kEventsPerBlock; ++i, events_.pop_front()) bytes_ -= weight(events_.front());
 }
 
 void FlowLog::drop_before(std::uint64_t number) {

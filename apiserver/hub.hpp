@@ -57,7 +57,7 @@ struct HubOptions {
   // Called in this order, after the built-in admission plugins.
   std::vector<std::shared_ptr<WaitingAdmission>> waiting_admission;
   // How many objects keep their decoded form in memory beside their text (storage/decoded_objects.hpp).
-  std::size_t decoded_objects = 32;
+  std::size_t decoded_objects = 256;
   // For virtual time, in which code takes no time: the duration that the flow log shows for each stage of a request
   // ("authentication", "storage", ...). Empty in real time.
   std::map<std::string, Duration, std::less<>> stage_costs;

@@ -26,6 +26,7 @@ void apply_unwatched(HubState& hub, const Change& change) {
   hub.serving.authorizer->apply(change);
   note_webhook_change(hub, change);
   hub.serving.flow_control->note_change(change.key);
+  if (change.header) hub.decoded.keep(change.object, change.header->resource);
 }
 
 // Watches that would have got an unreadable value end before its revision. They cannot begin again while it lasts.
@@ -53,9 +54,9 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   hub.serving.flow_control->note_change(change.key);
   if (is_live || !is_planted("hub-forgets-addresses")) hub.addresses.apply(change);
   if (is_live && !is_bookkeeping(hub, *change.header)) hub.flow.record_commit(change);
-  if (is_live) hub.decoded.keep(change.object);
+  hub.decoded.keep(change.object, change.header->resource);
   // Hardly anybody reads the replaced object again, and it is freed fastest now, while the processor has it cached.
-  if (entry->before && entry->before->object) entry->before->object->forget();
+  if (entry->before && entry->before->object) hub.decoded.put_away(*entry->before->object, change.header->resource);
   if (is_live && affects_conditions(change.key)) hub.conditions_due.notify();
   hub.watches.publish(entry);
   hub.definitions->apply(hub, change);

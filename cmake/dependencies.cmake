@@ -55,7 +55,7 @@ endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   check_linker_flag(CXX -fuse-ld=lld KUBELOOP_HAS_LLD)
   if(KUBELOOP_HAS_LLD)
-    add_link_options(-fuse-ld=lld)
+    add_link_options(-fuse-ld=lld LINKER:--icf=safe)
   endif()
 endif()
 

@@ -12,10 +12,10 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run.hpp"
-#include "libs/http/server.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/launcher/cluster_up.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/port_check.hpp"
 #include "simulator/launcher/user_kubeconfig.hpp"
 
 namespace kubeloop::cli {
@@ -106,16 +106,6 @@ Result<void> add_serving(const UpCommand& command, const ClusterDirectory& direc
   return refuse_change(command.name, served.empty() ? "no --serve" : "--ingress-port " + served);
 }
 
-awaitable<Result<void>> check_port_is_free(const Env& env, boost::asio::io_context& context, int port) {
-  http::ServerOptions options;
-  options.port = static_cast<std::uint16_t>(port);
-  options.relay_to = [] { return nullptr; };
-  auto server = http::HttpServer::listen(context, env.child("port"), nullptr, std::move(options));
-  if (!server) co_return failure(server.error());
-  co_await (*server)->stop();
-  co_return Result<void>();
-}
-
 // Tries for two seconds, because another program may be changing the files.
 awaitable<Result<std::vector<std::string>>> add_with_retries(const Env& env, std::vector<std::string> files,
                                                              std::string config, bool switches_context) {
@@ -165,7 +155,7 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   UpOptions options = std::move(*described);
   auto directory = ClusterDirectory::of(command.name);
   if (directory && !directory->exists() && command.ingress_port != 0) {
-    auto checked = co_await check_port_is_free(env, context, command.ingress_port);
+    auto checked = co_await simulator::check_port_is_free(env, context, command.ingress_port);
     if (!checked) co_return terminal.fail(checked.error());
   }
   if (directory) {

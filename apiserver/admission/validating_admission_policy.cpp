@@ -91,7 +91,7 @@ class PolicyDispatch {
     if (stored.object->has_document()) return stored.object->shared_document();
     evaluator_.spend(stored.object->weight() / kBytesPerCost);
     auto document = stored.object->shared_document();
-    hub_->decoded.keep(stored.object);
+    hub_->decoded.keep(stored.object, stored.header->resource);
     return document;
   }
 

@@ -67,7 +67,7 @@ Write make_delete(const StoredObject& current) {
 awaitable<std::shared_ptr<const nlohmann::json>> document_of(HubPtr hub, StoredObjectPtr stored) {
   const auto& object = stored->object;
   if (object->weight() <= kLongWork) {
-    if (!object->has_document()) hub->decoded.keep(object);
+    if (!object->has_document()) hub->decoded.keep(object, stored->header->resource);
     co_return object->shared_document();
   }
   auto copy = std::make_shared<const api::Object>(object->stored(), object->revision());

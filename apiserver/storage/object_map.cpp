@@ -44,6 +44,12 @@ std::string key_after(std::string_view prefix) {
   return key;
 }
 
+// "/registry/pods/" of a key or a prefix that has so much; otherwise "".
+std::string_view root_of(std::string_view key) {
+  constexpr std::size_t kRegistry = std::string_view("/registry/").size();
+  return key.substr(0, key.find('/', kRegistry) + 1);
+}
+
 Status too_large(Revision wanted, Revision current) {
   Status status(504, "Timeout", fmt::format("Timeout: Too large resource version: {}, current: {}", wanted, current));
   status.causes.push_back(StatusCause{"ResourceVersionTooLarge", "Too large resource version", ""});
@@ -77,7 +83,10 @@ struct ObjectMap::State {
   // The keys of the objects on each node; "" for those on none.
   std::map<std::string, std::set<std::string_view>, std::less<>> by_node;
   std::deque<Drop> drops;  // by revision; one for each past state
-  std::set<std::pair<std::int64_t, std::string>> expiries;
+  std::set<std::pair<std::int64_t, std::string_view>> expiries;  // with the map's own keys
+  // How many objects each kind has, by root_of(). Admission lists several kinds for every write, mostly without any.
+  KeyIndex<std::size_t> counts;
+  std::set<std::string, std::less<>> roots;  // the keys of `counts`
   Revision revision = 0;
   Revision compacted = 0;
 
@@ -101,8 +110,16 @@ struct ObjectMap::State {
     }
     if (now) by_node[std::string(*now)].insert(key);
   }
+  std::size_t& count_of(std::string_view key) {
+    const auto known = counts.find(root_of(key));
+    return known != counts.end() ? known->second : counts[*roots.emplace(root_of(key)).first];
+  }
   // The current objects whose key begins with `prefix` and is >= `start`.
   auto range(std::string_view prefix, std::string_view start) const {
+    if (const auto root = root_of(prefix); !root.empty()) {
+      const auto count = counts.find(root);
+      if (count == counts.end() || count->second == 0) return std::ranges::subrange(current.end(), current.end());
+    }
     auto begin = current.lower_bound(std::max(prefix, start));
     if (begin == current.end() || !begins_with(begin->first, prefix)) return std::ranges::subrange(begin, begin);
     return std::ranges::subrange(begin, prefix.empty() ? current.end() : current.lower_bound(key_after(prefix)));
@@ -132,6 +149,7 @@ StoredObjectPtr ObjectMap::apply(const Change& change) {
       s.move_to_node(it->first, node_before, std::nullopt);
       s.current_index.erase(it->first);
       s.current.erase(it);
+      --s.count_of(change.key);
       s.keep(change.key, Past{change.revision, 0}, change.revision);
     }
   } else {
@@ -142,13 +160,14 @@ StoredObjectPtr ObjectMap::apply(const Change& change) {
     object->header = change.header;
     object->object = change.object;
     object->expires_at_ms = change.expires_at_ms;
-    if (change.expires_at_ms != 0) s.expiries.emplace(change.expires_at_ms, change.key);
     if (it != s.current.end()) {
       it->second = std::move(object);
     } else {
       it = s.current.emplace(change.key, std::move(object)).first;
       s.current_index.emplace(it->first, it);
+      ++s.count_of(change.key);
     }
+    if (change.expires_at_ms != 0) s.expiries.emplace(change.expires_at_ms, it->first);
     s.move_to_node(it->first, node_before, assigned_node(it->second));
   }
   return before;

@@ -156,6 +156,8 @@ Result<void> prepare_database(SqliteFile& file, const SqliteExpectations& expect
     auto checked = quick_check(file);
     if (!checked) return checked;
   }
+  // In KiB. Rows are appended, and seldom read again.
+  if (auto sized = file.run("PRAGMA cache_size=-512"); !sized) return sized;
   auto mode = file.text("PRAGMA journal_mode=WAL");
   if (!mode) return failure(std::move(mode.error()));
   if (*mode != "wal") {

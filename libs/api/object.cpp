@@ -151,11 +151,40 @@ json Object::copy_document() const {
 }
 
 const StoredTextPtr& Object::stored() const {
+  if (packed_) {
+    auto text = std::make_shared<StoredText>(
+        StoredText{std::string(packed_.size(), '\0'), packed_revision_at_, packed_metadata_at_});
+    std::exchange(packed_, {}).unpack_to(text->json.data());
+    text_ = std::move(text);
+  }
   if (!text_) text_ = make_stored(*document_);
   return text_;
 }
 
+void Object::pack(TextPacker& packer) const {
+  if (!text_ || is_complete() || text_->json.size() > TextPacker::kLongestText) return;
+  weight();
+  packed_ = packer.pack(text_->json);
+  packed_revision_at_ = static_cast<std::uint16_t>(text_->revision_at);
+  packed_metadata_at_ = static_cast<std::uint16_t>(text_->metadata_at);
+  text_.reset();
+}
+
+void Object::append_packed(std::string& out, std::size_t from) const {
+  std::array<char, TextPacker::kLongestText> buffer;
+  packed_.unpack_to(buffer.data());
+  const std::string_view text(buffer.data(), packed_.size());
+  const Digits revision(revision_);
+  out.reserve(out.size() + text.size() + revision.text().size() + 1);
+  out.append(text.substr(from, packed_revision_at_ - from)).append(revision.text());
+  out += text.substr(packed_revision_at_);
+}
+
 void Object::append_to(std::string& out, bool with_kind) const {
+  if (packed_) {
+    if (!with_kind) out += '{';
+    return append_packed(out, with_kind ? 0 : packed_metadata_at_);
+  }
   const StoredText& stored = *this->stored();
   std::string_view text = stored.json;
   std::size_t hole = stored.revision_at;
@@ -173,6 +202,7 @@ void Object::append_to(std::string& out, bool with_kind) const {
 }
 
 std::size_t Object::size_without_kind() const {
+  if (packed_) return 1 + packed_.size() - packed_metadata_at_ + Digits(revision_).text().size();
   const StoredText& stored = *this->stored();
   if (stored.revision_at == 0) return stored.json.size();
   return 1 + stored.json.size() - stored.metadata_at + Digits(revision_).text().size();
@@ -180,6 +210,13 @@ std::size_t Object::size_without_kind() const {
 
 void Object::append_metadata_to(std::string& out, std::string_view version) const {
   out.append(R"({"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/)").append(version).append("\",");
+  if (packed_) {
+    const std::size_t begin = out.size();
+    append_packed(out, packed_metadata_at_);
+    const std::size_t length = metadata_length(std::string_view(out).substr(begin));
+    out.resize(begin + length);
+    if (length > 0) return out.push_back('}');
+  }
   const StoredText& stored = *this->stored();
   std::string_view text = std::string_view(stored.json).substr(stored.metadata_at);
   std::size_t hole = stored.revision_at - stored.metadata_at;
@@ -197,9 +234,11 @@ void Object::append_metadata_to(std::string& out, std::string_view version) cons
 
 Result<std::shared_ptr<const void>> Object::view_of_type(const ViewType& type, std::shared_ptr<void> (*make)(),
                                                          Depth depth) const {
-  for (const auto& [known, view] : views_) {
-    if (known == &type) return view;
+  for (const View& known : views_) {
+    if (known.type != &type) continue;
+    if (auto view = known.shared.lock()) return view;
   }
+  drop_unused_views();
   auto made = make();
   if (!is_complete() || document_) depth = Depth::kWhole;
   if (document_) {
@@ -212,14 +251,20 @@ Result<std::shared_ptr<const void>> Object::view_of_type(const ViewType& type, s
       if (auto read = read_view(whole, type, made.get()); !read) return std::unexpected(std::move(read.error()));
     }
   }
-  if (depth == Depth::kWhole) views_.emplace_back(&type, made);
+  if (depth == Depth::kWhole) views_.push_back({&type, made, packed_ ? nullptr : made});
   return made;
 }
 
+void Object::drop_unused_views() const {
+  std::erase_if(views_, [](const View& view) { return view.shared.expired(); });
+  views_.shrink_to_fit();
+}
+
 void Object::forget() const {
-  stored();
+  if (!packed_) stored();
   document_.reset();
-  views_ = decltype(views_)();  // frees its memory too
+  for (View& view : views_) view.kept.reset();
+  drop_unused_views();
 }
 
 std::string_view event_type_name(WatchEvent::Type type) {
@@ -228,6 +273,10 @@ std::string_view event_type_name(WatchEvent::Type type) {
 }
 
 void WatchEvents::append_to(std::string& out) const {
+  constexpr std::size_t kAroundObject = 128;
+  std::size_t most = out.size();
+  for (const auto& event : events) most += event.object->weight() + kAroundObject;
+  out.reserve(most);
   for (const auto& event : events) {
     out.append(R"({"type":")").append(event_type_name(event.type)).append(R"(","object":)");
     if (metadata_version.empty() || event.type >= WatchEvent::Type::kBookmark) {

@@ -1,7 +1,7 @@
 // A Kubernetes object at one revision, and the watch events that carry objects. The store, watches and informers of one
 // process share the same Object. It is immutable once it has its revision. It holds JSON text, a parsed document, or
-// both; the other form is created at its first use and kept until forget() drops it. Used by one thread; others may
-// call stored() as soon as it has returned once.
+// both; the other form is created at its first use and kept until forget() drops it. The text of an old one may be
+// packed. Used by one thread; others may call stored() as soon as it has returned once, unless it is packed later.
 #pragma once
 #include <nlohmann/json.hpp>
 
@@ -14,6 +14,7 @@
 
 #include "libs/api/codec/view.hpp"
 #include "libs/base/result.hpp"
+#include "libs/base/text_packer.hpp"
 #include "libs/http/message.hpp"
 
 namespace kubeloop::api {
@@ -56,11 +57,12 @@ class Object final : public http::Content {
   bool has_document() const { return document_ != nullptr; }
   // A copy to change. Unlike document(), this keeps nothing in memory.
   nlohmann::json copy_document() const;
+  // Unpacks the text, if it is packed. Valid until pack().
   const StoredTextPtr& stored() const;
   // The approximate size in bytes, for limits: that of its text, or 1 KB if it had no text at the first call.
   std::size_t weight() const {
     constexpr std::size_t kWithoutText = 1024;
-    if (weight_ == 0) weight_ = text_ ? text_->json.size() : kWithoutText;
+    if (weight_ == 0) weight_ = static_cast<std::uint32_t>(text_ ? text_->json.size() : kWithoutText);
     return weight_;
   }
   // The object as clients see it. `with_kind` false leaves out apiVersion and kind.
@@ -80,23 +82,38 @@ class Object final : public http::Content {
     return std::static_pointer_cast<const T>(std::move(*made));
   }
 
-  // Drops the document and the views, which take some ten times the memory of the text.
+  // Drops the document and the views, which take some ten times the memory of the text. A view stays shared for as
+  // long as a reader has it.
   void forget() const;
+  // After forget(): keeps the text in a fraction of its size, unless it is too long.
+  void pack(TextPacker& packer) const;
 
  private:
   bool is_complete() const { return text_ && text_->revision_at == 0; }  // received
   template <class T>
   static std::shared_ptr<void> make_empty() {
-    return std::make_shared<T>();
+    return std::shared_ptr<T>(new T());  // make_shared would keep its memory for as long as `views_` names it
   }
   Result<std::shared_ptr<const void>> view_of_type(const ViewType& type, std::shared_ptr<void> (*make)(),
                                                    Depth depth) const;
 
+  void drop_unused_views() const;
+  // Appends the text from offset `from` on, with the revision.
+  void append_packed(std::string& out, std::size_t from) const;
+
+  struct View {
+    const ViewType* type;
+    std::weak_ptr<const void> shared;
+    std::shared_ptr<const void> kept;  // until forget()
+  };
+
   std::uint64_t revision_ = 0;
-  mutable std::size_t weight_ = 0;
-  mutable StoredTextPtr text_;
+  mutable std::uint32_t weight_ = 0;
+  mutable std::uint16_t packed_revision_at_ = 0, packed_metadata_at_ = 0;
+  mutable StoredTextPtr text_;  // null while it is packed
+  mutable PackedText packed_;
   mutable std::shared_ptr<nlohmann::json> document_;
-  mutable std::vector<std::pair<const ViewType*, std::shared_ptr<const void>>> views_;
+  mutable std::vector<View> views_;
 };
 
 // A response body with one object. As text it ends with a newline, like all JSON of the API server.

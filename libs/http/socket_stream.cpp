@@ -12,6 +12,7 @@
 #include <array>
 #include <cstring>
 #include <optional>
+#include <vector>
 
 #include "libs/http/byte_stream.hpp"
 
@@ -182,7 +183,9 @@ class TlsStream final : public SocketStream {
   awaitable<error_code> receive() {
     error_code error;
     auto token = asio::redirect_error(asio::use_awaitable, error);
+    if (is_received_full_ && received_.size() < kLargestReceive) received_ = std::vector<char>(received_.size() * 4);
     unread_ = co_await socket_.async_read_some(asio::buffer(received_), token);
+    is_received_full_ = unread_ == received_.size();
     next_ = received_.data();
     co_return error;
   }
@@ -259,8 +262,10 @@ class TlsStream final : public SocketStream {
 
   TlsContext context_;
   std::unique_ptr<SSL, FreeSession> ssl_;
-  // One TLS record of the largest size, with its header and tag.
-  std::array<char, 16 * 1024 + 512> received_;
+  // Most connections get only a few short messages, so it grows only when a read has filled it.
+  static constexpr std::size_t kLargestReceive = std::size_t{32} * 1024;
+  std::vector<char> received_ = std::vector<char>(kLargestReceive / 16);
+  bool is_received_full_ = false;
   const char* next_ = nullptr;  // the first of `unread_` bytes in received_
   std::size_t unread_ = 0;
   std::size_t unsent_ = 0;  // how many bytes of the current write have not been sent yet; encrypted ones are a few more

@@ -34,6 +34,8 @@ Result<TlsContext> make_context() {
   // With records of exactly 16 KB, OpenSSL copies each between nearly the same offsets of two pages, which is
   // slow on AMD's processors (glibc bug 30995).
   SSL_CTX_set_max_send_fragment(native, 16000);
+  // In Go's order, and so that of Kubernetes: the first is the fastest.
+  SSL_CTX_set_ciphersuites(native, "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256");
   SSL_CTX_set_mode(native, SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_options(native, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);

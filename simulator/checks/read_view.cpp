@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "libs/api/codec/json_text.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/client/json_slices.hpp"
 #include "simulator/checks/object_state.hpp"
@@ -88,33 +89,78 @@ Status unreadable_answer() {
   return Status(500, "InternalError", "the server's answer cannot be read");
 }
 
+constexpr int kObjectsPerPage = 5000;
+
+// Copies the members of `object` that `shape` has too, and of these only what it has inside.
+void copy_like(const json& shape, const json& object, json& out) {
+  for (const auto& [name, inside] : shape.items()) {
+    const json* value = at(object, {name});
+    if (value && inside.is_object() && value->is_object()) {
+      copy_like(inside, *value, out[name]);
+    } else if (value) {
+      out[name] = *value;
+    }
+  }
+}
+
+// A document takes some 25 KB. To be counted, an object needs only the parts that give it the same result.
+json reduced_for_count(json object, const Expectation& expected) {
+  static const json kIdentity = {
+      {"apiVersion", true}, {"kind", true}, {"metadata", {{"name", true}, {"namespace", true}, {"labels", true}}}};
+  json reduced;
+  copy_like(kIdentity, object, reduced);
+  if (expected.matches && expected.matches->is_object()) copy_like(*expected.matches, object, reduced);
+  const std::string type = expected.condition.substr(0, expected.condition.find('='));
+  if (const json* conditions = at(object, {"status", "conditions"}); conditions && !type.empty()) {
+    for (const json& one : *conditions) {
+      if (text_at(one, {"type"}) == type) reduced["status"]["conditions"] = json::array({one});
+    }
+  }
+  return object_problem(reduced, expected) == object_problem(object, expected) ? reduced : object;
+}
+
 }  // namespace
 
-bool ReadView::add(const api::Resource& resource, std::string_view text, Texts& before) {
-  if (auto known = before.extract(std::string(text)); !known.empty()) {
+bool ReadView::add(const Check& check, const api::Resource& resource, std::string_view text, Texts& before) {
+  const std::size_t hash = std::hash<std::string_view>()(text);
+  if (auto known = before.extract(hash); !known.empty()) {
     texts_.insert(std::move(known));
     return true;
   }
-  auto object = json::parse(text, nullptr, false);
+  json object;
+  if (!api::parse_plain_document(text, object)) object = json::parse(text, nullptr, false);
   if (!object.is_object()) return false;
   if (!object.contains("kind")) object["kind"] = std::string(resource.kind);
   if (!object.contains("apiVersion")) object["apiVersion"] = resource.api_version();
   const std::string plural = view_name_of(resource);
-  texts_.emplace(std::string(text), ObjectKey(plural, key_of(object)));
+  texts_.emplace(hash, ObjectKey(plural, key_of(object)));
+  const auto* expected = std::get_if<Expectation>(&check.what);
+  const bool is_only_counted = expected && expected->count && !expected->expression && expected->event_reason.empty();
+  if (is_only_counted && std::ssize(texts_) > kObjectsPerPage) object = reduced_for_count(std::move(object), *expected);
   view_.put(plural, std::move(object));
   return true;
 }
 
-bool ReadView::add_list(const api::Resource& resource, std::string_view text, Texts& before) {
-  std::string_view items;
-  auto find_items = [&](std::string_view key, std::string_view value) {
-    if (key == "items") items = value;
-  };
-  if (!client::for_each_member(text, find_items) || items.empty()) return false;
-  if (items == "null") return true;
-  bool is_readable = true;
-  auto take_item = [&](std::string_view item) { is_readable = is_readable && add(resource, item, before); };
-  return client::for_each_element(items, take_item) && is_readable;
+awaitable<Result<void>> ReadView::read_list(client::ApiClient& client, const Check& check, api::Resource resource,
+                                            client::ListOptions options, Texts& before) {
+  options.limit = kObjectsPerPage;
+  do {
+    const auto page = co_await client.list(resource, options);
+    // A kind whose definition does not exist has no objects.
+    if (!page && page.error().code == 404 && api::is_custom_group(resource.group)) break;
+    if (!page) co_return failure(page.error());
+    std::string_view items, token;
+    auto find_parts = [&](std::string_view key, std::string_view value) {
+      if (key == "items") items = value;
+      if (key == "metadata") token = client::find_member(value, "continue");
+    };
+    bool is_readable = client::for_each_member(*page, find_parts) && !items.empty();
+    auto take_item = [&](std::string_view item) { is_readable = is_readable && add(check, resource, item, before); };
+    const bool is_list = is_readable && (items == "null" || client::for_each_element(items, take_item));
+    if (!is_list || !is_readable) co_return failure(unreadable_answer());
+    options.continue_token = token.size() > 2 ? token.substr(1, token.size() - 2) : "";
+  } while (!options.continue_token.empty());
+  co_return Result<void>();
 }
 
 // Removes objects of the previous read that no longer exist. An object whose text has changed is still present.
@@ -131,20 +177,16 @@ awaitable<Result<void>> ReadView::read_all(client::ApiClient& client, const Chec
   auto reads = std::visit(PlanReads{}, check.what);
   if (!reads) co_return std::unexpected(reads.error());
   for (const auto& read : *reads) {
-    bool is_list = read.name.empty();
-    client::Cause cause;
-    Result<std::string> text;
-    if (is_list) {
-      text = co_await client.list(read.resource, read.options);
-      // A kind whose definition does not exist has no objects.
-      if (!text && text.error().code == 404 && api::is_custom_group(read.resource.group)) continue;
-    } else {
-      text = co_await client.get(read.resource, read.options.namespace_, read.name, cause);
-      if (!text && text.error().code == 404) continue;
+    if (read.name.empty()) {
+      auto listed = co_await read_list(client, check, read.resource, read.options, before);
+      if (!listed) co_return listed;
+      continue;
     }
+    client::Cause cause;
+    const auto text = co_await client.get(read.resource, read.options.namespace_, read.name, cause);
+    if (!text && text.error().code == 404) continue;
     if (!text) co_return failure(text.error());
-    bool is_taken = is_list ? add_list(read.resource, *text, before) : add(read.resource, *text, before);
-    if (!is_taken) co_return failure(unreadable_answer());
+    if (!add(check, read.resource, *text, before)) co_return failure(unreadable_answer());
   }
   co_return Result<void>();
 }

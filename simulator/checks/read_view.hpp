@@ -26,16 +26,17 @@ class ReadView {
   struct ObjectKey {
     std::string plural, key;
   };
-  using Texts = std::unordered_map<std::string, ObjectKey>;
+  using Texts = std::unordered_map<std::size_t, ObjectKey>;
 
   awaitable<Result<void>> read_all(client::ApiClient& client, const Check& check, Texts& before);
-  // Both return false when `text` is not valid JSON. `before` has the texts of the previous read.
-  bool add(const api::Resource& resource, std::string_view text, Texts& before);
-  bool add_list(const api::Resource& resource, std::string_view text, Texts& before);
+  awaitable<Result<void>> read_list(client::ApiClient& client, const Check& check, api::Resource resource,
+                                    client::ListOptions options, Texts& before);
+  // False when `text` is not valid JSON. `before` has the texts of the previous read.
+  bool add(const Check& check, const api::Resource& resource, std::string_view text, Texts& before);
   void drop_missing(const Texts& before);
 
   ClusterView view_;
-  Texts texts_;  // by the object's JSON text
+  Texts texts_;  // by the hash of the object's JSON text
 };
 
 }  // namespace kubeloop::simulator

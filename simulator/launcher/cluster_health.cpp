@@ -165,7 +165,8 @@ awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& co
   if (record.off.contains("kubelet-sim") || record.off.contains("controller-manager")) co_return "";
   auto nodes = co_await read_from_hub(env, hub, "/api/v1/nodes");
   int ready = ready_nodes(nodes.value_or(""));
-  co_return ready >= record.nodes ? "" : fmt::format("{} of {} nodes are Ready", ready, record.nodes);
+  const int expected = all_nodes(record);
+  co_return ready >= expected ? "" : fmt::format("{} of {} nodes are Ready", ready, expected);
 }
 
 bool has_leader(const api::LeaseSpec& lease, const std::string& own, WallTime since, WallTime now) {

@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "libs/http/server.hpp"
 #include "simulator/cluster/kubeadm_objects.hpp"
 #include "simulator/launcher/cluster_health.hpp"
 #include "simulator/launcher/credentials.hpp"
+#include "simulator/launcher/port_check.hpp"
 #include "simulator/launcher/running_cluster.hpp"
 
 namespace kubeloop::simulator {
@@ -62,13 +62,9 @@ class KubeadmStarter {
     const UpOptions& options = start_.options;
     if (options.port <= 0 && record_.port <= 0 && options.dies_with_parent) co_return find_free_port();
     const int wanted = options.port > 0 ? options.port : record_.port > 0 ? record_.port : options.preferred_port;
-    http::ServerOptions trial;
-    trial.port = static_cast<std::uint16_t>(wanted);
-    trial.relay_to = [] { return nullptr; };
-    auto server = http::HttpServer::listen(start_.context, start_.env.child("port"), nullptr, std::move(trial));
-    if (!server) co_return options.port > 0 ? Result<int>(failure(server.error())) : find_free_port();
-    co_await (*server)->stop();
-    co_return wanted;
+    const auto is_free = co_await check_port_is_free(start_.env, start_.context, wanted);
+    if (is_free) co_return wanted;
+    co_return options.port > 0 ? Result<int>(failure(is_free.error())) : find_free_port();
   }
 
   awaitable<std::string> next_obstacle(http::Transport& hub) {
@@ -79,15 +75,13 @@ class KubeadmStarter {
       const auto added = co_await add_objects(client);
       if (!added) co_return added.error().message;
       has_objects_ = true;
-      start_.progress(fmt::format("Waiting for {} nodes and their add-ons to be Ready", record_.nodes + 1));
+      start_.progress(fmt::format("Waiting for {} nodes and their add-ons to be Ready", all_nodes(record_)));
     }
     if (auto read = start_.directory.read()) record_.daemons = std::move(read->daemons);
-    ClusterRecord expected = record_;
-    ++expected.nodes;
     for (const char* name : kDaemons) {
       if (!is_daemon_alive(record_, name)) co_return fmt::format("the {} does not run", name);
     }
-    std::string obstacle = co_await find_obstacle(start_.env, start_.context, start_.directory, expected, hub, began_);
+    std::string obstacle = co_await find_obstacle(start_.env, start_.context, start_.directory, record_, hub, began_);
     if (obstacle.empty() && start_.is_new && !start_.options.has_objects)
       obstacle = co_await find_missing_addon(client);
     co_return obstacle;

@@ -24,8 +24,8 @@ void Ledger::apply(const Change& change) {
     return;
   }
   objects_.emplace(change.key, change);
-  uids_.insert(change.header->uid);
   const auto& header = *change.header;
+  if (header.resource != "events") uids_.insert(header.uid);  // they own nothing, and are the most
   if (prefixes_.contains(header.resource)) return;
   auto rest = header.name.size() + (header.namespace_.empty() ? 0 : header.namespace_.size() + 1);
   if (rest < change.key.size()) prefixes_[header.resource] = change.key.substr(0, change.key.size() - rest);

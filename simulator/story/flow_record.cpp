@@ -66,8 +66,9 @@ void FlowRecord::take(const FlowEvent& event) {
   next_ = event.seq + 1;
   bool is_commit = event.kind == FlowKind::kCommit;
   if (is_commit && !is_background(event)) last_activity_ = env_.clock.now();
-  // Lease renewals are most of the commits of a long run, and cause no other commits.
-  bool is_kept = interest_ == FlowInterest::kEverything || listener_ || !event.object_name().starts_with("leases/");
+  // Lease renewals are most of the commits of a long run, Events of a large one, and they cause no other commits.
+  const bool is_leaf = event.object_name().starts_with("leases/") || event.object_name().starts_with("events/");
+  bool is_kept = interest_ == FlowInterest::kEverything || listener_ || !is_leaf;
   if (is_kept) {
     events_.push_back(event);
     if (listener_) listener_(events_.back());

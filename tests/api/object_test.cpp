@@ -95,4 +95,50 @@ TEST_CASE("watch events are written as lines, with the whole object or only its 
   CHECK(!line["object"].contains("spec"));
 }
 
+TEST_CASE("a packed object has the same text, metadata, document and view") {
+  TextPacker packer;
+  for (const char* name : {"web", "another-web", "\xc3\xa4"}) {
+    json document = small_pod();
+    document["metadata"]["name"] = name;
+    Object plain(document), packed(document);
+    auto all_texts = [](Object& object) {
+      std::string out = object.text();
+      object.append_to(out, false);
+      out += std::to_string(object.size_without_kind()) + object.copy_document().dump();
+      out += object.view<Pod>().value()->metadata.name;
+      object.append_metadata_to(out, "v1");
+      return out + object.stored()->json;
+    };
+    plain.set_revision(17);
+    packed.set_revision(17);
+    packed.forget();
+    packed.pack(packer);
+    CHECK(packed.weight() == plain.stored()->json.size());
+    CHECK(all_texts(packed) == all_texts(plain));
+  }
+}
+
+TEST_CASE("a forgotten view is shared for as long as a reader has it") {
+  const Object object(small_pod());
+  auto view = object.view<Pod>().value();
+  object.forget();
+  CHECK(object.view<Pod>().value() == view);
+  const std::weak_ptr<const Pod> weak = std::exchange(view, nullptr);
+  CHECK(weak.expired());
+}
+
+TEST_CASE("the outline of a received pod lacks what only a kubelet reads") {
+  const auto object = Object::received(
+      R"({"spec":{"containers":[{"command":["sh"],"name":"a","resources":{"requests":{"cpu":"1"}}}],)"
+      R"("volumes":[{"emptyDir":{},"name":"v"},{"name":"w","persistentVolumeClaim":{"claimName":"c"}}]}})");
+  const auto outline = object->view<Pod>(Depth::kOutline).value();
+  CHECK(outline->spec.containers.at(0).command.empty());
+  CHECK(outline->spec.containers.at(0).resources.requests.at("cpu") == "1");
+  CHECK(!outline->spec.volumes.at(0).emptyDir);
+  CHECK(outline->spec.volumes.at(1).persistentVolumeClaim->claimName == "c");
+  const auto whole = object->view<Pod>().value();
+  CHECK(whole->spec.containers.at(0).command.size() == 1);
+  CHECK(whole->spec.volumes.at(0).emptyDir.has_value());
+}
+
 }  // namespace kubeloop::api

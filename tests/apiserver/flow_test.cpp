@@ -272,5 +272,42 @@ TEST_CASE("dropping what has been read changes neither the numbers nor the diges
   CHECK(seen == std::vector{FlowKind::kGap});
 }
 
+TEST_CASE("old events, which are packed, are read as they were added, from any number on") {
+  constexpr std::uint64_t kCount = 5000;
+  FlowLog log;
+  Rng rng(5);
+  std::vector<std::string> added;
+  auto line_of = [](const FlowEvent& event) {
+    std::string line;
+    FlowLines().append(line, event);
+    return line + std::to_string(event.digest());
+  };
+  auto text = [&rng] { return std::to_string(rng.below(20)); };
+  FlowRequestPtr request;
+  for (std::uint64_t number = 1; number <= kCount; ++number) {
+    if (rng.below(5) == 0) request = std::make_shared<const FlowRequest>(text(), text(), "", text(), text());
+    FlowEvent event{.request = rng.below(9) == 0 ? nullptr : request, .kind = static_cast<FlowKind>(rng.below(5))};
+    if (rng.below(3) == 0) event.object = std::make_shared<const std::string>(text());
+    if (rng.below(3) == 0) event.data = std::make_shared<const std::string>(text());
+    event.stage = rng.below(2) == 0 ? "" : "storage";
+    event.revision = rng.below(2) * number;
+    event.previous = rng.below(2);
+    event.duration_us = static_cast<std::int64_t>(rng.below(300)) - 1;
+    event.code = rng.below(2) == 0 ? 0 : 201;
+    log.add(WallTime(std::chrono::microseconds(rng.below(1'000'000'000))), std::move(event));
+    log.read(number, FlowKinds::all(), [&](const FlowEvent& one) { return added.push_back(line_of(one)), true; });
+  }
+  CHECK(log.bytes() < kCount * sizeof(FlowEvent));
+  log.drop_before(10);
+  for (const std::uint64_t from : {10, 1024, 1025, 3072, 3073, 4999}) {
+    std::vector<std::string> read;
+    auto take = [&](const FlowEvent& one) { return read.push_back(line_of(one)), read.size() % 700 != 0; };
+    for (std::uint64_t next = from; next <= kCount;) next = log.read(next, FlowKinds::all(), take);
+    CHECK(std::ranges::equal(read, std::span(added).subspan(from - 1)));
+  }
+  log.drop_before(kCount + 1);
+  CHECK(log.bytes() == 0);
+}
+
 }  // namespace
 }  // namespace kubeloop::apiserver

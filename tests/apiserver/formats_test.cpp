@@ -81,6 +81,27 @@ TEST_CASE("a watch in protobuf sends a length and a WatchEvent for each event") 
   CHECK(from_protobuf(parts_of(object[0]).first, "ConfigMap") == hub.get(kMaps + "/a").json());
 }
 
+TEST_CASE("watches in protobuf share an event only if it has the same type for them") {
+  HubFixture hub;
+  auto open = [&](const std::string& query) {
+    auto response = hub.send("GET", kMaps + "?watch=true" + query, "", accepting(kProtobuf + ";stream=watch"));
+    HubFixture::Stream stream;
+    stream.reader = std::move(std::get<std::unique_ptr<http::BodyReader>>(response.body));
+    return stream;
+  };
+  auto map = HubFixture::config_map("a");
+  const auto since = "&resourceVersion=" + hub.post(kMaps, map).json()["metadata"].value("resourceVersion", "");
+  std::array streams{open(since), open(since), open(since + "&labelSelector=new")};
+  map["metadata"]["labels"]["new"] = "yes";
+  hub.put(kMaps + "/a", map);
+  for (auto& stream : streams) REQUIRE(hub.read_chunk(stream, std::chrono::seconds(1)));
+  CHECK(streams[0].buffer == streams[1].buffer);
+  const auto [type, object] = parts_of(std::string_view(streams[1].buffer).substr(4));
+  CHECK(type == "MODIFIED");
+  CHECK(from_protobuf(parts_of(object[0]).first, "ConfigMap") == hub.get(kMaps + "/a").json());
+  CHECK(parts_of(std::string_view(streams[2].buffer).substr(4)).first == "ADDED");
+}
+
 TEST_CASE("a watch over a WebSocket sends a message for each event") {
   HubFixture hub;
   hub.post(kMaps, HubFixture::config_map("a"));

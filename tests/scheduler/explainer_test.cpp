@@ -92,5 +92,24 @@ TEST_CASE("capacity counts the copies that fit, and says what stops the next") {
   CHECK(ExplainedCluster(0).capacity(pod).contains("no nodes available"));
 }
 
+TEST_CASE("packed scores unpack to the same table") {
+  std::array<NodeInfo, 3> nodes;
+  nodes[0].name = "node-10";
+  nodes[1].name = "node-1";
+  nodes[2].name = "other";
+  const ScoreTable table{.columns = {{"A", 1}, {"B", 2}},
+                         .nodes = {&nodes[0], &nodes[1], &nodes[2]},
+                         .raw_scores = {-5, -5, 1'000'000'000'000, 0, 0, 0},
+                         .scores = {0, 0, 100, 100, 100, 7},
+                         .totals = {200, 200, 114}};
+  const PackedScores packed(table);
+  CHECK(packed.node_names() == std::vector<std::string>{"node-10", "node-1", "other"});
+  const ScoreTable again = packed.table();
+  CHECK(again.raw_scores == table.raw_scores);
+  CHECK(again.scores == table.scores);
+  CHECK(again.totals == table.totals);
+  CHECK(again.score(2, 1) == 7);
+}
+
 }  // namespace
 }  // namespace kubeloop::scheduler

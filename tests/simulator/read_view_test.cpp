@@ -6,6 +6,7 @@
 
 #include "libs/base/rng.hpp"
 #include "libs/base/task_group.hpp"
+#include "simulator/checks/track.hpp"
 #include "simulator/sim_loop.hpp"
 #include "tests/simulator/check_world.hpp"
 
@@ -94,6 +95,24 @@ TEST_CASE("a view is empty after a failed read, and complete after the next one"
     CHECK(view.objects() == 1);
     CHECK(view.view().find("pods", "default/a") != nullptr);
   }
+}
+
+TEST_CASE("of very many objects that are only counted, the view keeps what decides") {
+  ReadWorld world;
+  world.check = parse_one_check("{objects: pods, condition: Ready, matches: {spec: {priority: 1}}, count: 6000}");
+  for (int i = 1000; i < 7000; ++i) {
+    world.hub.pods[std::to_string(i)] = fmt::format(
+        R"({{"metadata":{{"name":"a{}","namespace":"default"}},"spec":{{"nodeName":"n","priority":1}},"status":)"
+        R"({{"conditions":[{{"type":"Initialized"}},{{"status":"{}","type":"Ready"}}],"containerStatuses":)"
+        R"([{{"name":"c","state":{{"waiting":{{"reason":"ErrImagePull"}}}}}}]}}}})",
+        i, i == 6900 ? "False" : "True");
+  }
+  ReadView read;
+  REQUIRE(world.read(read).has_value());
+  CHECK(at(*read.view().find("pods", "default/a6999"), {"spec", "nodeName"}) == nullptr);
+  CHECK(evaluate(read.view(), world.check) ==
+        "5999 of 6000 pods match, expected 6000; a6900: condition Ready is False, expected True (container c: "
+        "ErrImagePull)");
 }
 
 }  // namespace
