@@ -45,7 +45,7 @@ std::string key_after(std::string_view prefix) {
 }
 
 // "/registry/pods/" of a key or a prefix that has so much; otherwise "".
-std::string_view root_of(std::string_view key) {
+std::string_view prefix_of_kind(std::string_view key) {
   constexpr std::size_t kRegistry = std::string_view("/registry/").size();
   return key.substr(0, key.find('/', kRegistry) + 1);
 }
@@ -84,7 +84,7 @@ struct ObjectMap::State {
   std::map<std::string, std::set<std::string_view>, std::less<>> by_node;
   std::deque<Drop> drops;  // by revision; one for each past state
   std::set<std::pair<std::int64_t, std::string_view>> expiries;  // with the map's own keys
-  // How many objects each kind has, by root_of(). Admission lists several kinds for every write, mostly without any.
+  // How many objects each kind has, by prefix_of_kind(). Admission lists several kinds for every write, mostly without any.
   KeyIndex<std::size_t> counts;
   std::set<std::string, std::less<>> roots;  // the keys of `counts`
   Revision revision = 0;
@@ -111,12 +111,12 @@ struct ObjectMap::State {
     if (now) by_node[std::string(*now)].insert(key);
   }
   std::size_t& count_of(std::string_view key) {
-    const auto known = counts.find(root_of(key));
-    return known != counts.end() ? known->second : counts[*roots.emplace(root_of(key)).first];
+    const auto known = counts.find(prefix_of_kind(key));
+    return known != counts.end() ? known->second : counts[*roots.emplace(prefix_of_kind(key)).first];
   }
   // The current objects whose key begins with `prefix` and is >= `start`.
   auto range(std::string_view prefix, std::string_view start) const {
-    if (const auto root = root_of(prefix); !root.empty()) {
+    if (const auto root = prefix_of_kind(prefix); !root.empty()) {
       const auto count = counts.find(root);
       if (count == counts.end() || count->second == 0) return std::ranges::subrange(current.end(), current.end());
     }
