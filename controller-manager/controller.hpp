@@ -24,6 +24,7 @@ struct ControllerContext {
   const Options& options;
 };
 
+// Derive from PlanController (plan_controller.hpp), not from this.
 class Controller {
  public:
   virtual ~Controller() = default;
@@ -34,16 +35,12 @@ class Controller {
   virtual std::vector<std::pair<std::string, const client::WorkQueue*>> queues() const { return {}; }
 };
 
-// Reconciles up to `workers` keys of the queue at a time, until cancelled.
-awaitable<void> run_workers(const ControllerContext& context, client::WorkQueue& queue, client::Reconciler& reconciler,
-                            int workers);
-
 struct Registration {
   std::string_view name;     // Kubernetes' name for the controller, as used in --controllers
   std::string_view alias;    // the shorter name that the flag takes as well; "" if there is none
   std::string_view actor;    // the part of the actor name after "controller-manager/"
   std::string_view account;  // its service account in kube-system; "" = it acts as the controller manager itself
-  std::unique_ptr<Controller> (*make)(ControllerContext context);
+  std::unique_ptr<Controller> (*make)(const ControllerContext& context);
 };
 
 std::span<const Registration> registrations();

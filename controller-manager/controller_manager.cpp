@@ -4,11 +4,9 @@
 
 #include <fmt/core.h>
 
-#include <list>
 #include <set>
 
 #include "controller-manager/controller.hpp"
-#include "controller-manager/patches_as_updates.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"
@@ -26,13 +24,6 @@ client::ClientIdentity identity(std::string actor) {
 
 }  // namespace
 
-awaitable<void> run_workers(const ControllerContext& context, client::WorkQueue& queue, client::Reconciler& reconciler,
-                            int workers) {
-  for (int i = 1; i < workers; ++i)
-    context.tasks.spawn("worker", client::run_reconciler(context.env, queue, reconciler));
-  return client::run_reconciler(context.env, queue, reconciler);
-}
-
 struct ControllerManager::State {
   State(Env e, http::Transport& transport, Options o)
       : env(std::move(e)),
@@ -49,10 +40,8 @@ struct ControllerManager::State {
         who.impersonate_user = fmt::format("system:serviceaccount:kube-system:{}", registration.account);
         if (options.creates_service_accounts) accounts.emplace(registration.account);
       }
-      http::Transport* hub = &fence;
-      if (options.uses_service_accounts) hub = &links.emplace_back(fence, registration.account);
-      ControllerContext context{*envs.back(), tasks, client::ApiClient(*hub, std::move(who)), informers, options};
-      controllers.emplace_back(registration.name, registration.make(std::move(context)));
+      ControllerContext context{*envs.back(), tasks, client::ApiClient(fence, std::move(who)), informers, options};
+      controllers.emplace_back(registration.name, registration.make(context));
     }
     if (!options.election) return;
     client::ApiClient unfenced(transport, identity(std::string(kActor)));
@@ -86,7 +75,6 @@ struct ControllerManager::State {
   Env env;
   Options options;
   client::LeaderFence fence;
-  std::list<PatchesAsUpdates> links;  // one per controller
   client::ApiClient client;
   TaskGroup tasks;
   Informers informers;

@@ -1,10 +1,13 @@
-// What a plan wants done, as data: writes, events, and when to plan again. A PlanController carries it out.
+// What a plan wants done, as data: writes, events, and when to plan again. The Runner carries it out.
 #pragma once
 #include <nlohmann/json.hpp>
+
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "libs/api/object.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/base/time.hpp"
@@ -23,42 +26,108 @@ nlohmann::json document_of(const Fields& fields);
 // The value of a label, an annotation or the like; "" when there is none.
 std::string entry_of(const api::StringMap& map, const std::string& key);
 
+struct Event {
+  std::string type, reason, message;
+  api::ObjectReference about{};  // without a name: the subject of its Effects
+};
+
+// All but a creation apply only to this uid and this revision of the object, so a plan that read an old one does no
+// harm. See also any_revision().
+struct Write {
+  static Write create(const api::Resource& kind, const std::string& namespace_, nlohmann::json object);
+  // `change` is a JSON merge patch.
+  static Write patch(const api::Resource& kind, const api::ObjectMeta& object, nlohmann::json change,
+                     std::string_view subresource = "");
+  // For what a role may update but not patch: the runner applies `change` to the informer's copy, and sends that. Here
+  // `change` may also be the list of a JSON patch.
+  static Write update(const api::Resource& kind, const api::ObjectMeta& object, nlohmann::json change,
+                      std::string_view subresource = "");
+  static Write remove(const api::Resource& kind, const api::ObjectMeta& object, const Fields& options = {});
+
+  // The change is a strategic merge patch.
+  Write strategic() &&;
+  // The update starts from this text of the object, which the hub has answered.
+  Write starting_from(std::string text) &&;
+  // Adds the events Successful<action> and Failed<action>.
+  Write reported(const std::string& action, std::string success, std::string failure) &&;
+
+  enum class Verb { kCreate, kPatch, kUpdate, kDelete };
+  Verb verb = Verb::kCreate;
+  std::string plural, path, subresource;
+  std::string key, uid, revision;  // of the object; "" where any will do
+  nlohmann::json body;
+  bool is_strategic = false;
+  api::ObjectPtr original;
+  const char* fault_point = nullptr;  // is reached before the write is sent
+  std::vector<Event> on_success;      // in their messages, "{}" stands for the name of the object
+  std::vector<Event> on_failure;      // the error is appended to their messages; a conflict is not worth an event
+};
+
+// Each of these writes is sent only when the one before it has succeeded. To delete what is gone is a success. Any
+// other write to what is gone, or into a namespace that is being deleted, ends the sequence without an error.
+using Sequence = std::vector<Write>;
+
+// What has become of the writes.
+struct Outcome {
+  std::vector<int> codes;       // for each sequence: 200, the code of the answer that ended it, or 0 if it was not sent
+  std::optional<Status> error;  // the first one
+  std::string answer;           // to the last write that succeeded
+  WallTime now;
+
+  bool is_complete() const;  // every sequence has succeeded
+};
+
 struct Effects {
-  struct Write {
-    std::string method, path, body;
-  };
-  struct Event {
-    api::ObjectReference about;
-    std::string type, reason, message;
-  };
-  struct Absent {
+  struct ObjectAt {
     std::string path;
     std::string uid;  // "" = any object at this path
   };
 
-  // An object that the informers lack. They may be late, so nothing is done unless the hub lacks it too.
-  std::optional<Absent> absent;
-  std::vector<Write> writes;        // sent in order, until one fails
-  std::vector<Event> events;        // recorded after the writes have succeeded
-  std::optional<Event> on_refusal;  // recorded instead if the hub refuses a write, with its message appended
+  // Informers may be late, so nothing is done unless the hub confirms these.
+  std::optional<ObjectAt> absent;  // it does not exist
+  std::optional<ObjectAt> alive;   // it exists, and is not being deleted
+
+  api::ObjectReference subject;
+  // Recorded before the writes. Without writes, they are left out if the key's last plan had the same.
+  std::vector<Event> events;
+  // Sent side by side. Those that create objects start slowly, in batches of 1, 2, 4, ..., until one of them fails.
+  std::vector<Sequence> writes;
+  // Plans what depends on the outcome of the writes. It is called even if they fail, and must own what it reads.
+  std::function<Effects(const Outcome&)> then;
+
+  std::uint64_t cause =
+      0;  // for the flow log: a revision that the plan has acted on, besides those that queued its key
   std::optional<Duration> again_after;
+  std::optional<Status> error;  // like a failed write, it has the key planned again after a back-off
 
   Effects() = default;
 
+  Effects& add(Write write);       // begins a sequence
+  Effects& append(Write write);    // continues the last sequence
+  Effects& end_with(Write write);  // after all others, even if they fail
+  Effects& again_within(Duration time);
+  bool changes_anything() const { return !writes.empty() || then; }
+
+  // These append a write.
   Effects& create(const api::Resource& kind, const std::string& namespace_, const std::string& name,
                   const Fields& fields);
-  // Patches and deletions apply only to this revision of the object, so a plan that read an old one does no harm.
   Effects& patch(const api::Resource& kind, const api::ObjectMeta& object, const Fields& fields,
                  std::string_view subresource = "");
-  Effects& remove(const api::Resource& kind, const api::ObjectMeta& object);
+  Effects& update(const api::Resource& kind, const api::ObjectMeta& object, const Fields& fields,
+                  std::string_view subresource = "");
+  // Does nothing if the object is being deleted.
+  Effects& remove(const api::Resource& kind, const api::ObjectMeta& object, const Fields& options = {});
   // Deletes the object if no time is `left`, and otherwise plans again when it is due.
-  Effects& remove_after(Duration left, const api::Resource& kind, const api::ObjectMeta& object);
+  Effects& remove_after(Duration left, const api::Resource& kind, const api::ObjectMeta& object,
+                        const Fields& options = {});
 
+  // After a write, these add an event for its success, and or_warn() one for its failure.
   Effects& normal(api::ObjectReference about, std::string reason, std::string message);
   Effects& warning(api::ObjectReference about, std::string reason, std::string message);
+  Effects& or_warn(api::ObjectReference about, std::string reason, std::string message);
 };
 
-// For a patch that is right for every revision of the object.
+// For a write that is right for every revision of the object.
 api::ObjectMeta any_revision(api::ObjectMeta object);
 
 }  // namespace kubeloop::controller_manager

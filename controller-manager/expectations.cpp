@@ -1,50 +1,34 @@
-// Implements Expectations: counts announced creations and deletions down as their events arrive, until a timeout.
+// Counts the unseen writes of each key down as their events arrive.
 #include "controller-manager/expectations.hpp"
-
-#include <algorithm>
 
 namespace kubeloop::controller_manager {
 
-void Expectations::expect_creations(const std::string& owner, int count, Instant now) {
-  auto& outstanding = by_owner_[owner];
-  outstanding.creations = count;
-  outstanding.deletions.clear();
-  outstanding.since = now;
+void Expectations::expect(const std::string& uid, Expected write) {
+  ++counts_[write.key];
+  by_uid_.emplace(uid, std::move(write));
 }
 
-void Expectations::expect_deletions(const std::string& owner, std::set<std::string> pod_uids, Instant now) {
-  auto& outstanding = by_owner_[owner];
-  outstanding.creations = 0;
-  outstanding.deletions = std::move(pod_uids);
-  outstanding.since = now;
+std::vector<std::string> Expectations::observe(const std::string& uid, std::uint64_t revision) {
+  std::vector<std::string> freed;
+  for (auto [it, end] = by_uid_.equal_range(uid); it != end;)
+    it = it->second.revision <= revision ? drop(it, freed) : std::next(it);
+  return freed;
 }
 
-void Expectations::creation_observed(const std::string& owner, int count) {
-  auto it = by_owner_.find(owner);
-  if (it != by_owner_.end()) it->second.creations = std::max(0, it->second.creations - count);
+std::vector<std::string> Expectations::expire(
+    Instant now, const std::function<std::uint64_t(const std::string& plural)>& revision_of) {
+  std::vector<std::string> freed;
+  for (auto it = by_uid_.begin(); it != by_uid_.end();) {
+    const Expected& write = it->second;
+    const Duration patience = revision_of(write.plural) >= write.revision ? 1s : 300s;
+    it = now - write.since >= patience ? drop(it, freed) : std::next(it);
+  }
+  return freed;
 }
 
-void Expectations::deletion_observed(const std::string& owner, const std::string& pod_uid) {
-  auto it = by_owner_.find(owner);
-  if (it != by_owner_.end()) it->second.deletions.erase(pod_uid);
-}
-
-bool Expectations::are_satisfied(const std::string& owner, Instant now) const {
-  return !time_left(owner, now);
-}
-
-std::optional<Duration> Expectations::time_left(const std::string& owner, Instant now) const {
-  auto it = by_owner_.find(owner);
-  if (it == by_owner_.end()) return std::nullopt;
-  const auto& outstanding = it->second;
-  if (outstanding.creations == 0 && outstanding.deletions.empty()) return std::nullopt;
-  Duration age = now - outstanding.since;
-  if (age >= kTimeout) return std::nullopt;
-  return kTimeout - age;
-}
-
-void Expectations::forget(const std::string& owner) {
-  by_owner_.erase(owner);
+Expectations::Writes::iterator Expectations::drop(Writes::iterator write, std::vector<std::string>& freed) {
+  if (--counts_[write->second.key] == 0) freed.push_back(std::move(counts_.extract(write->second.key).key()));
+  return by_uid_.erase(write);
 }
 
 }  // namespace kubeloop::controller_manager

@@ -6,11 +6,11 @@
 namespace kubeloop::controller_manager {
 
 void InformerSet::start(TaskGroup& tasks) {
-  for (const auto& one : members_) tasks.spawn(one.name, one.run());
+  for (const auto& one : members_) tasks.spawn(one.name, one.informer->run());
 }
 
 bool InformerSet::are_synced() const {
-  return std::ranges::all_of(members_, [](const Member& one) { return one.is_synced(); });
+  return std::ranges::all_of(members_, [](const Member& one) { return one.informer->is_synced(); });
 }
 
 Informers::Informers(const Env& env, const client::ApiClient& client)

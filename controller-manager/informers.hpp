@@ -3,6 +3,7 @@
 #pragma once
 #include <typeindex>
 
+#include "controller-manager/informer.hpp"
 #include "controller-manager/object_index.hpp"
 #include "controller-manager/owned_pods.hpp"
 #include "libs/api/views/apps.hpp"
@@ -13,7 +14,6 @@
 #include "libs/api/views/workload.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "libs/base/task_group.hpp"
-#include "libs/client/informer.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -23,16 +23,16 @@ class InformerSet {
 
   // Returns the same informer for the same arguments. Call it before start(): in the constructor of a controller.
   template <class T>
-  client::Informer<T>& of(const api::Resource& kind, const char* field_selector = "", const char* namespace_ = "") {
+  Informer<T>& of(const api::Resource& kind, const char* field_selector = "", const char* namespace_ = "") {
     const auto name = kind.path(namespace_, "") + " " + field_selector;
     for (const auto& one : members_) {
-      if (one.name == name && one.view == typeid(T)) return *static_cast<client::Informer<T>*>(one.informer.get());
+      if (one.name == name && one.view == typeid(T)) return *static_cast<Informer<T>*>(one.informer.get());
     }
     client::ListOptions options;
     options.field_selector = field_selector;
     options.namespace_ = namespace_;
-    auto made = std::make_shared<client::Informer<T>>(env_, client_, kind, options);
-    members_.push_back({name, typeid(T), made, [made] { return made->run(); }, [made] { return made->is_synced(); }});
+    auto made = std::make_shared<Informer<T>>(env_, client_, kind, options);
+    members_.push_back({name, typeid(T), made});
     return *made;
   }
 
@@ -43,9 +43,7 @@ class InformerSet {
   struct Member {
     std::string name;
     std::type_index view;
-    std::shared_ptr<void> informer;
-    std::function<awaitable<void>()> run;
-    std::function<bool()> is_synced;
+    std::shared_ptr<AnyInformer> informer;
   };
   const Env& env_;
   client::ApiClient client_;
@@ -55,27 +53,27 @@ class InformerSet {
 struct Informers : InformerSet {
   Informers(const Env& env, const client::ApiClient& client);
 
-  client::Informer<api::Node>& nodes;
-  client::Informer<api::Pod>& pods;
-  client::Informer<api::Lease>& node_leases;
-  client::Informer<api::Namespace>& namespaces;
-  client::Informer<api::ServiceAccount>& service_accounts;
-  client::Informer<api::ConfigMap>& root_ca_maps;
-  client::Informer<api::ReplicaSet>& replica_sets;
-  client::Informer<api::Deployment>& deployments;
-  client::Informer<api::StatefulSet>& stateful_sets;
-  client::Informer<api::DaemonSet>& daemon_sets;
-  client::Informer<api::ControllerRevision>& revisions;
-  client::Informer<api::CronJob>& cron_jobs;
-  client::Informer<api::ReplicationController>& replication_controllers;
-  client::Informer<api::Job>& jobs;
-  client::Informer<api::Service>& services;
-  client::Informer<api::EndpointSlice>& endpoint_slices;
-  client::Informer<api::Endpoints>& endpoints;
-  client::Informer<api::PodDisruptionBudget>& disruption_budgets;
-  client::Informer<api::PersistentVolumeClaim>& claims;
-  client::Informer<api::PersistentVolume>& volumes;
-  client::Informer<api::StorageClass>& storage_classes;
+  Informer<api::Node>& nodes;
+  Informer<api::Pod>& pods;
+  Informer<api::Lease>& node_leases;
+  Informer<api::Namespace>& namespaces;
+  Informer<api::ServiceAccount>& service_accounts;
+  Informer<api::ConfigMap>& root_ca_maps;
+  Informer<api::ReplicaSet>& replica_sets;
+  Informer<api::Deployment>& deployments;
+  Informer<api::StatefulSet>& stateful_sets;
+  Informer<api::DaemonSet>& daemon_sets;
+  Informer<api::ControllerRevision>& revisions;
+  Informer<api::CronJob>& cron_jobs;
+  Informer<api::ReplicationController>& replication_controllers;
+  Informer<api::Job>& jobs;
+  Informer<api::Service>& services;
+  Informer<api::EndpointSlice>& endpoint_slices;
+  Informer<api::Endpoints>& endpoints;
+  Informer<api::PodDisruptionBudget>& disruption_budgets;
+  Informer<api::PersistentVolumeClaim>& claims;
+  Informer<api::PersistentVolume>& volumes;
+  Informer<api::StorageClass>& storage_classes;
 
   // These are updated before any other handler runs, so handlers may rely on them.
   PodIndex pods_by_node;

@@ -119,10 +119,11 @@ class PodIndex {
     if (after && !after->spec.nodeName.empty()) by_node_[after->spec.nodeName][client::key_of(*after)] = after;
   }
 
-  // The pods on the node, by "namespace/name". A copy, because the index may change while the caller waits for a write.
-  std::map<std::string, Ptr> on(const std::string& node) const {
+  // The pods on the node, by "namespace/name". Valid until the next co_await.
+  const std::map<std::string, Ptr>& on(const std::string& node) const {
+    static const std::map<std::string, Ptr> kNone;
     auto it = by_node_.find(node);
-    return it == by_node_.end() ? std::map<std::string, Ptr>() : it->second;
+    return it == by_node_.end() ? kNone : it->second;
   }
 
  private:

@@ -1,14 +1,7 @@
-// Deletes objects, patches pod status, and runs many writes concurrently.
+// Builds the patches for owner references and statuses.
 #include "controller-manager/object_writes.hpp"
 
-#include <algorithm>
-#include <boost/asio/this_coro.hpp>
-
-#include <exception>
-#include <nlohmann/json.hpp>
-
-#include "libs/api/codec/json_text.hpp"
-#include "libs/base/task_group.hpp"
+#include "controller-manager/references.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -25,28 +18,19 @@ json order_with(const std::vector<api::Condition>& conditions, const std::string
 
 }  // namespace
 
-awaitable<Result<void>> remove_object(client::ApiClient client, api::Resource kind, api::ObjectMeta object,
-                                      client::Cause cause, client::DeleteOptions options) {
-  options.uid = object.uid;
-  auto removed = co_await client.remove(kind, object.namespace_, object.name, options.json(), cause);
-  if (removed || client::is_gone(removed.error())) co_return Result<void>();
-  co_return failure(std::move(removed.error()));
+void plan_ownership_of(const api::Resource& kind, const api::ObjectMeta& object, bool matches,
+                       const api::Resource& owner_kind, const api::ObjectMeta& owner, Effects& effects) {
+  const bool is_owned = api::controller_of(object) != nullptr;
+  if (is_owned == matches || (matches && !object.deletionTimestamp.empty())) return;
+  json patch;
+  patch["metadata"]["ownerReferences"].push_back(matches ? controller_reference(owner_kind, owner)
+                                                         : json{{"$patch", "delete"}, {"uid", owner.uid}});
+  effects.add(Write::patch(kind, any_revision(object), std::move(patch)).strategic());
+  if (matches) effects.alive = {owner_kind.path(owner.namespace_, owner.name), owner.uid};
 }
 
-awaitable<Result<void>> patch_metadata(client::ApiClient client, api::Resource kind, api::ObjectMeta object,
-                                       std::string part, api::StringMap values, client::Cause cause) {
-  json patch = json::object();
-  patch["metadata"]["uid"] = object.uid;
-  patch["metadata"][part] = values;
-  auto patched = co_await client.patch(kind, object.namespace_, object.name, client::PatchType::kStrategicMerge,
-                                       api::json_text(patch), cause);
-  if (patched || patched.error().code == 404) co_return Result<void>();
-  co_return failure(std::move(patched.error()));
-}
-
-awaitable<Result<void>> patch_pod_status(client::ApiClient client, api::Pod pod,
-                                         std::optional<WantedCondition> condition, std::string phase, WallTime now,
-                                         client::Cause cause) {
+Sequence set_pod_status(const api::Pod& pod, const std::optional<WantedCondition>& condition, const std::string& phase,
+                        WallTime now) {
   json status = json::object();
   if (condition) {
     auto change = condition_change(pod.status.conditions, *condition, now);
@@ -57,46 +41,12 @@ awaitable<Result<void>> patch_pod_status(client::ApiClient client, api::Pod pod,
     }
   }
   if (!phase.empty() && phase != pod.status.phase) status["phase"] = phase;
-  if (status.empty()) co_return Result<void>();
-  json patch = json::object();
-  patch["metadata"]["uid"] = pod.metadata.uid;
-  patch["status"] = std::move(status);
-  auto patched = co_await client.patch(api::kPods, pod.metadata.namespace_, pod.metadata.name,
-                                       client::PatchType::kStrategicMerge, patch.dump(), cause, "status");
-  if (!patched) co_return failure(std::move(patched.error()));
-  co_return Result<void>();
+  if (status.empty()) return {};
+  return {Write::patch(api::kPods, any_revision(pod.metadata), {{"status", status}}, "status").strategic()};
 }
 
-awaitable<Result<void>> delete_pod(client::ApiClient client, api::Pod pod, std::optional<int> grace,
-                                   client::Cause cause) {
-  client::DeleteOptions options;
-  options.grace_seconds = grace;
-  co_return co_await remove_object(client, api::kPods, pod.metadata, cause, options);
-}
-
-std::vector<std::int64_t> slow_start_batches(std::int64_t count) {
-  std::vector<std::int64_t> batches;
-  for (std::int64_t batch = 1; count > 0; batch *= 2) {
-    batches.push_back(std::min(batch, count));
-    count -= batches.back();
-  }
-  return batches;
-}
-
-awaitable<void> run_all(const Env& env, std::string name, std::vector<awaitable<void>> tasks) {
-  TaskGroup group(env);
-  for (auto& task : tasks) group.spawn(name, std::move(task));
-  tasks.clear();
-  std::exception_ptr error;
-  try {
-    co_await group.join();
-  } catch (...) {
-    error = std::current_exception();
-  }
-  if (!error) co_return;
-  co_await asio::this_coro::throw_if_cancelled(false);
-  co_await group.stop_and_join();
-  std::rethrow_exception(error);
+Write update_status(const api::Resource& kind, const api::ObjectMeta& object, json status) {
+  return Write::update(kind, any_revision(object), {{"status", std::move(status)}}, "status");
 }
 
 }  // namespace kubeloop::controller_manager

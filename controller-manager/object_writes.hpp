@@ -1,21 +1,11 @@
-// Writes that several controllers share: delete an object, patch its metadata or a pod's status, run many writes
-// concurrently, and check whether a namespace still accepts objects. Every write has the object's uid as a
-// precondition, so that a new object of the same name is never affected.
+// Writes that several controllers plan: adopt or release an object, and change the status of a pod. Pure.
 #pragma once
-#include <algorithm>
-#include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
+#include "controller-manager/effects.hpp"
 #include "controller-manager/field_values.hpp"
-#include "libs/api/resource.hpp"
-#include "libs/api/views/core.hpp"
-#include "libs/api/views/meta.hpp"
 #include "libs/api/views/pod.hpp"
-#include "libs/base/env.hpp"
-#include "libs/base/result.hpp"
-#include "libs/client/api_client.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -25,38 +15,17 @@ inline bool is_active(const api::Namespace* namespace_) {
          namespace_->metadata.deletionTimestamp.empty();
 }
 
-// Whether the hub refused a creation because the namespace is being deleted. Source: NamespaceTerminatingCause in
-// Kubernetes' core API, set by the admission plugin NamespaceLifecycle.
-inline bool is_namespace_terminating(const Status& refusal) {
-  return std::ranges::any_of(refusal.causes,
-                             [](const StatusCause& cause) { return cause.reason == "NamespaceTerminating"; });
-}
+// Adopts an object that `matches` and has no controller, and releases one of the owner's that does not. Source:
+// ControllerRefManager in Kubernetes' controller_ref_manager.
+void plan_ownership_of(const api::Resource& kind, const api::ObjectMeta& object, bool matches,
+                       const api::Resource& owner_kind, const api::ObjectMeta& owner, Effects& effects);
 
-// Deletes `object`, adding its uid to `options`. Succeeds if it is already gone or has been replaced.
-awaitable<Result<void>> remove_object(client::ApiClient client, api::Resource kind, api::ObjectMeta object,
-                                      client::Cause cause, client::DeleteOptions options = client::DeleteOptions());
-
-// Sets labels or annotations of the object; `part` is "labels" or "annotations". Succeeds if the object is gone.
-awaitable<Result<void>> patch_metadata(client::ApiClient client, api::Resource kind, api::ObjectMeta object,
-                                       std::string part, api::StringMap values, client::Cause cause);
-
-// Sets a condition and a phase (unless empty) in the pod's status; sends nothing if the status already has both.
+// Sets a condition and a phase (unless empty) in the pod's status; empty if the status already has both.
 // lastTransitionTime becomes `now` if the condition's status changes.
-awaitable<Result<void>> patch_pod_status(client::ApiClient client, api::Pod pod,
-                                         std::optional<WantedCondition> condition, std::string phase, WallTime now,
-                                         client::Cause cause);
+Sequence set_pod_status(const api::Pod& pod, const std::optional<WantedCondition>& condition, const std::string& phase,
+                        WallTime now);
 
-// Deletes the pod. `grace` is in seconds; without a value the pod's own grace period applies. Succeeds if it is already
-// gone.
-awaitable<Result<void>> delete_pod(client::ApiClient client, api::Pod pod, std::optional<int> grace,
-                                   client::Cause cause);
-
-// Batch sizes 1, 2, 4, ... that add up to `count`. Callers stop after the first batch with a failure, so that a refusal
-// costs few requests. Source: slowStartBatch in Kubernetes' job and ReplicaSet controllers.
-std::vector<std::int64_t> slow_start_batches(std::int64_t count);
-
-// Runs the tasks concurrently and waits for all of them; each records its own result. If the caller is cancelled, the
-// tasks are cancelled and joined first.
-awaitable<void> run_all(const Env& env, std::string name, std::vector<awaitable<void>> tasks);
+// Merges `status` into whatever revision the object has.
+Write update_status(const api::Resource& kind, const api::ObjectMeta& object, nlohmann::json status);
 
 }  // namespace kubeloop::controller_manager

@@ -7,12 +7,11 @@
 #include <string_view>
 
 #include "libs/api/resource.hpp"
+#include "libs/api/views/apps.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/api/views/meta.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
-#include "libs/base/env.hpp"
-#include "libs/client/api_client.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -43,18 +42,10 @@ nlohmann::json controller_reference(const api::Resource& owner_kind, const api::
 // GetPodFromTemplate in Kubernetes' controller_utils.
 nlohmann::json owned_pod(nlohmann::json pod_template, const api::Resource& owner_kind, const api::ObjectMeta& owner);
 
+// A new object with the labels, the annotations and the spec of the template.
+nlohmann::json object_from_template(const std::string& name, const api::ObjectTemplate& from);
+
 // The reference to the controller of `object` if that controller is an `owner_kind`; otherwise null.
 const api::OwnerReference* controller_of_kind(const api::ObjectMeta& object, const api::Resource& owner_kind);
-
-// Reads the owner from the hub, not from an informer. Fails with 409 if it has been replaced or is being deleted.
-awaitable<Result<void>> check_may_adopt(client::ApiClient client, api::Resource owner_kind, api::ObjectMeta owner,
-                                        client::Cause cause);
-
-// Add or remove the controller's ownerReference with a PATCH that has the object's uid as a precondition. Succeeds if
-// the object no longer exists: its informer will report that.
-awaitable<Result<void>> adopt(client::ApiClient client, api::Resource kind, api::ObjectMeta object,
-                              api::Resource owner_kind, api::ObjectMeta owner, client::Cause cause);
-awaitable<Result<void>> release(client::ApiClient client, api::Resource kind, api::ObjectMeta object,
-                                std::string owner_uid, client::Cause cause);
 
 }  // namespace kubeloop::controller_manager

@@ -1,42 +1,15 @@
-// The list of all controllers, and the rule by which the flag --controllers enables them. To add a controller, add its
-// include and a line here.
+// The list of all controllers, and the rule by which the flag --controllers enables them.
 #include "controller-manager/controller.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "controller-manager/controllers/cronjob/reconciler.hpp"
-#include "controller-manager/controllers/daemonset/reconciler.hpp"
-#include "controller-manager/controllers/deployment/reconciler.hpp"
-#include "controller-manager/controllers/disruption/reconciler.hpp"
-#include "controller-manager/controllers/endpoints/reconciler.hpp"
-#include "controller-manager/controllers/endpointslice-mirroring/reconciler.hpp"
-#include "controller-manager/controllers/endpointslice/reconciler.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/controllers/garbage-collector/reconciler.hpp"
-#include "controller-manager/controllers/job/reconciler.hpp"
-#include "controller-manager/controllers/namespace/reconciler.hpp"
-#include "controller-manager/controllers/node-ipam/reconciler.hpp"
-#include "controller-manager/controllers/node-lifecycle/reconciler.hpp"
-#include "controller-manager/controllers/pod-garbage-collector/reconciler.hpp"
-#include "controller-manager/controllers/replicaset/reconciler.hpp"
-#include "controller-manager/controllers/resourcequota/reconciler.hpp"
-#include "controller-manager/controllers/root-ca-publisher/reconciler.hpp"
-#include "controller-manager/controllers/serviceaccount/reconciler.hpp"
-#include "controller-manager/controllers/statefulset/reconciler.hpp"
-#include "controller-manager/controllers/taint-eviction/reconciler.hpp"
-#include "controller-manager/controllers/ttl-after-finished/reconciler.hpp"
-#include "controller-manager/controllers/ttl/reconciler.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
-
-template <class T>
-std::unique_ptr<Controller> make(ControllerContext context) {
-  return std::make_unique<T>(std::move(context));
-}
 
 constexpr Registration kRegistrations[] = {
     {"bootstrap-signer-controller", "bootstrapsigner", "bootstrap-signer", "bootstrap-signer", &make_bootstrap_signer},
@@ -48,24 +21,24 @@ constexpr Registration kRegistrations[] = {
      &make_certificate_signer},
     {"clusterrole-aggregation-controller", "clusterrole-aggregation", "clusterrole-aggregation",
      "clusterrole-aggregation-controller", &make_role_aggregation},
-    {"cronjob-controller", "cronjob", "cronjob", "cronjob-controller", &make<CronJobs>},
-    {"daemonset-controller", "daemonset", "daemonset", "daemon-set-controller", &make<DaemonSets>},
-    {"deployment-controller", "deployment", "deployment", "deployment-controller", &make<Deployments>},
-    {"disruption-controller", "disruption", "disruption", "disruption-controller", &make<DisruptionController>},
-    {"endpoints-controller", "endpoint", "endpoints", "endpoint-controller", &make<ServiceEndpoints>},
-    {"endpointslice-controller", "endpointslice", "endpointslice", "endpointslice-controller", &make<EndpointSlices>},
+    {"cronjob-controller", "cronjob", "cronjob", "cronjob-controller", &make_cron_jobs},
+    {"daemonset-controller", "daemonset", "daemonset", "daemon-set-controller", &make_daemon_sets},
+    {"deployment-controller", "deployment", "deployment", "deployment-controller", &make_deployments},
+    {"disruption-controller", "disruption", "disruption", "disruption-controller", &make_disruption_budgets},
+    {"endpoints-controller", "endpoint", "endpoints", "endpoint-controller", &make_endpoints},
+    {"endpointslice-controller", "endpointslice", "endpointslice", "endpointslice-controller", &make_endpoint_slices},
     {"endpointslice-mirroring-controller", "endpointslicemirroring", "endpointslice-mirroring",
-     "endpointslicemirroring-controller", &make<EndpointSliceMirrors>},
+     "endpointslicemirroring-controller", &make_slice_mirrors},
     {"ephemeral-volume-controller", "ephemeral-volume", "ephemeral-volume", "ephemeral-volume-controller",
      &make_ephemeral_volumes},
     {"garbage-collector-controller", "garbagecollector", "garbage-collector", "generic-garbage-collector",
-     &make<GarbageCollector>},
+     &make_garbage_collector},
     {"horizontal-pod-autoscaler-controller", "horizontalpodautoscaling", "autoscaler", "horizontal-pod-autoscaler",
      &make_autoscaler},
-    {"job-controller", "job", "job", "job-controller", &make<Jobs>},
-    {"namespace-controller", "namespace", "namespace", "namespace-controller", &make<NamespaceDeletion>},
-    {"node-ipam-controller", "nodeipam", "node-ipam", "node-controller", &make<NodeIpam>},
-    {"node-lifecycle-controller", "nodelifecycle", "node-lifecycle", "node-controller", &make<NodeLifecycle>},
+    {"job-controller", "job", "job", "job-controller", &make_jobs},
+    {"namespace-controller", "namespace", "namespace", "namespace-controller", &make_namespace_deletion},
+    {"node-ipam-controller", "nodeipam", "node-ipam", "node-controller", &make_node_ipam},
+    {"node-lifecycle-controller", "nodelifecycle", "node-lifecycle", "node-controller", &make_node_lifecycle},
     {"persistentvolume-attach-detach-controller", "attachdetach", "attach-detach", "attachdetach-controller",
      &make_attach_detach},
     {"persistentvolume-binder-controller", "persistentvolume-binder", "volume-binder", "persistent-volume-binder",
@@ -77,25 +50,25 @@ constexpr Registration kRegistrations[] = {
     {"persistentvolumeclaim-protection-controller", "pvc-protection", "pvc-protection", "pvc-protection-controller",
      &make_claim_protection},
     {"pod-garbage-collector-controller", "podgc", "pod-garbage-collector", "pod-garbage-collector",
-     &make<PodGarbageCollector>},
-    {"replicaset-controller", "replicaset", "replicaset", "replicaset-controller", &make<ReplicaSets>},
+     &make_pod_garbage_collector},
+    {"replicaset-controller", "replicaset", "replicaset", "replicaset-controller", &make_replica_sets},
     {"replicationcontroller-controller", "replicationcontroller", "replicationcontroller", "replication-controller",
-     &make<ReplicationControllers>},
+     &make_replication_controllers},
     {"resourceclaim-controller", "resource-claim-controller", "resource-claim", "resource-claim-controller",
      &make_resource_claims},
-    {"resourcequota-controller", "resourcequota", "resourcequota", "resourcequota-controller", &make<ResourceQuotas>},
+    {"resourcequota-controller", "resourcequota", "resourcequota", "resourcequota-controller", &make_resource_quotas},
     {"root-ca-certificate-publisher-controller", "root-ca-cert-publisher", "root-ca-publisher",
-     "root-ca-cert-publisher", &make<RootCaPublisher>},
+     "root-ca-cert-publisher", &make_root_ca_publisher},
     {"service-lb-controller", "service", "load-balancer", "service-controller", &make_load_balancers},
     {"serviceaccount-controller", "serviceaccount", "serviceaccount", "service-account-controller",
-     &make<DefaultServiceAccounts>},
+     &make_default_service_accounts},
     {"serviceaccount-token-controller", "serviceaccount-token", "serviceaccount-token", "", &make_account_tokens},
-    {"statefulset-controller", "statefulset", "statefulset", "statefulset-controller", &make<StatefulSets>},
-    {"taint-eviction-controller", "", "taint-eviction", "node-controller", &make<TaintEviction>},
+    {"statefulset-controller", "statefulset", "statefulset", "statefulset-controller", &make_stateful_sets},
+    {"taint-eviction-controller", "", "taint-eviction", "node-controller", &make_taint_eviction},
     {"token-cleaner-controller", "tokencleaner", "token-cleaner", "token-cleaner", &make_token_cleaner},
     {"ttl-after-finished-controller", "ttl-after-finished", "ttl-after-finished", "ttl-after-finished-controller",
-     &make<TtlAfterFinished>},
-    {"ttl-controller", "ttl", "ttl", "ttl-controller", &make<NodeTtls>},
+     &make_ttl_after_finished},
+    {"ttl-controller", "ttl", "ttl", "ttl-controller", &make_node_ttls},
     {"validatingadmissionpolicy-status-controller", "", "policy-status", "validatingadmissionpolicy-status-controller",
      &make_policy_status},
     {"volumeattributesclass-protection-controller", "vac-protection", "vac-protection",

@@ -3,6 +3,7 @@
 
 #include "controller-manager/references.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -10,12 +11,6 @@ namespace {
 using nlohmann::json;
 
 constexpr std::size_t kLongestRevisionPrefix = 223;
-
-WorkloadWrite patch_owner(const api::Resource& kind, const api::ObjectMeta& object, json reference) {
-  json patch;
-  patch["metadata"]["ownerReferences"].push_back(std::move(reference));
-  return WorkloadWrite::patch(kind, object, std::move(patch));
-}
 
 }  // namespace
 
@@ -28,17 +23,13 @@ RevisionOwner::RevisionOwner(const api::Resource& kind, const api::ObjectMeta& s
   });
 }
 
-void RevisionOwner::plan_ownership(const api::SelectorSpec& selector, SyncPlan& plan,
+void RevisionOwner::plan_ownership(const api::SelectorSpec& selector, Effects& plan,
                                    const std::function<bool(const std::string&)>& may_own) const {
   auto labels = api::to_label_selector(selector);
   if (!labels) return;
   auto claim = [&](const api::Resource& kind, const api::ObjectMeta& object) {
     bool matches = labels->matches(object.labels) && (kind.kind != "Pod" || !may_own || may_own(object.name));
-    bool is_owned = api::controller_of(object) != nullptr;
-    if (is_owned && !matches) plan.add(patch_owner(kind, object, {{"$patch", "delete"}, {"uid", set_.uid}}));
-    if (is_owned || !matches || !object.deletionTimestamp.empty()) return;
-    plan.add(patch_owner(kind, object, controller_reference(kind_, set_)));
-    plan.adopts = true;
+    plan_ownership_of(kind, object, matches, kind_, set_, plan);
   };
   for (const auto* revision : history_) claim(api::kControllerRevisions, revision->metadata);
   for (const auto& [key, revision] : cluster_.revisions.orphans(set_.namespace_))
@@ -49,7 +40,7 @@ void RevisionOwner::plan_ownership(const api::SelectorSpec& selector, SyncPlan& 
 }
 
 const api::ControllerRevision* RevisionOwner::plan_revision(const api::RawJson& pod_template, const Naming& naming,
-                                                            SyncPlan& plan) const {
+                                                            Effects& plan) const {
   // The data is the patch with which kubectl restores the template.
   json data;
   json& kept = data["spec"]["template"] = api::parse_document(pod_template.text);
@@ -58,7 +49,7 @@ const api::ControllerRevision* RevisionOwner::plan_revision(const api::RawJson& 
   std::int64_t number = history_.empty() ? 1 : std::min(history_.back()->revision, INT64_MAX - 1) + 1;
   if (auto same = std::find_if(history_.rbegin(), history_.rend(), holds_template); same != history_.rend()) {
     if ((*same)->revision == history_.back()->revision) return *same;
-    plan.add(WorkloadWrite::patch(api::kControllerRevisions, (*same)->metadata, {{"revision", number}}));
+    plan.add(Write::patch(api::kControllerRevisions, any_revision((*same)->metadata), {{"revision", number}}));
     return nullptr;
   }
   std::string hash = naming.hash(api::json_text(data));
@@ -67,14 +58,14 @@ const api::ControllerRevision* RevisionOwner::plan_revision(const api::RawJson& 
       taken != cluster_.revisions_by_key.end()) {
     // A deleted set of the same name may have left it.
     if (holds_template(taken->second.get())) return taken->second.get();
-    plan.status["collisionCount"] = naming.collision_count + 1;
+    plan.add(update_status(kind_, set_, {{"collisionCount", naming.collision_count + 1}}));
     return nullptr;
   }
-  json revision = {{"apiVersion", "apps/v1"}, {"kind", "ControllerRevision"}, {"data", data}, {"revision", number}};
+  json revision = {{"data", data}, {"revision", number}};
   revision["metadata"] = {{"name", name}, {"labels", kept["metadata"]["labels"]}, {"annotations", set_.annotations}};
   revision["metadata"]["labels"][naming.hash_label] = hash;
   revision["metadata"]["ownerReferences"].push_back(controller_reference(kind_, set_));
-  plan.add(WorkloadWrite::create(api::kControllerRevisions, std::move(revision)));
+  plan.add(Write::create(api::kControllerRevisions, set_.namespace_, std::move(revision)));
   return nullptr;
 }
 
@@ -85,6 +76,16 @@ std::optional<json> template_in(const api::ControllerRevision& revision) {
   if (!found["metadata"].is_object()) return std::nullopt;
   const json& labels = found["metadata"]["labels"];
   return labels.is_object() || labels.is_null() ? std::optional(std::move(found)) : std::nullopt;
+}
+
+bool check_available(const api::Pod& pod, std::int64_t min_ready_seconds, WallTime now, Effects& plan) {
+  if (!is_ready(pod)) return false;
+  if (min_ready_seconds == 0) return true;
+  auto since = api::parse_time(api::find_condition(pod.status.conditions, "Ready")->lastTransitionTime);
+  if (!since) return false;
+  Duration missing = std::max(*since, WallTime()) - now + std::chrono::seconds(min_ready_seconds);
+  if (missing > 0s) plan.again_within(missing);
+  return missing <= 0s;
 }
 
 }  // namespace kubeloop::controller_manager

@@ -4,7 +4,9 @@
 #pragma once
 #include <functional>
 
-#include "controller-manager/workloads/sync_plan.hpp"
+#include "controller-manager/object_writes.hpp"
+#include "controller-manager/owned_pods.hpp"
+#include "libs/api/views/apps.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -25,7 +27,7 @@ class RevisionOwner {
 
   // Adopts the pods and revisions that match and have no controller, and releases its own that no longer match. A pod
   // matches only if `may_own`, where given, accepts its name.
-  void plan_ownership(const api::SelectorSpec& selector, SyncPlan& plan,
+  void plan_ownership(const api::SelectorSpec& selector, Effects& plan,
                       const std::function<bool(const std::string&)>& may_own = nullptr) const;
 
   struct Naming {
@@ -36,7 +38,7 @@ class RevisionOwner {
   // Returns the newest revision if it holds the template. Otherwise returns null, and plans the next step towards that:
   // a higher number for an old revision, a new revision, or a higher collision count if its name is taken.
   const api::ControllerRevision* plan_revision(const api::RawJson& pod_template, const Naming& naming,
-                                               SyncPlan& plan) const;
+                                               Effects& plan) const;
 
   // The set's revisions, the oldest first.
   const std::vector<const api::ControllerRevision*>& history() const { return history_; }
@@ -50,5 +52,8 @@ class RevisionOwner {
 
 // The pod template in a revision. The hub does not validate revisions, so this returns no value for a malformed one.
 std::optional<nlohmann::json> template_in(const api::ControllerRevision& revision);
+
+// Whether the pod has been ready for long enough. If only time is missing, asks `plan` for a sync at that time.
+bool check_available(const api::Pod& pod, std::int64_t min_ready_seconds, WallTime now, Effects& plan);
 
 }  // namespace kubeloop::controller_manager

@@ -480,7 +480,7 @@ TEST_CASE("a new ReplicaSet has the template hash in its name, labels, selector 
   subject.spec.selector.matchExpressions = {expression};
   std::string template_ = canonical_template(subject.spec.template_.text);
   auto plan = plan_deployment(subject, template_, {}, kDeploymentNow);
-  auto set = json::parse(*new_set_body(subject, plan));
+  auto set = new_set_body(subject, plan).value();
   std::string hash = template_hash(subject.spec.template_.text, std::nullopt);
   CHECK(set["metadata"]["name"] == "web-" + hash);
   CHECK(set["metadata"]["labels"] == json{{"app", "web"}, {"pod-template-hash", hash}});

@@ -88,7 +88,7 @@ TEST_CASE("the status: allowed disruptions, the condition, and when nothing has 
   numbers.healthy = 3;
   auto patch = plan_status(one, numbers, kBudgetNow);
   REQUIRE(patch);
-  auto document = json::parse(*patch);
+  auto document = patch.value();
   CHECK(document["metadata"]["resourceVersion"] == "9");
   CHECK(document["metadata"]["uid"] == "u");
   CHECK(document["status"]["disruptionsAllowed"] == 1);
@@ -96,7 +96,7 @@ TEST_CASE("the status: allowed disruptions, the condition, and when nothing has 
   CHECK(document["status"]["conditions"][0] == json::parse(R"({"type":"DisruptionAllowed","status":"True",
     "reason":"SufficientPods","message":"","observedGeneration":3,"lastTransitionTime":"2026-01-01T00:10:00Z"})"));
 
-  auto written = api::decode_view<api::PodDisruptionBudget>(*patch);
+  auto written = api::decode_view<api::PodDisruptionBudget>(patch->dump());
   REQUIRE(written);
   auto status = written->status;
   one.status = status;
@@ -109,18 +109,18 @@ TEST_CASE("the status: allowed disruptions, the condition, and when nothing has 
   CHECK(plan_status(one, numbers, kBudgetNow).has_value());
 
   numbers.healthy = 2;
-  document = json::parse(*plan_status(one, numbers, kBudgetNow));
+  document = plan_status(one, numbers, kBudgetNow).value();
   CHECK(document["status"]["disruptionsAllowed"] == 0);
   CHECK(document["status"]["conditions"][0]["reason"] == "InsufficientPods");
   CHECK(document["status"]["conditions"][0]["status"] == "False");
   // Without expected pods no disruption is allowed, whatever the other numbers are.
   numbers.expected = 0;
   numbers.healthy = 5;
-  CHECK(json::parse(*plan_status(one, numbers, kBudgetNow))["status"]["disruptionsAllowed"] == 0);
+  CHECK(plan_status(one, numbers, kBudgetNow).value()["status"]["disruptionsAllowed"] == 0);
   // Pods that are no longer disrupted are removed from disruptedPods.
   one.status.disruptedPods = {{"a", "2026-01-01T00:00:00Z"}, {"b", "2026-01-01T00:09:59Z"}};
   numbers.disrupted = {{"b", "2026-01-01T00:09:59Z"}};
-  CHECK(json::parse(*plan_status(one, numbers, kBudgetNow))["status"]["disruptedPods"] == json::parse(R"({"a":null})"));
+  CHECK(plan_status(one, numbers, kBudgetNow).value()["status"]["disruptedPods"] == json::parse(R"({"a":null})"));
 }
 
 TEST_CASE("if the numbers cannot be computed, the status allows no disruptions") {
@@ -129,12 +129,12 @@ TEST_CASE("if the numbers cannot be computed, the status allows no disruptions")
   one.status.observedGeneration = 2;
   auto patch = plan_failed_status(one, "why", kBudgetNow);
   REQUIRE(patch);
-  auto document = json::parse(*patch);
+  auto document = patch.value();
   CHECK(document["status"]["disruptionsAllowed"] == 0);
   CHECK_FALSE(document["status"].contains("observedGeneration"));
   CHECK(document["status"]["conditions"][0]["reason"] == "SyncFailed");
   CHECK(document["status"]["conditions"][0]["message"] == "why");
-  auto written = api::decode_view<api::PodDisruptionBudget>(*patch);
+  auto written = api::decode_view<api::PodDisruptionBudget>(patch->dump());
   one.status = written->status;
   CHECK_FALSE(plan_failed_status(one, "why", kBudgetNow).has_value());
   CHECK(plan_failed_status(one, "another reason", kBudgetNow).has_value());

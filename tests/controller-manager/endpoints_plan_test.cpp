@@ -52,8 +52,8 @@ std::shared_ptr<api::Pod> make_pod(int number, bool is_ready = true) {
   return pod;
 }
 
-json body_of(const std::optional<EndpointsWrite>& write) {
-  return write ? json::parse(write->body) : json();
+json body_of(const Effects& effects) {
+  return effects.writes.empty() ? json() : effects.writes[0][0].body;
 }
 
 // The object as the hub would store it.
@@ -206,8 +206,7 @@ TEST_CASE("Endpoints are created, left unchanged, or patched") {
   auto pod = make_pod(1);
   auto time = api::parse_time("2026-01-01T00:00:05Z");
   auto write = plan_endpoints(service, {pod}, nullptr, time);
-  REQUIRE(write.has_value());
-  CHECK(write->is_new);
+  CHECK(write.writes.at(0).at(0).verb == Write::Verb::kCreate);
   auto body = body_of(write);
   CHECK(body["metadata"]["name"] == "web");
   CHECK(body["metadata"]["labels"] ==
@@ -217,13 +216,14 @@ TEST_CASE("Endpoints are created, left unchanged, or patched") {
         json::parse(R"([{"addresses":[{"ip":"10.128.0.1","nodeName":"node-1","targetRef":{"kind":"Pod",
     "namespace":"default","name":"web-1","uid":"pod-1"}}],"ports":[{"port":80,"protocol":"TCP"}]}])"));
   auto current = stored(body);
-  CHECK_FALSE(plan_endpoints(service, {pod}, &current, std::nullopt).has_value());
-  CHECK_FALSE(plan_endpoints(service, {pod}, &current, time).has_value());
+  CHECK(plan_endpoints(service, {pod}, &current, std::nullopt).writes.empty());
+  CHECK(plan_endpoints(service, {pod}, &current, time).writes.empty());
 
   SUBCASE("another pod") {
-    auto patch = body_of(plan_endpoints(service, {pod, make_pod(2)}, &current, std::nullopt));
-    CHECK(patch["metadata"]["resourceVersion"] == "7");
-    CHECK(patch["metadata"]["uid"] == "endpoints-1");
+    const Write update = plan_endpoints(service, {pod, make_pod(2)}, &current, std::nullopt).writes.at(0).at(0);
+    CHECK(update.revision == "7");
+    CHECK(update.uid == "endpoints-1");
+    auto patch = update.body;
     CHECK(patch["metadata"]["labels"].empty());
     CHECK(patch["metadata"]["annotations"]["endpoints.kubernetes.io/last-change-trigger-time"].is_null());
     CHECK(patch["subsets"][0]["addresses"].size() == 2);
@@ -246,7 +246,7 @@ TEST_CASE("Endpoints are created, left unchanged, or patched") {
     auto subsets = json::parse(current.subsets.text);
     subsets[0]["addresses"][0]["targetRef"]["resourceVersion"] = "12";
     current.subsets.text = subsets.dump();
-    CHECK_FALSE(plan_endpoints(service, {pod}, &current, std::nullopt).has_value());
+    CHECK(plan_endpoints(service, {pod}, &current, std::nullopt).writes.empty());
   }
 }
 
@@ -258,7 +258,7 @@ TEST_CASE("the annotation over-capacity is added when addresses are left out, an
   CHECK(body["subsets"][0]["addresses"].size() == 1000);
   CHECK(body["metadata"]["annotations"] == json::parse(R"({"endpoints.kubernetes.io/over-capacity":"truncated"})"));
   auto current = stored(body);
-  CHECK_FALSE(plan_endpoints(service, pods, &current, std::nullopt).has_value());
+  CHECK(plan_endpoints(service, pods, &current, std::nullopt).writes.empty());
   pods.pop_back();
   auto patch = body_of(plan_endpoints(service, pods, &current, std::nullopt));
   CHECK(patch["metadata"]["annotations"]["endpoints.kubernetes.io/over-capacity"].is_null());

@@ -186,7 +186,7 @@ TEST_CASE("pods that have ended or have no address are left out; a service witho
   CHECK(writes(plan) == "1 0 0");
   CHECK(world.sizes() == Strings{"web-1: 0"});
   CHECK(world.slices[0]->ports.empty());
-  auto body = json::parse(new_slice_body(api::kServices, world.service.metadata, plan.creates[0].after));
+  auto body = new_slice_body(api::kServices, world.service.metadata, plan.creates[0].after);
   CHECK(body["endpoints"].is_null());
   CHECK(body["ports"].is_null());
   // The empty slice is not written again. It is used for the first endpoint, and becomes empty when that is removed.
@@ -380,7 +380,7 @@ TEST_CASE("the request bodies that create and patch a slice") {
   world.add_pod(1);
   auto creation = world.plan().creates[0];
   set_trigger_time(creation, WallTime());
-  auto created = json::parse(new_slice_body(api::kServices, world.service.metadata, creation.after));
+  auto created = new_slice_body(api::kServices, world.service.metadata, creation.after);
   CHECK(created["metadata"]["generateName"] == "web-");
   CHECK(created["metadata"]["ownerReferences"][0]["uid"] == "service-1");
   CHECK(created["metadata"]["ownerReferences"][0]["controller"] == true);
@@ -396,7 +396,7 @@ TEST_CASE("the request bodies that create and patch a slice") {
   auto plan = world.plan();
   REQUIRE(plan.updates.size() == 1);
   set_trigger_time(plan.updates[0], std::nullopt);
-  auto patch = json::parse(slice_patch(plan.updates[0]));
+  auto patch = slice_patch(plan.updates[0]);
   CHECK(patch["metadata"]["resourceVersion"] == "42");
   CHECK(patch["metadata"]["labels"] == json::parse(R"({"old":null})"));
   CHECK(patch["metadata"]["annotations"]["endpoints.kubernetes.io/last-change-trigger-time"].is_null());

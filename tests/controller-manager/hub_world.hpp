@@ -40,15 +40,21 @@ class FragileTransport final : public http::Transport {
     if (is_last) is_dead = true;
     if (is_dead && (!is_last || dies_before)) co_await never_.wait();
     const bool is_lost = loses_answer && loses_answer(request);
+    const std::string target = request.target;
     auto response = co_await inner_.send(std::move(request));
     if (is_lost) co_return http::status_response(504, "Timeout", "the answer was lost");
     if (is_dead) co_await never_.wait();
     if (response && response->code == 403 && response->text().contains("forbidden: User ")) {
       FAIL_CHECK("a controller has exceeded its role: ", response->text());
     }
+    if (auto* watch = response ? std::get_if<WatchBody>(&response->body) : nullptr; watch && wraps_watch)
+      *watch = wraps_watch(target, std::move(*watch));
     co_return response;
   }
 
+  // If set: may put a reader of its own in front of each watch.
+  using WatchBody = std::unique_ptr<http::BodyReader>;
+  std::function<WatchBody(const std::string& target, WatchBody watch)> wraps_watch;
   // If set: sees every request, and may answer it in place of the hub.
   std::function<std::optional<http::Response>(const http::Request&)> intercepts;
   // If set: writes for which it returns true are answered with 409 and do not reach the hub.

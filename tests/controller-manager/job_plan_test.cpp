@@ -207,18 +207,6 @@ TEST_CASE("success is written in two steps, and each pod is counted once") {
   CHECK(add_final_condition(t, kNow));
 }
 
-TEST_CASE("a pod is not counted again while the informer still shows its removed finalizer") {
-  World world;
-  world.job->spec.completions = 2;
-  world.job->status.succeeded = 1;
-  world.add("Succeeded");
-  world.untracked = {"u0"};
-  auto t = world.tracking();
-  CHECK(t.status.uncountedTerminatedPods.succeeded.empty());
-  CHECK(t.to_untrack.empty());
-  CHECK(world.assessment().succeeded == 1);
-}
-
 TEST_CASE("a failing job first deletes its running pods, and is marked as Failed when all have ended") {
   World world;
   world.job->spec.backoffLimit = 0;
@@ -288,7 +276,7 @@ TEST_CASE("a job without completions is complete when one pod has succeeded and 
 
 TEST_CASE("the request body of a new pod") {
   World world;
-  auto body = json::parse(*job_pod_body(world.assessment(), std::nullopt));
+  auto body = job_pod_body(world.assessment(), std::nullopt).value();
   CHECK(body["metadata"]["generateName"] == "pi-");
   CHECK(body["metadata"]["labels"] == json::parse(R"({"app":"pi"})"));
   CHECK(body["metadata"]["finalizers"] == json::parse(R"(["batch.kubernetes.io/job-tracking"])"));
@@ -321,7 +309,7 @@ TEST_CASE("the status patch contains the whole status") {
   World world;
   world.add("Succeeded");
   auto t = world.tracking();
-  auto patch = json::parse(job_status_patch(*world.job, t.status, "9"));
+  auto patch = job_status_patch(*world.job, t.status, "9");
   CHECK(patch["metadata"] == json::parse(R"({"uid":"job-1","resourceVersion":"9"})"));
   const auto& status = patch["status"];
   CHECK(status["active"].is_null());

@@ -26,7 +26,6 @@ inline std::string at(Duration offset) {
 struct World {
   std::shared_ptr<api::Job> job = std::make_shared<api::Job>();
   JobPods pods;
-  std::set<std::string> untracked;
 
   World() {
     job->metadata.name = "pi";
@@ -66,7 +65,7 @@ struct World {
     job->status.conditions.push_back(
         job_condition(std::move(type), "True", std::move(reason), std::move(message), kNow));
   }
-  Assessment assessment() const { return assess(job, pods, untracked, kNow); }
+  Assessment assessment() const { return assess(job, pods, kNow); }
   PodChanges changes(PodBackoff backoff = {}) const { return plan_pod_changes(assessment(), backoff, kNow); }
   // The plan for the first status write, after all planned pod changes have succeeded.
   Tracking tracking() const {

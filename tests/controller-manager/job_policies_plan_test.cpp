@@ -53,7 +53,7 @@ TEST_CASE("an Indexed job creates one pod for each index and counts successes by
   world.add("Running", 9);
   world.add("Running");
   CHECK(names(world.changes().deletes) == Strings{"pi-04", "pi-03", "pi-02"});
-  auto body = json::parse(*job_pod_body(world.assessment(), 3));
+  auto body = job_pod_body(world.assessment(), 3).value();
   CHECK(body["metadata"]["generateName"] == "pi-3-");
   CHECK(body["metadata"]["annotations"] == json::parse(R"({"batch.kubernetes.io/job-completion-index":"3"})"));
   CHECK(body["metadata"]["labels"]["batch.kubernetes.io/job-completion-index"] == "3");
@@ -77,7 +77,7 @@ TEST_CASE("backoffLimitPerIndex: the next pod takes over the failure count, and 
   CHECK(a.failed_indexes->text() == "");
   CHECK(world.changes().indexes == std::vector<std::int64_t>{0});
   CHECK(world.tracking().to_untrack.empty());  // keeps its finalizer until the next pod exists
-  auto body = json::parse(*job_pod_body(a, 0));
+  auto body = job_pod_body(a, 0).value();
   CHECK(body["metadata"]["annotations"][kIndexFailures] == "1");
   World::end(*failed, 4s, 1);
   CHECK(world.changes().creates == 0);

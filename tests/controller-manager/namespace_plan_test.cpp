@@ -40,7 +40,7 @@ const WallTime kNamespaceNow = *api::parse_time("2026-01-01T00:00:10Z");
 json conditions(const api::Namespace& namespace_, const ContentRemoval& removal) {
   auto patch = plan_conditions(namespace_, removal, kNamespaceNow);
   REQUIRE(patch);
-  return json::parse(*patch)["status"]["conditions"];
+  return patch.value()["status"]["conditions"];
 }
 
 }  // namespace
@@ -85,9 +85,6 @@ TEST_CASE("the estimate for pods is the longest grace period of the running ones
 TEST_CASE("how long to wait before the next deletion round") {
   CHECK(requeue_delay(30) == 16s);
   CHECK(requeue_delay(15) == 8s);
-  CHECK(retry_delay(0) == 5ms);
-  CHECK(retry_delay(3) == 40ms);
-  CHECK(retry_delay(30) == 60s);
 }
 
 TEST_CASE("the conditions of an empty namespace") {
@@ -157,7 +154,7 @@ TEST_CASE("the conditions of a namespace with remaining content, and which of th
         "instances");
 
   // Conditions that are already in the status are not written again.
-  auto patch = json::parse(*plan_conditions(namespace_, removal, kNamespaceNow));
+  auto patch = plan_conditions(namespace_, removal, kNamespaceNow).value();
   patch["metadata"]["name"] = "lab";
   auto after = api::decode_view<api::Namespace>(patch.dump());
   REQUIRE(after);
@@ -165,13 +162,13 @@ TEST_CASE("the conditions of a namespace with remaining content, and which of th
 }
 
 TEST_CASE("the body for /finalize removes only the controller's own finalizer") {
-  auto body = finalized_body(
+  auto effects = plan_finalizing(
       R"({"kind":"Namespace","metadata":{"name":"lab","resourceVersion":"7"},
           "spec":{"finalizers":["a/b","kubernetes"]}})");
-  REQUIRE(body);
-  auto document = json::parse(*body);
-  CHECK(document["spec"]["finalizers"] == json::parse(R"(["a/b"])"));
-  CHECK(document["metadata"]["resourceVersion"] == "7");
-  CHECK(json::parse(*finalized_body(R"({"metadata":{}})"))["spec"]["finalizers"].empty());
-  CHECK_FALSE(finalized_body("[]").has_value());
+  const Write& write = effects.writes.at(0).at(0);
+  CHECK(write.subresource == "finalize");
+  CHECK(write.body["spec"]["finalizers"] == json::parse(R"(["a/b"])"));
+  CHECK(write.revision == "7");
+  CHECK(plan_finalizing(R"({"metadata":{}})").writes.at(0).at(0).body["spec"]["finalizers"].empty());
+  CHECK(plan_finalizing("[").writes.empty());
 }

@@ -178,10 +178,9 @@ TEST_CASE("ended pods beyond the threshold: evicted ones first, then the oldest"
 }
 
 TEST_CASE("the root CA ConfigMap is created, corrected, and left unchanged if it is correct") {
-  auto created = plan_root_ca(nullptr, "PEM");
-  REQUIRE(created.has_value());
-  CHECK(created->is_new);
-  auto body = json::parse(created->body);
+  auto created = plan_root_ca("default", nullptr, "PEM").writes.at(0).at(0);
+  CHECK(created.verb == Write::Verb::kCreate);
+  auto body = created.body;
   CHECK(body["metadata"]["name"] == "kube-root-ca.crt");
   CHECK(body["data"] == json::parse(R"({"ca.crt":"PEM"})"));
   CHECK(body["metadata"]["annotations"]["kubernetes.io/description"].get<std::string>().size() > 10);
@@ -189,15 +188,14 @@ TEST_CASE("the root CA ConfigMap is created, corrected, and left unchanged if it
   api::ConfigMap map;
   map.metadata.annotations["kubernetes.io/description"] = "anything";
   map.data["ca.crt"] = "PEM";
-  CHECK_FALSE(plan_root_ca(&map, "PEM").has_value());
+  CHECK(plan_root_ca("default", &map, "PEM").writes.empty());
   map.data["more"] = "x";
-  auto corrected = plan_root_ca(&map, "PEM2");
-  REQUIRE(corrected.has_value());
-  CHECK_FALSE(corrected->is_new);
-  CHECK(json::parse(corrected->body) == json::parse(R"({"data":{"ca.crt":"PEM2","more":null}})"));
+  auto corrected = plan_root_ca("default", &map, "PEM2").writes.at(0).at(0);
+  CHECK(corrected.verb == Write::Verb::kUpdate);
+  CHECK(corrected.body == json::parse(R"({"data":{"ca.crt":"PEM2","more":null}})"));
   map.data = {{"ca.crt", "PEM"}};
   map.metadata.annotations.clear();
-  CHECK(plan_root_ca(&map, "PEM").has_value());
+  CHECK(plan_root_ca("default", &map, "PEM").changes_anything());
 }
 
 TEST_CASE("only active namespaces get a default service account") {

@@ -5,8 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "controller-manager/controllers/replicaset/plan.hpp"
-#include "controller-manager/expectations.hpp"
-#include "controller-manager/object_writes.hpp"
+#include "controller-manager/runner.hpp"
 #include "libs/api/time.hpp"
 
 using namespace kubeloop;
@@ -194,7 +193,7 @@ TEST_CASE("at most 500 pods are created or deleted in one sync") {
 }
 
 TEST_CASE("a new pod has the template's labels, annotations and finalizers, and the set as its controller") {
-  auto pod = json::parse(*pod_from_template(replica_set(1)));
+  auto pod = pod_from_template(replica_set(1)).value();
   CHECK(pod["kind"] == "Pod");
   CHECK(pod["spec"] == json::parse(R"({"containers":[{"name":"c","image":"nginx"}]})"));
   CHECK(pod["metadata"] == json::parse(R"({"generateName":"set-","labels":{"app":"web","tier":"front"},
@@ -210,26 +209,26 @@ TEST_CASE("the status is written only if it has changed, and zeros are omitted")
   ReplicaCounts counts;
   auto first = plan_status(set, counts, nullptr, kReplicaSetNow);
   REQUIRE(first);
-  CHECK(json::parse(*first) == json::parse(R"({"metadata":{"uid":"set-uid"},"status":{"replicas":0,
+  CHECK(first.value() == json::parse(R"({"metadata":{"uid":"set-uid"},"status":{"replicas":0,
     "fullyLabeledReplicas":null,"readyReplicas":null,"availableReplicas":null,"terminatingReplicas":0,
     "observedGeneration":3}})"));
   set.status.observedGeneration = 3;
   set.status.terminatingReplicas = 0;
   CHECK_FALSE(plan_status(set, counts, nullptr, kReplicaSetNow));
   counts.active = counts.ready = 2;
-  CHECK(json::parse(*plan_status(set, counts, nullptr, kReplicaSetNow))["status"]["readyReplicas"] == 2);
+  CHECK(plan_status(set, counts, nullptr, kReplicaSetNow).value()["status"]["readyReplicas"] == 2);
 }
 
 TEST_CASE("ReplicaFailure is added after the first failure and removed after the first success") {
   auto set = replica_set(3);
   ReplicaCounts counts;
   Status error(403, "Forbidden", "exceeded quota");
-  auto failed = json::parse(*plan_status(set, counts, &error, kReplicaSetNow));
+  auto failed = plan_status(set, counts, &error, kReplicaSetNow).value();
   CHECK(failed["status"]["conditions"] ==
         json::parse(R"([{"type":"ReplicaFailure","status":"True","reason":"FailedCreate","message":"exceeded quota",
     "lastTransitionTime":"2026-01-01T01:00:00Z"}])"));
   counts.active = 5;
-  failed = json::parse(*plan_status(set, counts, &error, kReplicaSetNow));
+  failed = plan_status(set, counts, &error, kReplicaSetNow).value();
   CHECK(failed["status"]["conditions"][0]["reason"] == "FailedDelete");
   api::Condition condition;
   condition.type = "ReplicaFailure";
@@ -239,7 +238,7 @@ TEST_CASE("ReplicaFailure is added after the first failure and removed after the
   set.status.terminatingReplicas = 0;
   set.status.replicas = 5;
   CHECK_FALSE(plan_status(set, counts, &error, kReplicaSetNow));
-  CHECK(json::parse(*plan_status(set, counts, nullptr, kReplicaSetNow))["status"]["conditions"].is_null());
+  CHECK(plan_status(set, counts, nullptr, kReplicaSetNow).value()["status"]["conditions"].is_null());
 }
 
 TEST_CASE("PodTally counts the set's pods and lists those to adopt and to release") {
@@ -320,29 +319,4 @@ TEST_CASE("OwnedPods has the pods and pod counts of each controller") {
   CHECK(index.counts("u").all == 0);
   index.apply(released, nullptr);
   CHECK(index.orphans("default").empty());
-}
-
-TEST_CASE("expectations hold until all events have arrived, or for five minutes") {
-  Expectations expectations;
-  Instant start{};
-  CHECK(expectations.are_satisfied("u", start));
-  expectations.expect_creations("u", 2, start);
-  expectations.creation_observed("u");
-  CHECK_FALSE(expectations.are_satisfied("u", start));
-  CHECK(expectations.are_satisfied("v", start));
-  CHECK(*expectations.time_left("u", start + 1min) == 4min);
-  expectations.creation_observed("u");
-  CHECK(expectations.are_satisfied("u", start));
-
-  expectations.expect_deletions("u", {"a", "b"}, start);
-  expectations.deletion_observed("u", "a");
-  expectations.deletion_observed("u", "a");  // observed twice: deletionTimestamp set, then removed
-  expectations.deletion_observed("u", "other");
-  CHECK_FALSE(expectations.are_satisfied("u", start + 299s));
-  CHECK(expectations.are_satisfied("u", start + 300s));
-  expectations.deletion_observed("u", "b");
-  CHECK(expectations.are_satisfied("u", start));
-  expectations.expect_creations("u", 1, start);
-  expectations.forget("u");
-  CHECK(expectations.are_satisfied("u", start));
 }

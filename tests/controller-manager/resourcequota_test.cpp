@@ -102,13 +102,13 @@ TEST_CASE("resource quota: the status patch, and when none is needed") {
   quota.metadata.resourceVersion = "7";
   quota.spec.hard = {{"pods", "2"}};
   api::Amounts used{{"pods", api::Quantity::from_value(1)}};
-  CHECK(json::parse(*status_patch(quota, used)) ==
+  CHECK(status_patch(quota, used).value() ==
         json::parse(R"({"metadata":{"resourceVersion":"7"},"status":{"hard":{"pods":"2"},"used":{"pods":"1"}}})"));
   quota.status.hard = {{"pods", "2000m"}};
   quota.status.used = {{"pods", "1"}};
   CHECK_FALSE(status_patch(quota, used));
   quota.status.used = {{"pods", "1"}, {"cpu", "1"}};
-  CHECK(json::parse(*status_patch(quota, used))["status"]["used"] == json::parse(R"({"pods":"1","cpu":null})"));
+  CHECK(status_patch(quota, used).value()["status"]["used"] == json::parse(R"({"pods":"1","cpu":null})"));
 }
 
 TEST_CASE("resource quota: a new quota counts existing objects, and its status follows changes of its spec") {

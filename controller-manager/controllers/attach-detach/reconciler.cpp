@@ -9,8 +9,8 @@ namespace {
 
 class AttachDetach final : public PlanController {
  public:
-  explicit AttachDetach(ControllerContext context)
-      : PlanController(std::move(context), {.queue = "pvcs", .event_source = "attachdetach-controller"}) {
+  explicit AttachDetach(const ControllerContext& context)
+      : PlanController(context, {.queue = "pvcs", .event_source = "attachdetach-controller"}) {
     control(informers_.volumes);
     attachments_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       index_.apply(before, after);
@@ -95,7 +95,7 @@ class AttachDetach final : public PlanController {
       // The node comes first: once the attachment is gone, nothing reminds a new controller manager of it.
       if (left <= Duration::zero())
         return report(node, use.attachment).remove(api::kVolumeAttachments, use.attachment->metadata);
-      effects.again_after = std::min(left, effects.again_after.value_or(left));
+      effects.again_within(left);
     }
     if (const auto node = volume ? attach_detach::node_to_attach(*volume, uses) : ""; !node.empty())
       requested_[key] = attach_detach::attachment_name(*volume->spec.csi, node);
@@ -105,17 +105,16 @@ class AttachDetach final : public PlanController {
   // If the informer lacked an attachment that exists, the volume could go to a second node.
   awaitable<Result<Effects>> ask_and_plan(std::string key, client::Cause cause) override {
     if (const auto name = entry_of(requested_, key); !name.empty() && !attachments_.find(name)) {
-      const Effects::Absent attachment{api::kVolumeAttachments.path("", name), ""};
-      auto confirmed = co_await confirm(attachment, cause);
+      const Effects::ObjectAt attachment{api::kVolumeAttachments.path("", name), ""};
+      auto confirmed = co_await runner_.confirm(attachment, false, cause);
       if (!confirmed) co_return failure(std::move(confirmed.error()));
     }
     requested_.erase(key);
     co_return plan(key);
   }
 
-  client::Informer<api::VolumeAttachment>& attachments_ =
-      read(informers_.of<api::VolumeAttachment>(api::kVolumeAttachments));
-  client::Informer<api::CSIDriver>& drivers_ = informers_.of<api::CSIDriver>(api::kCSIDrivers);
+  Informer<api::VolumeAttachment>& attachments_ = read(informers_.of<api::VolumeAttachment>(api::kVolumeAttachments));
+  Informer<api::CSIDriver>& drivers_ = informers_.of<api::CSIDriver>(api::kCSIDrivers);
   // The attachments by the keys of the queue.
   WordIndex<api::VolumeAttachment> index_{[](const auto& one) {
     return std::vector{one.spec.source.persistentVolumeName, kNodePrefix + one.spec.nodeName};
@@ -126,8 +125,8 @@ class AttachDetach final : public PlanController {
 
 }  // namespace
 
-std::unique_ptr<Controller> make_attach_detach(ControllerContext context) {
-  return std::make_unique<AttachDetach>(std::move(context));
+std::unique_ptr<Controller> make_attach_detach(const ControllerContext& context) {
+  return std::make_unique<AttachDetach>(context);
 }
 
 }  // namespace kubeloop::controller_manager

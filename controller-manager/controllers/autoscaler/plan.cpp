@@ -160,7 +160,7 @@ void note_scaling(const Observation& seen, const std::string& error, Decision& d
 Effects conclude(const Observation& seen, Decision decision) {
   const auto status = autoscaler_status_json(decision.status);
   if (status != autoscaler_status_json(seen.autoscaler.status))
-    decision.effects.patch(api::kAutoscalers, any_revision(seen.autoscaler.metadata), {{"status", status}}, "status");
+    decision.effects.update(api::kAutoscalers, any_revision(seen.autoscaler.metadata), {{"status", status}}, "status");
   decision.effects.again_after = seen.options.autoscaler_period;
   return std::move(decision.effects);
 }

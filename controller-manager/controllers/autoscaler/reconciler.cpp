@@ -62,6 +62,7 @@ class Autoscalers final : public PlanController {
                                  context.options.concurrent_autoscaler_syncs,
                                  {context.options.autoscaler_period, context.options.autoscaler_period}}) {
     read(informers_.pods);
+    updates(autoscalers_);
     autoscalers_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       if (!after) memories_.erase(client::key_of(*before));
       if (!before) queue_.add_after(client::key_of(*after), context_.options.autoscaler_period, revision);
@@ -81,10 +82,12 @@ class Autoscalers final : public PlanController {
     const auto memory = memories_.try_emplace(key, std::make_shared<Memory>()).first->second;
     autoscaler::Observation seen{*object, context_.options};
     const auto& target = object->spec.scaleTargetRef;
-    std::string path;
-    if (const auto kind = co_await find_served(target, cause)) {
-      path = kind->resource().path(object->metadata.namespace_, target.name, "scale");
-      seen.scale = view_of_answer<api::Scale>(co_await context_.client.raw("GET", path, "", "", cause));
+    const auto kind = co_await find_served(target, cause);
+    Result<std::string> scale;
+    if (kind) {
+      const auto path = kind->resource().path(object->metadata.namespace_, target.name, "scale");
+      scale = co_await context_.client.raw("GET", path, "", "", cause);
+      seen.scale = view_of_answer<api::Scale>(scale);
       // Its definition has changed, or is gone.
       if (!seen.scale && is_unserved(seen.scale.error())) kinds_ = ServedKinds();
     } else {
@@ -97,15 +100,20 @@ class Autoscalers final : public PlanController {
     }
     seen.now = wall();
     auto decision = autoscaler::decide(seen, memory->history);
-    if (decision.new_size) {
-      // Only a change of the replicas outdates the decision; the target's status changes all the time.
-      const auto patch = fmt::format(R"([{{"op":"test","path":"/spec/replicas","value":{}}},)"
-                                     R"({{"op":"replace","path":"/spec/replicas","value":{}}}])",
-                                     seen.scale->spec.replicas, *decision.new_size);
-      const auto scaled = co_await context_.client.raw("PATCH", path, "application/json-patch+json", patch, cause);
-      autoscaler::note_scaling(seen, scaled ? "" : scaled.error().message, decision, memory->history);
-    }
-    co_return autoscaler::conclude(seen, std::move(decision));
+    if (!decision.new_size) co_return autoscaler::conclude(seen, std::move(decision));
+    // Only a change of the replicas outdates the decision; the target's status changes all the time.
+    const nlohmann::json change = {{{"op", "test"}, {"path", "/spec/replicas"}, {"value", seen.scale->spec.replicas}},
+                                   {{"op", "replace"}, {"path", "/spec/replicas"}, {"value", *decision.new_size}}};
+    Effects effects;
+    effects.add(
+        Write::update(kind->resource(), any_revision(seen.scale->metadata), change, "scale").starting_from(*scale));
+    // `seen` refers to `object`.
+    effects.then = [object, seen, decision, memory](const Outcome& outcome) mutable {
+      const std::string error = outcome.error ? outcome.error->message : "the target is gone";
+      autoscaler::note_scaling(seen, outcome.is_complete() ? "" : error, decision, memory->history);
+      return autoscaler::conclude(seen, std::move(decision));
+    };
+    co_return effects;
   }
 
   // Any version of the group will do, but one that can be scaled comes first. Discovery is read again only for an
@@ -153,14 +161,14 @@ class Autoscalers final : public PlanController {
     co_return samples_of(query, co_await context_.client.raw("GET", query.target, "", "", cause));
   }
 
-  client::Informer<api::Autoscaler>& autoscalers_ = read(informers_.of<api::Autoscaler>(api::kAutoscalers));
+  Informer<api::Autoscaler>& autoscalers_ = read(informers_.of<api::Autoscaler>(api::kAutoscalers));
   std::map<std::string, std::shared_ptr<Memory>> memories_;  // by "namespace/name"
   ServedKinds kinds_;
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> make_autoscaler(ControllerContext context) {
+std::unique_ptr<Controller> make_autoscaler(const ControllerContext& context) {
   return std::make_unique<Autoscalers>(context);
 }
 

@@ -15,7 +15,7 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-using DataInformer = client::Informer<api::DataObject>;
+using DataInformer = Informer<api::DataObject>;
 
 constexpr const char* kSignaturePrefix = "jws-kubeconfig-";
 constexpr Duration kLongestTokenWait = 24h;
@@ -58,7 +58,7 @@ Effects plan_signatures(const api::DataObject& info, const std::map<std::string,
       data[kSignaturePrefix + id] = detached_signature(info.data.at("kubeconfig"), id, key);
   }
   if (data == info.data) return {};
-  return Effects().patch(api::kConfigMaps, info.metadata, {{"data", map_patch(info.data, data)}});
+  return Effects().update(api::kConfigMaps, info.metadata, {{"data", map_patch(info.data, data)}});
 }
 
 DataInformer& bootstrap_tokens(const ControllerContext& context) {
@@ -68,7 +68,8 @@ DataInformer& bootstrap_tokens(const ControllerContext& context) {
 
 class BootstrapSigner final : public PlanController {
  public:
-  explicit BootstrapSigner(ControllerContext context) : PlanController(std::move(context), {"bootstrap_signer_queue"}) {
+  explicit BootstrapSigner(const ControllerContext& context) : PlanController(context, {"bootstrap_signer_queue"}) {
+    updates(infos_);
     follow(tokens_, [this](const auto&, auto cause) { queue_.add("kube-public/cluster-info", cause); });
   }
 
@@ -85,11 +86,11 @@ class BootstrapSigner final : public PlanController {
 
 }  // namespace
 
-std::unique_ptr<Controller> make_bootstrap_signer(ControllerContext context) {
-  return std::make_unique<BootstrapSigner>(std::move(context));
+std::unique_ptr<Controller> make_bootstrap_signer(const ControllerContext& context) {
+  return std::make_unique<BootstrapSigner>(context);
 }
 
-std::unique_ptr<Controller> make_token_cleaner(ControllerContext context) {
+std::unique_ptr<Controller> make_token_cleaner(const ControllerContext& context) {
   return plan_each(context, {"token_cleaner"}, bootstrap_tokens(context), plan_token_expiry);
 }
 

@@ -32,8 +32,8 @@ const api::Condition* verdict_of(const Request& request, std::string_view type) 
 Effects add_verdict(const Request& request, const api::Condition& verdict, std::string_view subresource) {
   auto conditions = request.status.conditions;
   conditions.push_back(verdict);
-  return Effects().patch(kRequests, request.metadata, {{"status.conditions", conditions_json(conditions)}},
-                         subresource);
+  return Effects().update(kRequests, request.metadata, {{"status.conditions", conditions_json(conditions)}},
+                          subresource);
 }
 
 std::string client_objection(const std::vector<std::string>& usages) {
@@ -109,8 +109,8 @@ Effects plan_signing(const Request& request, const crypto::Credential& authority
   const auto issued = issue_certificate(request, authority, longest, now);
   if (!issued)
     return add_verdict(request, {"Failed", "True", "SignerValidationFailure", issued.error().message}, "status");
-  return Effects().patch(kRequests, request.metadata, {{"status.certificate", crypto::base64_encode(*issued)}},
-                         "status");
+  return Effects().update(kRequests, request.metadata, {{"status.certificate", crypto::base64_encode(*issued)}},
+                          "status");
 }
 
 Effects plan_cleaning(const Request& request, WallTime now) {

@@ -10,14 +10,15 @@ namespace {
 constexpr api::Resource kAccessReviews{"authorization.k8s.io", "v1", "subjectaccessreviews", "SubjectAccessReview",
                                        false};
 
-client::Informer<certificates::Request>& certificate_requests(const ControllerContext& context) {
+Informer<certificates::Request>& certificate_requests(const ControllerContext& context) {
   return context.informers.of<certificates::Request>(certificates::kRequests);
 }
 
 class CertificateApprover final : public PlanController {
  public:
-  explicit CertificateApprover(ControllerContext context)
-      : PlanController(std::move(context), {"certificate_approver"}) {}
+  explicit CertificateApprover(const ControllerContext& context) : PlanController(context, {"certificate_approver"}) {
+    updates(requests_);
+  }
 
  private:
   awaitable<Result<Effects>> ask_and_plan(std::string name, client::Cause cause) override {
@@ -32,24 +33,24 @@ class CertificateApprover final : public PlanController {
     co_return Effects();
   }
 
-  client::Informer<certificates::Request>& requests_ = control(certificate_requests(context_));
+  Informer<certificates::Request>& requests_ = control(certificate_requests(context_));
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> make_certificate_approver(ControllerContext context) {
-  return std::make_unique<CertificateApprover>(std::move(context));
+std::unique_ptr<Controller> make_certificate_approver(const ControllerContext& context) {
+  return std::make_unique<CertificateApprover>(context);
 }
 
-std::unique_ptr<Controller> make_certificate_signer(ControllerContext context) {
+std::unique_ptr<Controller> make_certificate_signer(const ControllerContext& context) {
   const auto sign = [&options = context.options](const certificates::Request& request, WallTime now) {
     const auto& authority = options.signing_ca.key_pem.empty() ? crypto::practice_ca() : options.signing_ca;
     return certificates::plan_signing(request, authority, options.cluster_signing_duration, now);
   };
-  return plan_each(context, {"certificate"}, certificate_requests(context), sign);
+  return plan_each(context, {.queue = "certificate", .updates_its_objects = true}, certificate_requests(context), sign);
 }
 
-std::unique_ptr<Controller> make_certificate_cleaner(ControllerContext context) {
+std::unique_ptr<Controller> make_certificate_cleaner(const ControllerContext& context) {
   return plan_each(context, {"certificate_cleaner"}, certificate_requests(context), certificates::plan_cleaning);
 }
 

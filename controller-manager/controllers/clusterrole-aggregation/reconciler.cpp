@@ -44,7 +44,7 @@ Effects plan_aggregation(const ClusterRole& role,
 
 class RoleAggregation final : public PlanController {
  public:
-  explicit RoleAggregation(ControllerContext context) : PlanController(std::move(context), {"ClusterRoleAggregator"}) {
+  explicit RoleAggregation(const ControllerContext& context) : PlanController(context, {"ClusterRoleAggregator"}) {
     roles_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       if (before) aggregates_.erase(before->metadata.name);
       if (after && after->aggregationRule) aggregates_.insert(after->metadata.name);
@@ -57,14 +57,14 @@ class RoleAggregation final : public PlanController {
     return aggregates_.contains(name) ? plan_aggregation(*roles_.find(name), roles_.objects()) : Effects();
   }
 
-  client::Informer<ClusterRole>& roles_ = read(informers_.of<ClusterRole>(kClusterRoles));
+  Informer<ClusterRole>& roles_ = read(informers_.of<ClusterRole>(kClusterRoles));
   std::set<std::string> aggregates_;  // the roles that have an aggregationRule
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> make_role_aggregation(ControllerContext context) {
-  return std::make_unique<RoleAggregation>(std::move(context));
+std::unique_ptr<Controller> make_role_aggregation(const ControllerContext& context) {
+  return std::make_unique<RoleAggregation>(context);
 }
 
 }  // namespace kubeloop::controller_manager

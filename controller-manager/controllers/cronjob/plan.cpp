@@ -2,8 +2,9 @@
 // history limits and starts the one that is due. Pure.
 #include <fmt/core.h>
 
-#include "controller-manager/controllers/cronjob/reconciler.hpp"
+#include "controller-manager/controllers/cronjob/plan.hpp"
 #include "controller-manager/field_values.hpp"
+#include "controller-manager/object_writes.hpp"
 #include "controller-manager/references.hpp"
 #include "libs/api/cron_schedule.hpp"
 #include "libs/api/time.hpp"
@@ -49,8 +50,9 @@ std::string local_time_text(WallTime time, const api::TimeZone& zone) {
   return fmt::format("{}{}{:02}:{:02}", text, offset < 0min ? '-' : '+', size / 1h, size.count() % 60);
 }
 
-WorkloadWrite remove_scheduled_job(const api::Job& job) {
-  return WorkloadWrite::remove(api::kJobs, job.metadata).reported("Delete", "Deleted job {}", "Deleted job: ");
+Write remove_scheduled_job(const api::Job& job) {
+  return Write::remove(api::kJobs, any_revision(job.metadata), {{"propagationPolicy", "Background"}})
+      .reported("Delete", "Deleted job {}", "Deleted job: ");
 }
 
 struct CronJobPlanner {
@@ -60,7 +62,7 @@ struct CronJobPlanner {
   const api::CronJobSpec& spec = cron_job.spec;
   const api::TimeZone zone = api::find_time_zone(spec.timeZone).value_or(api::TimeZone());
   api::CronJobStatus status = cron_job.status;
-  SyncPlan plan{};
+  Effects plan{};
 
   std::string job_name(WallTime time) const {
     return fmt::format("{}-{}", cron_job.metadata.name, time.time_since_epoch() / 1min);
@@ -130,7 +132,7 @@ struct CronJobPlanner {
            "invalid schedule: " + spec.schedule + " : time difference between two schedules is less than 1 second"});
       return;
     }
-    plan.requeue_within(*next - now + kTimerMargin);
+    plan.again_within(*next - now + kTimerMargin);
     if (spec.startingDeadlineSeconds && *spec.startingDeadlineSeconds <= (now - since) / 1s)
       since = now - *spec.startingDeadlineSeconds * 1s;
     if (!passed || *passed <= since) return;
@@ -149,30 +151,31 @@ struct CronJobPlanner {
                              "Not starting job because prior execution is running and concurrency policy is Forbid"});
       return;
     }
-    WriteSequence& writes = plan.writes.emplace_back();
+    Sequence& writes = plan.writes.emplace_back();
     if (spec.concurrencyPolicy == "Replace") {
       for (const auto& active : status.active) writes.push_back(remove_scheduled_job(*find_job(active.name)));
       status.active.clear();
     }
-    json job = object_from_template(api::kJobs, job_name(time), spec.jobTemplate);
+    json job = object_from_template(job_name(time), spec.jobTemplate);
     job["metadata"]["annotations"][kScheduledAt] = local_time_text(time, zone);
     job["metadata"]["ownerReferences"].push_back(controller_reference(api::kCronJobs, cron_job.metadata));
-    writes.push_back(
-        WorkloadWrite::create(api::kJobs, job).reported("Create", "Created job {}", "Error creating job: "));
+    writes.push_back(Write::create(api::kJobs, cron_job.metadata.namespace_, job)
+                         .reported("Create", "Created job {}", "Error creating job: "));
     // The next sync adds the Job to `active`. The time cannot wait for that: the Job may be gone by then.
     status.lastScheduleTime = api::format_time(time);
-    writes.push_back(WorkloadWrite::patch_status(api::kCronJobs, cron_job.metadata, cron_status_json(status)));
+    writes.push_back(update_status(api::kCronJobs, cron_job.metadata, cron_status_json(status)));
   }
 };
 
 }  // namespace
 
-SyncPlan plan_cron_job(const api::CronJob& cron_job, const OwnedIndex<api::Job>::Objects& jobs, WallTime now) {
+Effects plan_cron_job(const api::CronJob& cron_job, const OwnedIndex<api::Job>::Objects& jobs, WallTime now) {
   CronJobPlanner planner{cron_job, jobs, now};
+  planner.plan.subject = reference_to(api::kCronJobs, cron_job.metadata);
   planner.forget_inactive_jobs();
   for (const auto& [key, job] : in_namespace(jobs, cron_job.metadata.namespace_)) planner.note_job(*job);
   if (json status = cron_status_json(planner.status); status != cron_status_json(cron_job.status)) {
-    planner.plan.status = std::move(status);
+    planner.plan.add(update_status(api::kCronJobs, cron_job.metadata, std::move(status)));
   } else if (cron_job.metadata.deletionTimestamp.empty()) {
     planner.shorten_history("Complete");
     planner.shorten_history("Failed");

@@ -28,7 +28,8 @@ void tolerate_always(json& tolerations, const std::string& trouble, const char* 
 }  // namespace
 
 DaemonPod::DaemonPod(const api::DaemonSet& set, std::string_view hash)
-    : document_(owned_pod(api::parse_document(set.spec.template_.text), api::kDaemonSets, set.metadata)) {
+    : namespace_(set.metadata.namespace_),
+      document_(owned_pod(api::parse_document(set.spec.template_.text), api::kDaemonSets, set.metadata)) {
   json &labels = document_["metadata"]["labels"], &tolerations = document_["spec"]["tolerations"];
   labels[kRevisionLabel] = hash;
   auto generation = entry_of(set.metadata.annotations, "deprecated.daemonset.template.generation");
@@ -53,12 +54,13 @@ bool DaemonPod::may_stay_on(const api::Node& node) const {
          api::matches_node_affinity(view_, node) && std::ranges::none_of(node.spec.taints, evicts);
 }
 
-WorkloadWrite DaemonPod::create_on(const std::string& node) const {
+Write DaemonPod::create_on(const std::string& node) const {
   json pod = document_, required;
   required["nodeSelectorTerms"][0]["matchFields"][0] = {
       {"key", "metadata.name"}, {"operator", "In"}, {"values", json::array({node})}};
   pod["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] = std::move(required);
-  return WorkloadWrite::create(api::kPods, std::move(pod)).reported("Create", "Created pod: {}", "Error creating: ");
+  return Write::create(api::kPods, namespace_, std::move(pod))
+      .reported("Create", "Created pod: {}", "Error creating: ");
 }
 
 bool DaemonPod::is_same_version(const api::Pod& pod) const {

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "controller-manager/field_values.hpp"
+#include "controller-manager/references.hpp"
 #include "controller-manager/template_hash.hpp"
 
 namespace kubeloop::controller_manager {
@@ -27,7 +28,7 @@ struct DaemonSetPlanner {
   const DaemonPod wanted;
   DaemonBackoffs& backoffs;
   const WallTime now;
-  SyncPlan& plan;
+  Effects& plan;
   const bool is_rolling = set.spec.updateStrategy.type == "RollingUpdate";
   const api::RollingUpdate pace = set.spec.updateStrategy.rollingUpdate.value_or(api::RollingUpdate());
   const bool surges = is_rolling && int_or_percent(pace.maxSurge, 1, true) > 0;
@@ -40,8 +41,8 @@ struct DaemonSetPlanner {
     if (plan.writes.size() < kMostDaemonsAtOnce) plan.add(wanted.create_on(node));
   }
   void remove(const api::Pod* pod) {
-    plan.add(
-        WorkloadWrite::remove(api::kPods, pod->metadata).reported("Delete", "Deleted pod: {}", "Error deleting: "));
+    plan.add(Write::remove(api::kPods, any_revision(pod->metadata))
+                 .reported("Delete", "Deleted pod: {}", "Error deleting: "));
   }
 
   void find_places(const NodesByName& nodes, const OwnedPods::Pods& pods) {
@@ -70,14 +71,15 @@ struct DaemonSetPlanner {
     }
     status.numberUnavailable = status.desiredNumberScheduled - status.numberAvailable;
     if (status == set.status) return;
-    plan.status = {{"observedGeneration", status.observedGeneration},
-                   {"desiredNumberScheduled", status.desiredNumberScheduled},
-                   {"currentNumberScheduled", status.currentNumberScheduled},
-                   {"updatedNumberScheduled", status.updatedNumberScheduled},
-                   {"numberMisscheduled", status.numberMisscheduled},
-                   {"numberReady", status.numberReady},
-                   {"numberAvailable", status.numberAvailable},
-                   {"numberUnavailable", status.numberUnavailable}};
+    plan.end_with(update_status(api::kDaemonSets, set.metadata,
+                                {{"observedGeneration", status.observedGeneration},
+                                 {"desiredNumberScheduled", status.desiredNumberScheduled},
+                                 {"currentNumberScheduled", status.currentNumberScheduled},
+                                 {"updatedNumberScheduled", status.updatedNumberScheduled},
+                                 {"numberMisscheduled", status.numberMisscheduled},
+                                 {"numberReady", status.numberReady},
+                                 {"numberAvailable", status.numberAvailable},
+                                 {"numberUnavailable", status.numberUnavailable}}));
   }
 
   void remove_ended(const std::string& node, const api::Pod* pod) {
@@ -87,7 +89,10 @@ struct DaemonSetPlanner {
       return remove(pod);
     }
     auto& backoff = backoffs[node];
-    if (now < backoff.since + backoff.delay) return plan.requeue_within(backoff.since + backoff.delay - now);
+    if (now < backoff.since + backoff.delay) {
+      plan.again_within(backoff.since + backoff.delay - now);
+      return;
+    }
     backoff = {now, std::clamp(2 * backoff.delay, kFirstDaemonBackoff, kLongestDaemonBackoff)};
     plan.events.push_back({"Warning", "FailedDaemonPod", "Found failed " + which + " kill it"});
     remove(pod);
@@ -150,16 +155,18 @@ struct DaemonSetPlanner {
     for (const auto* revision : owner.history()) {
       const auto& metadata = revision->metadata;
       if (used.contains(entry_of(metadata.labels, kRevisionLabel)) || too_many-- <= 0) continue;
-      if (metadata.deletionTimestamp.empty()) plan.add(WorkloadWrite::remove(api::kControllerRevisions, metadata));
+      if (metadata.deletionTimestamp.empty())
+        plan.add(Write::remove(api::kControllerRevisions, any_revision(metadata)));
     }
   }
 };
 
 }  // namespace
 
-SyncPlan plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& cluster, const NodesByName& nodes,
-                         DaemonBackoffs& backoffs, WallTime now) {
-  SyncPlan plan;
+Effects plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& cluster, const NodesByName& nodes,
+                        DaemonBackoffs& backoffs, WallTime now) {
+  Effects plan;
+  plan.subject = reference_to(api::kDaemonSets, set.metadata);
   if (!set.metadata.deletionTimestamp.empty()) return plan;
   RevisionOwner owner(api::kDaemonSets, set.metadata, cluster);
   owner.plan_ownership(set.spec.selector, plan);

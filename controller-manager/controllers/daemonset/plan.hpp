@@ -17,8 +17,8 @@ struct DaemonBackoff {
 using DaemonBackoffs = std::map<std::string, DaemonBackoff>;  // by node
 
 // Updates `backoffs`, which the caller keeps for the set's next plan.
-SyncPlan plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& cluster, const NodesByName& nodes,
-                         DaemonBackoffs& backoffs, WallTime now);
+Effects plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& cluster, const NodesByName& nodes,
+                        DaemonBackoffs& backoffs, WallTime now);
 
 // The pod that a DaemonSet wants on its nodes (daemon_pod.cpp).
 class DaemonPod {
@@ -29,12 +29,13 @@ class DaemonPod {
   bool should_start_on(const api::Node& node) const;
   bool may_stay_on(const api::Node& node) const;
   // The pod names its node by affinity, and the scheduler binds it.
-  WorkloadWrite create_on(const std::string& node) const;
+  Write create_on(const std::string& node) const;
   bool is_same_version(const api::Pod& pod) const;
   // The node to which the pod is bound or will be; "" if it names none.
   static std::string node_of(const api::Pod& pod);
 
  private:
+  std::string namespace_;
   nlohmann::json document_;
   api::Pod view_;
 };

@@ -1,11 +1,13 @@
-// Builds the JSON bodies that create and patch ReplicaSets, and brings pod templates into canonical form.
+// Turns the plan of a Deployment into writes, and brings pod templates into canonical form.
 #include "controller-manager/controllers/deployment/request_bodies.hpp"
 
 #include <nlohmann/json.hpp>
 #include <string_view>
 
 #include "controller-manager/controllers/deployment/set_state.hpp"
+#include "controller-manager/controllers/deployment/status_plan.hpp"
 #include "controller-manager/field_values.hpp"
+#include "controller-manager/object_writes.hpp"
 #include "controller-manager/references.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/resource.hpp"
@@ -66,7 +68,7 @@ std::string canonical_template(const std::string& text) {
   return api::json_text(document);
 }
 
-Result<std::string> new_set_body(const api::Deployment& deployment, const DeploymentPlan& plan) {
+Result<nlohmann::json> new_set_body(const api::Deployment& deployment, const DeploymentPlan& plan) {
   json pattern = json::parse(deployment.spec.template_.text, nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
   if (!pattern["metadata"].is_object()) pattern["metadata"] = json::object();
@@ -87,20 +89,13 @@ Result<std::string> new_set_body(const api::Deployment& deployment, const Deploy
   set["kind"] = api::kReplicaSets.kind;
   set["metadata"] = std::move(metadata);
   set["spec"] = std::move(spec);
-  return api::json_text(set);
+  return set;
 }
 
-std::string set_patch(const SetChange& change) {
-  json patch = json::object();
-  patch["metadata"]["uid"] = change.uid;
-  if (!change.annotations.empty()) patch["metadata"]["annotations"] = change.annotations;
-  if (change.replicas) patch["spec"]["replicas"] = *change.replicas;
-  if (change.min_ready_seconds) patch["spec"]["minReadySeconds"] = *change.min_ready_seconds;
-  return api::json_text(patch);
-}
-
-std::string status_patch(const api::Deployment& deployment, const api::DeploymentStatus& status,
-                         const std::string& revision) {
+Effects write_deployment_status(const api::Deployment& deployment, const api::DeploymentStatus& status,
+                                const std::string& revision) {
+  const bool has_revision = revision.empty() || entry_of(deployment.metadata.annotations, kRevision) == revision;
+  if (has_revision && is_same(status, deployment.status)) return {};
   json body = json::object();
   body["observedGeneration"] = null_if_zero(status.observedGeneration);
   body["replicas"] = null_if_zero(status.replicas);
@@ -111,11 +106,61 @@ std::string status_patch(const api::Deployment& deployment, const api::Deploymen
   body["terminatingReplicas"] = optional_json(status.terminatingReplicas);
   body["collisionCount"] = optional_json(status.collisionCount);
   body["conditions"] = conditions_json(status.conditions);
-  json patch = json::object();
-  patch["metadata"]["uid"] = deployment.metadata.uid;
-  if (!revision.empty()) patch["metadata"]["annotations"][kRevision] = revision;
-  patch["status"] = std::move(body);
-  return api::json_text(patch);
+  auto write = update_status(api::kDeployments, deployment.metadata, std::move(body));
+  if (!revision.empty()) write.body["metadata"]["annotations"][kRevision] = revision;
+  return Effects().add(std::move(write));
+}
+
+Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& deployment, const DeploymentPlan& plan,
+                              bool is_name_taken) {
+  Effects effects;
+  const auto about = reference_to(api::kDeployments, deployment->metadata);
+  const auto set_named = [&](const std::string& name, const std::string& uid) {
+    api::ObjectMeta set;
+    set.namespace_ = about.namespace_;
+    set.name = name;
+    set.uid = uid;
+    return set;
+  };
+  const auto report_scaling = [&](const std::string& set, std::int64_t from, std::int64_t to) {
+    effects.normal(about, "ScalingReplicaSet",
+                   fmt::format("Scaled {} replica set {} from {} to {}", to > from ? "up" : "down", set, from, to));
+  };
+  std::string failure_text;
+  if (plan.creation) {
+    auto set = new_set_body(*deployment, plan);
+    if (!set) effects.error = set.error();
+    if (!set) return effects;
+    failure_text = fmt::format("Failed to create new replica set \"{}\": ", plan.creation->name);
+    effects.append(Write::create(api::kReplicaSets, about.namespace_, std::move(*set)))
+        .or_warn(about, "ReplicaSetCreateError", failure_text);
+    if (plan.creation->replicas > 0) report_scaling(plan.creation->name, 0, plan.creation->replicas);
+  }
+  for (const auto& change : plan.changes) {
+    Fields fields;
+    if (!change.annotations.empty()) fields.push_back({"metadata.annotations", change.annotations});
+    if (change.replicas) fields.push_back({"spec.replicas", *change.replicas});
+    if (change.min_ready_seconds) fields.push_back({"spec.minReadySeconds", *change.min_ready_seconds});
+    effects.append(Write::patch(api::kReplicaSets, set_named(change.name, change.uid), document_of(fields)));
+    if (change.replicas) report_scaling(change.name, change.old_replicas, *change.replicas);
+  }
+  for (const auto& set : plan.removals) effects.remove(api::kReplicaSets, set_named(set.name, set.uid));
+
+  effects.again_after = plan.requeue_after;
+  effects.then = [deployment, wanted = plan.status, revision = plan.revision, failure_text,
+                  is_name_taken](const Outcome& outcome) {
+    if (outcome.is_complete()) return write_deployment_status(*deployment, wanted, revision);
+    auto status = deployment->status;
+    const bool is_creation_refused = outcome.error && !failure_text.empty() && outcome.answer.empty();
+    if (is_creation_refused && outcome.error->reason == "AlreadyExists") {
+      if (is_name_taken) status.collisionCount = status.collisionCount.value_or(0) + 1;
+    } else if (is_creation_refused && has_deadline(*deployment)) {
+      set_rollout_condition(status.conditions, "Progressing", "False", "ReplicaSetCreateError",
+                            failure_text + outcome.error->message, outcome.now);
+    }
+    return write_deployment_status(*deployment, status);
+  };
+  return effects;
 }
 
 }  // namespace kubeloop::controller_manager

@@ -1,8 +1,11 @@
-// The request bodies of the deployment controller, and the form in which it compares pod templates. Pure.
+// The writes of the deployment controller, and the form in which it compares pod templates. Pure.
 #pragma once
 #include <string>
 
 #include "controller-manager/controllers/deployment/plan.hpp"
+#include "controller-manager/effects.hpp"
+
+#include <nlohmann/json.hpp>
 
 namespace kubeloop::controller_manager {
 
@@ -15,14 +18,15 @@ std::string canonical_template(const std::string& text);
 
 // The ReplicaSet to create for `plan.creation`: the deployment's template, selector and labels with the hash added.
 // Fails with 400 if the template is not a JSON object.
-Result<std::string> new_set_body(const api::Deployment& deployment, const DeploymentPlan& plan);
+Result<nlohmann::json> new_set_body(const api::Deployment& deployment, const DeploymentPlan& plan);
 
-// A JSON merge patch with the set's uid as a precondition.
-std::string set_patch(const SetChange& change);
+// Carries out one step. `is_name_taken`: a ReplicaSet that is not the current one has the name of the one to create. If
+// the hub confirms that, collisionCount is raised, so that the next step uses another name.
+Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& deployment, const DeploymentPlan& plan,
+                              bool is_name_taken);
 
-// A JSON merge patch for the status subresource, with the deployment's uid as a precondition. `revision` becomes its
-// revision annotation; "" leaves it unchanged.
-std::string status_patch(const api::Deployment& deployment, const api::DeploymentStatus& status,
-                         const std::string& revision);
+// Writes the status and the revision annotation, unless the deployment has both. "" leaves the annotation unchanged.
+Effects write_deployment_status(const api::Deployment& deployment, const api::DeploymentStatus& status,
+                                const std::string& revision = "");
 
 }  // namespace kubeloop::controller_manager

@@ -8,7 +8,6 @@
 
 #include "controller-manager/field_values.hpp"
 #include "controller-manager/owned_pods.hpp"
-#include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {
@@ -38,12 +37,12 @@ bool has_condition(const api::PodDisruptionBudget& budget, std::string_view stat
   return current && current->status == status && current->reason == reason;
 }
 
-std::string budget_status_patch(const api::PodDisruptionBudget& budget, json status) {
+json budget_status_patch(const api::PodDisruptionBudget& budget, json status) {
   json patch = json::object();
   patch["metadata"]["uid"] = budget.metadata.uid;
   patch["metadata"]["resourceVersion"] = budget.metadata.resourceVersion;
   patch["status"] = std::move(status);
-  return api::json_text(patch);
+  return patch;
 }
 
 }  // namespace
@@ -84,8 +83,8 @@ Disrupted plan_disrupted(const api::StringMap& disrupted,
   return result;
 }
 
-std::optional<std::string> plan_status(const api::PodDisruptionBudget& budget, const BudgetNumbers& numbers,
-                                       WallTime now) {
+std::optional<nlohmann::json> plan_status(const api::PodDisruptionBudget& budget, const BudgetNumbers& numbers,
+                                          WallTime now) {
   const auto& old = budget.status;
   auto allowed = numbers.expected <= 0 ? 0 : std::max<std::int64_t>(numbers.healthy - numbers.desired, 0);
   const char* status = allowed > 0 ? "True" : "False";
@@ -108,8 +107,8 @@ std::optional<std::string> plan_status(const api::PodDisruptionBudget& budget, c
   return budget_status_patch(budget, std::move(out));
 }
 
-std::optional<std::string> plan_failed_status(const api::PodDisruptionBudget& budget, const std::string& message,
-                                              WallTime now) {
+std::optional<nlohmann::json> plan_failed_status(const api::PodDisruptionBudget& budget, const std::string& message,
+                                                 WallTime now) {
   const auto* current = api::find_condition(budget.status.conditions, "DisruptionAllowed");
   bool is_same = has_condition(budget, "False", "SyncFailed") && current->message == message;
   if (is_same && budget.status.disruptionsAllowed == 0) return std::nullopt;
@@ -134,7 +133,7 @@ std::optional<Duration> time_until_stale(const api::Pod& pod, WallTime now) {
   return std::max(since + kDisruptionTimeout - now, Duration::zero());
 }
 
-std::string stale_reset_patch(const api::Pod& pod, WallTime now) {
+nlohmann::json stale_reset_patch(const api::Pod& pod, WallTime now) {
   json condition = json::object();
   condition["type"] = "DisruptionTarget";
   condition["status"] = "False";
@@ -146,7 +145,7 @@ std::string stale_reset_patch(const api::Pod& pod, WallTime now) {
   patch["metadata"]["resourceVersion"] = pod.metadata.resourceVersion;
   patch["status"]["conditions"] = json::array();
   patch["status"]["conditions"].push_back(std::move(condition));
-  return api::json_text(patch);
+  return patch;
 }
 
 std::string go_selector_text(const std::optional<api::SelectorSpec>& selector) {

@@ -13,6 +13,8 @@
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
 
+#include <nlohmann/json.hpp>
+
 namespace kubeloop::controller_manager {
 
 // Whether the budget is relative to the replicas that the pods' controllers want, rather than to the existing pods.
@@ -43,16 +45,16 @@ struct BudgetNumbers {
 };
 // The strategic merge patch for the status; no value if the status is up to date. It applies only to the budget's
 // current revision, so that an eviction granted in the meantime is never lost.
-std::optional<std::string> plan_status(const api::PodDisruptionBudget& budget, const BudgetNumbers& numbers,
-                                       WallTime now);
+std::optional<nlohmann::json> plan_status(const api::PodDisruptionBudget& budget, const BudgetNumbers& numbers,
+                                          WallTime now);
 // The status patch for a budget whose numbers cannot be computed: it allows no evictions.
-std::optional<std::string> plan_failed_status(const api::PodDisruptionBudget& budget, const std::string& message,
-                                              WallTime now);
+std::optional<nlohmann::json> plan_failed_status(const api::PodDisruptionBudget& budget, const std::string& message,
+                                                 WallTime now);
 
 // How long until the pod's DisruptionTarget condition is stale; zero if it already is, no value if it will never be.
 std::optional<Duration> time_until_stale(const api::Pod& pod, WallTime now);
 // The strategic merge patch that resets a stale DisruptionTarget.
-std::string stale_reset_patch(const api::Pod& pod, WallTime now);
+nlohmann::json stale_reset_patch(const api::Pod& pod, WallTime now);
 
 // The selector as Go prints it, for event messages.
 std::string go_selector_text(const std::optional<api::SelectorSpec>& selector);

@@ -6,8 +6,8 @@
 #include "controller-manager/controllers/endpoints/subsets.hpp"
 #include "controller-manager/field_values.hpp"
 #include "controller-manager/owned_pods.hpp"
+#include "controller-manager/references.hpp"
 #include "controller-manager/service_endpoints.hpp"
-#include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -126,8 +126,8 @@ bool is_managed_endpoints(const api::Endpoints& endpoints) {
   return it != endpoints.metadata.labels.end() && it->second == kEndpointsManager;
 }
 
-std::optional<EndpointsWrite> plan_endpoints(const api::Service& service, const std::vector<PodPtr>& pods,
-                                             const api::Endpoints* current, std::optional<WallTime> trigger_time) {
+Effects plan_endpoints(const api::Service& service, const std::vector<PodPtr>& pods, const api::Endpoints* current,
+                       std::optional<WallTime> trigger_time) {
   auto subsets = pack_subsets(offers_of(service, pods));
   bool is_truncated = truncate_subsets(subsets, kMaxEndpointAddresses);
   json wanted = subsets_json(subsets);
@@ -136,33 +136,30 @@ std::optional<EndpointsWrite> plan_endpoints(const api::Service& service, const 
   bool was_truncated = annotations.contains(kOverCapacity);
   if (current && is_truncated == was_truncated && current->metadata.labels == labels &&
       comparable(current->subsets) == wanted) {
-    return std::nullopt;
+    return {};
   }
   annotations.erase(kOverCapacity);
   annotations.erase(kTriggerTimeAnnotation);
   if (is_truncated) annotations[kOverCapacity] = kTruncated;
   if (trigger_time) annotations[kTriggerTimeAnnotation] = trigger_text(*trigger_time);
-  json document = json::object();
-  auto& metadata = document["metadata"] = json::object();
-  EndpointsWrite write;
   if (current) {
-    metadata["uid"] = current->metadata.uid;
-    metadata["resourceVersion"] = current->metadata.resourceVersion;
-    metadata["labels"] = map_patch(current->metadata.labels, labels);
-    metadata["annotations"] = map_patch(current->metadata.annotations, annotations);
-    document["subsets"] = subsets.empty() ? json() : std::move(wanted);
-  } else {
-    write.is_new = true;
-    document["apiVersion"] = "v1";
-    document["kind"] = "Endpoints";
-    metadata["name"] = service.metadata.name;
-    metadata["namespace"] = service.metadata.namespace_;
-    metadata["labels"] = labels;
-    if (!annotations.empty()) metadata["annotations"] = annotations;
-    if (!subsets.empty()) document["subsets"] = std::move(wanted);
+    const Fields change{{"metadata.labels", map_patch(current->metadata.labels, labels)},
+                        {"metadata.annotations", map_patch(current->metadata.annotations, annotations)},
+                        {"subsets", subsets.empty() ? json() : std::move(wanted)}};
+    return Effects()
+        .update(api::kEndpoints, current->metadata, change)
+        .or_warn(reference_to(api::kEndpoints, current->metadata), "FailedToUpdateEndpoint",
+                 "Failed to update endpoint " + client::key_of(service) + ": ");
   }
-  write.body = api::json_text(document);
-  return write;
+  Fields fields{{"metadata.labels", labels}};
+  if (!annotations.empty()) fields.push_back({"metadata.annotations", annotations});
+  if (!subsets.empty()) fields.push_back({"subsets", std::move(wanted)});
+  auto about = reference_to(api::kEndpoints, service.metadata);
+  about.uid.clear();
+  return Effects()
+      .create(api::kEndpoints, about.namespace_, about.name, fields)
+      .or_warn(about, "FailedToCreateEndpoint",
+               "Failed to create endpoint for service " + client::key_of(service) + ": ");
 }
 
 }  // namespace kubeloop::controller_manager

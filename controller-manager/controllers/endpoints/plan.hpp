@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "controller-manager/effects.hpp"
 #include "controller-manager/service_endpoints.hpp"
 #include "libs/base/time.hpp"
 
@@ -16,14 +17,9 @@ inline constexpr const char* kEndpointsManager = "endpoint-controller";
 // Whether this controller created the object. Endpoints without the label belong to whoever created them.
 bool is_managed_endpoints(const api::Endpoints& endpoints);
 
-struct EndpointsWrite {
-  bool is_new = false;  // create the object; otherwise `body` is a JSON merge patch for the revision that was read
-  std::string body;
-};
-
 // `pods` are the pods that the service selects; `current` is null if the service has no Endpoints yet. `trigger_time`
-// becomes the annotation endpoints.kubernetes.io/last-change-trigger-time. No value if nothing has to be written.
-std::optional<EndpointsWrite> plan_endpoints(const api::Service& service, const std::vector<PodPtr>& pods,
-                                             const api::Endpoints* current, std::optional<WallTime> trigger_time);
+// becomes the annotation endpoints.kubernetes.io/last-change-trigger-time.
+Effects plan_endpoints(const api::Service& service, const std::vector<PodPtr>& pods, const api::Endpoints* current,
+                       std::optional<WallTime> trigger_time);
 
 }  // namespace kubeloop::controller_manager

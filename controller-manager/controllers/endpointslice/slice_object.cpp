@@ -8,7 +8,6 @@
 #include "controller-manager/field_values.hpp"
 #include "controller-manager/references.hpp"
 #include "controller-manager/service_endpoints.hpp"
-#include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -115,8 +114,8 @@ void set_trigger_time(SliceChange& change, std::optional<WallTime> trigger_time)
   if (trigger_time) annotations[kTriggerTimeAnnotation] = trigger_text(*trigger_time);
 }
 
-std::string new_slice_body(const api::Resource& owner_kind, const api::ObjectMeta& owner,
-                           const api::EndpointSlice& slice) {
+nlohmann::json new_slice_body(const api::Resource& owner_kind, const api::ObjectMeta& owner,
+                              const api::EndpointSlice& slice) {
   json document = json::object();
   document["apiVersion"] = "discovery.k8s.io/v1";
   document["kind"] = "EndpointSlice";
@@ -131,10 +130,10 @@ std::string new_slice_body(const api::Resource& owner_kind, const api::ObjectMet
   // null, as Kubernetes' Go client writes an empty list.
   document["endpoints"] = slice.endpoints.empty() ? json() : endpoints_json(slice);
   document["ports"] = slice.ports.empty() ? json() : ports_json(slice);
-  return api::json_text(document);
+  return document;
 }
 
-std::string slice_patch(const SliceChange& change) {
+nlohmann::json slice_patch(const SliceChange& change) {
   const auto& before = change.before->metadata;
   json patch = json::object();
   auto& metadata = patch["metadata"] = json::object();
@@ -144,7 +143,18 @@ std::string slice_patch(const SliceChange& change) {
   metadata["annotations"] = map_patch(before.annotations, change.after.metadata.annotations);
   patch["endpoints"] = endpoints_json(change.after);
   if (port_set_key(change.before->ports) != port_set_key(change.after.ports)) patch["ports"] = ports_json(change.after);
-  return api::json_text(patch);
+  return patch;
+}
+
+Effects write_slices(const api::Resource& owner_kind, const api::ObjectMeta& owner, const SlicePlan& plan) {
+  Effects effects;
+  for (const auto& change : plan.creates)
+    effects.append(
+        Write::create(api::kEndpointSlices, owner.namespace_, new_slice_body(owner_kind, owner, change.after)));
+  for (const auto& change : plan.updates)
+    effects.append(Write::update(api::kEndpointSlices, change.before->metadata, slice_patch(change)));
+  for (const auto& slice : plan.removes) effects.remove(api::kEndpointSlices, any_revision(slice->metadata));
+  return effects;
 }
 
 }  // namespace kubeloop::controller_manager

@@ -5,9 +5,12 @@
 #include <string>
 
 #include "controller-manager/controllers/endpointslice/plan.hpp"
+#include "controller-manager/effects.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/views/service.hpp"
 #include "libs/base/time.hpp"
+
+#include <nlohmann/json.hpp>
 
 namespace kubeloop::controller_manager {
 
@@ -33,9 +36,12 @@ std::string service_key_of(const api::EndpointSlice& slice);
 void set_trigger_time(SliceChange& change, std::optional<WallTime> trigger_time);
 
 // The slice to create, with `owner` as its controller.
-std::string new_slice_body(const api::Resource& owner_kind, const api::ObjectMeta& owner,
-                           const api::EndpointSlice& slice);
+nlohmann::json new_slice_body(const api::Resource& owner_kind, const api::ObjectMeta& owner,
+                              const api::EndpointSlice& slice);
 // A JSON merge patch for the revision that `change` was made from: fails with 409 if the slice has changed since.
-std::string slice_patch(const SliceChange& change);
+nlohmann::json slice_patch(const SliceChange& change);
+
+// One sequence: the creations, the updates, the deletions. `owner` becomes the controller of new slices.
+Effects write_slices(const api::Resource& owner_kind, const api::ObjectMeta& owner, const SlicePlan& plan);
 
 }  // namespace kubeloop::controller_manager

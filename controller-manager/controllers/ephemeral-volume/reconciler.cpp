@@ -31,14 +31,13 @@ Effects plan_ephemeral_claim(const api::Pod& pod, const api::Volume& volume, con
   }
   const auto wanted = api::decode_view<EphemeralClaimTemplate>(volume.ephemeral->volumeClaimTemplate.text);
   if (!wanted) return {};
-  Effects effects;
-  effects.on_refusal = {reference_to(pod), "Warning", "FailedBinding", fmt::format("{}: create PVC {}: ", about, name)};
-  return effects.create(
-      api::kPersistentVolumeClaims, pod.metadata.namespace_, name,
-      {{"metadata.labels", wanted->metadata.labels},
-       {"metadata.annotations", wanted->metadata.annotations},
-       {"metadata.ownerReferences", nlohmann::json::array({controller_reference(api::kPods, pod.metadata)})},
-       {"spec", nlohmann::json::parse(wanted->spec.text, nullptr, false)}});
+  return Effects()
+      .create(api::kPersistentVolumeClaims, pod.metadata.namespace_, name,
+              {{"metadata.labels", wanted->metadata.labels},
+               {"metadata.annotations", wanted->metadata.annotations},
+               {"metadata.ownerReferences", nlohmann::json::array({controller_reference(api::kPods, pod.metadata)})},
+               {"spec", nlohmann::json::parse(wanted->spec.text, nullptr, false)}})
+      .or_warn(reference_to(pod), "FailedBinding", fmt::format("{}: create PVC {}: ", about, name));
 }
 
 class EphemeralVolumes final : public PlanController {
@@ -73,7 +72,7 @@ class EphemeralVolumes final : public PlanController {
 
 }  // namespace
 
-std::unique_ptr<Controller> make_ephemeral_volumes(ControllerContext context) {
+std::unique_ptr<Controller> make_ephemeral_volumes(const ControllerContext& context) {
   return std::make_unique<EphemeralVolumes>(context);
 }
 

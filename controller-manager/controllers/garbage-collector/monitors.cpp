@@ -18,35 +18,32 @@ bool is_collectable(const ServedKind& kind) {
 Monitors::Monitors(const ControllerContext& context, Handler handler)
     : context_(context), handler_(std::move(handler)) {
   auto& shared = context.informers;
-  use_shared(shared.nodes, api::kNodes);
-  use_shared(shared.pods, api::kPods);
-  use_shared(shared.namespaces, api::kNamespaces);
-  use_shared(shared.service_accounts, api::kServiceAccounts);
-  use_shared(shared.replica_sets, api::kReplicaSets);
-  use_shared(shared.deployments, api::kDeployments);
-  use_shared(shared.stateful_sets, api::kStatefulSets);
-  use_shared(shared.daemon_sets, api::kDaemonSets);
-  use_shared(shared.revisions, api::kControllerRevisions);
-  use_shared(shared.cron_jobs, api::kCronJobs);
-  use_shared(shared.replication_controllers, api::kReplicationControllers);
-  use_shared(shared.jobs, api::kJobs);
-  use_shared(shared.services, api::kServices);
-  use_shared(shared.endpoint_slices, api::kEndpointSlices);
-  use_shared(shared.endpoints, api::kEndpoints);
-  use_shared(shared.disruption_budgets, api::kPodDisruptionBudgets);
-  use_shared(shared.claims, api::kPersistentVolumeClaims);
-  use_shared(shared.volumes, api::kPersistentVolumes);
-  use_shared(shared.storage_classes, api::kStorageClasses);
+  use_shared(shared.nodes);
+  use_shared(shared.pods);
+  use_shared(shared.namespaces);
+  use_shared(shared.service_accounts);
+  use_shared(shared.replica_sets);
+  use_shared(shared.deployments);
+  use_shared(shared.stateful_sets);
+  use_shared(shared.daemon_sets);
+  use_shared(shared.revisions);
+  use_shared(shared.cron_jobs);
+  use_shared(shared.replication_controllers);
+  use_shared(shared.jobs);
+  use_shared(shared.services);
+  use_shared(shared.endpoint_slices);
+  use_shared(shared.endpoints);
+  use_shared(shared.disruption_budgets);
+  use_shared(shared.claims);
+  use_shared(shared.volumes);
+  use_shared(shared.storage_classes);
   // Node leases change every few seconds, so they are not watched twice.
-  use_shared(shared.node_leases, api::kLeases, "metadata.namespace!=kube-node-lease");
+  use_shared(shared.node_leases, "metadata.namespace!=kube-node-lease");
 }
 
-template <class T>
-void Monitors::use_shared(client::Informer<T>& informer, const api::Resource& resource, std::string other_selector) {
-  informer.add_handler([this, api_version = resource.api_version(), kind = resource.kind](
-                           const auto& before, const auto& after, std::uint64_t revision) {
-    handler_(api_version, kind, before ? &before->metadata : nullptr, after ? &after->metadata : nullptr, revision);
-  });
+void Monitors::use_shared(AnyInformer& informer, std::string other_selector) {
+  const api::Resource& resource = informer.kind();
+  informer.add_metadata_handler(std::bind_front(std::cref(handler_), resource.api_version(), resource.kind));
   Shared entry;
   entry.is_synced = [&informer] { return informer.is_synced(); };
   entry.other_selector = std::move(other_selector);

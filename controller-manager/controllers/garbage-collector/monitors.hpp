@@ -41,8 +41,7 @@ class Monitors {
  private:
   using Key = std::tuple<std::string, std::string, std::string>;  // group, plural, version
 
-  template <class T>
-  void use_shared(client::Informer<T>& informer, const api::Resource& resource, std::string other_selector = "");
+  void use_shared(AnyInformer& informer, std::string other_selector = "");
   void start(const Key& key, const ServedKind& kind);
   const KindWatch* find_monitor(const ServedKind& in_any_version) const;
   // Reports the objects of `stopped` as deleted, except those that `successor` has. It may be null.

@@ -1,6 +1,7 @@
 // Processes two queues: objects that may have to be deleted, and owners being deleted whose dependents must be
 // orphaned.
 #include "controller-manager/controllers/garbage-collector/reconciler.hpp"
+#include "controller-manager/controllers/factories.hpp"
 
 #include <fmt/core.h>
 
@@ -376,6 +377,10 @@ Result<ServedKind> GarbageCollector::kind_of(const std::string& api_version, con
   if (const auto* served = kinds_.kinds().find(api_version, kind)) return *served;
   may_have_new_kinds_ = true;
   return failure(404, "NotFound", fmt::format("no kind {} is served in version {}", kind, api_version));
+}
+
+std::unique_ptr<Controller> make_garbage_collector(const ControllerContext& context) {
+  return std::make_unique<GarbageCollector>(context);
 }
 
 }  // namespace kubeloop::controller_manager

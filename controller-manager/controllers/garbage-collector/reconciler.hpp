@@ -1,6 +1,10 @@
 // The garbage collector: deletes objects whose owners are all gone, completes foreground deletions when the blocking
 // dependents are gone, and removes owner references when an owner is orphaned. The graph only suggests work; every
 // decision is checked against the API server. Source: Kubernetes' garbage collector.
+//
+// It is the one controller that is no PlanController: it alternates between reading the hub and writing, and each
+// answer changes its graph and decides the next request, so its work on one object cannot be told beforehand as
+// Effects.
 #pragma once
 #include <deque>
 #include <memory>

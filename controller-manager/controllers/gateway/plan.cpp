@@ -173,7 +173,7 @@ Effects plan_gateway(const GatewayWorld& world, const api::Gateway& gateway) {
   // Its Service is the only sign that a Gateway was served, and so goes last.
   if (world.controller_of(gateway).empty() && !written.writes.empty()) return written;
   auto effects = plan_gateway_service(world, gateway);
-  effects.writes.insert(effects.writes.end(), written.writes.begin(), written.writes.end());
+  if (!written.writes.empty()) effects.append(written.writes[0][0]);
   return effects;
 }
 

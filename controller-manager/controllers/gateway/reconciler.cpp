@@ -99,8 +99,7 @@ class GatewayController final : public PlanController {
 
 }  // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): every ControllerFactory takes it so
-std::unique_ptr<Controller> make_gateway_controller(ControllerContext context) {
+std::unique_ptr<Controller> make_gateway_controller(const ControllerContext& context) {
   return std::make_unique<GatewayController>(context);
 }
 

@@ -36,10 +36,9 @@ Effects create_gateway_service(const api::Gateway& gateway, const std::set<std::
                 {"spec.ports", gateway_service_ports(ports)}};
   if (const auto address = wanted_gateway_address(gateway); !address.empty())
     fields.push_back({"spec.loadBalancerIP", address});
-  Effects effects;
-  effects.on_refusal = {reference_to(api::kGateways, gateway.metadata), "Warning", "FailedCreate",
-                        "Error creating the Service: "};
-  return effects.create(api::kServices, gateway.metadata.namespace_, gateway_service_name(gateway), fields);
+  return Effects()
+      .create(api::kServices, gateway.metadata.namespace_, gateway_service_name(gateway), fields)
+      .or_warn(reference_to(api::kGateways, gateway.metadata), "FailedCreate", "Error creating the Service: ");
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ bool can_count(const api::Pod& pod, const api::Job& job) {
   return !is_indexed(job) || is_below(completion_index(pod), job);
 }
 
-void count_pods(Assessment& a, const std::set<std::string>& untracked) {
+void count_pods(Assessment& a) {
   const api::Job& job = *a.job;
   const auto& uncounted = job.status.uncountedTerminatedPods;
   std::set<std::string> was_succeeded(uncounted.succeeded.begin(), uncounted.succeeded.end());
@@ -31,7 +31,7 @@ void count_pods(Assessment& a, const std::set<std::string>& untracked) {
     if (is_active(*pod)) a.active.push_back(pod);
     if (is_active(*pod) && is_ready(*pod)) ++a.ready;
     if (is_terminating(*pod)) ++a.terminating;
-    if (!is_tracked(*pod) || untracked.contains(uid)) continue;
+    if (!is_tracked(*pod)) continue;
     a.tracked.insert(uid);
     if (!can_count(*pod, job)) continue;
     if (pod->status.phase == "Succeeded" && !was_succeeded.contains(uid)) a.newly_succeeded.push_back(pod);
@@ -174,7 +174,7 @@ api::Condition job_condition(std::string type, std::string status, std::string r
   return condition;
 }
 
-Assessment assess(JobPtr job, JobPods pods, const std::set<std::string>& untracked, WallTime now) {
+Assessment assess(JobPtr job, JobPods pods, WallTime now) {
   Assessment a;
   a.job = std::move(job);
   a.pods = std::move(pods);
@@ -187,7 +187,7 @@ Assessment assess(JobPtr job, JobPods pods, const std::set<std::string>& untrack
   a.failure_policy = pod_failure_policy_of(*a.job);
   a.start_time = a.job->status.startTime;
   if (a.start_time.empty() && !is_suspended(*a.job)) a.start_time = api::format_time(now);
-  count_pods(a, untracked);
+  count_pods(a);
   judge_conditions(a, now);
   if (!a.ending) judge_limits(a, now);
   if (is_indexed(*a.job)) judge_indexes(a, now);

@@ -40,8 +40,7 @@ struct Assessment {
   std::optional<Duration> deadline_in;  // time left of spec.activeDeadlineSeconds
 };
 
-// `untracked` are the uids of pods whose finalizer has been removed although the informer still shows it.
-Assessment assess(JobPtr job, JobPods pods, const std::set<std::string>& untracked, WallTime now);
+Assessment assess(JobPtr job, JobPods pods, WallTime now);
 
 api::Condition job_condition(std::string type, std::string status, std::string reason, std::string message,
                              WallTime now);

@@ -1,4 +1,4 @@
-// Builds the JSON bodies that create pods for a Job, patch them and update the Job's status.
+// Builds the JSON bodies that create pods for a Job and update the Job's status.
 #include "controller-manager/controllers/job/request_bodies.hpp"
 
 #include <algorithm>
@@ -6,7 +6,6 @@
 
 #include "controller-manager/field_values.hpp"
 #include "controller-manager/references.hpp"
-#include "libs/api/codec/json_text.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/views/meta.hpp"
 
@@ -62,20 +61,9 @@ void add_index(const Assessment& a, std::int64_t index, json& metadata, json& sp
   if (ignored > 0) metadata["annotations"][kIndexIgnoredFailures] = std::to_string(ignored);
 }
 
-json patch_of(const api::Pod& pod) {
-  json patch = json::object();
-  patch["metadata"]["uid"] = pod.metadata.uid;
-  return patch;
-}
-
-void remove_finalizer(json& patch) {
-  patch["metadata"]["$deleteFromPrimitiveList/finalizers"] = json::array();
-  patch["metadata"]["$deleteFromPrimitiveList/finalizers"].push_back(kTrackingFinalizer);
-}
-
 }  // namespace
 
-Result<std::string> job_pod_body(const Assessment& a, std::optional<std::int64_t> index) {
+Result<nlohmann::json> job_pod_body(const Assessment& a, std::optional<std::int64_t> index) {
   const api::Job& job = *a.job;
   json pattern = json::parse(job.spec.template_.text, nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
@@ -87,7 +75,7 @@ Result<std::string> job_pod_body(const Assessment& a, std::optional<std::int64_t
   if (std::ranges::find(finalizers, json(kTrackingFinalizer)) == finalizers.end())
     finalizers.push_back(kTrackingFinalizer);
   if (index) add_index(a, *index, metadata, pod["spec"]);
-  return api::json_text(pod);
+  return pod;
 }
 
 bool is_claimed_by(const api::Job& job, const api::Pod& pod) {
@@ -102,30 +90,8 @@ bool is_claimed_by(const api::Job& job, const api::Pod& pod) {
   return selector && selector->matches(pod.metadata.labels);
 }
 
-std::string adoption_patch(const api::Job& job, const api::Pod& pod) {
-  json patch = patch_of(pod);
-  patch["metadata"]["ownerReferences"].push_back(controller_reference(api::kJobs, job.metadata));
-  patch["metadata"]["finalizers"].push_back(kTrackingFinalizer);
-  return patch.dump();
-}
-
-std::string release_patch(const api::Pod& pod, const std::string& job_uid) {
-  json reference = json::object();
-  reference["$patch"] = "delete";
-  reference["uid"] = job_uid;
-  json patch = patch_of(pod);
-  patch["metadata"]["ownerReferences"].push_back(std::move(reference));
-  if (is_tracked(pod)) remove_finalizer(patch);
-  return patch.dump();
-}
-
-std::string untrack_patch(const api::Pod& pod) {
-  json patch = patch_of(pod);
-  remove_finalizer(patch);
-  return patch.dump();
-}
-
-std::string job_status_patch(const api::Job& job, const api::JobStatus& status, const std::string& resource_version) {
+nlohmann::json job_status_patch(const api::Job& job, const api::JobStatus& status,
+                                const std::string& resource_version) {
   json patch = json::object();
   patch["metadata"]["uid"] = job.metadata.uid;
   patch["metadata"]["resourceVersion"] = resource_version;
@@ -142,7 +108,7 @@ std::string job_status_patch(const api::Job& job, const api::JobStatus& status, 
   if (job.spec.backoffLimitPerIndex) s["failedIndexes"] = status.failedIndexes;
   s["uncountedTerminatedPods"]["succeeded"] = null_if_empty(status.uncountedTerminatedPods.succeeded);
   s["uncountedTerminatedPods"]["failed"] = null_if_empty(status.uncountedTerminatedPods.failed);
-  return api::json_text(patch);
+  return patch;
 }
 
 }  // namespace kubeloop::controller_manager

@@ -89,7 +89,7 @@ class LoadBalancers final : public PlanController {
         .normal(about, "EnsuredLoadBalancer", "Ensured load balancer");
   }
 
-  client::Informer<Balanced>& services_ = control(informers_.of<Balanced>(api::kServices, "spec.type=LoadBalancer"));
+  Informer<Balanced>& services_ = control(informers_.of<Balanced>(api::kServices, "spec.type=LoadBalancer"));
   api::StringMap addresses_;  // by Service
   std::multiset<std::string> taken_{std::string(api::kIngressAddress)};
   std::set<std::string> refused_;  // Services that wait for an address to become free
@@ -112,7 +112,7 @@ class IngressAddresses final : public PlanController {
  public:
   explicit IngressAddresses(const ControllerContext& context)
       : PlanController(context, {.queue = "ingress", .is_add_on = true}) {
-    classes_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+    classes_->add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       for (const auto& [key, ingress] : ingresses_.objects()) {
         if (class_of(*ingress) == (after ? after : before)->metadata.name) queue_.add(key, revision);
       }
@@ -125,8 +125,8 @@ class IngressAddresses final : public PlanController {
   }
 
   awaitable<Result<Effects>> ask_and_plan(std::string key, client::Cause) override {
-    if (!std::exchange(watches_classes_, true)) context_.tasks.spawn("ingressclasses", classes_.run());
-    co_await classes_.wait_until_synced();
+    if (!std::exchange(watches_classes_, true)) context_.tasks.spawn("ingressclasses", classes_->run());
+    co_await classes_->wait_until_synced();
     co_return plan(key);
   }
 
@@ -134,10 +134,10 @@ class IngressAddresses final : public PlanController {
     const auto ingress = ingresses_.find(key);
     if (!ingress) return {};
     const auto name = class_of(*ingress);
-    const bool is_served = name == api::kBuiltInIngressClass || classes_.find(name);
+    const bool is_served = name == api::kBuiltInIngressClass || classes_->find(name);
     const auto& addresses = ingress->status.loadBalancer.ingress;
     if (addresses.empty()) {
-      if (!classes_.find(name) && !classes_.find(api::kBuiltInIngressClass)) return plan_built_in_ingress_class();
+      if (!classes_->find(name) && !classes_->find(api::kBuiltInIngressClass)) return plan_built_in_ingress_class();
       if (is_served) return publish_address(api::kIngresses, *ingress, api::kIngressAddress);
     } else if (!is_served && addresses.size() == 1 && addresses[0].ip == api::kIngressAddress) {
       return Effects().patch(api::kIngresses, ingress->metadata, {{"status.loadBalancer.ingress", nullptr}}, "status");
@@ -145,19 +145,19 @@ class IngressAddresses final : public PlanController {
     return {};
   }
 
-  client::Informer<Balanced>& ingresses_ = control(informers_.of<Balanced>(api::kIngresses));
-  client::Informer<api::IngressClass> classes_{context_.env, context_.client, api::kIngressClasses,
-                                               client::ListOptions()};
+  Informer<Balanced>& ingresses_ = control(informers_.of<Balanced>(api::kIngresses));
+  const std::shared_ptr<Informer<api::IngressClass>> classes_ = std::make_shared<Informer<api::IngressClass>>(
+      context_.env, context_.client, api::kIngressClasses, client::ListOptions());
   bool watches_classes_ = false;
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> make_load_balancers(ControllerContext context) {
+std::unique_ptr<Controller> make_load_balancers(const ControllerContext& context) {
   return std::make_unique<LoadBalancers>(context);
 }
 
-std::unique_ptr<Controller> make_ingress_addresses(ControllerContext context) {
+std::unique_ptr<Controller> make_ingress_addresses(const ControllerContext& context) {
   return std::make_unique<IngressAddresses>(context);
 }
 

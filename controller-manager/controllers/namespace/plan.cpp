@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include "controller-manager/field_values.hpp"
-#include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {
@@ -17,8 +16,6 @@ using nlohmann::json;
 
 // Typical time for the garbage collector or another controller to remove its finalizer.
 constexpr std::int64_t kFinalizerEstimate = 15;
-constexpr Duration kFirstRetry = std::chrono::milliseconds(5);
-constexpr Duration kLongestRetry = std::chrono::seconds(60);
 
 // A condition that is True with the message `bad`, or False if `bad` is empty.
 WantedCondition failure_condition(const char* type, const char* bad_reason, std::string bad, const char* good_reason,
@@ -127,14 +124,8 @@ std::int64_t pods_estimate(const std::vector<std::shared_ptr<const api::Pod>>& p
   return longest;
 }
 
-Duration retry_delay(int failures) {
-  Duration delay = kFirstRetry;
-  for (int i = 0; i < failures && delay < kLongestRetry; ++i) delay *= 2;
-  return std::min(delay, kLongestRetry);
-}
-
-std::optional<std::string> plan_conditions(const api::Namespace& namespace_, const ContentRemoval& removal,
-                                           WallTime now) {
+std::optional<nlohmann::json> plan_conditions(const api::Namespace& namespace_, const ContentRemoval& removal,
+                                              WallTime now) {
   json conditions = json::array();
   for (const auto& wanted : wanted_conditions(removal)) {
     auto change = condition_change(namespace_.status.conditions, wanted, now);
@@ -144,21 +135,15 @@ std::optional<std::string> plan_conditions(const api::Namespace& namespace_, con
   json patch = json::object();
   patch["metadata"]["uid"] = namespace_.metadata.uid;
   patch["status"]["conditions"] = std::move(conditions);
-  return api::json_text(patch);
+  return patch;
 }
 
-Result<std::string> finalized_body(const std::string& namespace_json) {
-  json document = json::parse(namespace_json, nullptr, false);
-  if (!document.is_object()) return failure(500, "InternalError", "the namespace cannot be read");
-  json kept = json::array();
-  if (document.contains("spec") && document["spec"].is_object()) {
-    for (const auto& one : document["spec"].value("finalizers", json::array())) {
-      if (one != kNamespaceFinalizer) kept.push_back(one);
-    }
-  }
-  document["spec"] = json::object();
-  document["spec"]["finalizers"] = std::move(kept);
-  return api::json_text(document);
+Effects plan_finalizing(const std::string& text) {
+  auto namespace_ = api::decode_view<api::Namespace>(text);
+  if (!namespace_) return {};
+  std::erase(namespace_->spec.finalizers, kNamespaceFinalizer);
+  const auto change = document_of({{"spec.finalizers", namespace_->spec.finalizers}});
+  return Effects().add(Write::update(api::kNamespaces, namespace_->metadata, change, "finalize").starting_from(text));
 }
 
 }  // namespace kubeloop::controller_manager

@@ -9,10 +9,13 @@
 #include <string>
 #include <vector>
 
+#include "controller-manager/effects.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
+
+#include <nlohmann/json.hpp>
 
 namespace kubeloop::controller_manager {
 
@@ -53,15 +56,11 @@ std::int64_t pods_estimate(const std::vector<std::shared_ptr<const api::Pod>>& p
 inline Duration requeue_delay(std::int64_t estimate_seconds) {
   return std::chrono::seconds(estimate_seconds / 2 + 1);
 }
-// The delay after `failures` earlier consecutive errors: 5 ms, doubling up to one minute. Source:
-// nsControllerRateLimiter.
-Duration retry_delay(int failures);
-
 // The patch for status.conditions; no value if they are up to date.
-std::optional<std::string> plan_conditions(const api::Namespace& namespace_, const ContentRemoval& removal,
-                                           WallTime now);
+std::optional<nlohmann::json> plan_conditions(const api::Namespace& namespace_, const ContentRemoval& removal,
+                                              WallTime now);
 
-// The body of PUT /finalize: the namespace as read, without our finalizer. Fails if the JSON is invalid.
-Result<std::string> finalized_body(const std::string& namespace_json);
+// Removes this controller's finalizer from the namespace, whose text this is.
+Effects plan_finalizing(const std::string& text);
 
 }  // namespace kubeloop::controller_manager

@@ -1,326 +1,264 @@
-// Checks all nodes periodically, and updates the conditions, taints and pods of those that stopped or resumed
-// reporting.
-#include "controller-manager/controllers/node-lifecycle/reconciler.hpp"
+// The node lifecycle controller: detects nodes that have stopped reporting, sets their conditions to Unknown and their
+// pods to not ready, and keeps node taints in line with node conditions. Everything is reverted when the node returns.
+// Source: Kubernetes' node lifecycle controller.
+#include <set>
+#include <unordered_map>
 
-#include <fmt/core.h>
-
-#include <algorithm>
-
-#include "controller-manager/object_writes.hpp"
+#include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/controllers/node-lifecycle/node_writer.hpp"
+#include "controller-manager/controllers/node-lifecycle/zone_plan.hpp"
+#include "controller-manager/plan_controller.hpp"
 #include "controller-manager/references.hpp"
 #include "libs/api/node_rules.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
 
-constexpr Duration kZonePoll = std::chrono::milliseconds(100);
-constexpr std::string_view kLeaseNamespace = "kube-node-lease";
+using NodePtr = std::shared_ptr<const api::Node>;
+
+constexpr Duration kZonePoll = 100ms;
+
+// Updates the NoSchedule taints of a node from its conditions, and its deprecated labels.
+Effects plan_node_marks(const api::Node& node, WallTime now) {
+  auto effects = write_taints(node, no_schedule_change(node), now);
+  if (const auto labels = beta_labels_to_set(node); !labels.empty())
+    effects.patch(api::kNodes, any_revision(node.metadata), {{"metadata.labels", labels}});
+  return effects;
+}
+
+// Marks a newly bound pod as not ready if its node is not ready.
+class NewlyBoundPods final : public PlanController {
+ public:
+  explicit NewlyBoundPods(const ControllerContext& context)
+      : PlanController(context, {"node_lifecycle_controller_pods", "node-controller"}) {
+    read(informers_.nodes);
+    read(informers_.pods).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      if (!after || after->spec.nodeName.empty()) return;
+      if (!before || before->spec.nodeName != after->spec.nodeName) queue_.add(client::key_of(*after), revision);
+    });
+  }
+
+ private:
+  Effects plan(const std::string& key) override {
+    const auto pod = informers_.pods.find(key);
+    const auto node = pod ? informers_.nodes.find(pod->spec.nodeName) : nullptr;
+    Effects effects;
+    if (node && wanted_no_execute(*node) != NoExecute::kNone) mark_not_ready(*pod, wall(), effects);
+    return effects;
+  }
+};
+
+// Two keys are timers: "check" looks at all nodes once in each period, and "zones" lets waiting nodes have their
+// NoExecute taints at the rates of their zones. They write nothing, but queue keys of the form "ACTION NODE".
+class NodeLifecycle final : public PlanController {
+ public:
+  explicit NodeLifecycle(const ControllerContext& context) : PlanController(context, {"", "node-controller"}) {
+    run_beside(plan_each(context, {"node_lifecycle_controller"}, informers_.nodes, plan_node_marks));
+    run_beside(std::make_unique<NewlyBoundPods>(context));
+    read(informers_.pods);
+    read(informers_.nodes).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      auto& watched = watched_[(after ? after : before)->metadata.name];
+      watched.node = after;
+      // Update the health now, so that the grace period starts when the change arrives and not at the next check.
+      if (after && watched.health) update_health(*after, watched);
+    });
+    read(informers_.node_leases).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      auto& watched = watched_[(after ? after : before)->metadata.name];
+      watched.lease = after;
+      if (after && watched.node && watched.health) note_renewal(*watched.health, after->spec.renewTime, wall());
+    });
+    queue_.add("check", client::Cause());
+  }
+
+ private:
+  // Everything the controller remembers about one node, in one place because every node is looked up every few seconds.
+  struct Watched {
+    NodePtr node;
+    std::shared_ptr<const api::Lease> lease;
+    std::optional<NodeHealth> health;
+    // Derived from the node object `derived_from`; recomputed when the node changes.
+    NodePtr derived_from;
+    bool is_healthy = false;  // Ready and without a NoExecute taint
+    bool is_counted = false;  // counts for its zone's state
+    std::string zone;
+  };
+
+  Effects plan(const std::string& key) override {
+    if (key == "check") return check_nodes();
+    if (key == "zones") return open_zones();
+    const auto action = key.substr(0, key.find(' '));
+    const auto node = informers_.nodes.find(key.substr(action.size() + 1));
+    if (!node) return {};
+    if (action == "silent") return plan_unknown(*node);
+    if (action == "mark") return plan_pods_not_ready(*node);
+    auto effects = write_taints(
+        *node, no_execute_change(*node, action == "taint" ? wanted_no_execute(*node) : NoExecute::kNone), wall());
+    if (action == "taint") effects.cause = node->metadata.revision();
+    return effects;
+  }
+
+  Effects check_nodes() {
+    update_known_nodes(informers_.nodes.objects());
+    std::map<std::string, ZoneCount> counts;
+    for (const auto& [name, node] : known_) check_node(node, watched_[name], counts);
+    const auto disruption = plan_disruption(zone_states_, counts, rates());
+    zone_states_ = disruption.states;
+    for (const auto& [name, rate] : disruption.new_rates) zone(name).set_rate(rate, context_.env.clock.now());
+    if (disruption.are_all_zones_down) {
+      context_.env.log.warning("no node of any zone is ready: evictions stop");
+      // If every node seems down, the fault is more likely on our side.
+      for (const auto& [name, node] : known_) {
+        zone(api::zone_key(*node)).remove(name);
+        queue_.add("untaint " + name, client::Cause());
+      }
+    }
+    if (disruption.is_any_zone_back) {
+      for (auto& [name, watched] : watched_) {
+        if (watched.health) watched.health->probe = watched.health->fresh_until = wall();
+      }
+    }
+    // By then the informer shows the new conditions, and the NoSchedule taints have been written.
+    if (is_any_zone_open()) queue_.add_after("zones", kZonePoll, client::Cause());
+    return Effects().again_within(context_.options.node_monitor_period);
+  }
+
+  void check_node(const NodePtr& node, Watched& watched, std::map<std::string, ZoneCount>& counts) {
+    if (watched.derived_from != node) {
+      watched.derived_from = node;
+      watched.is_healthy = ready_status(*node) == "True" && current_no_execute(*node) == NoExecute::kNone;
+      watched.is_counted = is_counted(*node);
+      watched.zone = api::zone_key(*node);
+    }
+    const bool is_fresh = watched.is_healthy && watched.health && wall() <= watched.health->fresh_until;
+    const bool falls_silent = !is_fresh && update_health(*node, watched) && !unknown_conditions(*node).empty();
+    const bool is_ready = !falls_silent && (watched.is_healthy || ready_status(*node) == "True");
+    if (watched.is_counted) ++(is_ready ? counts[watched.zone].ready : counts[watched.zone].not_ready);
+    const auto& name = node->metadata.name;
+    if (is_ready) {
+      unmarked_.erase(name);
+      zone(watched.zone).remove(name);
+      if (!watched.is_healthy) queue_.add("taint " + name, client::Cause());
+      return;
+    }
+    if (falls_silent) {
+      queue_.add("silent " + name, client::Cause());
+    } else if (!api::find_condition(node->status.conditions, "Ready")) {
+      return;  // still within its startup grace period
+    } else if (unmarked_.contains(name)) {
+      queue_.add("mark " + name, client::Cause());
+    }
+    const auto current = current_no_execute(*node);
+    if (current == NoExecute::kNone) return zone(watched.zone).add(name);
+    if (falls_silent || current != wanted_no_execute(*node))
+      queue_.add_after("taint " + name, kZonePoll, client::Cause());
+  }
+
+  Effects open_zones() {
+    for (auto& [name, waiting] : zones_) {
+      while (const auto node = waiting.take(context_.env.clock.now())) queue_.add("taint " + *node, client::Cause());
+    }
+    return is_any_zone_open() ? Effects().again_within(kZonePoll) : Effects();
+  }
+
+  Effects plan_unknown(const api::Node& node) {
+    const auto& name = node.metadata.name;
+    if (!update_health(node, watched_[name])) return {};
+    auto effects = write_unknown(node, wall());
+    if (ready_status(node) != "True") return effects;
+    // From now on: if only the answer gets lost, the next check sees no change, but must still mark the pods.
+    unmarked_.insert(name);
+    effects.then = [this, about = reference_to(node)](const Outcome& outcome) {
+      const auto written = api::decode_view<api::AnyObject>(outcome.answer);
+      if (!written) return Effects();
+      runner_.record({"Normal", "NodeNotReady", fmt::format("Node {} status is now: NodeNotReady", about.name), about},
+                     written->metadata.revision());
+      queue_.add("mark " + about.name, written->metadata.revision());
+      return Effects();
+    };
+    return effects;
+  }
+
+  Effects plan_pods_not_ready(const api::Node& node) {
+    Effects effects;
+    if (!unmarked_.contains(node.metadata.name)) return effects;
+    for (const auto& [key, pod] : informers_.pods_by_node.on(node.metadata.name)) mark_not_ready(*pod, wall(), effects);
+    effects.then = [this, name = node.metadata.name](const Outcome& outcome) {
+      if (!outcome.error) unmarked_.erase(name);
+      return Effects();
+    };
+    return effects;
+  }
+
+  // Records events for added and removed nodes since the last check and forgets the removed ones.
+  void update_known_nodes(const std::map<std::string, NodePtr>& nodes) {
+    auto is_same = [](const auto& old, const auto& now) {
+      return old.second == now.second ||
+             (old.first == now.first && old.second->metadata.uid == now.second->metadata.uid);
+    };
+    if (std::ranges::equal(known_, nodes, is_same)) {  // the usual case
+      auto now = nodes.begin();
+      for (auto& [name, node] : known_) node = (now++)->second;
+      return;
+    }
+    for (const auto& [name, node] : nodes) {
+      auto it = known_.find(name);
+      if (it != known_.end() && it->second->metadata.uid == node->metadata.uid) continue;
+      runner_.record({"Normal", "RegisteredNode",
+                      fmt::format("Node {} event: Registered Node {} in Controller", name, name), reference_to(*node)},
+                     node->metadata.revision());
+    }
+    for (const auto& [name, node] : known_) {
+      auto it = nodes.find(name);
+      if (it != nodes.end() && it->second->metadata.uid == node->metadata.uid) continue;
+      runner_.record({"Normal", "RemovingNode",
+                      fmt::format("Node {} event: Removing Node {} from Controller", name, name), reference_to(*node)},
+                     client::Cause());
+      watched_[name].health.reset();
+      unmarked_.erase(name);
+      zone(api::zone_key(*node)).remove(name);
+    }
+    known_ = nodes;
+  }
+
+  // Updates what is known about the node's heartbeats. Returns whether the node is stale.
+  bool update_health(const api::Node& node, Watched& watched) {
+    const auto& options = context_.options;
+    GracePeriods grace{options.node_monitor_grace_period, options.node_startup_grace_period};
+    static const std::string kNever;
+    const auto& renewed = watched.lease ? watched.lease->spec.renewTime : kNever;
+    auto verdict = judge_health(std::move(watched.health), node, renewed, context_.env.clock.wall(), grace);
+    watched.health = std::move(verdict.health);
+    return verdict.is_stale;
+  }
+
+  bool is_any_zone_open() const {
+    return std::ranges::any_of(zones_, [](const auto& one) { return one.second.is_open(); });
+  }
+
+  ZoneQueue& zone(const std::string& name) {
+    return zones_.try_emplace(name, context_.options.node_eviction_rate).first->second;
+  }
+
+  EvictionRates rates() const {
+    EvictionRates rates;
+    rates.normal = context_.options.node_eviction_rate;
+    rates.secondary = context_.options.secondary_node_eviction_rate;
+    rates.large_zone = context_.options.large_cluster_size_threshold;
+    rates.unhealthy_share = context_.options.unhealthy_zone_threshold;
+    return rates;
+  }
+
+  std::map<std::string, NodePtr> known_;  // as of the last check
+  std::unordered_map<std::string, Watched> watched_;
+  std::set<std::string> unmarked_;  // silent nodes whose pods have not all been marked not ready
+  std::map<std::string, ZoneQueue> zones_;
+  std::map<std::string, ZoneState> zone_states_;
+};
 
 }  // namespace
 
-NodeLifecycle::NodeLifecycle(ControllerContext context)
-    : context_(std::move(context)),
-      events_(context_.env.child("events"), context_.tasks, context_.client, "node-controller", ""),
-      node_queue_(context_.env.child("node-queue")),
-      pod_queue_(context_.env.child("pod-queue")),
-      node_marks_(*this),
-      new_pods_(*this) {
-  context_.informers.nodes.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-    auto& watched = watched_[(after ? after : before)->metadata.name];
-    watched.node = after;
-    if (!after) return;
-    node_queue_.add(after->metadata.name, revision);
-    // Update the health now, so that the grace period starts when the change arrives and not at the next check.
-    if (watched.health) update_health(*after, watched);
-  });
-  context_.informers.node_leases.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-    const auto& metadata = (after ? after : before)->metadata;
-    if (metadata.namespace_ != kLeaseNamespace) return;
-    auto& watched = watched_[metadata.name];
-    watched.lease = after;
-    if (after && watched.node && watched.health) {
-      note_renewal(*watched.health, after->spec.renewTime, context_.env.clock.wall());
-    }
-  });
-  context_.informers.pods.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-    if (!after || after->spec.nodeName.empty()) return;
-    if (!before || before->spec.nodeName != after->spec.nodeName) pod_queue_.add(client::key_of(*after), revision);
-  });
-}
-
-std::vector<std::pair<std::string, const client::WorkQueue*>> NodeLifecycle::queues() const {
-  return {{"node_lifecycle_controller", &node_queue_}, {"node_lifecycle_controller_pods", &pod_queue_}};
-}
-
-awaitable<void> NodeLifecycle::run() {
-  co_await context_.informers.nodes.wait_until_synced();
-  co_await context_.informers.pods.wait_until_synced();
-  co_await context_.informers.node_leases.wait_until_synced();
-  context_.tasks.spawn("node marks", client::run_reconciler(context_.env, node_queue_, node_marks_));
-  context_.tasks.spawn("new pods", client::run_reconciler(context_.env, pod_queue_, new_pods_));
-  context_.tasks.spawn("no-execute taints", taint_nodes());
-  co_await monitor();
-}
-
-awaitable<void> NodeLifecycle::monitor() {
-  while (true) {
-    update_known_nodes(context_.informers.nodes.objects());
-    std::vector<NodePtr> nodes;
-    nodes.reserve(known_.size());
-    for (const auto& [name, node] : known_) nodes.push_back(node);
-    std::map<std::string, ZoneCount> counts;
-    for (const auto& node : nodes) {
-      auto& watched = watched_[node->metadata.name];
-      if (is_settled(node, watched)) {
-        if (watched.is_counted) ++counts[watched.zone].ready;
-      } else {
-        co_await check_node(node, &counts);
-      }
-    }
-    co_await handle_disruption(std::move(counts));
-    zones_changed_.notify();
-    co_await sleep_for(context_.env, context_.options.node_monitor_period);
-  }
-}
-
-// Whether check_node() would do nothing but count the node: it is ready, alive, and nothing has to be reverted.
-bool NodeLifecycle::is_settled(const NodePtr& node, Watched& watched) {
-  if (watched.derived_from != node) {
-    watched.derived_from = node;
-    bool is_tainted = !node->spec.taints.empty() && current_no_execute(*node) != NoExecute::kNone;
-    watched.is_healthy = ready_status(*node) == "True" && !is_tainted;
-    watched.is_counted = is_counted(*node);
-    watched.zone = api::zone_key(*node);
-  }
-  const bool is_fresh = watched.health && context_.env.clock.wall() <= watched.health->fresh_until;
-  if ((!is_fresh && update_health(*node, watched)) || !watched.is_healthy) return false;
-  return unmarked_.empty() && std::ranges::all_of(zones_, [](const auto& zone) { return zone.second.is_empty(); });
-}
-
-// Records events for added and removed nodes since the last check and forgets the removed ones.
-void NodeLifecycle::update_known_nodes(const std::map<std::string, NodePtr>& nodes) {
-  auto is_same = [](const auto& old, const auto& now) {
-    return old.second == now.second || (old.first == now.first && old.second->metadata.uid == now.second->metadata.uid);
-  };
-  if (std::ranges::equal(known_, nodes, is_same)) {  // the usual case
-    auto now = nodes.begin();
-    for (auto& [name, node] : known_) node = (now++)->second;
-    return;
-  }
-  for (const auto& [name, node] : nodes) {
-    auto it = known_.find(name);
-    if (it != known_.end() && it->second->metadata.uid == node->metadata.uid) continue;
-    events_.event(reference_to(*node), "Normal", "RegisteredNode",
-                  fmt::format("Node {} event: Registered Node {} in Controller", name, name),
-                  node->metadata.revision());
-  }
-  for (const auto& [name, node] : known_) {
-    auto it = nodes.find(name);
-    if (it != nodes.end() && it->second->metadata.uid == node->metadata.uid) continue;
-    events_.event(reference_to(*node), "Normal", "RemovingNode",
-                  fmt::format("Node {} event: Removing Node {} from Controller", name, name), client::Cause());
-    watched_[name].health.reset();
-    unmarked_.erase(name);
-    zone(api::zone_key(*node)).remove(name);
-  }
-  known_ = nodes;
-}
-
-// Updates what is known about the node's heartbeats. Returns whether the node is stale.
-bool NodeLifecycle::update_health(const api::Node& node, Watched& watched) {
-  const auto& options = context_.options;
-  GracePeriods grace{options.node_monitor_grace_period, options.node_startup_grace_period};
-  static const std::string kNever;
-  const auto& renewed = watched.lease ? watched.lease->spec.renewTime : kNever;
-  auto verdict = judge_health(std::move(watched.health), node, renewed, context_.env.clock.wall(), grace);
-  watched.health = std::move(verdict.health);
-  return verdict.is_stale;
-}
-
-awaitable<void> NodeLifecycle::check_node(NodePtr node, std::map<std::string, ZoneCount>* counts) {
-  std::string name = node->metadata.name;
-  std::string before = ready_status(*node);
-  bool was_posted = api::find_condition(node->status.conditions, "Ready") != nullptr;
-  NodeOutcome outcome;
-  outcome.ready = before;
-  bool is_stale = update_health(*node);
-  if (is_stale && !unknown_conditions(*node).empty()) {
-    auto is_still_stale = [this](const api::Node& live) { return update_health(live); };
-    auto written = co_await write_unknown(context_.env, context_.client, name, is_still_stale);
-    if (!written) {
-      // Decide nothing now. If only the answer was lost, the next check sees no change, but must still mark the pods.
-      if (before == "True") unmarked_.insert(name);
-      context_.env.log.warning("node {}: {}", name, written.error().message);
-      co_return;
-    }
-    outcome = *written;
-  }
-  if (is_counted(*node)) {
-    auto& count = (*counts)[api::zone_key(*node)];
-    ++(outcome.ready == "True" ? count.ready : count.not_ready);
-  }
-  if (!was_posted && outcome.revision == 0) co_return;  // still within its startup grace period
-  co_await plan_eviction(node, outcome.ready);
-  co_await handle_not_ready(node, before, outcome);
-}
-
-// `ready` is the status of the Ready condition after this check.
-awaitable<void> NodeLifecycle::plan_eviction(NodePtr node, std::string ready) {
-  if (ready == "True") {
-    co_await clear_no_execute(node, node->metadata.revision());
-    co_return;
-  }
-  auto wanted = ready == "False" ? NoExecute::kNotReady : NoExecute::kUnreachable;
-  auto current = current_no_execute(*node);
-  if (current == wanted) co_return;
-  if (current == NoExecute::kNone) {
-    zone(api::zone_key(*node)).add(node->metadata.name);
-    co_return;
-  }
-  auto plan = [wanted](const api::Node& live) { return no_execute_change(live, wanted); };
-  auto written = co_await write_taints(context_.env, context_.client, node, plan, node->metadata.revision());
-  if (!written) context_.env.log.warning("node {}: {}", node->metadata.name, written.error().message);
-}
-
-// If the node was ready until now, records the event and marks its pods as not ready; also retries pods for which that
-// failed earlier.
-awaitable<void> NodeLifecycle::handle_not_ready(NodePtr node, std::string before, NodeOutcome outcome) {
-  std::string name = node->metadata.name;
-  client::Cause cause(outcome.revision);
-  bool is_new = before == "True" && outcome.ready != "True";
-  if (is_new) {
-    events_.event(reference_to(*node), "Normal", "NodeNotReady",
-                  fmt::format("Node {} status is now: NodeNotReady", name), cause);
-  } else if (!unmarked_.contains(name) || before == "True") {
-    unmarked_.erase(name);
-    co_return;
-  }
-  auto marked = co_await mark_pods_not_ready(context_.informers.pods_by_node.on(name), cause);
-  if (marked) {
-    unmarked_.erase(name);
-  } else {
-    unmarked_.insert(name);
-    context_.env.log.warning("pods of node {}: {}", name, marked.error().message);
-  }
-}
-
-// Sets Ready to False; phase and container states are unchanged, so the pods still appear as Running. Tries all pods
-// and returns the first error.
-awaitable<Result<void>> NodeLifecycle::mark_pods_not_ready(std::map<std::string, PodPtr> pods, client::Cause cause) {
-  Result<void> result;
-  for (const auto& [key, pod] : pods) {
-    const auto* ready = api::find_condition(pod->status.conditions, "Ready");
-    if (!ready || ready->status == "False") continue;
-    WantedCondition condition;
-    condition.type = "Ready";
-    condition.status = "False";
-    auto patched = co_await patch_pod_status(context_.client, *pod, condition, "", context_.env.clock.wall(), cause);
-    if (patched) {
-      events_.event(reference_to(*pod), "Warning", "NodeNotReady", "Node is not ready", cause);
-    } else if (patched.error().code != 404 && result) {
-      result = failure(std::move(patched.error()));
-    }
-  }
-  co_return result;
-}
-
-awaitable<void> NodeLifecycle::clear_no_execute(NodePtr node, client::Cause cause) {
-  zone(api::zone_key(*node)).remove(node->metadata.name);
-  auto plan = [](const api::Node& live) { return no_execute_change(live, NoExecute::kNone); };
-  auto written = co_await write_taints(context_.env, context_.client, node, plan, cause);
-  if (!written) context_.env.log.warning("node {}: {}", node->metadata.name, written.error().message);
-}
-
-awaitable<void> NodeLifecycle::handle_disruption(std::map<std::string, ZoneCount> counts) {
-  auto plan = plan_disruption(zone_states_, counts, rates());
-  zone_states_ = plan.states;
-  for (const auto& [name, rate] : plan.new_rates) zone(name).set_rate(rate, context_.env.clock.now());
-  if (plan.are_all_zones_down) {
-    context_.env.log.warning("no node of any zone is ready: evictions stop");
-    // If every node seems down, the fault is more likely on our side.
-    auto nodes = context_.informers.nodes.objects();
-    for (const auto& [name, node] : nodes) co_await clear_no_execute(node, client::Cause());
-  }
-  if (plan.is_any_zone_back) {
-    for (auto& [name, watched] : watched_) {
-      if (watched.health) watched.health->probe = watched.health->fresh_until = context_.env.clock.wall();
-    }
-  }
-}
-
-awaitable<void> NodeLifecycle::taint_nodes() {
-  while (true) {
-    bool is_waiting = false;
-    for (auto& [name, queue] : zones_) {
-      while (auto node = queue.take(context_.env.clock.now())) {
-        bool is_done = co_await taint_node(*node);
-        if (!is_done) {
-          queue.add(*node);
-          break;
-        }
-      }
-      is_waiting = is_waiting || queue.is_open();
-    }
-    if (is_waiting) {
-      co_await sleep_for(context_.env, kZonePoll);
-    } else {
-      co_await zones_changed_.wait();
-      // Wait until the informer shows the new condition and the NoSchedule taint has been written.
-      co_await sleep_for(context_.env, kZonePoll);
-    }
-  }
-}
-
-awaitable<bool> NodeLifecycle::taint_node(std::string name) {
-  auto node = context_.informers.nodes.find(name);
-  if (!node) co_return true;
-  auto plan = [](const api::Node& live) {
-    auto wanted = wanted_no_execute(live);
-    // Ready again: the next check cleans up.
-    return wanted == NoExecute::kNone ? TaintChange() : no_execute_change(live, wanted);
-  };
-  auto written = co_await write_taints(context_.env, context_.client, node, plan, node->metadata.revision());
-  if (!written) context_.env.log.warning("node {}: {}", name, written.error().message);
-  co_return written.has_value();
-}
-
-awaitable<Result<client::ReconcileResult>> NodeLifecycle::NodeMarks::reconcile(std::string name, client::Cause cause) {
-  auto& context = owner.context_;
-  auto node = context.informers.nodes.find(name);
-  if (!node) co_return client::ReconcileResult();
-  auto plan = [](const api::Node& live) { return no_schedule_change(live); };
-  auto written = co_await write_taints(context.env, context.client, node, plan, cause);
-  if (!written) co_return failure(std::move(written.error()));
-  if (auto labels = beta_labels_to_set(*node); !labels.empty()) {
-    auto patched = co_await patch_metadata(context.client, api::kNodes, node->metadata, "labels", labels, cause);
-    if (!patched) co_return failure(std::move(patched.error()));
-  }
-  co_return client::ReconcileResult();
-}
-
-awaitable<Result<client::ReconcileResult>> NodeLifecycle::NewPods::reconcile(std::string name, client::Cause cause) {
-  auto& informers = owner.context_.informers;
-  auto pod = informers.pods.find(name);
-  auto node = pod ? informers.nodes.find(pod->spec.nodeName) : nullptr;
-  if (!node || wanted_no_execute(*node) == NoExecute::kNone) co_return client::ReconcileResult();
-  std::map<std::string, PodPtr> pods;
-  pods.emplace(name, pod);
-  auto marked = co_await owner.mark_pods_not_ready(std::move(pods), cause);
-  if (!marked) co_return failure(std::move(marked.error()));
-  co_return client::ReconcileResult();
-}
-
-ZoneQueue& NodeLifecycle::zone(const std::string& name) {
-  return zones_.try_emplace(name, context_.options.node_eviction_rate).first->second;
-}
-
-EvictionRates NodeLifecycle::rates() const {
-  EvictionRates rates;
-  rates.normal = context_.options.node_eviction_rate;
-  rates.secondary = context_.options.secondary_node_eviction_rate;
-  rates.large_zone = context_.options.large_cluster_size_threshold;
-  rates.unhealthy_share = context_.options.unhealthy_zone_threshold;
-  return rates;
+std::unique_ptr<Controller> make_node_lifecycle(const ControllerContext& context) {
+  return std::make_unique<NodeLifecycle>(context);
 }
 
 }  // namespace kubeloop::controller_manager

@@ -55,7 +55,6 @@ class ZoneQueue {
   // A rate of 0 stops the queue. Does not grant an extra token: an empty or stopped bucket stays empty.
   void set_rate(double rate, Instant now);
   bool is_open() const { return rate_ > 0 && !waiting_.empty(); }
-  bool is_empty() const { return waiting_.empty(); }
   double rate() const { return rate_; }
 
  private:

@@ -2,9 +2,10 @@
 #include "controller-manager/controllers/pod-garbage-collector/reconciler.hpp"
 
 #include <algorithm>
-#include <tuple>
 
+#include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/object_writes.hpp"
+#include "controller-manager/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -21,6 +22,52 @@ std::vector<std::string> select(const PodMap& pods, Predicate predicate) {
 bool is_being_deleted(const api::Pod& pod) {
   return !pod.metadata.deletionTimestamp.empty();
 }
+
+class PodGarbageCollector final : public PlanController {
+ public:
+  explicit PodGarbageCollector(const ControllerContext& context)
+      : PlanController(context,
+                       {.queue = "", .retry = {context.options.pod_gc_period, context.options.pod_gc_period}}) {
+    read(informers_.nodes);
+    read(informers_.pods);
+    queue_.add("pods", client::Cause());
+  }
+
+ private:
+  awaitable<Result<Effects>> ask_and_plan(std::string, client::Cause cause) override {
+    const Instant now = context_.env.clock.now();
+    missing_ = missing_nodes(missing_, informers_.pods.objects(), informers_.nodes.objects(), now);
+    std::set<std::string> gone;
+    for (const auto& [node, since] : missing_) {
+      if (now - since < context_.options.pod_gc_quarantine) continue;
+      const auto live = co_await context_.client.get(api::kNodes, "", node, cause);
+      if (!live && live.error().code == 404) gone.insert(node);
+    }
+    co_return plan_collection_of_pods(gone);
+  }
+
+  Effects plan_collection_of_pods(const std::set<std::string>& gone_nodes) const {
+    const auto& pods = informers_.pods.objects();
+    Effects effects;
+    const auto collect = [&](const std::vector<std::string>& keys, bool marks_failed,
+                             const std::optional<WantedCondition>& condition) {
+      for (const auto& key : keys) {
+        const api::Pod& pod = *pods.at(key);
+        effects.writes.push_back(marks_failed && !pod.is_terminal() ? set_pod_status(pod, condition, "Failed", wall())
+                                                                    : Sequence());
+        effects.append(Write::remove(api::kPods, any_revision(pod.metadata), {{"gracePeriodSeconds", 0}}));
+      }
+    };
+    collect(surplus_ended(pods, context_.options.terminated_pod_gc_threshold), false, std::nullopt);
+    collect(out_of_service(pods, informers_.nodes.objects()), true, std::nullopt);
+    const WantedCondition orphaned{"DisruptionTarget", "True", "DeletionByPodGC", "PodGC: node no longer exists"};
+    if (!gone_nodes.empty()) collect(bound_to(pods, gone_nodes), true, orphaned);
+    collect(unbound_terminating(pods), false, std::nullopt);
+    return effects.again_within(context_.options.pod_gc_period);
+  }
+
+  MissingNodes missing_;
+};
 
 }  // namespace
 
@@ -55,8 +102,8 @@ std::vector<std::string> unbound_terminating(const PodMap& pods) {
 
 std::vector<std::string> out_of_service(const PodMap& pods, const NodeMap& nodes) {
   return select(pods, [&](const api::Pod& pod) {
-    auto it = nodes.find(pod.spec.nodeName);
-    if (!is_being_deleted(pod) || it == nodes.end()) return false;
+    auto it = is_being_deleted(pod) ? nodes.find(pod.spec.nodeName) : nodes.end();
+    if (it == nodes.end()) return false;
     const auto* ready = api::find_condition(it->second->status.conditions, "Ready");
     bool is_ready = ready && ready->status == "True";
     return !is_ready && std::ranges::any_of(it->second->spec.taints, [](const api::Taint& taint) {
@@ -69,58 +116,8 @@ std::vector<std::string> bound_to(const PodMap& pods, const std::set<std::string
   return select(pods, [&](const api::Pod& pod) { return nodes.contains(pod.spec.nodeName); });
 }
 
-awaitable<void> PodGarbageCollector::run() {
-  co_await context_.informers.nodes.wait_until_synced();
-  co_await context_.informers.pods.wait_until_synced();
-  while (true) {
-    co_await collect();
-    co_await sleep_for(context_.env, context_.options.pod_gc_period);
-  }
-}
-
-awaitable<void> PodGarbageCollector::collect() {
-  auto pods = context_.informers.pods.objects();
-  auto nodes = context_.informers.nodes.objects();
-  missing_ = missing_nodes(missing_, pods, nodes, context_.env.clock.now());
-  co_await remove(surplus_ended(pods, context_.options.terminated_pod_gc_threshold), pods, false, false);
-  co_await remove(out_of_service(pods, nodes), pods, false, true);
-  auto gone = co_await confirm_gone();
-  co_await remove(bound_to(pods, gone), pods, true, true);
-  co_await remove(unbound_terminating(pods), pods, false, false);
-}
-
-awaitable<std::set<std::string>> PodGarbageCollector::confirm_gone() {
-  std::set<std::string> gone;
-  Instant now = context_.env.clock.now();
-  auto missing = missing_;
-  for (const auto& [node, since] : missing) {
-    if (now - since < context_.options.pod_gc_quarantine) continue;
-    auto live = co_await context_.client.get(api::kNodes, "", node, client::Cause());
-    if (!live && live.error().code == 404) gone.insert(node);
-  }
-  co_return gone;
-}
-
-awaitable<void> PodGarbageCollector::remove(std::vector<std::string> keys, PodMap pods, bool is_orphaned,
-                                            bool marks_failed) {
-  for (const auto& key : keys) {
-    auto pod = pods.at(key);
-    Result<void> written;
-    if (marks_failed && !pod->is_terminal()) {
-      std::optional<WantedCondition> condition;
-      if (is_orphaned) {
-        condition.emplace();
-        condition->type = "DisruptionTarget";
-        condition->status = "True";
-        condition->reason = "DeletionByPodGC";
-        condition->message = "PodGC: node no longer exists";
-      }
-      written = co_await patch_pod_status(context_.client, *pod, condition, "Failed", context_.env.clock.wall(),
-                                          client::Cause());
-    }
-    if (written) written = co_await delete_pod(context_.client, *pod, 0, client::Cause());
-    if (!written && written.error().code != 404) context_.env.log.warning("pod {}: {}", key, written.error().message);
-  }
+std::unique_ptr<Controller> make_pod_garbage_collector(const ControllerContext& context) {
+  return std::make_unique<PodGarbageCollector>(context);
 }
 
 }  // namespace kubeloop::controller_manager

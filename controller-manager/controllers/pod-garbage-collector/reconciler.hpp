@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/controller.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
@@ -32,22 +31,5 @@ std::vector<std::string> unbound_terminating(const PodMap& pods);
 std::vector<std::string> out_of_service(const PodMap& pods, const NodeMap& nodes);
 // Pods bound to one of these nodes.
 std::vector<std::string> bound_to(const PodMap& pods, const std::set<std::string>& nodes);
-
-class PodGarbageCollector final : public Controller {
- public:
-  explicit PodGarbageCollector(ControllerContext context) : context_(std::move(context)) {}
-
-  awaitable<void> run() override;
-
- private:
-  awaitable<void> collect();
-  // The nodes that have been missing for the quarantine period and that the hub does not know either.
-  awaitable<std::set<std::string>> confirm_gone();
-  // Deletes the pods without a grace period. With `marks_failed`, pods that have not ended are set to Failed first.
-  awaitable<void> remove(std::vector<std::string> keys, PodMap pods, bool is_orphaned, bool marks_failed);
-
-  ControllerContext context_;
-  MissingNodes missing_;
-};
 
 }  // namespace kubeloop::controller_manager

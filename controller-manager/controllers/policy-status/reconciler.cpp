@@ -26,8 +26,8 @@ constexpr api::Resource kAdmissionPolicies{"admissionregistration.k8s.io", "v1",
 
 class PolicyStatus final : public PlanController {
  public:
-  explicit PolicyStatus(ControllerContext context)
-      : PlanController(std::move(context), {"validatingadmissionpolicy-status"}) {}
+  explicit PolicyStatus(const ControllerContext& context)
+      : PlanController(context, {"validatingadmissionpolicy-status"}) {}
 
  private:
   awaitable<Result<Effects>> ask_and_plan(std::string name, client::Cause cause) override {
@@ -65,13 +65,13 @@ class PolicyStatus final : public PlanController {
     co_return failure(document.error());
   }
 
-  client::Informer<AdmissionPolicy>& policies_ = control(informers_.of<AdmissionPolicy>(kAdmissionPolicies));
+  Informer<AdmissionPolicy>& policies_ = control(informers_.of<AdmissionPolicy>(kAdmissionPolicies));
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> make_policy_status(ControllerContext context) {
-  return std::make_unique<PolicyStatus>(std::move(context));
+std::unique_ptr<Controller> make_policy_status(const ControllerContext& context) {
+  return std::make_unique<PolicyStatus>(context);
 }
 
 }  // namespace kubeloop::controller_manager

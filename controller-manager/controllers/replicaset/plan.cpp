@@ -10,7 +10,6 @@
 
 #include "controller-manager/field_values.hpp"
 #include "controller-manager/references.hpp"
-#include "libs/api/codec/json_text.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/time.hpp"
 
@@ -103,14 +102,14 @@ std::int64_t plan_replicas(const api::ReplicaSet& set, std::int64_t active) {
   return std::clamp(set.spec.replicas.value_or(1) - active, -kBurstReplicas, kBurstReplicas);
 }
 
-Result<std::string> pod_from_template(const api::ReplicaSet& set, const api::Resource& kind) {
+Result<nlohmann::json> pod_from_template(const api::ReplicaSet& set, const api::Resource& kind) {
   json pattern = json::parse(set.spec.template_.text, nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
-  return api::json_text(owned_pod(std::move(pattern), kind, set.metadata));
+  return owned_pod(std::move(pattern), kind, set.metadata);
 }
 
-std::optional<std::string> plan_status(const api::ReplicaSet& set, const ReplicaCounts& counts, const Status* error,
-                                       WallTime now, const api::Resource& kind) {
+std::optional<json> plan_status(const api::ReplicaSet& set, const ReplicaCounts& counts, const Status* error,
+                                WallTime now, const api::Resource& kind) {
   const auto& old = set.status;
   bool has_terminating = kind.kind == api::kReplicaSets.kind;
   auto conditions = plan_replica_failure(set, counts.active, error, now);
@@ -131,7 +130,7 @@ std::optional<std::string> plan_status(const api::ReplicaSet& set, const Replica
   json patch = json::object();
   patch["metadata"]["uid"] = set.metadata.uid;
   patch["status"] = std::move(status);
-  return api::json_text(patch);
+  return patch;
 }
 
 std::vector<OwnedPods::Ptr> pods_to_delete(std::vector<OwnedPods::Ptr> pods, std::size_t count,

@@ -14,6 +14,8 @@
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
 
+#include <nlohmann/json.hpp>
+
 namespace kubeloop::controller_manager {
 
 // The maximum number of pods to create or delete in one sync.
@@ -24,12 +26,12 @@ std::int64_t plan_replicas(const api::ReplicaSet& set, std::int64_t active);
 
 // The pod to create; the hub appends five random letters to its name. Fails with 400 if the template is not a JSON
 // object.
-Result<std::string> pod_from_template(const api::ReplicaSet& set, const api::Resource& kind = api::kReplicaSets);
+Result<nlohmann::json> pod_from_template(const api::ReplicaSet& set, const api::Resource& kind = api::kReplicaSets);
 
 // The JSON merge patch for the status; no value if it is up to date. `counts` are from the beginning of the sync;
 // `error` is why it could not create or delete pods, null if there was no error.
-std::optional<std::string> plan_status(const api::ReplicaSet& set, const ReplicaCounts& counts, const Status* error,
-                                       WallTime now, const api::Resource& kind = api::kReplicaSets);
+std::optional<nlohmann::json> plan_status(const api::ReplicaSet& set, const ReplicaCounts& counts, const Status* error,
+                                          WallTime now, const api::Resource& kind = api::kReplicaSets);
 
 // Selects `count` pods to delete, in the order of deletion; returns all pods in the given order if there are not
 // more than that. Pods without a node are deleted first. The next criteria are: phase (Pending, Unknown, Running), not

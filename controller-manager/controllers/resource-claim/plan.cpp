@@ -49,15 +49,14 @@ Effects create_claim_from_template(const api::Pod& pod, const api::PodResourceCl
   annotations[api::kPodClaimNameAnnotation] = entry.name;
   json owner = controller_reference(api::kPods, pod.metadata);
   owner.erase("blockOwnerDeletion");
-  Effects effects;
-  effects.on_refusal = {reference_to(pod), "Warning", "FailedResourceClaimCreation",
-                        about + "create ResourceClaim " + name + ": "};
-  return effects.create(api::kResourceClaims, pod.metadata.namespace_, name,
-                        {{"metadata.generateName", name.substr(0, name.size() - kClaimSuffixLength)},
-                         {"metadata.labels", model->spec.metadata.labels},
-                         {"metadata.annotations", annotations},
-                         {"metadata.ownerReferences", json::array({owner})},
-                         {"spec", json::parse(model->spec.spec.text.empty() ? "{}" : model->spec.spec.text)}});
+  return Effects()
+      .create(api::kResourceClaims, pod.metadata.namespace_, name,
+              {{"metadata.generateName", name.substr(0, name.size() - kClaimSuffixLength)},
+               {"metadata.labels", model->spec.metadata.labels},
+               {"metadata.annotations", annotations},
+               {"metadata.ownerReferences", json::array({owner})},
+               {"spec", json::parse(model->spec.spec.text.empty() ? "{}" : model->spec.spec.text)}})
+      .or_warn(reference_to(pod), "FailedResourceClaimCreation", about + "create ResourceClaim " + name + ": ");
 }
 
 Effects reserve_for_bound_pod(const api::Pod& pod, const FindByKey<api::ResourceClaim>& claims) {
@@ -79,7 +78,13 @@ Effects keep_consumers(const api::ResourceClaim& claim, const std::vector<api::C
   if (consumers.empty() && is_protected_claim(claim)) {
     fields.insert(fields.end(), {{"status.allocation", nullptr}, {"status.devices", nullptr}});
   }
-  return Effects().patch(api::kResourceClaims, claim.metadata, fields, "status");
+  auto effects = Effects().patch(api::kResourceClaims, claim.metadata, fields, "status");
+  // The finalizer may be removed only from the very revision that this write makes.
+  effects.then = [](const Outcome& outcome) {
+    const auto released = api::decode_view<api::ResourceClaim>(outcome.answer);
+    return released ? plan_end_of_protection(*released) : Effects();
+  };
+  return effects;
 }
 
 }  // namespace

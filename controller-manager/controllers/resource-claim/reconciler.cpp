@@ -43,7 +43,7 @@ class ResourceClaims final : public PlanController {
 
  private:
   template <class T>
-  static FindByKey<T> finder_in(const client::Informer<T>& informer) {
+  static FindByKey<T> finder_in(const Informer<T>& informer) {
     return [&informer](const std::string& key) { return informer.find(key); };
   }
 
@@ -60,34 +60,14 @@ class ResourceClaims final : public PlanController {
     return claim ? plan_release_of_claim(*claim, finder_in(informers_.pods)) : Effects();
   }
 
-  // A release is written here, because the finalizer may be removed only from the very revision that it makes.
-  awaitable<Result<Effects>> ask_and_plan(std::string key, client::Cause cause) override {
-    Effects effects = plan(key);
-    if (key.starts_with(kPodKeyPrefix) || effects.writes.empty() || !effects.writes[0].path.ends_with("/status")) {
-      co_return effects;
-    }
-    if (effects.absent) {
-      auto confirmed = co_await confirm(*effects.absent, cause);
-      if (!confirmed) co_return failure(std::move(confirmed.error()));
-    }
-    const Effects::Write& write = effects.writes[0];
-    const auto answer =
-        co_await context_.client.raw(write.method, write.path, "application/merge-patch+json", write.body, cause);
-    const auto released = view_of_answer<api::ResourceClaim>(answer);
-    if (released) co_return plan_end_of_protection(*released);
-    if (released.error().code == 404) co_return Effects();
-    co_return failure(released.error());
-  }
-
-  client::Informer<api::ResourceClaim>& claims_;
-  client::Informer<api::ResourceClaimTemplate>& templates_;
+  Informer<api::ResourceClaim>& claims_;
+  Informer<api::ResourceClaimTemplate>& templates_;
   WordIndex<api::Pod> users_{claims_and_templates_of};
 };
 
 }  // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature of ControllerFactory
-std::unique_ptr<Controller> make_resource_claims(ControllerContext context) {
+std::unique_ptr<Controller> make_resource_claims(const ControllerContext& context) {
   return std::make_unique<ResourceClaims>(context);
 }
 

@@ -93,13 +93,13 @@ bool is_status_stale(const api::ResourceQuota& quota) {
   return api::read_amounts(quota.status.hard) != api::read_amounts(quota.spec.hard);
 }
 
-std::optional<std::string> status_patch(const api::ResourceQuota& quota, const api::Amounts& used) {
+std::optional<nlohmann::json> status_patch(const api::ResourceQuota& quota, const api::Amounts& used) {
   if (!is_status_stale(quota) && api::read_amounts(quota.status.used) == used) return std::nullopt;
   json patch = json::object();
   patch["metadata"]["resourceVersion"] = quota.metadata.resourceVersion;
   patch["status"]["hard"] = replaced(quota.status.hard, quota.spec.hard);
   patch["status"]["used"] = replaced(quota.status.used, api::write_amounts(used));
-  return patch.dump();
+  return patch;
 }
 
 }  // namespace kubeloop::controller_manager

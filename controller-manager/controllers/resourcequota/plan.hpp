@@ -9,6 +9,8 @@
 
 #include "libs/api/quota/quota_item.hpp"
 
+#include <nlohmann/json.hpp>
+
 namespace kubeloop::controller_manager {
 
 // The usage of every quota. The cost of an object change grows with the number of quotas in its namespace, not with the
@@ -48,6 +50,6 @@ std::set<std::string> counted_kinds(const api::ResourceQuotaSpec& spec);
 // Whether status.hard differs from spec.hard.
 bool is_status_stale(const api::ResourceQuota& quota);
 // The JSON merge patch for the status; no value if it is up to date. It applies only to the revision of `quota`.
-std::optional<std::string> status_patch(const api::ResourceQuota& quota, const api::Amounts& used);
+std::optional<nlohmann::json> status_patch(const api::ResourceQuota& quota, const api::Amounts& used);
 
 }  // namespace kubeloop::controller_manager

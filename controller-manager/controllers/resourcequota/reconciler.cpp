@@ -1,5 +1,6 @@
 // Watches the kinds that quotas count, and writes the status of each ResourceQuota whose usage or spec has changed.
 #include "controller-manager/controllers/resourcequota/reconciler.hpp"
+#include "controller-manager/controllers/factories.hpp"
 
 #include <algorithm>
 
@@ -14,6 +15,7 @@ namespace {
 // only when the quota has not changed for this long.
 constexpr Duration kSettle = std::chrono::milliseconds(250);
 constexpr Duration kQuotaSyncPoll = std::chrono::milliseconds(50);
+constexpr const char* kRecountKey = "recount";  // keys of quotas have a slash
 
 const api::KindInfo* find_kind(const std::string& resource) {
   for (const auto& kind : api::Schema::builtin().kinds()) {
@@ -45,48 +47,25 @@ api::QuotaItem item_of(const std::string& resource, const CountedObject& object)
 
 }  // namespace
 
-ResourceQuotas::ResourceQuotas(ControllerContext context)
-    : context_(std::move(context)),
-      queue_(context_.env.child("queue")),
-      quotas_(context_.env, context_.client, api::kResourceQuotas, client::ListOptions()) {
+ResourceQuotas::ResourceQuotas(const ControllerContext& context)
+    : PlanController(context, {"resourcequota_primary", "", context.options.concurrent_quota_syncs}) {
+  updates(quotas_);
+  queue_.add_after(kRecountKey, context.options.quota_recount_period, client::Cause());
   quotas_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
     on_quota_change(before, after, revision);
   });
-  context_.informers.pods.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+  read(informers_.pods).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
     const auto& metadata = (after ? after : before)->metadata;
     auto item = [&] { return api::quota_item_of_pod(after, context_.env.clock.wall()); };
     if (on_object_change("pods", metadata, after ? ItemMaker(item) : nullptr))
       enqueue_quotas(metadata.namespace_, revision);
   });
-  context_.informers.services.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+  read(informers_.services).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
     const auto& metadata = (after ? after : before)->metadata;
     auto item = [&] { return api::quota_item_of_service(*after); };
     if (on_object_change("services", metadata, after ? ItemMaker(item) : nullptr))
       enqueue_quotas(metadata.namespace_, revision);
   });
-}
-
-std::vector<std::pair<std::string, const client::WorkQueue*>> ResourceQuotas::queues() const {
-  return {{"resourcequota_primary", &queue_}};
-}
-
-awaitable<void> ResourceQuotas::run() {
-  co_await context_.informers.pods.wait_until_synced();
-  co_await context_.informers.services.wait_until_synced();
-  context_.tasks.spawn("resource quotas", quotas_.run());
-  context_.tasks.spawn("resource quota recount", recount_periodically());
-  co_await quotas_.wait_until_synced();
-  co_await run_workers(context_, queue_, *this, context_.options.concurrent_quota_syncs);
-}
-
-awaitable<void> ResourceQuotas::recount_periodically() {
-  for (;;) {
-    co_await sleep_for(context_.env, context_.options.quota_recount_period);
-    for (const auto& [key, quota] : quotas_.objects()) {
-      count(key, *quota);
-      queue_.add(key, client::Cause());
-    }
-  }
 }
 
 void ResourceQuotas::enqueue_quotas(const std::string& namespace_, client::Cause cause) {
@@ -128,10 +107,10 @@ void ResourceQuotas::count(const std::string& key, const api::ResourceQuota& quo
   const auto& namespace_ = quota.metadata.namespace_;
   ledger_.open(key, quota.spec);
   auto now = context_.env.clock.wall();
-  for (const auto& [pod_key, pod] : in_namespace(context_.informers.pods.objects(), namespace_)) {
+  for (const auto& [pod_key, pod] : in_namespace(informers_.pods.objects(), namespace_)) {
     ledger_.put_for(key, "pods/" + pod->metadata.name, api::quota_item_of_pod(pod, now));
   }
-  for (const auto& [service_key, service] : in_namespace(context_.informers.services.objects(), namespace_)) {
+  for (const auto& [service_key, service] : in_namespace(informers_.services.objects(), namespace_)) {
     ledger_.put_for(key, "services/" + service->metadata.name, api::quota_item_of_service(*service));
   }
   for (const auto& resource : counted_kinds(quota.spec)) {
@@ -162,7 +141,7 @@ void ResourceQuotas::watch_kind(const std::string& resource) {
   api::Resource watched{kind->group, kind->version, kind->plural, kind->kind, kind->is_namespaced};
   client::ListOptions options;
   options.metadata_only = !is_claim(resource);
-  it->second = std::make_unique<Objects>(context_.env, context_.client, watched, options);
+  it->second = std::make_shared<Objects>(context_.env, context_.client, watched, options);
   it->second->add_handler([this, resource](const auto& before, const auto& after, std::uint64_t revision) {
     const auto& metadata = (after ? after : before)->metadata;
     auto item = [&] { return item_of(resource, *after); };
@@ -224,25 +203,25 @@ bool ResourceQuotas::is_watching(const api::ResourceQuota& quota) const {
   return true;
 }
 
-awaitable<Result<client::ReconcileResult>> ResourceQuotas::reconcile(std::string key, client::Cause cause) {
-  client::ReconcileResult result;
-  auto quota = quotas_.find(key);
-  if (!quota) co_return result;
-  if (!is_watching(*quota)) {
-    result.requeue_after = kQuotaSyncPoll;
-    co_return result;
+Effects ResourceQuotas::plan(const std::string& key) {
+  if (key == kRecountKey) {
+    for (const auto& [name, quota] : quotas_.objects()) {
+      count(name, *quota);
+      queue_.add(name, client::Cause());
+    }
+    return Effects().again_within(context_.options.quota_recount_period);
   }
-  Duration unchanged_for = context_.env.clock.now() - seen_[key].at;
-  if (!is_status_stale(*quota) && unchanged_for < kSettle) {
-    result.requeue_after = kSettle - unchanged_for;
-    co_return result;
-  }
-  auto patch = status_patch(*quota, ledger_.used(key));
-  if (!patch) co_return result;
-  auto written = co_await context_.client.patch(api::kResourceQuotas, quota->metadata.namespace_, quota->metadata.name,
-                                                client::PatchType::kMerge, std::move(*patch), cause, "status");
-  if (written || written.error().code == 404) co_return result;
-  co_return failure(std::move(written.error()));
+  const auto quota = quotas_.find(key);
+  if (!quota) return {};
+  if (!is_watching(*quota)) return Effects().again_within(kQuotaSyncPoll);
+  const Duration unchanged_for = context_.env.clock.now() - seen_[key].at;
+  if (!is_status_stale(*quota) && unchanged_for < kSettle) return Effects().again_within(kSettle - unchanged_for);
+  const auto change = status_patch(*quota, ledger_.used(key));
+  return change ? Effects().add(Write::update(api::kResourceQuotas, quota->metadata, *change, "status")) : Effects();
+}
+
+std::unique_ptr<Controller> make_resource_quotas(const ControllerContext& context) {
+  return std::make_unique<ResourceQuotas>(context);
 }
 
 }  // namespace kubeloop::controller_manager

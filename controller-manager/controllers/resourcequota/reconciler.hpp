@@ -8,11 +8,10 @@
 #include <set>
 #include <string>
 
-#include "controller-manager/controller.hpp"
 #include "controller-manager/controllers/resourcequota/plan.hpp"
 #include "controller-manager/kind_follower.hpp"
+#include "controller-manager/plan_controller.hpp"
 #include "libs/api/views/storage.hpp"
-#include "libs/client/work_queue.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -23,26 +22,22 @@ struct CountedObject {
 };
 BOOST_DESCRIBE_STRUCT(CountedObject, (), (metadata, spec, status))
 
-class ResourceQuotas final : public Controller, private client::Reconciler {
+class ResourceQuotas final : public PlanController {
  public:
-  explicit ResourceQuotas(ControllerContext context);
-
-  awaitable<void> run() override;
-  std::vector<std::pair<std::string, const client::WorkQueue*>> queues() const override;
+  explicit ResourceQuotas(const ControllerContext& context);
 
  private:
   using QuotaPtr = std::shared_ptr<const api::ResourceQuota>;
   // All objects of a kind that quotas count. Only those of claims have more than metadata, because the storage that
   // claims request can be limited, too.
-  using Objects = client::Informer<CountedObject>;
+  using Objects = Informer<CountedObject>;
   // The quota's current revision and when it was first seen.
   struct Seen {
     std::string revision;
     Instant at{};
   };
 
-  awaitable<Result<client::ReconcileResult>> reconcile(std::string key, client::Cause cause) override;
-  awaitable<void> recount_periodically();
+  Effects plan(const std::string& key) override;
 
   using ItemMaker = std::function<api::QuotaItem()>;
 
@@ -60,11 +55,9 @@ class ResourceQuotas final : public Controller, private client::Reconciler {
   // Queues the namespace's quotas for a delayed sync after its usage has changed.
   void enqueue_quotas(const std::string& namespace_, client::Cause cause);
 
-  ControllerContext context_;
-  client::WorkQueue queue_;  // of quotas
-  client::Informer<api::ResourceQuota> quotas_;
+  Informer<api::ResourceQuota>& quotas_ = informers_.of<api::ResourceQuota>(api::kResourceQuotas);
   QuotaLedger ledger_;
-  std::map<std::string, std::unique_ptr<Objects>> kinds_;  // built-in ones, by "deployments.apps"
+  std::map<std::string, std::shared_ptr<Objects>> kinds_;  // built-in ones, by "deployments.apps"
   // All others that a quota has named, by "widgets.example.com"; null while the kind is not served.
   std::map<std::string, std::shared_ptr<KindWatch>> custom_kinds_;
   KindFollower discovery_{context_, [this] { follow_custom_kinds(); }};

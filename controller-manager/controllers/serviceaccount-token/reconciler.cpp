@@ -38,7 +38,7 @@ Effects fill_token_secret(const api::DataObject& secret, const std::string& acco
   data.try_emplace("namespace", crypto::base64_encode(secret.metadata.namespace_));
   data["ca.crt"] = crypto::base64_encode(root_ca);
   if (data == secret.data) return {};
-  return Effects().patch(
+  return Effects().update(
       api::kSecrets, secret.metadata,
       {{"data", map_patch(secret.data, data)}, {"metadata.annotations", {{kAccountUid, account_uid}}}});
 }
@@ -48,6 +48,7 @@ class AccountTokens final : public PlanController {
   explicit AccountTokens(const ControllerContext& context)
       : PlanController(context,
                        {.queue = "serviceaccount_tokens_secret", .workers = context.options.concurrent_token_syncs}) {
+    updates(secrets_);
     follow(informers_.service_accounts, [this](const auto& account, auto cause) {
       for (const auto& [key, secret] : in_namespace(secrets_.objects(), account.metadata.namespace_)) {
         if (entry_of(secret->metadata.annotations, kAccountName) == account.metadata.name) queue_.add(key, cause);
@@ -79,13 +80,13 @@ class AccountTokens final : public PlanController {
     co_return fill_token_secret(*secret, account->metadata.uid, token, context_.options.root_ca_pem);
   }
 
-  client::Informer<api::DataObject>& secrets_ =
+  Informer<api::DataObject>& secrets_ =
       control(informers_.of<api::DataObject>(api::kSecrets, "type=kubernetes.io/service-account-token"));
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> make_account_tokens(ControllerContext context) {
+std::unique_ptr<Controller> make_account_tokens(const ControllerContext& context) {
   return std::make_unique<AccountTokens>(context);
 }
 

@@ -25,10 +25,9 @@ Effects plan_stand_in(const StandInTemplate& model, const api::Pod* pod) {
   if (pod != nullptr) return pod->status.phase == "Failed" ? Effects().remove(api::kPods, pod->metadata) : Effects();
   auto wanted = nlohmann::json::parse(model.template_.text, nullptr, false);
   if (!wanted.is_object()) return {};
-  Effects effects;
-  effects.on_refusal = {reference_to(kPodTemplates, meta), "Warning", "FailedCreate", "Error creating: "};
-  return effects.create(api::kPods, meta.namespace_, meta.name,
-                        {{"metadata", wanted["metadata"]}, {"spec", wanted["spec"]}});
+  return Effects()
+      .create(api::kPods, meta.namespace_, meta.name, {{"metadata", wanted["metadata"]}, {"spec", wanted["spec"]}})
+      .or_warn(reference_to(kPodTemplates, meta), "FailedCreate", "Error creating: ");
 }
 
 class StandIns final : public PlanController {
@@ -48,13 +47,12 @@ class StandIns final : public PlanController {
     return model ? plan_stand_in(*model, informers_.pods.find(key).get()) : Effects();
   }
 
-  client::Informer<StandInTemplate>& templates_;
+  Informer<StandInTemplate>& templates_;
 };
 
 }  // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature of ControllerFactory
-std::unique_ptr<Controller> make_stand_ins(ControllerContext context) {
+std::unique_ptr<Controller> make_stand_ins(const ControllerContext& context) {
   return std::make_unique<StandIns>(context);
 }
 

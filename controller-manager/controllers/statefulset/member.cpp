@@ -19,7 +19,7 @@ std::optional<std::int64_t> ordinal_in(const api::StatefulSet& set, const std::s
   return pod_name == fmt::format("{}-{}", set.metadata.name, ordinal) ? std::optional(ordinal) : std::nullopt;
 }
 
-SetMember::SetMember(const api::StatefulSet& set, std::int64_t ordinal, const ClaimsByKey& claims, SyncPlan& plan)
+SetMember::SetMember(const api::StatefulSet& set, std::int64_t ordinal, const ClaimsByKey& claims, Effects& plan)
     : set_(set),
       ordinal_(ordinal),
       name_(fmt::format("{}-{}", set.metadata.name, ordinal)),
@@ -49,7 +49,8 @@ void SetMember::create(json pod_template, const std::string& revision) {
   pod["metadata"]["labels"].update(identity());
   pod["metadata"]["labels"][kRevisionLabel] = revision;
   plan_.writes.push_back(missing_claims());
-  plan_.writes.back().push_back(reported("Create", WorkloadWrite::create(api::kPods, std::move(pod))));
+  plan_.writes.back().push_back(
+      reported("Create", Write::create(api::kPods, set_.metadata.namespace_, std::move(pod))));
 }
 
 void SetMember::create_claims() {
@@ -60,7 +61,7 @@ void SetMember::repair(const api::Pod& pod) {
   auto writes = change_claim_owners(pod, claim_owner(nullptr));
   if (writes.empty() && std::ranges::includes(pod.metadata.labels, identity())) return;
   json patch = {{"metadata", {{"labels", identity()}}}};
-  writes.push_back(reported("Update", WorkloadWrite::patch(api::kPods, pod.metadata, patch)));
+  writes.push_back(reported("Update", Write::patch(api::kPods, any_revision(pod.metadata), patch)));
   plan_.writes.push_back(std::move(writes));
 }
 
@@ -71,7 +72,7 @@ void SetMember::retire(const api::Pod& pod) {
 
 void SetMember::remove(const api::Pod& pod) {
   if (pod.metadata.deletionTimestamp.empty())
-    plan_.add(reported("Delete", WorkloadWrite::remove(api::kPods, pod.metadata)));
+    plan_.add(reported("Delete", Write::remove(api::kPods, any_revision(pod.metadata))));
 }
 
 const api::ObjectMeta* SetMember::find_claim(const api::ObjectTemplate& from) const {
@@ -87,21 +88,21 @@ std::string SetMember::failure_text(const std::string& action) const {
   return fmt::format("{} Pod {} in StatefulSet {} failed error: ", action, name_, set_.metadata.name);
 }
 
-WorkloadWrite SetMember::reported(const std::string& action, WorkloadWrite write) const {
+Write SetMember::reported(const std::string& action, Write write) const {
   auto success = fmt::format("{} Pod {} in StatefulSet {} successful", action, name_, set_.metadata.name);
   return std::move(write).reported(action, success, failure_text(action));
 }
 
-WriteSequence SetMember::missing_claims() const {
-  WriteSequence writes;
+Sequence SetMember::missing_claims() const {
+  Sequence writes;
   for (const auto& from : set_.spec.volumeClaimTemplates) {
     if (find_claim(from)) continue;
     std::string name = claim_name(from), pod = fmt::format("Pod {} in StatefulSet {}", name_, set_.metadata.name);
-    json claim = object_from_template(api::kPersistentVolumeClaims, name, from);
+    json claim = object_from_template(name, from);
     claim["metadata"]["labels"].update(set_.spec.selector.matchLabels);
     claim["metadata"]["finalizers"] = from.metadata.finalizers;
     if (json owner = claim_owner(nullptr); !owner.is_null()) claim["metadata"]["ownerReferences"].push_back(owner);
-    writes.push_back(WorkloadWrite::create(api::kPersistentVolumeClaims, std::move(claim))
+    writes.push_back(Write::create(api::kPersistentVolumeClaims, set_.metadata.namespace_, std::move(claim))
                          .reported("Create", fmt::format("Create Claim {} {} success", name, pod),
                                    fmt::format("Create Claim {} for {} failed error: ", name, pod)));
     writes.back().on_failure.push_back(
@@ -117,11 +118,11 @@ json SetMember::claim_owner(const api::Pod* retiring) const {
   return policy.whenDeleted == "Delete" ? controller_reference(api::kStatefulSets, set_.metadata) : json();
 }
 
-WriteSequence SetMember::change_claim_owners(const api::Pod& pod, const json& owner) {
+Sequence SetMember::change_claim_owners(const api::Pod& pod, const json& owner) {
   auto is_ours = [&](const api::OwnerReference& one) {
     return one.uid == set_.metadata.uid || one.uid == pod.metadata.uid;
   };
-  WriteSequence writes;
+  Sequence writes;
   for (const auto& from : set_.spec.volumeClaimTemplates) {
     const auto* claim = find_claim(from);
     if (!claim) continue;
@@ -140,8 +141,9 @@ WriteSequence SetMember::change_claim_owners(const api::Pod& pod, const json& ow
     }
     if (!wanted.empty() && (!controller || controller->uid != wanted)) changes.push_back(owner);
     if (changes.empty()) continue;
-    writes.push_back(
-        WorkloadWrite::patch(api::kPersistentVolumeClaims, *claim, {{"metadata", {{"ownerReferences", changes}}}}));
+    writes.push_back(Write::update(api::kPersistentVolumeClaims, any_revision(*claim),
+                                   {{"metadata", {{"ownerReferences", changes}}}})
+                         .strategic());
   }
   return writes;
 }

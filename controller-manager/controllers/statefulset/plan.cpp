@@ -4,6 +4,7 @@
 #include <set>
 
 #include "controller-manager/field_values.hpp"
+#include "controller-manager/references.hpp"
 #include "controller-manager/template_hash.hpp"
 #include "libs/api/codec/json_text.hpp"
 
@@ -25,7 +26,7 @@ struct StatefulSetPlanner {
   std::map<std::int64_t, const api::Pod*> members{}, surplus{};  // by ordinal
   const api::ControllerRevision* current = nullptr;
   api::StatefulSetStatus status = set.status;
-  SyncPlan plan{};
+  Effects plan{};
 
   static std::string revision_of(const api::Pod& pod) { return entry_of(pod.metadata.labels, kRevisionLabel); }
   SetMember member(std::int64_t ordinal) { return SetMember(set, ordinal, claims, plan); }
@@ -123,7 +124,7 @@ struct StatefulSetPlanner {
     if (room < 0) return;
     for (const auto* revision : owner.history() | std::views::reverse) {
       if (used.contains(revision->metadata.name) || !revision->metadata.deletionTimestamp.empty()) continue;
-      if (--room < 0) plan.add(WorkloadWrite::remove(api::kControllerRevisions, revision->metadata));
+      if (--room < 0) plan.add(Write::remove(api::kControllerRevisions, any_revision(revision->metadata)));
     }
   }
 
@@ -134,19 +135,22 @@ struct StatefulSetPlanner {
       status.currentReplicas = status.updatedReplicas;
     }
     if (status == set.status) return;
-    plan.status = {{"observedGeneration", status.observedGeneration}, {"replicas", status.replicas},
-                   {"readyReplicas", status.readyReplicas},           {"availableReplicas", status.availableReplicas},
-                   {"currentReplicas", status.currentReplicas},       {"updatedReplicas", status.updatedReplicas},
-                   {"currentRevision", status.currentRevision},       {"updateRevision", status.updateRevision},
-                   {"collisionCount", status.collisionCount}};
+    const nlohmann::json fields = {
+        {"observedGeneration", status.observedGeneration}, {"replicas", status.replicas},
+        {"readyReplicas", status.readyReplicas},           {"availableReplicas", status.availableReplicas},
+        {"currentReplicas", status.currentReplicas},       {"updatedReplicas", status.updatedReplicas},
+        {"currentRevision", status.currentRevision},       {"updateRevision", status.updateRevision},
+        {"collisionCount", status.collisionCount}};
+    plan.end_with(update_status(api::kStatefulSets, set.metadata, fields));
   }
 };
 
 }  // namespace
 
-SyncPlan plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& cluster, const ClaimsByKey& claims,
-                           WallTime now) {
+Effects plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& cluster, const ClaimsByKey& claims,
+                          WallTime now) {
   StatefulSetPlanner planner{set, cluster, claims, now};
+  planner.plan.subject = reference_to(api::kStatefulSets, set.metadata);
   bool is_deleted = !set.metadata.deletionTimestamp.empty();
   if (!is_deleted && !planner.find_revisions()) return std::move(planner.plan);
   planner.count_pods();

@@ -9,8 +9,8 @@ namespace kubeloop::controller_manager {
 
 using ClaimsByKey = std::map<std::string, std::shared_ptr<const api::PersistentVolumeClaim>>;
 
-SyncPlan plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& cluster, const ClaimsByKey& claims,
-                           WallTime now);
+Effects plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& cluster, const ClaimsByKey& claims,
+                          WallTime now);
 
 // 2 for the pod "web-2" of the set "web"; no value for a name of another form.
 std::optional<std::int64_t> ordinal_in(const api::StatefulSet& set, const std::string& pod_name);
@@ -19,7 +19,7 @@ std::optional<std::int64_t> ordinal_in(const api::StatefulSet& set, const std::s
 // The arguments of the constructor must outlive it.
 class SetMember {
  public:
-  SetMember(const api::StatefulSet& set, std::int64_t ordinal, const ClaimsByKey& claims, SyncPlan& plan);
+  SetMember(const api::StatefulSet& set, std::int64_t ordinal, const ClaimsByKey& claims, Effects& plan);
 
   // Creates the missing claims and then the pod; nothing while a claim of an earlier pod is about to be removed.
   void create(nlohmann::json pod_template, const std::string& revision);
@@ -36,16 +36,16 @@ class SetMember {
   const api::ObjectMeta* find_claim(const api::ObjectTemplate& from) const;
   api::StringMap identity() const;
   std::string failure_text(const std::string& action) const;
-  WorkloadWrite reported(const std::string& action, WorkloadWrite write) const;
-  WriteSequence missing_claims() const;
+  Write reported(const std::string& action, Write write) const;
+  Sequence missing_claims() const;
   nlohmann::json claim_owner(const api::Pod* retiring) const;
-  WriteSequence change_claim_owners(const api::Pod& pod, const nlohmann::json& owner);
+  Sequence change_claim_owners(const api::Pod& pod, const nlohmann::json& owner);
 
   const api::StatefulSet& set_;
   std::int64_t ordinal_;
   std::string name_;
   const ClaimsByKey& claims_;
-  SyncPlan& plan_;
+  Effects& plan_;
 };
 
 }  // namespace kubeloop::controller_manager

@@ -12,8 +12,8 @@ namespace {
 // The three kinds share a queue: keys of claims have a slash, and the names of attachments are hashes.
 class StorageDriver final : public PlanController {
  public:
-  explicit StorageDriver(ControllerContext context)
-      : PlanController(std::move(context), {.queue = "storage_driver", .event_source = "kubeloop-storage-driver"}) {
+  explicit StorageDriver(const ControllerContext& context)
+      : PlanController(context, {.queue = "storage_driver", .event_source = "kubeloop-storage-driver"}) {
     read(informers_.nodes);
     control(informers_.claims);
     follow(control(informers_.volumes),
@@ -47,15 +47,15 @@ class StorageDriver final : public PlanController {
     return plan_provisioning(*claim, *class_, node.get());
   }
 
-  client::Informer<api::VolumeAttachment>& attachments_ =
+  Informer<api::VolumeAttachment>& attachments_ =
       control(informers_.of<api::VolumeAttachment>(api::kVolumeAttachments));
 };
 
 // The CSIDriver shows that this has been done, so a class that the user has deleted does not come back.
 class DefaultClassInstaller final : public PlanController {
  public:
-  explicit DefaultClassInstaller(ControllerContext context)
-      : PlanController(std::move(context), {.queue = "default_storage_class", .is_add_on = true}) {
+  explicit DefaultClassInstaller(const ControllerContext& context)
+      : PlanController(context, {.queue = "default_storage_class", .is_add_on = true}) {
     queue_.add(storage_driver::kFilesDriver, client::Cause());
   }
 
@@ -66,18 +66,18 @@ class DefaultClassInstaller final : public PlanController {
                                              !binder::default_class_of(classes_.objects()));
   }
 
-  client::Informer<api::StorageClass>& classes_ = read(informers_.storage_classes);
-  client::Informer<api::CSIDriver>& drivers_ = read(informers_.of<api::CSIDriver>(api::kCSIDrivers));
+  Informer<api::StorageClass>& classes_ = read(informers_.storage_classes);
+  Informer<api::CSIDriver>& drivers_ = read(informers_.of<api::CSIDriver>(api::kCSIDrivers));
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> make_storage_driver(ControllerContext context) {
-  return std::make_unique<StorageDriver>(std::move(context));
+std::unique_ptr<Controller> make_storage_driver(const ControllerContext& context) {
+  return std::make_unique<StorageDriver>(context);
 }
 
-std::unique_ptr<Controller> make_default_storage_class(ControllerContext context) {
-  return std::make_unique<DefaultClassInstaller>(std::move(context));
+std::unique_ptr<Controller> make_default_storage_class(const ControllerContext& context) {
+  return std::make_unique<DefaultClassInstaller>(context);
 }
 
 }  // namespace kubeloop::controller_manager

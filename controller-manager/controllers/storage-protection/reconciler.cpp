@@ -19,7 +19,7 @@ Effects plan_protection(const api::Resource& kind, const api::ObjectMeta& object
   const bool is_deleted = !object.deletionTimestamp.empty(), is_protected = std::erase(finalizers, finalizer) > 0;
   if (is_deleted != is_protected || (is_deleted && is_used)) return {};
   if (!is_deleted) finalizers.emplace_back(finalizer);
-  return Effects().patch(kind, object, {{"metadata.finalizers", finalizers}});
+  return Effects().update(kind, object, {{"metadata.finalizers", finalizers}});
 }
 
 // A pod without a node does not count: no kubelet starts it with a deleted claim. A pod that its kubelet has shut down
@@ -34,8 +34,8 @@ bool uses_claim(const api::Pod& pod, const api::PersistentVolumeClaim& claim) {
 
 class ClaimProtection final : public PlanController {
  public:
-  explicit ClaimProtection(ControllerContext context) : PlanController(std::move(context), {"pvcprotection"}) {
-    control(informers_.claims);
+  explicit ClaimProtection(const ControllerContext& context) : PlanController(context, {"pvcprotection"}) {
+    updates(control(informers_.claims));
     follow(informers_.pods, [this](const auto& pod, auto cause) {
       for (const auto& key : api::claim_keys_of(pod)) queue_.add(key, cause);
     });
@@ -63,8 +63,8 @@ class ClaimProtection final : public PlanController {
 
 class AttributesClassProtection final : public PlanController {
  public:
-  explicit AttributesClassProtection(ControllerContext context)
-      : PlanController(std::move(context), {"vacprotection"}) {
+  explicit AttributesClassProtection(const ControllerContext& context) : PlanController(context, {"vacprotection"}) {
+    updates(classes_);
     informers_.claims.add_handler(
         [this](const auto& before, const auto& after, std::uint64_t) { claims_.apply(before, after); });
     informers_.volumes.add_handler(
@@ -84,7 +84,7 @@ class AttributesClassProtection final : public PlanController {
     return plan_protection(kAttributesClasses, one->metadata, "kubernetes.io/vac-protection", is_used);
   }
 
-  client::Informer<api::AnyObject>& classes_ = control(informers_.of<api::AnyObject>(kAttributesClasses));
+  Informer<api::AnyObject>& classes_ = control(informers_.of<api::AnyObject>(kAttributesClasses));
   WordIndex<api::PersistentVolumeClaim> claims_{[](const auto& claim) {
     return std::vector{claim.spec.volumeAttributesClassName, claim.status.currentVolumeAttributesClassName,
                        claim.status.modifyVolumeStatus.targetVolumeAttributesClassName};
@@ -95,19 +95,20 @@ class AttributesClassProtection final : public PlanController {
 
 }  // namespace
 
-std::unique_ptr<Controller> make_claim_protection(ControllerContext context) {
-  return std::make_unique<ClaimProtection>(std::move(context));
+std::unique_ptr<Controller> make_claim_protection(const ControllerContext& context) {
+  return std::make_unique<ClaimProtection>(context);
 }
 
-std::unique_ptr<Controller> make_volume_protection(ControllerContext context) {
-  return plan_each(context, {"pvprotection"}, context.informers.volumes, [](const auto& volume, WallTime) {
-    return plan_protection(api::kPersistentVolumes, volume.metadata, "kubernetes.io/pv-protection",
-                           volume.status.phase == "Bound");
-  });
+std::unique_ptr<Controller> make_volume_protection(const ControllerContext& context) {
+  return plan_each(context, {.queue = "pvprotection", .updates_its_objects = true}, context.informers.volumes,
+                   [](const auto& volume, WallTime) {
+                     return plan_protection(api::kPersistentVolumes, volume.metadata, "kubernetes.io/pv-protection",
+                                            volume.status.phase == "Bound");
+                   });
 }
 
-std::unique_ptr<Controller> make_attributes_class_protection(ControllerContext context) {
-  return std::make_unique<AttributesClassProtection>(std::move(context));
+std::unique_ptr<Controller> make_attributes_class_protection(const ControllerContext& context) {
+  return std::make_unique<AttributesClassProtection>(context);
 }
 
 }  // namespace kubeloop::controller_manager

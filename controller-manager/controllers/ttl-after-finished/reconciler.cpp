@@ -1,7 +1,8 @@
-// Computes when a finished Job expires, waits until then, reads the Job again and deletes it.
+// Computes when a finished Job expires, and deletes it then.
 #include "controller-manager/controllers/ttl-after-finished/reconciler.hpp"
 
-#include "controller-manager/object_writes.hpp"
+#include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/plan_controller.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {
@@ -18,50 +19,14 @@ std::optional<WallTime> expiry_of(const api::Job& job) {
   return std::nullopt;
 }
 
-TtlAfterFinished::TtlAfterFinished(ControllerContext context)
-    : context_(std::move(context)), queue_(context_.env.child("queue")) {
-  context_.informers.jobs.add_handler([this](const auto&, const auto& after, std::uint64_t revision) {
-    if (after && expiry_of(*after)) queue_.add(client::key_of(*after), revision);
+std::unique_ptr<Controller> make_ttl_after_finished(const ControllerContext& context) {
+  const PlanController::Setup setup{"ttl_jobs_to_delete", "", context.options.concurrent_ttl_after_finished_syncs};
+  return plan_each(context, setup, context.informers.jobs, [](const api::Job& job, WallTime now) -> Effects {
+    const auto expiry = expiry_of(job);
+    if (!expiry) return {};
+    // The deletion is for this revision only, so it fails if the TTL has been raised meanwhile.
+    return Effects().remove_after(*expiry - now, api::kJobs, job.metadata, {{"propagationPolicy", "Foreground"}});
   });
-}
-
-std::vector<std::pair<std::string, const client::WorkQueue*>> TtlAfterFinished::queues() const {
-  return {{"ttl_jobs_to_delete", &queue_}};
-}
-
-awaitable<void> TtlAfterFinished::run() {
-  co_await context_.informers.jobs.wait_until_synced();
-  co_await run_workers(context_, queue_, *this, context_.options.concurrent_ttl_after_finished_syncs);
-}
-
-awaitable<Result<client::ReconcileResult>> TtlAfterFinished::reconcile(std::string name, client::Cause cause) {
-  auto job = context_.informers.jobs.find(name);
-  auto expiry = job ? expiry_of(*job) : std::nullopt;
-  if (!expiry) co_return client::ReconcileResult();
-  client::ReconcileResult later;
-  WallTime now = context_.env.clock.wall();
-  if (*expiry > now) {
-    later.requeue_after = *expiry - now;
-    co_return later;
-  }
-  // The TTL may have been raised in the meantime: check the live object.
-  const auto& metadata = job->metadata;
-  auto text = co_await context_.client.get(api::kJobs, metadata.namespace_, metadata.name, cause);
-  if (!text && text.error().code == 404) co_return client::ReconcileResult();
-  if (!text) co_return failure(std::move(text.error()));
-  auto live = api::decode_view<api::Job>(*text);
-  if (!live) co_return failure(std::move(live.error()));
-  auto live_expiry = expiry_of(*live);
-  if (!live_expiry || live->metadata.uid != metadata.uid) co_return client::ReconcileResult();
-  if (*live_expiry > now) {
-    later.requeue_after = *live_expiry - now;
-    co_return later;
-  }
-  client::DeleteOptions options;
-  options.propagation_policy = "Foreground";
-  auto removed = co_await remove_object(context_.client, api::kJobs, metadata, cause, options);
-  if (!removed) co_return failure(std::move(removed.error()));
-  co_return client::ReconcileResult();
 }
 
 }  // namespace kubeloop::controller_manager

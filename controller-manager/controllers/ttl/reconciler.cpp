@@ -3,7 +3,8 @@
 
 #include <limits>
 
-#include "controller-manager/object_writes.hpp"
+#include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -15,9 +16,36 @@ struct TtlStep {
   const char* seconds;
 };
 constexpr TtlStep kTtlSteps[] = {
-    {0, 100, "0"},     {90, 500, "15"},
-    {450, 1000, "30"}, {900, 2000, "60"},
+    {0, 100, "0"},
+    {90, 500, "15"},
+    {450, 1000, "30"},
+    {900, 2000, "60"},
     {1800, std::numeric_limits<int>::max(), "300"},
+};
+
+class NodeTtls final : public PlanController {
+ public:
+  explicit NodeTtls(const ControllerContext& context) : PlanController(context, {"ttlcontroller"}) {
+    read(informers_.nodes).add_handler([this](const auto&, const auto& after, std::uint64_t revision) {
+      step_ = next_ttl_step(step_, static_cast<int>(informers_.nodes.objects().size()));
+      // When the TTL changes, the other nodes are updated at their next status update.
+      if (after && !is_annotated(*after)) queue_.add(after->metadata.name, revision);
+    });
+  }
+
+ private:
+  bool is_annotated(const api::Node& node) const {
+    return entry_of(node.metadata.annotations, kTtlAnnotation) == ttl_seconds(step_);
+  }
+
+  Effects plan(const std::string& name) override {
+    const auto node = informers_.nodes.find(name);
+    if (!node || is_annotated(*node)) return {};
+    const api::StringMap annotations{{kTtlAnnotation, ttl_seconds(step_)}};
+    return Effects().patch(api::kNodes, any_revision(node->metadata), {{"metadata.annotations", annotations}});
+  }
+
+  std::size_t step_ = 0;
 };
 
 }  // namespace
@@ -32,38 +60,8 @@ std::string ttl_seconds(std::size_t step) {
   return kTtlSteps[step].seconds;
 }
 
-NodeTtls::NodeTtls(ControllerContext context) : context_(std::move(context)), queue_(context_.env.child("queue")) {
-  context_.informers.nodes.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-    nodes_ += (after ? 1 : 0) - (before ? 1 : 0);
-    step_ = next_ttl_step(step_, nodes_);
-    // When the TTL changes, the other nodes are updated at their next status update.
-    if (after && !is_annotated(*after)) queue_.add(after->metadata.name, revision);
-  });
-}
-
-std::vector<std::pair<std::string, const client::WorkQueue*>> NodeTtls::queues() const {
-  return {{"ttlcontroller", &queue_}};
-}
-
-awaitable<void> NodeTtls::run() {
-  co_await context_.informers.nodes.wait_until_synced();
-  co_await client::run_reconciler(context_.env, queue_, *this);
-}
-
-awaitable<Result<client::ReconcileResult>> NodeTtls::reconcile(std::string name, client::Cause cause) {
-  auto node = context_.informers.nodes.find(name);
-  if (!node || is_annotated(*node)) co_return client::ReconcileResult();
-  api::StringMap annotations;
-  annotations[kTtlAnnotation] = ttl_seconds(step_);
-  auto patched = co_await patch_metadata(context_.client, api::kNodes, node->metadata, "annotations",
-                                         std::move(annotations), cause);
-  if (!patched) co_return failure(std::move(patched.error()));
-  co_return client::ReconcileResult();
-}
-
-bool NodeTtls::is_annotated(const api::Node& node) const {
-  auto it = node.metadata.annotations.find(kTtlAnnotation);
-  return it != node.metadata.annotations.end() && it->second == ttl_seconds(step_);
+std::unique_ptr<Controller> make_node_ttls(const ControllerContext& context) {
+  return std::make_unique<NodeTtls>(context);
 }
 
 }  // namespace kubeloop::controller_manager

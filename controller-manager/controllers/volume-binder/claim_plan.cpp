@@ -29,14 +29,14 @@ api::ObjectReference about_claim(const Claim& claim) {
 }
 
 Effects patch_claim(const Claim& claim, const Fields& fields, std::string_view subresource = "") {
-  return Effects().patch(api::kPersistentVolumeClaims, claim.metadata, fields, subresource);
+  return Effects().update(api::kPersistentVolumeClaims, claim.metadata, fields, subresource);
 }
 
 Effects bind_both(const Volume& volume, const Claim& claim) {
   if (!volume.spec.claimRef || volume.spec.claimRef->uid != claim.metadata.uid) {
     Fields fields = {{"spec.claimRef", claim_reference(claim.metadata)}};
     if (!volume.spec.claimRef) fields.push_back({"metadata.annotations", {{api::kBoundByController, "yes"}}});
-    return Effects().patch(api::kPersistentVolumes, volume.metadata, fields);
+    return Effects().update(api::kPersistentVolumes, volume.metadata, fields);
   }
   if (volume.status.phase != "Bound") return enter_phase(volume, "Bound");
   if (!claim.metadata.annotations.contains(api::kBindCompleted)) {
@@ -128,17 +128,16 @@ Effects ask_provisioner(const Claim& claim, std::string provisioner) {
   }
   if (provisioner.starts_with("kubernetes.io/"))
     return Effects().warning(about_claim(claim), "ProvisioningFailed", "no volume plugin matched name: " + provisioner);
-  Effects effects;
   if (entry_of(claim.metadata.annotations, api::kStorageProvisioner) != provisioner) {
     const json annotations = {{api::kStorageProvisioner, provisioner},
                               {"volume.beta.kubernetes.io/storage-provisioner", provisioner}};
-    effects = patch_claim(claim, {{"metadata.annotations", annotations}});
+    return patch_claim(claim, {{"metadata.annotations", annotations}});
   }
-  return effects.normal(about_claim(claim), "ExternalProvisioning",
-                        fmt::format("Waiting for a volume to be created either by the external provisioner '{}' or "
-                                    "manually by the system administrator. If volume creation is delayed, please "
-                                    "verify that the provisioner is running and correctly registered.",
-                                    provisioner));
+  return Effects().normal(about_claim(claim), "ExternalProvisioning",
+                          fmt::format("Waiting for a volume to be created either by the external provisioner '{}' or "
+                                      "manually by the system administrator. If volume creation is delayed, please "
+                                      "verify that the provisioner is running and correctly registered.",
+                                      provisioner));
 }
 
 }  // namespace

@@ -9,8 +9,10 @@ namespace {
 
 class VolumeBinder final : public PlanController {
  public:
-  explicit VolumeBinder(ControllerContext context)
-      : PlanController(std::move(context), {.queue = "claims", .event_source = "persistentvolume-controller"}) {
+  explicit VolumeBinder(const ControllerContext& context)
+      : PlanController(context, {.queue = "claims", .event_source = "persistentvolume-controller"}) {
+    updates(informers_.claims);
+    updates(informers_.volumes);
     control(informers_.claims).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       claims_by_volume_.apply(before, after);
       for (const auto& [name, volume] : volumes_by_claim_.of(client::key_of(after ? *after : *before)))
@@ -66,11 +68,11 @@ class VolumeBinder final : public PlanController {
 
 }  // namespace
 
-std::unique_ptr<Controller> make_volume_binder(ControllerContext context) {
-  return std::make_unique<VolumeBinder>(std::move(context));
+std::unique_ptr<Controller> make_volume_binder(const ControllerContext& context) {
+  return std::make_unique<VolumeBinder>(context);
 }
 
-std::unique_ptr<Controller> make_volume_expander(ControllerContext context) {
+std::unique_ptr<Controller> make_volume_expander(const ControllerContext& context) {
   return plan_each(context, {"volume_expand", "volume_expand"}, context.informers.claims,
                    [](const auto& claim, WallTime) { return binder::plan_expansion(claim); });
 }

@@ -15,9 +15,9 @@ api::ObjectReference about_volume(const Volume& volume) {
 // A volume that a user has reserved stays reserved for the next claim of that name.
 Effects unbind_volume(const Volume& volume) {
   if (!volume.metadata.annotations.contains(api::kBoundByController))
-    return Effects().patch(api::kPersistentVolumes, volume.metadata, {{"spec.claimRef.uid", nullptr}});
-  return Effects().patch(api::kPersistentVolumes, volume.metadata,
-                         {{"spec.claimRef", nullptr}, {"metadata.annotations", {{api::kBoundByController, nullptr}}}});
+    return Effects().update(api::kPersistentVolumes, volume.metadata, {{"spec.claimRef.uid", nullptr}});
+  return Effects().update(api::kPersistentVolumes, volume.metadata,
+                          {{"spec.claimRef", nullptr}, {"metadata.annotations", {{api::kBoundByController, nullptr}}}});
 }
 
 Effects fail_volume(const Volume& volume, const char* reason, const std::string& message) {
@@ -68,8 +68,8 @@ Effects report_other_mode(const Volume& volume, const Claim& claim) {
 
 Effects enter_phase(const Volume& volume, const std::string& phase, const std::string& message) {
   if (volume.status.phase == phase) return {};
-  return Effects().patch(api::kPersistentVolumes, volume.metadata,
-                         {{"status.phase", phase}, {"status.message", null_if_empty(message)}}, "status");
+  return Effects().update(api::kPersistentVolumes, volume.metadata,
+                          {{"status.phase", phase}, {"status.message", null_if_empty(message)}}, "status");
 }
 
 Effects plan_volume(const Volume& volume, const Claim* claim) {

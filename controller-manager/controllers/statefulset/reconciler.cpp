@@ -1,21 +1,19 @@
 // The StatefulSet controller: gives every ordinal one pod with a stable name, and claims that outlive the pod. It never
 // replaces a pod before the old one is gone, even if its node is lost.
-#pragma once
+#include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/statefulset/plan.hpp"
-#include "controller-manager/workloads/workload_controller.hpp"
+#include "controller-manager/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
+namespace {
 
-class StatefulSets final : public WorkloadController {
+class StatefulSets final : public PlanController {
  public:
   explicit StatefulSets(const ControllerContext& context)
-      : WorkloadController(context,
-                           {"statefulset", "statefulset-controller", context.options.concurrent_statefulset_syncs},
-                           api::kStatefulSets) {
-    manages(informers_.stateful_sets);
-    owns(informers_.pods, api::kPods);
-    owns(informers_.revisions, api::kControllerRevisions);
-    writes(informers_.claims, api::kPersistentVolumeClaims);
+      : PlanController(context,
+                       {"statefulset", "statefulset-controller", context.options.concurrent_statefulset_syncs}) {
+    manages(informers_.stateful_sets, {&informers_.pods, &informers_.revisions});
+    updates(informers_.claims);
     informers_.claims.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       on_claim_change((after ? after : before)->metadata, revision);
     });
@@ -26,14 +24,22 @@ class StatefulSets final : public WorkloadController {
   void on_claim_change(const api::ObjectMeta& claim, client::Cause cause) {
     std::string name = claim.name.substr(0, claim.name.rfind('-'));
     for (auto dash = name.find('-'); dash != name.npos; dash = name.find('-', dash + 1)) {
-      enqueue(claim.namespace_ + "/" + name.substr(dash + 1), cause);
+      queue_owner(claim.namespace_ + "/" + name.substr(dash + 1), cause);
     }
   }
 
-  SyncPlan plan_sync(const std::string& key) override {
+  Effects plan(const std::string& key) override {
+    const auto set = informers_.stateful_sets.find(key);
+    if (!set) return {};
     PodsAndRevisions cluster{informers_.owned_pods, informers_.owned_revisions, informers_.revisions.objects()};
-    return plan_stateful_set(*informers_.stateful_sets.find(key), cluster, informers_.claims.objects(), wall());
+    return plan_stateful_set(*set, cluster, informers_.claims.objects(), wall());
   }
 };
+
+}  // namespace
+
+std::unique_ptr<Controller> make_stateful_sets(const ControllerContext& context) {
+  return std::make_unique<StatefulSets>(context);
+}
 
 }  // namespace kubeloop::controller_manager

@@ -1,19 +1,17 @@
 // The DaemonSet controller: keeps one pod on every node that the pod template allows. It looks at all sets again when a
 // node comes or goes, or when its labels or taints change.
-#pragma once
 #include "controller-manager/controllers/daemonset/plan.hpp"
-#include "controller-manager/workloads/workload_controller.hpp"
+#include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
+namespace {
 
-class DaemonSets final : public WorkloadController {
+class DaemonSets final : public PlanController {
  public:
   explicit DaemonSets(const ControllerContext& context)
-      : WorkloadController(context, {"daemonset", "daemonset-controller", context.options.concurrent_daemonset_syncs},
-                           api::kDaemonSets) {
-    manages(informers_.daemon_sets);
-    owns(informers_.pods, api::kPods);
-    owns(informers_.revisions, api::kControllerRevisions);
+      : PlanController(context, {"daemonset", "daemonset-controller", context.options.concurrent_daemonset_syncs}) {
+    manages(informers_.daemon_sets, {&informers_.pods, &informers_.revisions});
     read(informers_.nodes);
     informers_.nodes.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       if (before && after && before->metadata.labels == after->metadata.labels &&
@@ -21,7 +19,7 @@ class DaemonSets final : public WorkloadController {
         return;
       for (const auto& [key, set] : informers_.daemon_sets.objects()) {
         // As in Kubernetes, a set goes on counting a deleted node until the pod garbage collector removes its pod.
-        if (after || !has_pod_on(*set, *before)) enqueue(key, revision);
+        if (after || !has_pod_on(*set, *before)) queue_owner(key, revision);
       }
     });
     // A changed set may no longer have the fault that made its pods fail.
@@ -38,13 +36,20 @@ class DaemonSets final : public WorkloadController {
                                [&](const auto& pod) { return own.contains(pod.first); });
   }
 
-  SyncPlan plan_sync(const std::string& key) override {
+  Effects plan(const std::string& key) override {
+    const auto set = informers_.daemon_sets.find(key);
+    if (!set) return {};
     PodsAndRevisions cluster{informers_.owned_pods, informers_.owned_revisions, informers_.revisions.objects()};
-    return plan_daemon_set(*informers_.daemon_sets.find(key), cluster, informers_.nodes.objects(), backoffs_[key],
-                           wall());
+    return plan_daemon_set(*set, cluster, informers_.nodes.objects(), backoffs_[key], wall());
   }
 
   std::map<std::string, DaemonBackoffs> backoffs_;  // by "namespace/name"
 };
+
+}  // namespace
+
+std::unique_ptr<Controller> make_daemon_sets(const ControllerContext& context) {
+  return std::make_unique<DaemonSets>(context);
+}
 
 }  // namespace kubeloop::controller_manager

@@ -1,0 +1,13 @@
+// Decides the next step of a CronJob. Pure.
+#pragma once
+#include "controller-manager/effects.hpp"
+#include "controller-manager/object_index.hpp"
+#include "libs/api/views/apps.hpp"
+#include "libs/api/views/workload.hpp"
+
+namespace kubeloop::controller_manager {
+
+// `jobs` are those that the CronJob controls.
+Effects plan_cron_job(const api::CronJob& cron_job, const OwnedIndex<api::Job>::Objects& jobs, WallTime now);
+
+}  // namespace kubeloop::controller_manager
