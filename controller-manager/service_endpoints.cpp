@@ -81,14 +81,6 @@ bool is_headless(const api::Service& service) {
   return service.spec.clusterIP.empty() || service.spec.clusterIP == "None";
 }
 
-std::vector<PodPtr> selected_pods(const api::Service& service, const std::map<std::string, PodPtr>& pods) {
-  std::vector<PodPtr> result;
-  for (const auto& [key, pod] : in_namespace(pods, service.metadata.namespace_)) {
-    if (selects(service, *pod)) result.push_back(pod);
-  }
-  return result;
-}
-
 std::set<std::string> affected_services(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
                                         const PodPtr& after) {
   std::set<std::string> now, then;
@@ -103,6 +95,42 @@ std::set<std::string> affected_services(const std::map<std::string, ServicePtr>&
   }
   add_services_of(services, after ? *after : *before, now);
   return now;
+}
+
+std::set<std::string> SelectedPods::apply(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
+                                          const PodPtr& after) {
+  auto affected = affected_services(services, before, after);
+  for (const auto& service : affected) {
+    const auto known = keys_.find(service);
+    if (known == keys_.end()) continue;
+    if (after && selects(*services.at(service), *after)) {
+      known->second.insert(client::key_of(*after));
+    } else if (before) {
+      known->second.erase(client::key_of(*before));
+    }
+  }
+  return affected;
+}
+
+void SelectedPods::apply(const ServicePtr& before, const ServicePtr& after) {
+  if (before && (!after || after->spec.selector != before->spec.selector)) keys_.erase(client::key_of(*before));
+}
+
+std::vector<PodPtr> SelectedPods::of(const api::Service& service, const std::map<std::string, PodPtr>& pods) {
+  const auto [known, is_new] = keys_.try_emplace(client::key_of(service));
+  if (is_new) {
+    for (const auto& [key, pod] : in_namespace(pods, service.metadata.namespace_)) {
+      if (selects(service, *pod)) known->second.insert(key);
+    }
+  }
+  std::vector<PodPtr> result;
+  for (const auto& key : known->second) result.push_back(pods.at(key));
+  return result;
+}
+
+std::size_t SelectedPods::count(const std::string& service_key) const {
+  const auto known = keys_.find(service_key);
+  return known == keys_.end() ? 0 : known->second.size();
 }
 
 bool is_published(const api::Pod& pod, bool with_terminating) {

@@ -1,6 +1,6 @@
 // Functions that the endpoints and the endpointslice controller share: they select the pods of a service, find their
-// addresses, host names and ports, and compute the annotation last-change-trigger-time. Pure, apart from TriggerTimes,
-// which each controller owns.
+// addresses, host names and ports, and compute the annotation last-change-trigger-time. Pure, apart from
+// SelectedPods and TriggerTimes, of which each controller owns one.
 #pragma once
 #include <cstdint>
 #include <map>
@@ -27,9 +27,6 @@ bool selects(const api::Service& service, const api::Pod& pod);
 // Whether the service has no cluster IP: "None", or not assigned yet.
 bool is_headless(const api::Service& service);
 
-// The pods that the service selects, ordered by name. Looks at every pod of the namespace.
-std::vector<PodPtr> selected_pods(const api::Service& service, const std::map<std::string, PodPtr>& pods);
-
 // How long to batch pod changes before the next sync of a service with `pods` pods: `configured`, or 0.1 ms per pod if
 // that is longer. Each sync looks at all pods, so 10,000 pods starting one by one would otherwise cost 10,000 full
 // syncs. Not in Kubernetes.
@@ -40,6 +37,24 @@ Duration batch_period(Duration configured, std::size_t pods);
 // k8s.io/endpointslice.
 std::set<std::string> affected_services(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
                                         const PodPtr& after);
+
+// Remembers which pods each service selects, so that only its first sync looks at all pods of its namespace.
+class SelectedPods {
+ public:
+  // Applies a pod event, and returns its affected_services().
+  std::set<std::string> apply(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
+                              const PodPtr& after);
+  void apply(const ServicePtr& before, const ServicePtr& after);
+
+  // Ordered by name. `pods` are all that the events have brought.
+  std::vector<PodPtr> of(const api::Service& service, const std::map<std::string, PodPtr>& pods);
+
+  // How many there are; 0 before the first call of of().
+  std::size_t count(const std::string& service_key) const;
+
+ private:
+  std::map<std::string, std::set<std::string>> keys_;  // of the pods, by service
+};
 
 // Whether the pod has an address and has not ended; pods being deleted count only if `with_terminating`. Source:
 // ShouldPodBeInEndpoints in k8s.io/endpointslice.

@@ -316,6 +316,32 @@ TEST_CASE("which services a pod change affects") {
   CHECK(affected_services(services, pod, change([](auto& p) { p.metadata.labels.clear(); })) == Keys{"default/all"});
 }
 
+TEST_CASE("only the first sync of a service looks for its pods; events keep the selection up to date") {
+  auto service = std::make_shared<api::Service>();
+  service->metadata.namespace_ = "default";
+  service->metadata.name = "web";
+  service->spec.selector = {{"app", "web"}};
+  const std::map<std::string, ServicePtr> services{{"default/web", service}};
+  const PodPtr one = make_pod(1), two = make_pod(2);
+  using Pods = std::vector<PodPtr>;
+  SelectedPods selected;
+  CHECK(selected.of(*service, {{"default/web-1", one}}) == Pods{one});
+  const std::map<std::string, PodPtr> both{{"default/web-1", one}, {"default/web-2", two}};
+  CHECK(selected.of(*service, both) == Pods{one});
+  selected.apply(services, nullptr, two);
+  CHECK(selected.of(*service, both) == Pods{one, two});
+  auto unlabelled = std::make_shared<api::Pod>(*one);
+  unlabelled->metadata.labels.clear();
+  selected.apply(services, one, unlabelled);
+  CHECK(selected.of(*service, both) == Pods{two});
+  selected.apply(services, two, nullptr);
+  CHECK(selected.count("default/web") == 0);
+  auto earlier = std::make_shared<api::Service>(*service);
+  earlier->spec.selector = {{"app", "db"}};
+  selected.apply(earlier, service);
+  CHECK(selected.of(*service, both) == Pods{one, two});
+}
+
 TEST_CASE("the more pods a service has, the longer pod changes are batched") {
   CHECK(batch_period(100ms, 0) == 100ms);
   CHECK(batch_period(100ms, 1000) == 100ms);

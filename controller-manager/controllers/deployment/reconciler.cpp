@@ -93,8 +93,10 @@ class Deployments final : public PlanController {
     const auto& metadata = deployment.metadata;
     if (!metadata.deletionTimestamp.empty()) return effects;
     const auto selector = api::to_label_selector(deployment.spec.selector);
-    if (!selector) effects.error = selector.error();
-    if (!selector) return effects;
+    if (!selector) {
+      effects.error = selector.error();
+      return effects;
+    }
     const auto& sets = informers_.owned_replica_sets;
     for (const auto* group : {&sets.of(metadata.uid), &sets.orphans(metadata.namespace_)}) {
       for (const auto& [key, set] : *group)

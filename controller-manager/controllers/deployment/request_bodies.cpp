@@ -129,8 +129,10 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
   std::string failure_text;
   if (plan.creation) {
     auto set = new_set_body(*deployment, plan);
-    if (!set) effects.error = set.error();
-    if (!set) return effects;
+    if (!set) {
+      effects.error = set.error();
+      return effects;
+    }
     failure_text = fmt::format("Failed to create new replica set \"{}\": ", plan.creation->name);
     effects.append(Write::create(api::kReplicaSets, about.namespace_, std::move(*set)))
         .or_warn(about, "ReplicaSetCreateError", failure_text);

@@ -18,11 +18,13 @@ class ServiceEndpoints final : public PlanController {
       : PlanController(
             context, {"endpoint", "endpoint-controller", context.options.concurrent_endpoint_syncs, kEndpointsRetry}) {
     control(informers_.services).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      selected_.apply(before, after);
       if (!after) deleted_services_.insert(client::key_of(*before));
     });
     read(informers_.pods).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-      for (const auto& key : affected_services(informers_.services.objects(), before, after))
-        queue_.add_after(key, batch_period(context_.options.endpoint_updates_batch_period, pod_counts_[key]), revision);
+      for (const auto& key : selected_.apply(informers_.services.objects(), before, after))
+        queue_.add_after(key, batch_period(context_.options.endpoint_updates_batch_period, selected_.count(key)),
+                         revision);
     });
     updates(informers_.endpoints);
     informers_.endpoints.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
@@ -39,19 +41,17 @@ class ServiceEndpoints final : public PlanController {
     if (service || !current || !current->metadata.deletionTimestamp.empty()) deleted_services_.erase(key);
     if (!service) {
       triggers_.forget(key);
-      pod_counts_.erase(key);
       const bool is_left_behind = current && (deleted_services_.contains(key) || is_managed_endpoints(*current));
       return is_left_behind ? Effects().remove(api::kEndpoints, any_revision(current->metadata)) : Effects();
     }
     if (!has_endpoints(*service)) return {};
-    const auto pods = selected_pods(*service, informers_.pods.objects());
-    pod_counts_[key] = pods.size();
+    const auto pods = selected_.of(*service, informers_.pods.objects());
     return plan_endpoints(*service, pods, current.get(), triggers_.observe(*service, pods));
   }
 
   TriggerTimes triggers_;
-  std::map<std::string, std::size_t> pod_counts_;  // by service: pods at the last sync
-  std::set<std::string> deleted_services_;         // their Endpoints are deleted, whoever created them
+  SelectedPods selected_;
+  std::set<std::string> deleted_services_;  // their Endpoints are deleted, whoever created them
 };
 
 }  // namespace

@@ -41,13 +41,15 @@ class EndpointSlices final : public PlanController {
   explicit EndpointSlices(const ControllerContext& context)
       : PlanController(context, {"endpoint_slice", "endpoint-slice-controller",
                                  context.options.concurrent_endpointslice_syncs, kEndpointSliceRetry}) {
-    control(informers_.services);
+    control(informers_.services).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      selected_.apply(before, after);
+    });
     read(informers_.nodes);
     read(informers_.pods).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      const auto affected = selected_.apply(informers_.services.objects(), before, after);
       bool is_being_deleted = !after || !after->metadata.deletionTimestamp.empty();
       if (is_being_deleted && is_planted("endpoint-slices-ignore-removal")) return;
-      for (const auto& key : affected_services(informers_.services.objects(), before, after))
-        queue_.add_after(key, batch_time(key), revision);
+      for (const auto& key : affected) queue_.add_after(key, batch_time(key), revision);
     });
     // Before updates(), whose handler takes note that our own write has been seen.
     informers_.endpoint_slices.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
@@ -63,7 +65,7 @@ class EndpointSlices final : public PlanController {
 
  private:
   Duration batch_time(const std::string& key) {
-    return batch_period(context_.options.endpointslice_updates_batch_period, pod_counts_[key]);
+    return batch_period(context_.options.endpointslice_updates_batch_period, selected_.count(key));
   }
 
   Effects plan(const std::string& key) override {
@@ -71,11 +73,9 @@ class EndpointSlices final : public PlanController {
     // The garbage collector removes the slices of a deleted service. One that lost its selector keeps them.
     if (!service || !has_endpoints(*service)) {
       triggers_.forget(key);
-      pod_counts_.erase(key);
       return {};
     }
-    const auto pods = selected_pods(*service, informers_.pods.objects());
-    pod_counts_[key] = pods.size();
+    const auto pods = selected_.of(*service, informers_.pods.objects());
     std::vector<SlicePtr> slices;
     for (const auto& [name, slice] : slices_.of(key)) {
       if (is_managed_slice(*slice) && slice->metadata.deletionTimestamp.empty()) slices.push_back(slice);
@@ -91,7 +91,7 @@ class EndpointSlices final : public PlanController {
   }
 
   TriggerTimes triggers_;
-  std::map<std::string, std::size_t> pod_counts_;  // by service: pods at the last sync
+  SelectedPods selected_;
   WordIndex<api::EndpointSlice> slices_{[](const auto& slice) { return std::vector{service_key_of(slice)}; }};
 };
 

@@ -57,7 +57,10 @@ class Jobs final : public PlanController {
     updates(informers_.jobs);
     writes(informers_.pods);
     informers_.jobs.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
-      if (!after) return void(memories_.erase(client::key_of(*before)));
+      if (!after) {
+        memories_.erase(client::key_of(*before));
+        return;
+      }
       // Status updates mostly result from pod changes, so they are batched.
       const bool is_spec_changed = !before || before->metadata.generation != after->metadata.generation;
       queue_.add_after(client::key_of(*after), is_spec_changed ? 0s : kJobBatchPeriod, revision);

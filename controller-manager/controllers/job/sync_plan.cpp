@@ -114,12 +114,15 @@ Effects plan_job(Assessment assessment, const std::shared_ptr<JobMemory>& memory
     effects.append(Write::remove(api::kPods, any_revision(pod->metadata))
                        .reported("Delete", "Deleted pod: {}", "Error deleting: "));
   }
-  for (std::size_t i = 0; std::cmp_less(i, changes.creates) && !effects.error; ++i) {
+  for (std::size_t i = 0; std::cmp_less(i, changes.creates); ++i) {
     auto pod = job_pod_body(seen, i < changes.indexes.size() ? std::optional(changes.indexes[i]) : std::nullopt);
-    if (!pod) effects.error = pod.error();
-    if (pod)
-      effects.add(Write::create(api::kPods, seen.job->metadata.namespace_, std::move(*pod))
-                      .reported("Create", "Created pod: {}", "Error creating: "));
+    if (!pod) {
+      effects.error = pod.error();
+      break;
+    }
+
+    effects.add(Write::create(api::kPods, seen.job->metadata.namespace_, std::move(*pod))
+                    .reported("Create", "Created pod: {}", "Error creating: "));
   }
   effects.again_after = seen.deadline_in;
   if (changes.wait) effects.again_within(std::max(*changes.wait, kJobBatchPeriod));

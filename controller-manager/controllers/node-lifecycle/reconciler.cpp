@@ -91,9 +91,10 @@ class NodeLifecycle final : public PlanController {
     if (!node) return {};
     if (action == "silent") return plan_unknown(*node);
     if (action == "mark") return plan_pods_not_ready(*node);
-    auto effects = write_taints(
-        *node, no_execute_change(*node, action == "taint" ? wanted_no_execute(*node) : NoExecute::kNone), wall());
-    if (action == "taint") effects.cause = node->metadata.revision();
+    if (action == "untaint" || are_all_zones_down_)
+      return write_taints(*node, no_execute_change(*node, NoExecute::kNone), wall());
+    auto effects = write_taints(*node, no_execute_change(*node, wanted_no_execute(*node)), wall());
+    effects.cause = node->metadata.revision();
     return effects;
   }
 
@@ -104,6 +105,7 @@ class NodeLifecycle final : public PlanController {
     const auto disruption = plan_disruption(zone_states_, counts, rates());
     zone_states_ = disruption.states;
     for (const auto& [name, rate] : disruption.new_rates) zone(name).set_rate(rate, context_.env.clock.now());
+    if (!disruption.new_rates.empty()) are_all_zones_down_ = disruption.are_all_zones_down;
     if (disruption.are_all_zones_down) {
       context_.env.log.warning("no node of any zone is ready: evictions stop");
       // If every node seems down, the fault is more likely on our side.
@@ -137,7 +139,7 @@ class NodeLifecycle final : public PlanController {
     if (is_ready) {
       unmarked_.erase(name);
       zone(watched.zone).remove(name);
-      if (!watched.is_healthy) queue_.add("taint " + name, client::Cause());
+      if (!watched.is_healthy) queue_.add("untaint " + name, node->metadata.revision());
       return;
     }
     if (falls_silent) {
@@ -253,6 +255,7 @@ class NodeLifecycle final : public PlanController {
   std::set<std::string> unmarked_;  // silent nodes whose pods have not all been marked not ready
   std::map<std::string, ZoneQueue> zones_;
   std::map<std::string, ZoneState> zone_states_;
+  bool are_all_zones_down_ = false;
 };
 
 }  // namespace

@@ -1,6 +1,6 @@
 // The ReplicaSet controller: keeps the wanted number of pods, adopts matching pods without a controller, and releases
-// its pods that no longer match. A second instance
-// does the same for ReplicationControllers. Source: Kubernetes' replica_set controller.
+// its pods that no longer match. A second instance does the same for ReplicationControllers.
+// Source: Kubernetes' replica_set controller.
 #include <set>
 
 #include "controller-manager/controllers/factories.hpp"
@@ -22,11 +22,12 @@ class ReplicaSets final : public PlanController {
   ReplicaSets(const ControllerContext& context, Setup setup, const api::Resource& kind)
       : PlanController(context, setup), kind_(kind) {
     if (kind.kind == api::kReplicaSets.kind) {
-      informers_.replica_sets.add_handler(std::bind_front(&ReplicaSets::on_set_change, this));
+      informers_.replica_sets.add_handler(
+          [this](const auto& before, const auto& after, std::uint64_t) { on_set_change(before, after); });
       updates(control(informers_.replica_sets));
     } else {
       informers_.replication_controllers.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
-        on_set_change(as_replica_set(before), as_replica_set(after), {});
+        on_set_change(as_replica_set(before), as_replica_set(after));
       });
       updates(control(informers_.replication_controllers));
     }
@@ -42,8 +43,11 @@ class ReplicaSets final : public PlanController {
     std::optional<PodTally> tally;  // made by its first plan
   };
 
-  void on_set_change(const SetPtr& before, const SetPtr& after, client::Cause) {
-    if (!after) return void(sets_.erase(client::key_of(*before)));
+  void on_set_change(const SetPtr& before, const SetPtr& after) {
+    if (!after) {
+      sets_.erase(client::key_of(*before));
+      return;
+    }
     auto& known = sets_[client::key_of(*after)];
     known.set = after;
     if (known.tally && !known.tally->fits(*after)) known.tally.reset();
@@ -81,8 +85,10 @@ class ReplicaSets final : public PlanController {
     if (!tally) {
       auto made = PodTally::make(*set, informers_.owned_pods.of(metadata.uid),
                                  informers_.owned_pods.orphans(metadata.namespace_));
-      if (!made) context_.env.log.warning("{}: {}", key, made.error().message);
-      if (!made) return {};
+      if (!made) {
+        context_.env.log.warning("{}: {}", key, made.error().message);
+        return {};
+      }
       tally = std::move(*made);
     }
     Effects effects;
@@ -110,7 +116,10 @@ class ReplicaSets final : public PlanController {
 
   void create_pods(const api::ReplicaSet& set, std::int64_t count, Effects& effects) const {
     const auto pod = pod_from_template(set, kind_);
-    if (!pod) return void(effects.error = pod.error());
+    if (!pod) {
+      effects.error = pod.error();
+      return;
+    }
     const auto write = Write::create(api::kPods, set.metadata.namespace_, *pod)
                            .reported("Create", "Created pod: {}", "Error creating: ");
     while (count-- > 0) effects.add(write);
