@@ -23,7 +23,7 @@ Write write_to(Write::Verb verb, const api::Resource& kind, const api::ObjectMet
 }
 
 Effects& add_event_to(Effects& effects, Event event) {
-  (effects.writes.empty() ? effects.events : effects.writes.back().back().on_success).push_back(std::move(event));
+  (effects.writes.empty() ? effects.findings : effects.writes.back().back().on_success).push_back(std::move(event));
   return effects;
 }
 

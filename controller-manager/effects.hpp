@@ -88,8 +88,9 @@ struct Effects {
   std::optional<ObjectAt> alive;   // it exists, and is not being deleted
 
   api::ObjectReference subject;
-  // Recorded before the writes. Without writes, they are left out if the key's last plan had the same.
-  std::vector<Event> events;
+  std::vector<Event> events;  // recorded before the writes
+  // For what a plan finds again and again while it waits: left out if the key's last plan had the same.
+  std::vector<Event> findings;
   // Sent side by side. Those that create objects start slowly, in batches of 1, 2, 4, ..., until one of them fails.
   std::vector<Sequence> writes;
   // Plans what depends on the outcome of the writes. It is called even if they fail, and must own what it reads.
@@ -121,7 +122,7 @@ struct Effects {
   Effects& remove_after(Duration left, const api::Resource& kind, const api::ObjectMeta& object,
                         const Fields& options = {});
 
-  // After a write, these add an event for its success, and or_warn() one for its failure.
+  // These add a finding, or after a write an event for its success; or_warn() adds one for its failure.
   Effects& normal(api::ObjectReference about, std::string reason, std::string message);
   Effects& warning(api::ObjectReference about, std::string reason, std::string message);
   Effects& or_warn(api::ObjectReference about, std::string reason, std::string message);

@@ -135,12 +135,12 @@ awaitable<Result<void>> Runner::carry_out(std::string key, Effects effects, clie
   if (effects.absent && !effects.writes.empty()) result = co_await confirm(*effects.absent, false, cause);
   if (effects.alive && result) result = co_await confirm(*effects.alive, true, cause);
   if (!result) co_return result;
-  if (effects.events.empty()) last_events_.erase(turn.key);
+  if (effects.findings.empty()) last_findings_.erase(turn.key);
   while (true) {
     if (!effects.subject.name.empty()) turn.subject = effects.subject;
     turn.cause.fold(effects.cause);
     if (effects.again_after) queue_.add_after(turn.key, *effects.again_after, client::Cause());
-    record_news(effects, turn);
+    record_events(effects, turn);
     turn.outcome = {std::vector<int>(effects.writes.size()), effects.error, "", {}};
     if (!effects.writes.empty()) co_await send_all(effects.writes, turn);
     if (turn.outcome.error && result) result = failure(*turn.outcome.error);
@@ -164,13 +164,14 @@ void Runner::record(const Event& event, client::Cause cause) {
   events_.event(event.about, event.type, event.reason, event.message, cause);
 }
 
-// Kubernetes repeats its events at every sync. We record them once, so that nothing is written while nothing changes.
-void Runner::record_news(const Effects& effects, const Turn& turn) {
-  if (effects.events.empty()) return;
-  std::string text = turn.subject.uid;
-  for (const auto& event : effects.events) text += event.about.uid + event.message;
-  if (std::exchange(last_events_[turn.key], text) == text && !effects.changes_anything()) return;
+// Kubernetes repeats findings at every sync. We record them once, so that nothing is written while nothing changes.
+void Runner::record_events(const Effects& effects, const Turn& turn) {
   for (const auto& event : effects.events) record(turn.complete(event), turn.cause);
+  if (effects.findings.empty()) return;
+  std::string text;
+  for (const auto& event : effects.findings) text += event.about.uid + event.message;
+  if (std::exchange(last_findings_[turn.key], text) == text && !effects.changes_anything()) return;
+  for (const auto& event : effects.findings) record(turn.complete(event), turn.cause);
 }
 
 awaitable<void> Runner::send_all(const std::vector<Sequence>& sequences, Turn& turn) {

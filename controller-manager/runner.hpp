@@ -34,7 +34,7 @@ class Runner {
 
  private:
   struct Turn;
-  void record_news(const Effects& effects, const Turn& turn);
+  void record_events(const Effects& effects, const Turn& turn);
   awaitable<void> send_all(const std::vector<Sequence>& sequences, Turn& turn);
   awaitable<void> send_sequence(const Sequence& sequence, int& code, Turn& turn);
   awaitable<Result<std::string>> send(const Write& write, client::Cause cause);
@@ -50,8 +50,8 @@ class Runner {
   std::map<std::string, const AnyInformer*> informers_;  // by plural
   Expectations expectations_;
   Signal expected_;
-  std::map<std::string, client::Cause> held_;       // by key
-  std::map<std::string, std::string> last_events_;  // by key, as one text
+  std::map<std::string, client::Cause> held_;         // by key
+  std::map<std::string, std::string> last_findings_;  // by key, as one text
 };
 
 // Batch sizes 1, 2, 4, ... that add up to `count`, so that a refusal costs few requests. Source: slowStartBatch in

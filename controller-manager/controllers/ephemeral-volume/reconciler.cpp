@@ -64,7 +64,7 @@ class EphemeralVolumes final : public PlanController {
       if (!volume.ephemeral) continue;
       const auto claim = informers_.claims.find(pod->metadata.namespace_ + "/" + api::claim_name_of(*pod, volume));
       auto effects = plan_ephemeral_claim(*pod, volume, claim.get());
-      if (!effects.writes.empty() || !effects.events.empty()) return effects;
+      if (!effects.writes.empty() || !effects.findings.empty()) return effects;
     }
     return {};
   }

@@ -12,7 +12,9 @@ namespace {
 constexpr int kTriesBeforeEvent = 3;
 
 Effects report_range_problem(const api::ObjectReference& node, const char* reason) {
-  return Effects().normal(node, reason, fmt::format("Node {} status is now: {}", node.name, reason));
+  Effects effects;
+  effects.events.push_back({"Normal", reason, fmt::format("Node {} status is now: {}", node.name, reason), node});
+  return effects;
 }
 
 class NodeIpam final : public PlanController {

@@ -75,7 +75,6 @@ class TaintEviction final : public PlanController {
   void cancel(const api::Pod& pod, client::Cause cause) {
     if (evictions_.empty()) return;
     const auto eviction = evictions_.extract(client::key_of(pod));
-    if (eviction && eviction.mapped().is_announced) queue_.add(eviction.key(), cause);  // the runner then forgets it
     if (!eviction || eviction.mapped().due <= context_.env.clock.now()) return;
     runner_.record(
         {"Normal", "TaintManagerEviction", "Cancelling deletion of Pod " + eviction.key(), reference_to(pod)}, cause);
