@@ -30,7 +30,7 @@ spec:
   - delete: {objects: pods, selector: app=web}
   - sleep: 4s
   - scale: {object: replicaset/default/web, replicas: 5}
-  - sleep: 3s
+  - sleep: 5s
   - scale: {object: replicaset/default/web, replicas: 2}
   - wait: {objects: pods, selector: app=web, count: 2, condition: Ready, within: 60s}
   - heal: {within: 120s}
