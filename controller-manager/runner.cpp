@@ -118,7 +118,9 @@ bool Runner::holds_back(const std::string& key, client::Cause cause) {
 }
 
 awaitable<void> Runner::expire_expectations() {
-  const auto revision_of = [this](const std::string& plural) { return informers_.at(plural)->revision(); };
+  const std::function<std::uint64_t(const std::string&)> revision_of = [this](const std::string& plural) {
+    return informers_.at(plural)->revision();
+  };
   while (true) {
     while (expectations_.is_empty()) co_await expected_.wait();
     co_await sleep_for(context_.env, 1s);

@@ -58,6 +58,7 @@ spec:
   - name: A rollout begins
     patch: {object: deployment/default/web, with: {spec: {template: {metadata: {labels: {version: two}}}}}}
   - name: The new ReplicaSet cannot create its pod
+    underFaults: false  # the condition keeps the message of the first refusal, which a fault may cause
     wait:
       object: deployment/default/web
       matches: {status: {conditions: [{type: ReplicaFailure, message: {$regex: 'no endpoints available for service "gate"'}}]}}
