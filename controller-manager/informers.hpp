@@ -3,7 +3,6 @@
 #pragma once
 #include <typeindex>
 
-#include "controller-manager/informer.hpp"
 #include "controller-manager/object_index.hpp"
 #include "controller-manager/owned_pods.hpp"
 #include "libs/api/views/apps.hpp"
@@ -14,8 +13,11 @@
 #include "libs/api/views/workload.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "libs/base/task_group.hpp"
+#include "libs/client/informer.hpp"
 
 namespace kubeloop::controller_manager {
+
+using client::AnyInformer, client::Informer, client::key_in;
 
 class InformerSet {
  public:
@@ -31,6 +33,7 @@ class InformerSet {
     client::ListOptions options;
     options.field_selector = field_selector;
     options.namespace_ = namespace_;
+    options.depth = api::Depth::kOutline;
     auto made = std::make_shared<Informer<T>>(env_, client_, kind, options);
     members_.push_back({name, typeid(T), made});
     return *made;

@@ -84,7 +84,8 @@ struct ObjectMap::State {
   std::map<std::string, std::set<std::string_view>, std::less<>> by_node;
   std::deque<Drop> drops;  // by revision; one for each past state
   std::set<std::pair<std::int64_t, std::string_view>> expiries;  // with the map's own keys
-  // How many objects each kind has, by prefix_of_kind(). Admission lists several kinds for every write, mostly without any.
+  // How many objects each kind has, by prefix_of_kind(). Admission lists several kinds for every write, mostly without
+  // any.
   KeyIndex<std::size_t> counts;
   std::set<std::string, std::less<>> roots;  // the keys of `counts`
   Revision revision = 0;

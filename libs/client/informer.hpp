@@ -7,26 +7,72 @@
 #include <map>
 #include <memory>
 #include <string>
-#include <string_view>
-#include <unordered_map>
-#include <vector>
 
 #include "libs/api/object.hpp"
+#include "libs/api/views/meta.hpp"
 #include "libs/base/env.hpp"
 #include "libs/client/api_client.hpp"
-#include "libs/client/list_watch.hpp"
 
 namespace kubeloop::client {
 
 // "namespace/name", or "name" for cluster-scoped objects.
+std::string key_in(const api::ObjectMeta& metadata);
 template <class T>
 std::string key_of(const T& object) {
   const auto& meta = object.metadata;
   return meta.namespace_.empty() ? meta.name : meta.namespace_ + "/" + meta.name;
 }
 
+// What does not depend on the view, for code that knows only metadata.
+class AnyInformer {
+ public:
+  // Lists, then watches until cancelled; spawn it in the component's TaskGroup. Retries with backoff: 800 ms, doubling
+  // up to 30 s, with jitter.
+  awaitable<void> run();
+
+  // Waits until the handlers have received the first list.
+  awaitable<void> wait_until_synced();
+  bool is_synced() const;
+  // The highest revision seen.
+  std::uint64_t revision() const;
+  const api::Resource& kind() const;
+
+  // Like Informer::add_handler().
+  using MetadataHandler =
+      std::function<void(const api::ObjectMeta* before, const api::ObjectMeta* after, std::uint64_t revision)>;
+  void add_metadata_handler(MetadataHandler handler);
+  // Null if there is no such object.
+  const api::ObjectMeta* find_metadata(const std::string& key) const;
+
+  // Keeps the texts of the objects too, from which updates start. Call it before run(), and never for pods: their texts
+  // would take too much memory.
+  void keep_texts();
+  bool keeps_texts() const;
+  // The whole object, with the fields that its view lacks. Null if there is none, or if texts are not kept.
+  api::ObjectPtr find_original(const std::string& key) const;
+
+ protected:
+  // Without a view, it stands for no object.
+  struct Copy {
+    std::shared_ptr<const void> view;
+    const api::ObjectMeta* metadata = nullptr;  // in the view
+    api::StoredTextPtr text;
+  };
+  using Decode = Result<Copy> (*)(const api::Object& object, api::Depth depth);
+  using CopyHandler =
+      std::function<void(const std::string& key, const Copy& before, const Copy& after, std::uint64_t revision)>;
+
+  AnyInformer(const Env& env, ApiClient client, api::Resource kind, ListOptions options, Decode decode);
+  void add_copy_handler(CopyHandler handler);
+  const Copy& find_copy(const std::string& key) const;
+
+ private:
+  struct State;
+  std::shared_ptr<State> state_;
+};
+
 template <class T>
-class Informer {
+class Informer : public AnyInformer {
  public:
   using Ptr = std::shared_ptr<const T>;
   // `before` is null when the object was added, `after` is null when it was deleted; `revision` is that of the change.
@@ -35,89 +81,34 @@ class Informer {
 
   // `options`: the namespace and selectors for list and watch.
   Informer(const Env& env, ApiClient client, api::Resource resource, ListOptions options)
-      : state_(std::make_shared<State>(env.child(resource.plural), std::move(client), resource, std::move(options))) {}
+      : AnyInformer(env, std::move(client), resource, std::move(options), &decode) {
+    add_copy_handler([objects = objects_](const std::string& key, const Copy&, const Copy& after, std::uint64_t) {
+      after.view ? void((*objects)[key] = view_in(after)) : void(objects->erase(key));
+    });
+  }
 
   // Add handlers before run(). They are called on the executor, in the order in which they were added, after the copy
   // has changed, and never after run() was cancelled.
-  void add_handler(Handler handler) { state_->handlers.push_back(std::move(handler)); }
-
-  // Lists, then watches until cancelled; spawn it in the component's TaskGroup. Retries with backoff: 800 ms, doubling
-  // up to 30 s, with jitter.
-  awaitable<void> run() { return ListWatch::run(state_); }
-
-  // Waits until the handlers have received the first list.
-  awaitable<void> wait_until_synced() { return ListWatch::wait_until_synced(state_); }
-  bool is_synced() const { return state_->is_synced(); }
+  void add_handler(Handler handler) {
+    add_copy_handler(
+        [handler = std::move(handler)](const std::string&, const Copy& before, const Copy& after,
+                                       std::uint64_t revision) { handler(view_in(before), view_in(after), revision); });
+  }
 
   // All objects by key (see key_of).
-  const std::map<std::string, Ptr>& objects() const { return state_->objects; }
+  const std::map<std::string, Ptr>& objects() const { return *objects_; }
   // Returns null when there is no such object.
-  Ptr find(const std::string& key) const {
-    auto it = state_->find(key);
-    return it == state_->objects.end() ? nullptr : it->second;
-  }
-  // The highest revision seen.
-  std::uint64_t revision() const { return state_->revision(); }
+  Ptr find(const std::string& key) const { return view_in(find_copy(key)); }
 
  private:
-  struct State final : ListWatch {
-    using ListWatch::ListWatch;
+  static Ptr view_in(const Copy& copy) { return std::static_pointer_cast<const T>(copy.view); }
+  static Result<Copy> decode(const api::Object& object, api::Depth depth) {
+    auto view = object.view<T>(depth);
+    if (!view) return failure(std::move(view.error()));
+    return Copy{*view, &(*view)->metadata, nullptr};
+  }
 
-    Result<Entry> read(const api::Object& object) const override {
-      auto view = object.view<T>(depth());
-      if (!view) return std::unexpected(std::move(view.error()));
-      Entry entry;
-      entry.key = key_of(**view);
-      entry.revision = (*view)->metadata.revision();
-      entry.object = std::move(*view);
-      return entry;
-    }
-    void put(Entry entry) override {
-      auto after = std::static_pointer_cast<const T>(entry.object);
-      auto it = find(entry.key);
-      Ptr before = it == objects.end() ? nullptr : it->second;
-      if (before && before->metadata.revision() >= entry.revision) return;
-      if (before && before->metadata.uid != after->metadata.uid) {
-        erase(entry.key, entry.revision);
-        before = nullptr;
-        it = objects.end();
-      }
-      if (it == objects.end()) {
-        auto made = objects.emplace(std::move(entry.key), after).first;
-        index.emplace(made->first, made);
-      } else {
-        it->second = after;
-      }
-      notify_handlers(before, after, entry.revision);
-    }
-    void erase(const std::string& key, std::uint64_t revision) override {
-      auto it = find(key);
-      if (it == objects.end() || it->second->metadata.revision() > revision) return;
-      Ptr before = it->second;
-      index.erase(it->first);
-      objects.erase(it);
-      notify_handlers(before, nullptr, revision);
-    }
-    std::vector<std::string> keys() const override {
-      std::vector<std::string> result;
-      for (const auto& [key, object] : objects) result.push_back(key);
-      return result;
-    }
-    void notify_handlers(const Ptr& before, const Ptr& after, std::uint64_t revision) {
-      for (const auto& handler : handlers) handler(before, after, revision);
-    }
-
-    typename std::map<std::string, Ptr>::iterator find(std::string_view key) {
-      auto found = index.find(key);
-      return found == index.end() ? objects.end() : found->second;
-    }
-
-    std::map<std::string, Ptr> objects;
-    // An index into `objects`: searching a tree is slow when many keys share a prefix.
-    std::unordered_map<std::string_view, typename std::map<std::string, Ptr>::iterator> index;
-    std::vector<Handler> handlers;
-  };
-  std::shared_ptr<State> state_;
+  std::shared_ptr<std::map<std::string, Ptr>> objects_ = std::make_shared<std::map<std::string, Ptr>>();
 };
 
 }  // namespace kubeloop::client

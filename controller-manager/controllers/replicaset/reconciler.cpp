@@ -13,6 +13,13 @@
 namespace kubeloop::controller_manager {
 namespace {
 
+// The pods of a large set become ready in a stream, and each status that reports it makes the Deployment write its own.
+// In Kubernetes, the rate limit of the controller's client has the same effect.
+Duration pause_between_statuses(std::int64_t replicas) {
+  constexpr std::int64_t kLargeSet = 50;
+  return replicas < kLargeSet ? Duration::zero() : std::min<Duration>(replicas * 3ms, 1s);
+}
+
 std::shared_ptr<const api::ReplicaSet> as_replica_set(const std::shared_ptr<const api::ReplicationController>& from) {
   return from ? std::make_shared<const api::ReplicaSet>(from->as_replica_set()) : nullptr;
 }
@@ -41,6 +48,7 @@ class ReplicaSets final : public PlanController {
   struct Known {
     SetPtr set;
     std::optional<PodTally> tally;  // made by its first plan
+    Instant next_status{};          // before it, changes of readiness are only collected
   };
 
   void on_set_change(const SetPtr& before, const SetPtr& after) {
@@ -80,7 +88,7 @@ class ReplicaSets final : public PlanController {
   Effects plan(const std::string& key) override {
     const auto it = sets_.find(key);
     if (it == sets_.end()) return {};
-    auto& [set, tally] = it->second;
+    auto& [set, tally, next_status] = it->second;
     const auto& metadata = set->metadata;
     if (!tally) {
       auto made = PodTally::make(*set, informers_.owned_pods.of(metadata.uid),
@@ -104,6 +112,11 @@ class ReplicaSets final : public PlanController {
       if (missing > 0) create_pods(*set, missing, effects);
       if (missing < 0) delete_pods(*set, *tally, static_cast<std::size_t>(-missing), effects);
     }
+    const Instant now = context_.env.clock.now();
+    const bool is_settled =
+        missing == 0 && set->status.replicas == counts.active && set->status.observedGeneration == metadata.generation;
+    if (is_settled && now < next_status) return effects.again_within(next_status - now);
+    next_status = now + pause_between_statuses(counts.active);
     effects.again_after = tally->next_available(wall());
     effects.then = [set = it->second.set, counts, missing, kind = kind_](const Outcome& outcome) -> Effects {
       auto error = outcome.error;
