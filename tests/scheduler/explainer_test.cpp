@@ -63,7 +63,7 @@ TEST_CASE("the log drops its oldest decisions at either limit") {
   for (std::size_t i = 0; i <= kMaxKeptDecisions; ++i) log.add(std::to_string(i), {});
   CHECK(log.find("0") == nullptr);
   DecisionRecord large;
-  const NodeInfo node;
+  const NodeInfo node("n");
   large.scores = PackedScores(ScoreTable{.nodes = std::vector(kMaxKeptNodes / 2 + 1, &node)});
   log.add("2", large);
   log.add("2", large);
@@ -93,10 +93,7 @@ TEST_CASE("capacity counts the copies that fit, and says what stops the next") {
 }
 
 TEST_CASE("packed scores unpack to the same table") {
-  std::array<NodeInfo, 3> nodes;
-  nodes[0].name = "node-10";
-  nodes[1].name = "node-1";
-  nodes[2].name = "other";
+  const std::array nodes{NodeInfo("node-10"), NodeInfo("node-1"), NodeInfo("other")};
   const ScoreTable table{.columns = {{"A", 1}, {"B", 2}},
                          .nodes = {&nodes[0], &nodes[1], &nodes[2]},
                          .raw_scores = {-5, -5, 1'000'000'000'000, 0, 0, 0},

@@ -6,7 +6,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "libs/api/apply/field_set.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/result.hpp"
 
