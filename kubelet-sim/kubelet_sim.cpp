@@ -8,10 +8,12 @@
 #include <algorithm>
 #include <list>
 #include <nlohmann/json.hpp>
+#include <unordered_map>
 
 #include "kubelet-sim/console/machine.hpp"
 #include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
 #include "kubelet-sim/node/node_agent.hpp"
+#include "kubelet-sim/node/pods_by_node.hpp"
 #include "kubelet-sim/node/token_request.hpp"
 #include "kubelet-sim/object_watch.hpp"
 #include "kubelet-sim/traffic/api_gateway.hpp"
@@ -96,17 +98,18 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   }
 
   Node& add_profile(NodeProfile profile) {
-    auto& entry = all_nodes[profile.name];
+    auto& [name, entry] = *all_nodes.try_emplace(profile.name).first;
     if (profile.address.empty()) profile.address = entry ? entry->profile.address : node_address(all_nodes.size());
     profile.served_at = served_at;
     runtime.add_node(profile.name, profile.address);
     if (!entry) entry = std::make_unique<Node>();
+    node_index[name] = entry.get();
     entry->profile = std::move(profile);
     return *entry;
   }
   Node* find(std::string_view name) const {
-    auto it = all_nodes.find(std::string(name));
-    return it == all_nodes.end() ? nullptr : it->second.get();
+    const auto it = node_index.find(name);
+    return it == node_index.end() ? nullptr : it->second;
   }
 
   // Boots it, if it has a machine at all.
@@ -143,14 +146,10 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     node.agent = make_agent(node);
     node.agent->start(runtime.has_snapshot() || node.profile.is_adopted, node.lives == 1);
     if (!node.is_plain()) pass_manifests(node);
-    if (!is_synced) return;
-    std::vector<NodePods::PodPtr> bound;
-    for (const auto& [key, pod] : pods.objects()) {
-      if (pod->spec.nodeName == node.profile.name) bound.push_back(pod);
-    }
-    start_pods(node, bound);
+    if (is_synced) start_pods(node);
   }
-  void start_pods(Node& node, const std::vector<NodePods::PodPtr>& bound) {
+  void start_pods(Node& node) {
+    const auto bound = pods_by_node.on(node.profile.name);
     auto object = nodes.find(node.profile.name);
     if (object) node.agent->on_node(object);
     node.agent->start_pods(bound);
@@ -223,6 +222,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     for (const auto& [key, pod] : state->pods.objects()) {
       auto* node = state->find(pod->spec.nodeName);
       if (!node || pod->status.startTime.empty() || (is_mirror(*pod) && !node->is_plain())) continue;
+      state->runtime.follow(node->profile.name, pod);
       state->runtime.adopt(node->profile.name, *pod, state->env.clock.now(), state->env.clock.wall());
       node->last_seen[identity_of(*pod)] = pod;
     }
@@ -245,7 +245,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     links.request_token = [this](const api::Pod& pod, const api::TokenProjection& token, auto done) {
       tasks.spawn("token", request_token(client.as(node_identity(pod.spec.nodeName)), pod, token, std::move(done)));
     };
-    links.service_variables = [this](const api::Pod& pod) { return service_variables(traffic.cluster(), pod); };
+    links.service_variables = [this](const api::Pod& pod) { return traffic.variables_for(pod); };
     links.on_change = [this](const PodRuntime& pod) {
       if (auto* node = find(pod.node); node && node->kubelet()) node->kubelet()->pods().look_again(pod.uid);
     };
@@ -270,6 +270,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       if (node) pass_manifests(*node);
     });
     pods.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+      pods_by_node.note_change(before, after);
       auto* node = find((after ? after : before)->spec.nodeName);
       if (node && node->agent) node->agent->on_pod(before, after, revision);
     });
@@ -298,10 +299,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     if (state->cluster) state->cluster->restore_claims(state->runtime, state->objects.objects());
     if (state->runtime.has_snapshot()) co_await restore(state);
     state->is_synced = true;
-    std::map<std::string, std::vector<NodePods::PodPtr>> by_node;
-    for (const auto& [key, pod] : state->pods.objects()) by_node[pod->spec.nodeName].push_back(pod);
     for (auto& [name, node] : state->all_nodes) {
-      if (node->agent) state->start_pods(*node, by_node[name]);
+      if (node->agent) state->start_pods(*node);
     }
   }
 
@@ -313,11 +312,13 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   Runtime runtime;
   TaskGroup tasks;
   client::Informer<api::Pod> pods;
+  PodsByNode pods_by_node;
   client::Informer<api::Node> nodes;
   traffic::ClusterWatch traffic;
   traffic::ClusterNetwork network;
   int ingress_port;
   std::map<std::string, std::unique_ptr<Node>> all_nodes;
+  std::unordered_map<std::string_view, Node*> node_index;
   std::list<std::shared_ptr<NodeAgent>> stopping;  // stopped, but their coroutines have not ended yet
   std::set<std::string> silent;
   std::string served_at;

@@ -108,7 +108,7 @@ struct Crictl {
       const std::string state = state_of(one.record);
       if (state != "Running" && !options.has('a') && !options.has('s') && !options.has('l')) continue;
       if (!is_selected(one.name, one.namespace_, state) || !one.sandbox_id.starts_with(options.value('p'))) continue;
-      rows.push_back({one.id(), digest_digits(one.record.image_id).substr(0, kShortIdLength),
+      rows.push_back({one.id(), digest_digits(one.record.image_id()).substr(0, kShortIdLength),
                       created_ago(now() - one.record.started_at), state, one.name, std::to_string(one.record.attempt),
                       one.sandbox_id.substr(0, kShortIdLength), one.pod, one.namespace_});
       if (options.has('l')) break;
@@ -122,8 +122,8 @@ struct Crictl {
       if (!pod.sandbox) continue;
       const std::string state = pod.sandbox->is_ready(now()) ? "Ready" : "NotReady";
       if (!is_selected(pod.name, pod.namespace_, state)) continue;
-      rows.push_back({pod.sandbox->id, created_ago(now() - pod.sandbox->ready_at), state, pod.name, pod.namespace_, "0",
-                      "(default)"});
+      rows.push_back({machine.runtime.sandbox_id(pod), created_ago(now() - pod.sandbox->ready_at), state, pod.name,
+                      pod.namespace_, "0", "(default)"});
     }
     return print_rows(std::move(rows), 0);
   }
@@ -198,8 +198,8 @@ struct Crictl {
         {"finishedAt", has_exited ? api::format_micro_time(record.finished_wall()) : "0001-01-01T00:00:00Z"},
         {"exitCode", has_exited ? record.exit_code : 0},
         {"reason", has_exited ? record.reason : ""},
-        {"image", {{"image", record.image}}},
-        {"imageRef", record.image_id},
+        {"image", {{"image", record.image()}}},
+        {"imageRef", record.image_id()},
         {"logPath", one.log_path()}};
     whole["status"]["labels"] = {{"io.kubernetes.container.name", one.name},
                                  {"io.kubernetes.pod.name", one.pod},
@@ -208,7 +208,7 @@ struct Crictl {
     whole["info"] = {{"sandboxID", one.sandbox_id}, {"runtimeType", "io.containerd.runc.v2"}};
     auto& process = whole["info"]["runtimeSpec"]["process"];
     if (record.inside->main()) process["args"] = record.inside->main()->line;
-    for (const auto& [name, value] : record.inside->variables) process["env"].push_back(name + "=" + value);
+    for (const auto& [name, value] : record.inside->variables.unpacked()) process["env"].push_back(name + "=" + value);
     return print_document(whole);
   }
   // Without --timeout, the container gets no SIGTERM.

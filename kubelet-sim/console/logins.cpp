@@ -54,7 +54,7 @@ int run_as_account(Shell& shell, const Container& base, std::shared_ptr<FileSyst
 }
 
 Login fresh_login(const Machine& machine, const Account& account, Words command) {
-  Login login{std::move(command), machine.system->variables, account.home};
+  Login login{std::move(command), machine.system->variables.unpacked(), account.home};
   login.variables["HOME"] = account.home;
   login.variables["USER"] = login.variables["LOGNAME"] = account.name;
   return login;

@@ -8,9 +8,9 @@
 #include "kubelet-sim/console/programs.hpp"
 #include "kubelet-sim/control-plane/control_plane.hpp"
 #include "kubelet-sim/control-plane/etcdctl.hpp"
+#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/quantity.hpp"
-#include "libs/api/time.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -45,10 +45,10 @@ Machine::Machine(const NodeProfile& profile, Runtime& shared, std::function<void
   system->folder = "/root";
   system->credentials.capabilities = kAllCapabilities;
   system->is_privileged = true;
-  system->variables = {{"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
-                       {"HOME", "/root"},
-                       {"HOSTNAME", node.name},
-                       {"USER", "root"}};
+  system->variables = PackedVariables({{"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
+                                       {"HOME", "/root"},
+                                       {"HOSTNAME", node.name},
+                                       {"USER", "root"}});
   system->network = std::make_shared<NetworkNamespace>(NetworkNamespace{node.address, node.name, "", "", node.name});
   system->files = std::make_shared<FileSystem>(runtime.machine(node.name));
   system->start(idle_daemon({"/sbin/init"}));
@@ -266,9 +266,8 @@ void Machine::set_state(SystemService& service, SystemService::State state) {
 
 // In the format of klog: E0101 00:00:00.000000     412 kubelet.go:1] ...
 void Machine::log_kubelet_error(std::string_view what, std::string_view error) {
-  const std::string time = api::format_micro_time(clock_.wall());
-  const auto text = fmt::format("E{}{} {} {:7} kubelet.go:1] {:?} err={:?}", time.substr(5, 2), time.substr(8, 2),
-                                time.substr(11, 15), kubelet().pid, what, error);
+  const auto text =
+      klog_line('E', clock_.wall(), kubelet().pid, fmt::format("kubelet.go:1] {:?} err={:?}", what, error));
   log(kubelet(), fmt::format("kubelet[{}]", kubelet().pid), text, true);
 }
 

@@ -116,7 +116,7 @@ std::vector<NodeContainer> containers_on(const Runtime& runtime, const std::stri
     for (const auto& [name, records] : pod.containers) {
       for (const auto& record : records) {
         if (record.inside->is_removed) continue;
-        all.push_back({pod.namespace_, pod.name, identity, pod.sandbox ? pod.sandbox->id : "", name, record});
+        all.push_back({pod.namespace_, pod.name, identity, runtime.sandbox_id(pod), name, record});
       }
     }
   }
@@ -130,7 +130,7 @@ void add_node_files(File& root, const NodeProfile& node, const Runtime& runtime)
   root.add("/sys/fs/cgroup/kubepods", File::Kind::kFolder)->refresh = [&runtime, name = node.name](File& folder) {
     folder.entries().clear();
     for (const auto& identity : runtime.pods_on(name)) {
-      if (const PodRuntime& pod = *runtime.find(name, identity); pod.spec) add_pod_cgroup(folder, pod);
+      if (const PodRuntime& pod = *runtime.find(name, identity); pod.network) add_pod_cgroup(folder, pod);
     }
   };
   for (auto [path, show] : {std::pair(kPodLogs, &show_pod_logs), {"/var/log/containers", &show_log_links}}) {

@@ -8,12 +8,29 @@
 #include "kubelet-sim/shell/commands/commands.hpp"
 #include "libs/base/text.hpp"
 
+#include <algorithm>
+
 namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr Duration kEtcdPatience = 20s, kEtcdComplaintPeriod = 2s;
 constexpr Duration kHubPoll = 100ms, kHubStartPoll = 10ms;
 constexpr std::size_t kMaxNodeAuditBytes = 16 << 20;  // then the older half goes
+
+// The hub refuses unknown flags itself, but starts only when etcd is reached. "" if all that concern etcd are known.
+std::string unknown_etcd_flag(const Words& line) {
+  const auto known = split(
+      "cafile certfile compaction-interval count-metric-poll-period db-metric-poll-interval healthcheck-timeout "
+      "keyfile "
+      "prefix readycheck-timeout servers servers-overrides",
+      ' ');
+  for (const auto& word : line) {
+    const std::string name = word.substr(0, word.find('='));
+    if (!name.starts_with("--") || (!name.starts_with("--etcd") && !name.ends_with("-servers"))) continue;
+    if (std::ranges::none_of(known, [&](auto one) { return name == concatenated({"--etcd-", one}); })) return name;
+  }
+  return "";
+}
 
 class ApiServerProgram {
  public:
@@ -32,6 +49,8 @@ class ApiServerProgram {
   int run() {
     self_.pretend_memory(250 << 20);
     if (!plane_.host) return listen() ? (self_.linger(), 0) : 1;
+    if (const auto wrong = unknown_etcd_flag(line_); !wrong.empty())
+      return shell_.fail("Error: unknown flag: " + wrong);
     if (const std::string error = open_audit_log(); !error.empty()) return shell_.fail("Error: " + error);
     for (;; self_.sleep(is_listening_ ? kHubPoll : kHubStartPoll)) {
       if (const auto code = etcd_.expired() ? find_etcd() : std::nullopt) return *code;
@@ -63,7 +82,7 @@ class ApiServerProgram {
     (*file)->append(added, self_.wall());
   }
 
-  // These three return an exit code if the program ends.
+  // These return an exit code if the program ends.
   std::optional<int> find_etcd() {
     stop_hub();
     const EtcdClientFiles files{flag("etcd-cafile"), flag("etcd-certfile"), flag("etcd-keyfile")};
@@ -91,23 +110,22 @@ class ApiServerProgram {
                "instance.go:232] Error creating leases: error creating storage factory: context deadline exceeded");
     return 255;
   }
-  // A flag that nobody knows is often a misspelt one, and explains more than the lack of the right one.
   int fail_at_once(const std::string& error) {
-    for (const auto& word : line_) {
-      const bool is_near = word.starts_with("--etcd-server") && !word.starts_with("--etcd-servers");
-      if (is_near) return shell_.fail("Error: unknown flag: " + word.substr(0, word.find('=')));
-    }
     print_klog(shell_, 'E', fmt::format("run.go:72] \"command failed\" err={:?}", error));
     return 1;
   }
 
   std::optional<int> start_hub() {
+    if (plane_.host->runs_api_server()) return stand_by();
     auto request = daemon_request(shell_, Component::kApiServer, line_, audit_path_);
     request.store = etcd_.lock()->member.store;
     request.serves_cluster = port_ == kApiServerPort;
     auto started = plane_.host->start(request);
-    if (started) return hub_ = std::move(*started), std::nullopt;
-    if (started.error().code != 409) return shell_.fail("kubeloop: " + started.error().message);
+    if (!started) return shell_.fail("kubeloop: " + started.error().message);
+    hub_ = std::move(*started);
+    return std::nullopt;
+  }
+  std::optional<int> stand_by() {
     if (!listen()) return 1;
     self_.sleep(kHubPoll * 3);
     return std::nullopt;

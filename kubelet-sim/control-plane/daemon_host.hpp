@@ -39,6 +39,7 @@ class HostProcess {
 class DaemonHost {
  public:
   virtual ~DaemonHost() = default;
+  virtual bool runs_api_server() const = 0;
   // 409 while another API server runs, 429 when too many processes do.
   virtual Result<std::unique_ptr<HostProcess>> start(const DaemonRequest& request) = 0;
   // Runs a verb of the API server's store tool (apiserver/storage/store_tool.hpp) on the store with that name.

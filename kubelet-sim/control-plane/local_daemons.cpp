@@ -88,6 +88,9 @@ class LocalDaemons final : public DaemonHost, public std::enable_shared_from_thi
     while (has_store(std::to_string(stores_ + 1))) ++stores_;
   }
 
+  bool runs_api_server() const override {
+    return std::ranges::any_of(running_, [](const auto& one) { return one.second.program == "apiserver"; });
+  }
   Result<std::unique_ptr<HostProcess>> start(const DaemonRequest& request) override;
   Result<std::unique_ptr<HostProcess>> run_store_tool(const std::string& store,
                                                       const std::vector<std::string>& arguments,
@@ -196,8 +199,7 @@ Result<std::unique_ptr<HostProcess>> LocalDaemons::start(const DaemonRequest& re
   const std::string path = options_.programs + "/" + running.program;
   if (request.arguments == std::vector<std::string>{"--help"})
     return launch({{path, "--help"}}, Running(), request, "");
-  if (is_hub && std::ranges::any_of(running_, [](const auto& one) { return one.second.program == "apiserver"; }))
-    return failure(409, "Conflict", "another API server runs");
+  if (is_hub && runs_api_server()) return failure(409, "Conflict", "another API server runs");
   if (is_hub && !has_store(request.store)) return failure(404, "NotFound", "there is no store " + request.store);
   running.port = is_hub && request.serves_cluster ? options_.api_port : find_free_port();
   std::vector<std::string> routes;

@@ -6,7 +6,7 @@
 #include "kubelet-sim/runtime/image.hpp"
 #include "kubelet-sim/servers/servers.hpp"
 #include "kubelet-sim/shell/commands/commands.hpp"
-#include "libs/api/time.hpp"
+#include "kubelet-sim/shell/commands/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -109,9 +109,7 @@ std::expected<std::string, std::string> read_component_file(Shell& shell, const 
 }
 
 void print_klog(Shell& shell, char level, std::string_view text) {
-  const std::string time = api::format_micro_time(shell.process().wall());
-  shell.write(
-      2, fmt::format("{}{}{} {}       1 {}\n", level, time.substr(5, 2), time.substr(8, 2), time.substr(11, 15), text));
+  shell.write(2, klog_line(level, shell.process().wall(), 1, text) + "\n");
 }
 
 std::pair<std::string, std::int64_t> host_and_port(std::string_view url) {

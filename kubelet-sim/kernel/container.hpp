@@ -8,6 +8,7 @@
 
 #include "kubelet-sim/images/catalogue.hpp"
 #include "kubelet-sim/kernel/container_log.hpp"
+#include "kubelet-sim/kernel/packed_variables.hpp"
 #include "kubelet-sim/kernel/process.hpp"
 #include "kubelet-sim/kernel/sockets.hpp"
 
@@ -48,8 +49,6 @@ std::optional<std::string> sysctl_value(const NetworkNamespace& network, std::st
 std::string cpu_limit_text(std::int64_t most);
 std::string cpu_weight_text(std::int64_t least);
 std::string memory_limit_text(std::int64_t bytes);
-
-using Variables = std::map<std::string, std::string, std::less<>>;
 
 // What the cgroup of a container says about the CPU, in thousandths of one. 0: nothing.
 struct CpuShare {
@@ -98,8 +97,9 @@ class Container {
   bool is_static = false;                              // its pod comes from a manifest on the node
   bool uses_entrypoint = true, has_arguments = false;  // what the spec says about its command
   std::vector<std::int64_t> declared_ports, probed_ports;
-  Variables variables;
+  PackedVariables variables;
   std::string folder = "/";
+  std::string message_path;  // of the file into which it may write why it has ended
   Credentials credentials;
   std::int64_t memory_limit = 0;  // bytes; 0: none
   CpuShare cpu;

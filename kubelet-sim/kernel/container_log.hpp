@@ -1,10 +1,11 @@
 // What a simulated container has printed, and the parts of it that `kubectl logs` asks for. The oldest output is
 // dropped when the log is too large.
 #pragma once
-#include <deque>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kubelet-sim/kernel/limits.hpp"
 #include "kubelet-sim/kernel/wait_list.hpp"
@@ -23,7 +24,10 @@ class ContainerLog {
 
   explicit ContainerLog(std::shared_ptr<Space> all_logs) : allocation_(std::move(all_logs)) {}
   void append(std::string_view text, bool is_error, WallTime at);
-  void clear() { pieces_.clear(); }
+  void clear() {
+    pieces_.clear();
+    dropped_ = 0;
+  }
 
   std::size_t end() const { return end_; }
   std::size_t position_of_last(std::size_t lines) const;
@@ -35,7 +39,11 @@ class ContainerLog {
   WaitList changed;  // also when the container ends
 
  private:
-  std::deque<Piece> pieces_;
+  std::span<const Piece> kept() const { return std::span(pieces_).subspan(dropped_); }
+  void drop_oldest();
+
+  std::vector<Piece> pieces_;  // not a deque, which takes 600 bytes even for the few lines that most logs have
+  std::size_t dropped_ = 0;    // the first pieces, whose text is gone
   std::size_t end_ = 0;
   Allocation allocation_;
 };

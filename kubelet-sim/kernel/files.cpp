@@ -122,6 +122,7 @@ bool FileSystem::is_in_volume(std::string_view path) const {
 
 // Gives each mount an entry in the tree above it, so that `ls` shows it.
 void FileSystem::add_mount_points() {
+  make_roots();
   for (auto mount = std::next(mounts_.begin()); mount != mounts_.end(); ++mount) {
     auto above = std::prev(mount);
     while (!is_within(mount->first, above->first)) --above;

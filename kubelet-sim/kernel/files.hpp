@@ -98,7 +98,7 @@ bool is_within(std::string_view path, std::string_view folder);
 class FileSystem {
  public:
   struct Mount {
-    FilePointer root;  // a folder, or a single file
+    FilePointer root;  // a folder, or a single file; may be null until make_roots()
     bool is_read_only = false;
     bool is_in_memory = false;  // a tmpfs
   };
@@ -115,6 +115,11 @@ class FileSystem {
   const std::map<std::string, Mount, std::less<>>& mounts() const { return mounts_; }
   const Mount& mount_of(std::string_view path) const;
   bool is_in_volume(std::string_view path) const;
+  // Mounts may be left without a root, which `make` gives them when somebody first needs one.
+  void make_roots_later(std::function<void(FileSystem&)> make) { make_roots_ = std::move(make); }
+  void make_roots() {
+    if (auto once = std::exchange(make_roots_, nullptr)) once(*this);
+  }
   // Whether anybody has looked at a file yet.
   bool is_used() const { return is_used_; }
 
@@ -134,6 +139,7 @@ class FileSystem {
   FileResult<Entry> follow(std::string_view path, bool follows_link, int links);
 
   std::map<std::string, Mount, std::less<>> mounts_;
+  std::function<void(FileSystem&)> make_roots_;
   bool is_used_ = false;
 };
 

@@ -20,7 +20,7 @@ std::string command_line_file(const Process& process) {
 
 std::string environment_file(const Process& process) {
   std::string text;
-  for (const auto& [name, value] : process.container().variables) text += name + "=" + value + '\0';
+  for (const auto& [name, value] : process.container().variables.unpacked()) text += name + "=" + value + '\0';
   return text;
 }
 

@@ -22,8 +22,8 @@ api::ContainerStateTerminated terminated(const ContainerRecord& record) {
 }
 
 const api::ContainerStatus* reported_status(const PodState& state, const std::string& container) {
-  if (auto* found = find_status(state.published.containerStatuses, container)) return found;
-  return find_status(state.published.initContainerStatuses, container);
+  if (auto* found = find_status(state.published->containerStatuses, container)) return found;
+  return find_status(state.published->initContainerStatuses, container);
 }
 
 void set_waiting(api::ContainerStatus& status, std::string reason, std::string message) {
@@ -65,8 +65,8 @@ void set_running(api::ContainerStatus& status, const PodState& state, const Obse
 // What the container has now and what it had before. The one before is forgotten once the newest was seen to end.
 void set_states(api::ContainerStatus& status, const PodState& state, const Observation& observed,
                 const api::Container& container, const ContainerRecord& record, ContainerKind kind) {
-  status.image = record.image;
-  status.imageID = record.image_id;
+  status.image = record.image();
+  status.imageID = record.image_id();
   status.containerID = record.id;
   status.restartCount = record.attempt;
   bool has_exited = record.has_exited(observed.now);

@@ -10,12 +10,28 @@
 
 namespace kubeloop::kubelet_sim {
 
+PodState::PodState(Rng r) : rng(r) {
+  static const api::PodStatus kNone;
+  generated = published = StatusPtr(StatusPtr(), &kNone);
+}
+
 Turn step(PodState& state, const Observation& observed) {
   return Stepper(state, observed).run();
 }
 
-void record_status_written(PodState& state, const api::PodStatus& status, std::uint64_t revision) {
-  state.published = status;
+void share_statuses(PodState& state, const PodPtr& pod) {
+  for (StatusPtr* own : {&state.published, &state.generated}) {
+    const api::PodStatus& status = **own;
+    // The conditions of others must not become the kubelet's.
+    const bool is_same =
+        &status != &pod->status && is_same_status(status, pod->status) &&
+        std::ranges::equal(status.conditions, pod->status.conditions, {}, &api::Condition::type, &api::Condition::type);
+    if (is_same) *own = StatusPtr(pod, &pod->status);
+  }
+}
+
+void record_status_written(PodState& state, StatusPtr status, std::uint64_t revision) {
+  state.published = std::move(status);
   state.published_revision = std::max(state.published_revision, revision);
   state.status_retry_at = std::nullopt;
 }
@@ -49,15 +65,15 @@ Turn Stepper::run() {
 // Compares the status at the API server with the one last written.
 void Stepper::read_hub_status() {
   if (state_.start_time.empty()) {
-    state_.published = pod_.status;
+    state_.published = std::make_shared<const api::PodStatus>(pod_.status);
     state_.published_revision = pod_.metadata.revision();
     state_.start_time = pod_.status.startTime.empty() ? api::format_time(observed_.wall) : pod_.status.startTime;
     if (observed_.pod_runtime->is_resumed) resume_backoffs();
   }
   if (observed_.is_gone || pod_.metadata.revision() <= state_.published_revision) return;
-  if (!is_same_status(pod_.status, state_.published)) {
+  if (!is_same_status(pod_.status, *state_.published)) {
     // Somebody else has changed fields that the kubelet owns (node-lifecycle sets Ready to False): report them again.
-    state_.published = pod_.status;
+    state_.published = std::make_shared<const api::PodStatus>(pod_.status);
     state_.is_sync_requested = true;
     state_.has_generated = false;
   }
@@ -83,7 +99,7 @@ bool Stepper::admit() {
 
 // A refused pod stays Failed, and its containers never start.
 void Stepper::refuse() {
-  state_.rejection = observed_.rejection;
+  state_.rejection = *observed_.rejection;
   state_.stage = Stage::kDone;
   event("Warning", observed_.rejection->reason, observed_.rejection->message);
   note("the node refuses the pod: " + observed_.rejection->message);
@@ -124,16 +140,16 @@ void Stepper::note(std::string step, std::optional<WorkStep::Wait> back_off) {
 
 // Takes a new status, to be published at the end of the turn, unless it says the same as the one before.
 void Stepper::report(api::PodStatus status) {
-  if (state_.has_generated && is_same_status(state_.generated, status)) return;
-  state_.generated = std::move(status);
+  if (state_.has_generated && is_same_status(*state_.generated, status)) return;
+  state_.generated = std::make_shared<const api::PodStatus>(std::move(status));
   state_.has_generated = true;
   has_report_ = true;
 }
 
 // Writes the newest status if the API server has another one.
 void Stepper::publish() {
-  api::PodStatus status = published_status(state_, state_.stage < Stage::kTerminated);
-  if (is_same_status(state_.published, status)) return;
+  StatusPtr status = published_status(state_, state_.stage < Stage::kTerminated);
+  if (is_same_status(*state_.published, *status)) return;
   PatchStatus patch;
   patch.status = std::move(status);
   emit(Action(std::move(patch)));

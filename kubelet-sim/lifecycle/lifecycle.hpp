@@ -4,8 +4,9 @@
 // The pod worker (node/pod_worker.hpp) owns the state and carries out the actions in order. Follows the kubelet's pod
 // worker, syncPod and kuberuntime (v1.35).
 #pragma once
-#include <deque>
+#include <list>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -19,9 +20,13 @@
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/timings.hpp"
 #include "libs/api/views/pod.hpp"
+#include "libs/base/boxed.hpp"
 #include "libs/base/rng.hpp"
 
 namespace kubeloop::kubelet_sim {
+
+// Statuses are large, and mostly the same as another one, so they are shared. Never null.
+using StatusPtr = std::shared_ptr<const api::PodStatus>;
 
 // Why a node refuses a pod (check_admission).
 struct Rejection {
@@ -63,7 +68,7 @@ struct EventDraft {
 };
 // A new status to write, replacing PodState::published.
 struct PatchStatus {
-  api::PodStatus status;
+  StatusPtr status;
 };
 // What the worker has done since its last report, for people who want to see it.
 struct WorkStep {
@@ -151,23 +156,23 @@ enum class Stage {
 };
 
 struct PodState {
-  explicit PodState(Rng r) : rng(r) {}
+  explicit PodState(Rng r);
 
   Rng rng;
   bool is_admitted = false;
-  std::optional<Rejection> rejection;  // set when the pod was refused; final
+  Boxed<Rejection> rejection;  // set when the pod was refused; final
   std::string start_time;
 
   // The newest status, and the one that the API server has as far as we know. A final phase is published only when
   // nothing runs any more.
-  api::PodStatus generated, published;
+  StatusPtr generated, published;
   bool has_generated = false;
   std::uint64_t published_revision = 0;
   std::optional<Instant> status_retry_at;  // set after a failed status write
 
   // By container name: the resources that it was granted. And how far a change of them is, as a condition.
   std::map<std::string, api::ResourceRequirements> granted;
-  std::optional<api::Condition> resize;
+  Boxed<api::Condition> resize;
 
   std::map<std::string, WaitingReason> reasons;    // by container name: why it is not running
   std::map<std::string, std::string> ended;        // by container name: the last instance that was reported as ended
@@ -193,7 +198,7 @@ struct PodState {
   std::vector<WorkStep> steps;  // not reported yet
 
   Activity activity = Activity::kNone;
-  std::deque<Work> queue;
+  std::list<Work> queue;
   std::map<std::string, Stop> stops;
 
   std::optional<Instant> mount_at;  // the next try to mount what is missing
@@ -211,8 +216,11 @@ struct PodState {
 // Runs one step. If the turn contains runtime operations, apply them and step again at the same instant.
 Turn step(PodState& state, const Observation& observed);
 
+// Saves memory: where the remembered statuses say the same as that of `pod`, they become pointers into it.
+void share_statuses(PodState& state, const PodPtr& pod);
+
 // The worker reports the result of the turn's writes here.
-void record_status_written(PodState& state, const api::PodStatus& status, std::uint64_t revision);
+void record_status_written(PodState& state, StatusPtr status, std::uint64_t revision);
 void record_status_failure(PodState& state, Instant now, const Timings& timings);
 void record_delete_failure(PodState& state, Instant now, const Timings& timings);
 

@@ -76,6 +76,7 @@ std::string name_list(const std::vector<std::string>& names) {
 // The message for the reasons ContainersNotReady and ContainersNotInitialized.
 std::string incomplete_text(const std::vector<std::string>& unknown, const std::vector<std::string>& unready,
                             std::string_view unready_word) {
+  if (unknown.empty() && unready.empty()) return "";
   std::vector<std::string> parts;
   if (!unknown.empty()) parts.push_back("containers with unknown status: " + name_list(unknown));
   if (!unready.empty()) parts.push_back(fmt::format("containers with {} status: {}", unready_word, name_list(unready)));
@@ -166,6 +167,7 @@ std::string pod_phase(const api::PodSpec& spec, const std::vector<api::Container
 
 std::vector<api::Condition> pod_conditions(const ConditionInput& input) {
   std::vector<api::Condition> result;
+  result.reserve(5);
   result.push_back(condition("PodReadyToStartContainers", input.is_sandbox_ready));
   result.push_back(initialized(input));
   auto containers = containers_ready(input);

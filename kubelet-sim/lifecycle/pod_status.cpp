@@ -29,18 +29,18 @@ void set_addresses(api::PodStatus& status, const PodState& state, const Observat
   status.hostIPs = one(observed.host_ip);
   const auto& sandbox = observed.pod_runtime->sandbox;
   bool has_sandbox = sandbox && sandbox->ready_at <= observed.now;
-  status.podIP = has_sandbox ? sandbox->ip : state.published.podIP;
+  status.podIP = has_sandbox ? sandbox->ip : state.published->podIP;
   if (observed.pod->spec.hostNetwork) status.podIP = observed.host_ip;
   if (!status.podIP.empty()) status.podIPs = one(status.podIP);
 }
 
 void set_phase(api::PodStatus& status, const PodState& state, const Observation& observed, bool is_terminal) {
   status.phase = pod_phase(observed.pod->spec, status.initContainerStatuses, status.containerStatuses, is_terminal);
-  if (is_terminal_phase(state.published.phase)) {
+  if (is_terminal_phase(state.published->phase)) {
     // A final phase never changes, and keeps its reason.
-    status.phase = state.published.phase;
-    status.reason = state.published.reason;
-    status.message = state.published.message;
+    status.phase = state.published->phase;
+    status.reason = state.published->reason;
+    status.message = state.published->message;
   } else if (state.has_passed_deadline) {
     status.phase = "Failed";
     status.reason = "DeadlineExceeded";
@@ -55,7 +55,7 @@ void add_disruption(api::PodStatus& status, const PodState& state, const Observa
     status.reason = observed.eviction->reason;
     status.message = observed.eviction->message;
   }
-  const auto* before = api::find_condition(state.generated.conditions, kDisruptionTarget);
+  const auto* before = api::find_condition(state.generated->conditions, kDisruptionTarget);
   if (!before && (!observed.eviction || observed.eviction->condition_message.empty())) return;
   api::Condition target;
   if (before) {
@@ -108,31 +108,31 @@ api::PodStatus make_status(const PodState& state, const Observation& observed, b
   std::ranges::sort(status.ephemeralContainerStatuses, {}, &api::ContainerStatus::name);
   set_phase(status, state, observed, is_terminal);
   bool is_sandbox_ready = observed.pod_runtime->sandbox && observed.pod_runtime->sandbox->is_ready(observed.now);
-  ConditionInput input{pod, status, is_sandbox_ready, state.published.conditions, api::format_time(observed.wall)};
+  ConditionInput input{pod, status, is_sandbox_ready, state.published->conditions, api::format_time(observed.wall)};
   status.conditions = pod_conditions(input);
   if (state.resize) status.conditions.insert(status.conditions.begin(), *state.resize);
   add_disruption(status, state, observed);
   return status;
 }
 
-api::PodStatus published_status(const PodState& state, bool may_run) {
-  api::PodStatus status = state.generated;
-  const auto& before = state.published;
-  if (may_run && is_terminal_phase(status.phase) && !is_terminal_phase(before.phase)) {
+StatusPtr published_status(const PodState& state, bool may_run) {
+  if (!is_terminal_phase(state.generated->phase)) return state.generated;
+  api::PodStatus status = *state.generated;
+  const auto& before = *state.published;
+  if (may_run && !is_terminal_phase(before.phase)) {
     status.phase = before.phase.empty() ? "Pending" : before.phase;
     // A container that runs was published as such before.
     status.reason = before.reason;
     status.message = before.message;
     std::erase_if(status.conditions, [](const auto& one) { return one.type == kDisruptionTarget; });
-    return status;
+    return std::make_shared<const api::PodStatus>(std::move(status));
   }
-  if (!is_terminal_phase(status.phase)) return status;
   for (auto& condition : status.conditions) {
     if ((condition.type != "Ready" && condition.type != "ContainersReady") || condition.status != "True") continue;
     condition.status = "False";
     condition.reason = status.phase == "Succeeded" ? "PodCompleted" : "PodFailed";
   }
-  return status;
+  return std::make_shared<const api::PodStatus>(std::move(status));
 }
 
 api::PodStatus final_status(api::PodStatus status, const api::Pod& pod) {
@@ -144,7 +144,7 @@ api::PodStatus final_status(api::PodStatus status, const api::Pod& pod) {
 }
 
 api::PodStatus rejected_status(const PodState& state, const Observation& observed) {
-  api::PodStatus status = state.published;
+  api::PodStatus status = *state.published;
   status.phase = "Failed";
   status.reason = state.rejection->reason;
   status.message = "Pod was rejected: " + state.rejection->message;

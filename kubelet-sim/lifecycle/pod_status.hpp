@@ -16,7 +16,7 @@ namespace kubeloop::kubelet_sim {
 api::PodStatus make_status(const PodState& state, const Observation& observed, bool is_terminal);
 // What the API server may know of the newest status. While containers may run, a final phase, its reason and the
 // condition DisruptionTarget are kept back.
-api::PodStatus published_status(const PodState& state, bool may_run);
+StatusPtr published_status(const PodState& state, bool may_run);
 // The status when the pod is cleaned up: containers that never ended are reported as lost, and the phase is final.
 api::PodStatus final_status(api::PodStatus status, const api::Pod& pod);
 // The status of a refused pod: phase Failed with the node's reason, and no containers.

@@ -55,9 +55,9 @@ void Stepper::probe_all() {
     if (container.readinessProbe) probe(container, ProbeKind::kReadiness, *container.readinessProbe, *record);
   };
   for (const auto& container : pod_.spec.initContainers) {
-    if (is_sidecar(container)) look(container, state_.generated.initContainerStatuses);
+    if (is_sidecar(container)) look(container, state_.generated->initContainerStatuses);
   }
-  for (const auto& container : pod_.spec.containers) look(container, state_.generated.containerStatuses);
+  for (const auto& container : pod_.spec.containers) look(container, state_.generated->containerStatuses);
   // What they found may make the worker look again.
   if (state_.is_sync_requested && !was_requested) wake_at(observed_.now);
 }
@@ -76,8 +76,8 @@ void Stepper::trigger_readiness_probes() {
       state_.probes[{container.name, ProbeKind::kReadiness}].is_triggered = true;
     }
   };
-  look(pod_.spec.initContainers, state_.generated.initContainerStatuses);
-  look(pod_.spec.containers, state_.generated.containerStatuses);
+  look(pod_.spec.initContainers, state_.generated->initContainerStatuses);
+  look(pod_.spec.containers, state_.generated->containerStatuses);
 }
 
 void Stepper::probe(const api::Container& container, ProbeKind kind, const api::Probe& probe,

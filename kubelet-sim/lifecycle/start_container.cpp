@@ -186,10 +186,9 @@ void Stepper::create(const api::Container& container) {
 }
 
 void Stepper::finish_start(const api::Container& container) {
-  if (auto it = observed_.pod_runtime->create_errors.find(container.name);
-      it != observed_.pod_runtime->create_errors.end() && !it->second.empty()) {
-    event("Warning", "Failed", "Error: " + it->second, container.name);
-    fail_start(container, "CreateContainerError", it->second);
+  if (const auto& error = observed_.pod_runtime->create_error; !error.empty()) {
+    event("Warning", "Failed", "Error: " + error, container.name);
+    fail_start(container, "CreateContainerError", error);
     return;
   }
   event("Normal", "Created", "Container created", container.name);

@@ -1,16 +1,16 @@
-// Compares two pod statuses, and builds the patch that sends only the changed fields to the API server.
+// Compares two pod statuses, and builds the patch that sends only the changed fields to the API server. Its
+// members are written in the order of their names.
 #include "kubelet-sim/lifecycle/pod_status.hpp"
-#include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/json_writer.hpp"
 
 #include <algorithm>
 #include <array>
-#include <nlohmann/json.hpp>
 #include <tuple>
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-using nlohmann::json;
+using api::JsonWriter;
 
 constexpr std::array<std::string_view, 8> kOwnConditions = {
     "DisruptionTarget", "PodResizePending", "PodResizeInProgress", "PodReadyToStartContainers", "Initialized", "Ready",
@@ -21,154 +21,140 @@ bool is_shared(std::string_view type) {
   return type == "DisruptionTarget";
 }
 
-void put(json& object, const char* name, const std::string& value) {
-  if (!value.empty()) object[name] = value;
+void write_text_or_null(JsonWriter& out, std::string_view name, const std::string& text) {
+  text.empty() ? out.name(name).raw("null") : out.member(name, text);
 }
 
-json state_json(const api::ContainerState& state) {
-  json result = json::object();
-  if (state.waiting) {
-    json& waiting = result["waiting"] = json::object();
-    put(waiting, "message", state.waiting->message);
-    put(waiting, "reason", state.waiting->reason);
+void write_amounts(JsonWriter& out, std::string_view name, const api::StringMap& amounts) {
+  if (amounts.empty()) return;
+  out.name(name).object();
+  for (const auto& [resource, amount] : amounts) out.member(resource, amount);
+  out.end();
+}
+
+void write_container_state(JsonWriter& out, const api::ContainerState& state) {
+  out.object();
+  if (state.running) out.name("running").object().member("startedAt", state.running->startedAt).end();
+  if (const auto& ended = state.terminated) {
+    out.name("terminated").object().member_unless_empty("containerID", ended->containerID);
+    out.member("exitCode", ended->exitCode);
+    write_text_or_null(out, "finishedAt", ended->finishedAt);
+    out.member_unless_empty("message", ended->message).member_unless_empty("reason", ended->reason);
+    write_text_or_null(out, "startedAt", ended->startedAt);
+    out.end();
   }
-  if (state.running) result["running"]["startedAt"] = state.running->startedAt;
-  if (state.terminated) {
-    const auto& from = *state.terminated;
-    json& ended = result["terminated"] = json::object();
-    put(ended, "containerID", from.containerID);
-    ended["exitCode"] = from.exitCode;
-    ended["finishedAt"] = from.finishedAt.empty() ? json() : json(from.finishedAt);
-    put(ended, "message", from.message);
-    put(ended, "reason", from.reason);
-    ended["startedAt"] = from.startedAt.empty() ? json() : json(from.startedAt);
+  if (const auto& waiting = state.waiting) {
+    out.name("waiting").object().member_unless_empty("message", waiting->message);
+    out.member_unless_empty("reason", waiting->reason).end();
   }
-  return result;
+  out.end();
 }
 
-json resources_json(const api::ResourceRequirements& from) {
-  json result = json::object();
-  if (!from.limits.empty()) result["limits"] = from.limits;
-  if (!from.requests.empty()) result["requests"] = from.requests;
-  return result;
-}
-
-json mounts_json(const std::vector<api::VolumeMount>& mounts) {
-  json list = json::array();
-  for (const auto& from : mounts) {
-    json one = json::object();
-    one["mountPath"] = from.mountPath;
-    one["name"] = from.name;
-    if (from.readOnly) one["readOnly"] = true;
-    put(one, "recursiveReadOnly", from.recursiveReadOnly);
-    list.push_back(std::move(one));
+void write_mounts(JsonWriter& out, const std::vector<api::VolumeMount>& mounts) {
+  out.list();
+  for (const auto& mount : mounts) {
+    out.object().member("mountPath", mount.mountPath).member("name", mount.name);
+    if (mount.readOnly) out.member("readOnly", true);
+    out.member_unless_empty("recursiveReadOnly", mount.recursiveReadOnly).end();
   }
-  return list;
+  out.end();
 }
 
-json containers_json(const std::vector<api::ContainerStatus>& statuses) {
-  json list = json::array();
-  for (const auto& from : statuses) {
-    json one = json::object();
-    if (!from.allocatedResources.empty()) one["allocatedResources"] = from.allocatedResources;
-    put(one, "containerID", from.containerID);
-    one["image"] = from.image;
-    one["imageID"] = from.imageID;
-    one["lastState"] = state_json(from.lastState);
-    one["name"] = from.name;
-    one["ready"] = from.ready;
-    one["restartCount"] = from.restartCount;
-    if (from.resources) one["resources"] = resources_json(*from.resources);
-    if (from.started) one["started"] = *from.started;
-    one["state"] = state_json(from.state);
-    if (from.user && from.user->linux_) {
-      json& user = one["user"]["linux"] = json::object();
-      user["gid"] = from.user->linux_->gid;
-      user["supplementalGroups"] = from.user->linux_->supplementalGroups;
-      user["uid"] = from.user->linux_->uid;
+void write_status_entry(JsonWriter& out, const api::ContainerStatus& from) {
+  write_amounts(out.object(), "allocatedResources", from.allocatedResources);
+  out.member_unless_empty("containerID", from.containerID).member("image", from.image).member("imageID", from.imageID);
+  write_container_state(out.name("lastState"), from.lastState);
+  out.member("name", from.name).member("ready", from.ready);
+  if (from.resources) {
+    write_amounts(out.name("resources").object(), "limits", from.resources->limits);
+    write_amounts(out, "requests", from.resources->requests);
+    out.end();
+  }
+  out.member("restartCount", from.restartCount);
+  if (from.started) out.member("started", *from.started);
+  write_container_state(out.name("state"), from.state);
+  if (from.user && from.user->linux_) {
+    const api::LinuxUser& user = *from.user->linux_;
+    out.name("user").object().name("linux").object().member("gid", user.gid).name("supplementalGroups").list();
+    for (const auto group : user.supplementalGroups) out.value(group);
+    out.end().member("uid", user.uid).end().end();
+  }
+  if (!from.volumeMounts.empty()) write_mounts(out.name("volumeMounts"), from.volumeMounts);
+  out.end();
+}
+
+void write_status_entry(JsonWriter& out, const api::PodIP& from) {
+  out.object().member("ip", from.ip).end();
+}
+
+template <class T>
+std::string status_list_text(const std::vector<T>& entries) {
+  if (entries.empty()) return "null";
+  JsonWriter out;
+  out.list();
+  for (const auto& entry : entries) write_status_entry(out, entry);
+  return out.end().take();
+}
+
+// These three write the member if it differs; as null if it was removed.
+void write_change(JsonWriter& out, std::string_view name, const std::string& before, const std::string& after) {
+  if (before != after) write_text_or_null(out, name, after);
+}
+
+void write_change(JsonWriter& out, std::string_view name, std::int64_t before, std::int64_t after) {
+  if (before != after) after == 0 ? out.name(name).raw("null") : out.member(name, after);
+}
+
+template <class T>
+void write_change(JsonWriter& out, std::string_view name, const std::vector<T>& before, const std::vector<T>& after) {
+  if (before == after) return;
+  // They may differ only in members that a status does not show.
+  if (const std::string text = status_list_text(after); text != status_list_text(before)) out.name(name).raw(text);
+}
+
+bool is_same_condition(const api::Condition& a, const api::Condition& b) {
+  return a.status == b.status && a.reason == b.reason && a.message == b.message &&
+         a.lastTransitionTime == b.lastTransitionTime && a.observedGeneration == b.observedGeneration;
+}
+
+// Whether the kubelet's condition of that type must be added, changed or removed.
+bool is_condition_due(const api::PodStatus& before, const api::PodStatus& after, std::string_view type) {
+  const auto* from = api::find_condition(before.conditions, type);
+  const auto* to = api::find_condition(after.conditions, type);
+  if (!to) return from && !is_shared(type);
+  return !from || !is_same_condition(*from, *to);
+}
+
+// `from` is null for a new condition.
+void write_condition_change(JsonWriter& out, const api::Condition* from, const api::Condition& to) {
+  static const api::Condition kNone;
+  const api::Condition& before = from ? *from : kNone;
+  out.object();
+  if (!from) out.name("lastProbeTime").raw("null");
+  if (!from || from->lastTransitionTime != to.lastTransitionTime)
+    out.member("lastTransitionTime", to.lastTransitionTime);
+  write_change(out, "message", before.message, to.message);
+  write_change(out, "observedGeneration", before.observedGeneration, to.observedGeneration);
+  write_change(out, "reason", before.reason, to.reason);
+  if (!from || from->status != to.status) out.member("status", to.status);
+  out.member("type", to.type).end();
+}
+
+void write_condition_changes(JsonWriter& out, const api::PodStatus& before, const api::PodStatus& after) {
+  const auto is_due = [&](std::string_view type) { return is_condition_due(before, after, type); };
+  if (std::ranges::none_of(kOwnConditions, is_due)) return;
+  out.name("$setElementOrder/conditions").list();
+  for (const auto& condition : after.conditions) out.object().member("type", condition.type).end();
+  out.end().name("conditions").list();
+  for (const auto type : kOwnConditions) {
+    if (!is_due(type)) continue;
+    if (const auto* to = api::find_condition(after.conditions, type)) {
+      write_condition_change(out, api::find_condition(before.conditions, type), *to);
+    } else {
+      out.object().member("$patch", "delete").member("type", type).end();
     }
-    if (!from.volumeMounts.empty()) one["volumeMounts"] = mounts_json(from.volumeMounts);
-    list.push_back(std::move(one));
   }
-  return list;
-}
-
-json pod_condition_json(const api::Condition& from) {
-  json one = json::object();
-  one["lastProbeTime"] = nullptr;
-  one["lastTransitionTime"] = from.lastTransitionTime;
-  put(one, "message", from.message);
-  if (from.observedGeneration != 0) one["observedGeneration"] = from.observedGeneration;
-  put(one, "reason", from.reason);
-  one["status"] = from.status;
-  one["type"] = from.type;
-  return one;
-}
-
-json ips_json(const std::vector<api::PodIP>& ips) {
-  json list = json::array();
-  for (const auto& from : ips) {
-    json one = json::object();
-    one["ip"] = from.ip;
-    list.push_back(std::move(one));
-  }
-  return list;
-}
-
-// All fields that the kubelet owns, except the conditions.
-json fields_json(const api::PodStatus& status) {
-  json object = json::object();
-  if (!status.containerStatuses.empty()) object["containerStatuses"] = containers_json(status.containerStatuses);
-  if (!status.ephemeralContainerStatuses.empty()) {
-    object["ephemeralContainerStatuses"] = containers_json(status.ephemeralContainerStatuses);
-  }
-  put(object, "hostIP", status.hostIP);
-  if (!status.hostIPs.empty()) object["hostIPs"] = ips_json(status.hostIPs);
-  if (!status.initContainerStatuses.empty()) {
-    object["initContainerStatuses"] = containers_json(status.initContainerStatuses);
-  }
-  put(object, "message", status.message);
-  if (status.observedGeneration != 0) object["observedGeneration"] = status.observedGeneration;
-  put(object, "phase", status.phase);
-  put(object, "podIP", status.podIP);
-  if (!status.podIPs.empty()) object["podIPs"] = ips_json(status.podIPs);
-  put(object, "reason", status.reason);
-  put(object, "startTime", status.startTime);
-  return object;
-}
-
-// The members that differ; null for those that were removed.
-json difference(const json& before, const json& after) {
-  json result = json::object();
-  for (const auto& [name, value] : after.items()) {
-    if (auto it = before.find(name); it == before.end() || *it != value) result[name] = value;
-  }
-  for (const auto& [name, value] : before.items()) {
-    if (!after.contains(name)) result[name] = nullptr;
-  }
-  return result;
-}
-
-json conditions_difference(const api::PodStatus& before, const api::PodStatus& after) {
-  json changed = json::array();
-  for (auto type : kOwnConditions) {
-    const auto* to = api::find_condition(after.conditions, type);
-    const auto* from = api::find_condition(before.conditions, type);
-    if (!to) {
-      if (from && !is_shared(type)) changed.push_back(json{{"$patch", "delete"}, {"type", type}});
-      continue;
-    }
-    json wanted = pod_condition_json(*to);
-    if (!from) {
-      changed.push_back(std::move(wanted));
-      continue;
-    }
-    json delta = difference(pod_condition_json(*from), wanted);
-    if (delta.empty()) continue;
-    delta["type"] = to->type;
-    changed.push_back(std::move(delta));
-  }
-  return changed;
+  out.end();
 }
 
 }  // namespace
@@ -179,34 +165,31 @@ bool is_same_status(const api::PodStatus& a, const api::PodStatus& b) {
                     one.hostIPs, one.podIPs, one.containerStatuses, one.initContainerStatuses,
                     one.ephemeralContainerStatuses);
   };
-  if (fields(a) != fields(b)) return false;
-  return std::ranges::all_of(kOwnConditions, [&](std::string_view type) {
-    const auto* left = api::find_condition(a.conditions, type);
-    const auto* right = api::find_condition(b.conditions, type);
-    if (!right && is_shared(type)) return true;
-    if (!left || !right) return left == right;
-    return left->status == right->status && left->reason == right->reason && left->message == right->message &&
-           left->lastTransitionTime == right->lastTransitionTime &&
-           left->observedGeneration == right->observedGeneration;
-  });
+  return fields(a) == fields(b) &&
+         std::ranges::none_of(kOwnConditions, [&](std::string_view type) { return is_condition_due(a, b, type); });
 }
 
 std::string status_patch(const std::string& uid, const api::PodStatus& before, const api::PodStatus& after) {
-  json patch = json::object();
-  patch["metadata"]["uid"] = uid;
-  json status = difference(fields_json(before), fields_json(after));
-  if (json changed = conditions_difference(before, after); !changed.empty()) {
-    status["conditions"] = std::move(changed);
-    json order = json::array();
-    for (const auto& condition : after.conditions) {
-      json one = json::object();
-      one["type"] = condition.type;
-      order.push_back(std::move(one));
-    }
-    status["$setElementOrder/conditions"] = std::move(order);
-  }
-  patch["status"] = std::move(status);
-  return api::json_text(patch);
+  JsonWriter out;
+  out.object().name("metadata").object().member("uid", uid).end().name("status").object();
+  const auto compare = [&](std::string_view name, auto member) {
+    write_change(out, name, before.*member, after.*member);
+  };
+  using api::PodStatus;
+  write_condition_changes(out, before, after);
+  compare("containerStatuses", &PodStatus::containerStatuses);
+  compare("ephemeralContainerStatuses", &PodStatus::ephemeralContainerStatuses);
+  compare("hostIP", &PodStatus::hostIP);
+  compare("hostIPs", &PodStatus::hostIPs);
+  compare("initContainerStatuses", &PodStatus::initContainerStatuses);
+  compare("message", &PodStatus::message);
+  compare("observedGeneration", &PodStatus::observedGeneration);
+  compare("phase", &PodStatus::phase);
+  compare("podIP", &PodStatus::podIP);
+  compare("podIPs", &PodStatus::podIPs);
+  compare("reason", &PodStatus::reason);
+  compare("startTime", &PodStatus::startTime);
+  return out.end().end().take();
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -172,7 +172,7 @@ void Stepper::clean_up() {
   state_.stage = Stage::kDone;
   state_.cleaned_at = observed_.now + timings_.pod_cleanup;
   if (observed_.is_gone) return;
-  state_.generated = final_status(new_status(true), pod_);
+  state_.generated = std::make_shared<const api::PodStatus>(final_status(new_status(true), pod_));
   state_.has_generated = true;
   has_report_ = true;
 }

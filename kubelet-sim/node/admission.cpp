@@ -85,9 +85,10 @@ std::optional<Rejection> check_resources(const api::Pod& pod, const PodList& oth
   };
   auto count = static_cast<std::int64_t>(others.size());
   if (count + 1 > capacity_of("pods")) return out_of("pods", 1, count, capacity_of("pods"));
+  Amounts wanted = pod_requests(pod);
+  if (wanted.empty()) return std::nullopt;
   Amounts used;
   for (const auto* other : others) add(used, pod_requests(*other));
-  Amounts wanted = pod_requests(pod);
   std::vector<std::string> order = {"cpu", "memory", "ephemeral-storage"};
   for (const auto& [resource, amount] : wanted) {
     if (std::ranges::find(order, resource) == order.end()) order.push_back(resource);
@@ -176,12 +177,12 @@ std::vector<api::ContainerPort> host_ports(const api::Pod& pod) {
 
 bool has_free_ports(const api::Pod& pod, const PodList& others) {
   auto wanted = host_ports(pod);
-  return std::ranges::none_of(others, [&](const api::Pod* other) {
-    for (const auto& taken : host_ports(*other)) {
-      if (std::ranges::any_of(wanted, [&](const auto& port) { return ports_clash(port, taken); })) return true;
-    }
-    return false;
-  });
+  return wanted.empty() || std::ranges::none_of(others, [&](const api::Pod* other) {
+           for (const auto& taken : host_ports(*other)) {
+             if (std::ranges::any_of(wanted, [&](const auto& port) { return ports_clash(port, taken); })) return true;
+           }
+           return false;
+         });
 }
 
 // The sysctls that every node allows: those that affect only the pod itself.

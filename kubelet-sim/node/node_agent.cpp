@@ -52,7 +52,9 @@ void NodeAgent::on_node(NodePtr node) {
 // Updates the node from the response to one of our writes.
 void NodeAgent::update_node(const std::string& body) {
   auto view = api::decode_view<api::Node>(body);
-  if (view) on_node(std::make_shared<const api::Node>(std::move(*view)));
+  // Keep the one from the watch if it is the same, since that is in memory anyway.
+  if (view && !(node_ && node_->metadata.resourceVersion == view->metadata.resourceVersion))
+    on_node(std::make_shared<const api::Node>(std::move(*view)));
 }
 
 awaitable<void> NodeAgent::run(bool is_resumed) {
@@ -154,6 +156,7 @@ awaitable<void> NodeAgent::sync_status() {
     auto conditions = node_conditions(before, not_ready_message(health), health, clock.wall());
     if (facts_.empty() || images != facts_images_) {
       facts_ = node_facts(context_.profile, images_, clock.now());
+      facts_.shrink_to_fit();
       facts_images_ = images;
     }
     std::string facts = facts_;

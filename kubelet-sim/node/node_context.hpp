@@ -31,6 +31,7 @@ struct NodeContext {
         timings(t),
         runtime(r),
         objects(o),
+        node_files(r.files_of_node(p.name)),
         client(process_client.as(node_identity(p.name))),
         tasks(env, TaskGroup::OnException::kEnd),
         // A real kubelet records 32 events about a crashing pod within 45 s.
@@ -50,6 +51,7 @@ struct NodeContext {
   const Timings& timings;
   Runtime& runtime;
   const ReferencedObjects& objects;
+  NodeFiles node_files;
   client::ApiClient client;  // acts as system:node:NAME
   TaskGroup tasks;
   client::EventRecorder events;

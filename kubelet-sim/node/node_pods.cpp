@@ -35,8 +35,7 @@ void NodePods::start(std::vector<PodPtr> pods, std::shared_ptr<const api::Node> 
 
 void NodePods::on_change(const PodPtr& before, const PodPtr& after, std::uint64_t revision) {
   if (!is_live_) return;
-  const std::string uid = identity_of(after ? *after : *before);
-  auto it = workers_.find(uid);
+  const std::string& uid = identity_of(after ? *after : *before);
   if (auto waiting = waiting_.find(uid); waiting != waiting_.end()) {
     if (after) {
       waiting->second = after;
@@ -46,7 +45,7 @@ void NodePods::on_change(const PodPtr& before, const PodPtr& after, std::uint64_
     return;
   }
   if (!after) {
-    if (it != workers_.end()) it->second->mark_deleted(revision);
+    if (const auto it = workers_.find(uid); it != workers_.end()) it->second->mark_deleted(revision);
     return;
   }
   update(after, revision);
@@ -55,7 +54,7 @@ void NodePods::on_change(const PodPtr& before, const PodPtr& after, std::uint64_
 
 void NodePods::update(const PodPtr& pod, std::uint64_t revision) {
   if (!is_live_) return;
-  std::string uid = identity_of(*pod);
+  const std::string& uid = identity_of(*pod);
   auto it = workers_.find(uid);
   if (it == workers_.end()) {
     add(pod, false);
@@ -91,33 +90,38 @@ const PodWorker* NodePods::static_worker(const api::Pod& named) const {
 }
 
 void NodePods::add(const PodPtr& pod, bool is_gone) {
-  const std::string uid = identity_of(*pod);
+  const std::string& uid = identity_of(*pod);
   bool is_acknowledged = !pod->status.startTime.empty();
   std::optional<Rejection> rejection;
   if (!is_gone && !is_acknowledged) rejection = admit(*pod);
   if (rejection && make_room(pod)) return;
   bool is_unknown = !context_.runtime.find(context_.profile.name, uid);
   if (is_acknowledged && is_unknown && !is_planted("kubelet-forgets-containers")) {
+    context_.runtime.follow(context_.profile.name, pod);
     context_.runtime.adopt(context_.profile.name, *pod, context_.env.clock.now(), context_.env.clock.wall());
   }
   last_seen_[uid] = pod;
-  auto worker = std::make_shared<PodWorker>(context_, pod, std::move(rejection));
-  if (is_gone) worker->mark_deleted(0);
+  auto worker =
+      std::make_shared<PodWorker>(context_, pod, std::move(rejection), [this](const api::Pod& gone) { forget(gone); });
   workers_[uid] = worker;
-  auto on_finished = [this, uid] {
-    context_.runtime.forget(context_.profile.name, uid);
-    last_seen_.erase(uid);
-    workers_.erase(uid);
-    check_resizes();
-  };
-  context_.tasks.spawn("pod " + pod->metadata.namespace_ + "/" + pod->metadata.name,
-                       PodWorker::run(worker, std::move(on_finished)));
+  is_gone ? worker->mark_deleted(0) : worker->look_again();
+}
+
+void NodePods::forget(const api::Pod& pod) {
+  const std::string& uid = identity_of(pod);
+  context_.runtime.forget(context_.profile.name, uid);
+  last_seen_.erase(uid);
+  workers_.erase(uid);
+  check_resizes();
 }
 
 PodList NodePods::others_than(const api::Pod& pod) const {
   PodList others;
+  others.reserve(workers_.size());
+  const auto own = workers_.find(identity_of(pod));
   for (const auto& [uid, worker] : workers_) {
-    if (uid != identity_of(pod) && worker->uses_node_resources()) others.push_back(worker->pod().get());
+    if ((own == workers_.end() || worker != own->second) && worker->uses_node_resources())
+      others.push_back(worker->pod().get());
   }
   return others;
 }
@@ -125,7 +129,7 @@ PodList NodePods::others_than(const api::Pod& pod) const {
 std::optional<Rejection> NodePods::admit(const api::Pod& pod) const {
   api::Node bare;
   bare.metadata.name = context_.profile.name;
-  bare.metadata.labels = node_labels(context_.profile);
+  if (!node_) bare.metadata.labels = node_labels(context_.profile);
   return check_admission(pod, others_than(pod), node_ ? *node_ : bare, context_.profile.capacity, health_);
 }
 
@@ -182,7 +186,7 @@ awaitable<void> NodePods::add_when_gone(NodePods* self, std::vector<std::shared_
 // Looks again which pods can have the resources that they ask for, after one of them has changed or gone.
 void NodePods::check_resizes() {
   for (const auto& [uid, worker] : workers_) {
-    if (!worker->uses_node_resources() || !worker->wants_resize()) continue;
+    if (!worker->wants_resize() || !worker->uses_node_resources()) continue;
     worker->set_resize_refusal(check_resize(*worker->pod(), others_than(*worker->pod()), context_.profile.capacity));
   }
 }

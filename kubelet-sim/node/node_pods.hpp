@@ -75,6 +75,7 @@ class NodePods {
 
  private:
   void add(const PodPtr& pod, bool is_gone);
+  void forget(const api::Pod& pod);
   PodList others_than(const api::Pod& pod) const;
   bool make_room(const PodPtr& pod);
   static awaitable<void> add_when_gone(NodePods* self, std::vector<std::shared_ptr<PodWorker>> victims,

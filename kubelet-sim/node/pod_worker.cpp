@@ -1,14 +1,14 @@
 // Runs the state machine of one pod turn by turn, carries out its actions, and retries what the API server refused.
 #include "kubelet-sim/node/pod_worker.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include "kubelet-sim/lifecycle/lifecycle.hpp"
 #include "kubelet-sim/lifecycle/pod_status.hpp"
 #include "kubelet-sim/metrics/usage.hpp"
+#include "libs/api/codec/json_writer.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/planted.hpp"
+#include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -17,6 +17,22 @@ namespace {
 // The limit for consecutive turns without waiting. No pod needs that many, so reaching it is a bug, which must not
 // block the process.
 constexpr int kMaxTurnsAtOnce = 1000;
+
+// All that is read of the answer to a write.
+struct WrittenMetadata {
+  std::string resourceVersion;
+};
+BOOST_DESCRIBE_STRUCT(WrittenMetadata, (), (resourceVersion))
+struct WrittenPod {
+  WrittenMetadata metadata;
+};
+BOOST_DESCRIBE_STRUCT(WrittenPod, (), (metadata))
+
+// 0 if the answer cannot be read.
+std::uint64_t written_revision(const std::string& answer) {
+  const auto view = api::decode_view<WrittenPod>(answer);
+  return view ? std::strtoull(view->metadata.resourceVersion.c_str(), nullptr, 10) : 0;
+}
 
 api::ObjectReference reference_to(const api::Pod& pod, const std::string& field_path) {
   api::ObjectReference about;
@@ -36,36 +52,49 @@ const Timings& manifest_timings() {
   return kQuick;
 }
 
-awaitable<void> post_note(client::ApiClient client, std::string note, client::Cause cause) {
-  co_await client.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), cause);
+awaitable<void> ignore_answer(awaitable<Result<std::string>> request) {
+  co_await std::move(request);
 }
 
 }  // namespace
 
-PodWorker::PodWorker(NodeContext& context, PodPtr pod, std::optional<Rejection> rejection)
+PodWorker::PodWorker(NodeContext& context, PodPtr pod, std::optional<Rejection> rejection, OnFinished on_finished)
     : context_(context),
-      env_(context.env.child(pod->metadata.namespace_ + "/" + pod->metadata.name)),
+      on_finished_(std::move(on_finished)),
       pod_(std::move(pod)),
       revision_(pod_->metadata.revision()),
-      rejection_(std::move(rejection)),
-      state_(context.env.rng.fork(pod_->metadata.uid)) {}
+      state_(context.env.rng.fork(pod_->metadata.uid)) {
+  if (rejection) rejection_ = std::move(*rejection);
+}
+
+void PodWorker::look_again() {
+  has_news_ = true;
+  if (changed_) return changed_->notify();
+  changed_.emplace();
+  context_.tasks.spawn(concatenated({"pod ", pod_->metadata.namespace_, "/", pod_->metadata.name}),
+                       run(shared_from_this()));
+}
+
+Log PodWorker::log() const {
+  return context_.env.log.child(pod_->metadata.namespace_ + "/" + pod_->metadata.name);
+}
 
 void PodWorker::update(PodPtr pod, std::uint64_t revision) {
-  if (pod->metadata.annotations != pod_->metadata.annotations) plan_oom_kills(context_.runtime, *pod, env_.clock.now());
+  if (pod->metadata.annotations != pod_->metadata.annotations) plan_oom_kills(context_.runtime, *pod, now());
   pod_ = std::move(pod);
   revision_ = revision;
-  changed_.notify();
+  look_again();
 }
 
 void PodWorker::mark_deleted(std::uint64_t revision) {
   is_gone_ = true;
   revision_ = revision;
-  changed_.notify();
+  look_again();
 }
 
 void PodWorker::evict(Eviction eviction) {
   if (!eviction_) eviction_ = std::move(eviction);
-  changed_.notify();
+  look_again();
 }
 
 bool PodWorker::wants_resize() const {
@@ -76,67 +105,69 @@ bool PodWorker::wants_resize() const {
 }
 
 void PodWorker::set_resize_refusal(std::optional<Rejection> refusal) {
-  resize_refusal_ = std::move(refusal);
+  resize_refusal_ = refusal ? Boxed(std::move(*refusal)) : Boxed<Rejection>();
   state_.is_sync_requested = true;
-  changed_.notify();
+  look_again();
 }
 
 bool PodWorker::uses_node_resources() const {
-  return !rejection_ && !pod_->is_terminal() && !is_terminal_phase(state_.published.phase);
+  return !rejection_ && !pod_->is_terminal() && !is_terminal_phase(state_.published->phase);
 }
 
-Observation PodWorker::observe(const api::Pod& pod) const {
+Observation PodWorker::observe() const {
+  const api::Pod& pod = *pod_;
   Observation observed;
   observed.pod = &pod;
   observed.is_gone = is_gone_;
   observed.runtime = &context_.runtime;
-  observed.pod_runtime = &context_.runtime.pod(context_.profile.name, pod);
+  observed.pod_runtime = &context_.runtime.follow(context_.profile.name, pod_);
   observed.objects = &context_.objects;
-  observed.node_files = context_.runtime.files_of_node(context_.profile.name);
+  observed.node_files = context_.node_files;
   observed.node = context_.profile.name;
   observed.host_ip = context_.profile.address;
-  observed.rejection = rejection_;
-  observed.eviction = eviction_;
-  observed.resize_refusal = resize_refusal_;
+  if (rejection_) observed.rejection = *rejection_;
+  if (eviction_) observed.eviction = *eviction_;
+  if (resize_refusal_) observed.resize_refusal = *resize_refusal_;
   observed.timings = context_.runs_manifests() && is_mirror(pod) ? &manifest_timings() : &context_.timings;
   observed.relist_origin = context_.relist_origin;
-  observed.now = env_.clock.now();
-  observed.wall = env_.clock.wall();
+  observed.now = now();
+  observed.wall = context_.env.clock.wall();
   return observed;
 }
 
-awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self, std::function<void()> on_finished) {
-  plan_oom_kills(self->context_.runtime, *self->pod_, self->env_.clock.now());  // for containers that it takes over
+Turn PodWorker::next_turn() {
+  has_news_ = false;
+  if (!std::exchange(has_begun_, true)) plan_oom_kills(context_.runtime, *pod_, now());  // for what it takes over
+  // Our own writes come back as changes, which do not cause the work in progress.
+  const bool has_cause = state_.is_working && cause_ != 0;
+  const std::uint64_t changed_at = std::exchange(revision_, 0);
+  if (changed_at != 0 && !has_cause) cause_ = changed_at;
+  return step(state_, observe());
+}
+
+awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self) {
   int turns_at_once = 0;
   for (;;) {
     PodPtr pod = self->pod_;
-    Observation observed = self->observe(*pod);
-    // Our own writes come back as changes, which do not cause the work in progress.
-    bool has_cause = self->state_.is_working && self->cause_ != 0;
-    std::uint64_t changed_at = std::exchange(self->revision_, 0);
-    if (changed_at != 0 && !has_cause) self->cause_ = changed_at;
+    const Instant began = self->now();
+    Turn turn = self->next_turn();
     client::Cause cause(self->cause_);
-    Turn turn = step(self->state_, observed);
     for (auto& action : turn.actions) co_await self->perform(pod, std::move(action), cause);
-    if (turn.is_finished) {
-      on_finished();
-      co_return;
-    }
-    Instant now = self->env_.clock.now();
+    if (turn.is_finished) co_return self->on_finished_(*pod);
+    const Instant now = self->now();
     if (turn.wake_at && *turn.wake_at <= now) {
-      turns_at_once = now == observed.now ? turns_at_once + 1 : 0;
+      turns_at_once = now == began ? turns_at_once + 1 : 0;
       if (turns_at_once < kMaxTurnsAtOnce) continue;
-      self->env_.log.error("pod {}: its state machine never waits", pod->metadata.uid);
+      self->log().error("pod {}: its state machine never waits", pod->metadata.uid);
       turn.wake_at = now + self->context_.timings.resync;
     }
     turns_at_once = 0;
     if (!self->state_.is_working) self->cause_ = 0;
-    if (turn.wake_at) {
-      Instant at = *turn.wake_at;
-      co_await self->changed_.wait_until(self->env_, at);
-    } else {
-      co_await self->changed_.wait();
-    }
+    if (self->has_news_) continue;
+    share_statuses(self->state_, pod);
+    if (!turn.wake_at) co_return self->changed_.reset();
+    const Instant at = *turn.wake_at;
+    co_await self->changed_->wait_until(self->context_.env, at);
   }
 }
 
@@ -144,32 +175,31 @@ awaitable<void> PodWorker::perform(PodPtr pod, Action action, client::Cause caus
   if (auto* draft = std::get_if<EventDraft>(&action)) {
     record_event(draft->type, draft->reason, draft->message, draft->field_path, cause);
   } else if (auto* op = std::get_if<RuntimeOp>(&action)) {
-    context_.runtime.apply(context_.profile.name, *pod, *op, env_.clock.now(), env_.clock.wall());
+    context_.runtime.apply(context_.profile.name, *pod, *op, now(), context_.env.clock.wall());
     if (std::holds_alternative<StartContainer>(*op) || std::holds_alternative<ResizeContainer>(*op)) {
-      plan_oom_kills(context_.runtime, *pod_, env_.clock.now());
+      plan_oom_kills(context_.runtime, *pod_, now());
     }
   } else if (auto* steps = std::get_if<ReportSteps>(&action)) {
     post_steps(*steps, cause);
   } else if (auto* patch = std::get_if<PatchStatus>(&action)) {
-    co_await env_.faults.reach("before-status-patch");
+    co_await context_.env.faults.reach("before-status-patch");
     co_await write_status(pod, std::move(patch->status), cause);
   } else {
-    co_await env_.faults.reach("before-pod-delete");
+    co_await context_.env.faults.reach("before-pod-delete");
     co_await remove(pod, cause);
   }
 }
 
-awaitable<void> PodWorker::write_status(PodPtr pod, api::PodStatus status, client::Cause cause) {
+awaitable<void> PodWorker::write_status(PodPtr pod, StatusPtr status, client::Cause cause) {
   if (is_mirror(*pod) && pod->metadata.resourceVersion.empty()) {  // it has no mirror yet
     record_status_written(state_, status, 0);
     co_return;
   }
-  std::string body = status_patch(pod->metadata.uid, state_.published, status);
+  std::string body = status_patch(pod->metadata.uid, *state_.published, *status);
   auto answer = co_await context_.client.patch(api::kPods, pod->metadata.namespace_, pod->metadata.name,
                                                client::PatchType::kStrategicMerge, std::move(body), cause, "status");
   if (answer) {
-    auto view = api::decode_view<api::Pod>(*answer);
-    record_status_written(state_, status, view ? view->metadata.revision() : 0);
+    record_status_written(state_, status, written_revision(*answer));
     co_return;
   }
   // 404: the pod is gone, as the watch will report. A 409 may mean a new pod with the same name, or not: retry until
@@ -179,25 +209,25 @@ awaitable<void> PodWorker::write_status(PodPtr pod, api::PodStatus status, clien
     record_status_written(state_, status, 0);
     co_return;
   }
-  env_.log.warning("status of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message);
-  record_status_failure(state_, env_.clock.now(), context_.timings);
+  log().warning("status of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message);
+  record_status_failure(state_, now(), context_.timings);
 }
 
-// Adds what was done to the hub's flow log, in the background and as best effort.
+// Adds what was done to the hub's flow log, in the background and as best effort. With its names in ascending order,
+// the hub need not parse the note.
 void PodWorker::post_steps(const ReportSteps& report, client::Cause cause) {
-  nlohmann::ordered_json note = nlohmann::ordered_json::object();
-  note["pod"] = pod_->metadata.namespace_ + "/" + pod_->metadata.name;
+  api::JsonWriter note;
+  note.object().member("pod", pod_->metadata.namespace_ + "/" + pod_->metadata.name).name("steps").list();
   for (const auto& step : report.steps) {
-    nlohmann::ordered_json one = nlohmann::ordered_json::object();
-    one["at"] = api::format_micro_time(step.at);
-    one["step"] = step.text;
+    note.object().member("at", api::format_micro_time(step.at));
     if (const auto& wait = step.back_off) {
-      one["back_off"] = {
-          {"container", wait->container}, {"delay_us", wait->delay / 1us}, {"left_us", wait->left / 1us}};
+      note.name("back_off").object().member("container", wait->container);
+      note.member("delay_us", wait->delay / 1us).member("left_us", wait->left / 1us).end();
     }
-    note["steps"].push_back(std::move(one));
+    note.member("step", step.text).end();
   }
-  context_.tasks.spawn("steps", post_note(context_.client, note.dump(), cause));
+  auto request = context_.client.raw("POST", "/kubeloop/v1/flow", "application/json", note.end().end().take(), cause);
+  context_.tasks.spawn("steps", ignore_answer(std::move(request)));
 }
 
 awaitable<void> PodWorker::remove(PodPtr pod, client::Cause cause) {
@@ -206,8 +236,8 @@ awaitable<void> PodWorker::remove(PodPtr pod, client::Cause cause) {
   auto answer =
       co_await context_.client.remove(api::kPods, pod->metadata.namespace_, pod->metadata.name, options.json(), cause);
   if (answer || client::is_gone(answer.error())) co_return;
-  env_.log.warning("delete of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message);
-  record_delete_failure(state_, env_.clock.now(), context_.timings);
+  log().warning("delete of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message);
+  record_delete_failure(state_, now(), context_.timings);
 }
 
 void PodWorker::record_event(std::string type, std::string reason, std::string message, const std::string& field_path,

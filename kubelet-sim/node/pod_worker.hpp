@@ -1,6 +1,6 @@
 // The worker of one pod: passes observations to the state machine (lifecycle/lifecycle.hpp) and carries out its
-// actions: events, status writes, runtime operations and the final deletion. One coroutine, owned by the node's
-// TaskGroup; it ends when the pod is gone and cleaned up.
+// actions: events, status writes, runtime operations and the final deletion. It has a coroutine, owned by the node's
+// TaskGroup, only while it works or waits for a time, so that a pod that just runs costs little.
 #pragma once
 #include <functional>
 #include <memory>
@@ -12,25 +12,25 @@
 
 namespace kubeloop::kubelet_sim {
 
-class PodWorker {
+class PodWorker : public std::enable_shared_from_this<PodWorker> {
  public:
   using PodPtr = std::shared_ptr<const api::Pod>;
 
-  // `context` must outlive the worker's coroutine. `rejection`: why the node refuses the pod, if it does.
-  PodWorker(NodeContext& context, PodPtr pod, std::optional<Rejection> rejection);
+  using OnFinished = std::function<void(const api::Pod&)>;
+
+  // `context` must outlive the worker's coroutine. `rejection`: why the node refuses the pod, if it does. `on_finished`
+  // is called when the pod is gone and cleaned up. The worker begins at the first look_again().
+  PodWorker(NodeContext& context, PodPtr pod, std::optional<Rejection> rejection, OnFinished on_finished);
 
   // Reports that the pod changed at `revision`.
   void update(PodPtr pod, std::uint64_t revision);
   // Reports that the pod object was deleted: its containers are stopped.
   void mark_deleted(std::uint64_t revision);
 
-  // Calls `on_finished` at the very end.
-  static awaitable<void> run(std::shared_ptr<PodWorker> self, std::function<void()> on_finished);
-
   // The node ends the pod. Only the first reason counts.
   void evict(Eviction eviction);
   // Something has changed in the pod's containers.
-  void look_again() { changed_.notify(); }
+  void look_again();
   // Whether its spec asks for other resources than it was granted.
   bool wants_resize() const;
   // Says whether the node can give the resources that the spec asks for now.
@@ -47,22 +47,28 @@ class PodWorker {
   bool uses_node_resources() const;
 
  private:
-  Observation observe(const api::Pod& pod) const;
+  static awaitable<void> run(std::shared_ptr<PodWorker> self);
+  Turn next_turn();
+  Observation observe() const;
+  Instant now() const { return context_.env.clock.now(); }
+  Log log() const;
   awaitable<void> perform(PodPtr pod, Action action, client::Cause cause);
-  awaitable<void> write_status(PodPtr pod, api::PodStatus status, client::Cause cause);
+  awaitable<void> write_status(PodPtr pod, StatusPtr status, client::Cause cause);
   awaitable<void> remove(PodPtr pod, client::Cause cause);
   void post_steps(const ReportSteps& report, client::Cause cause);
 
   NodeContext& context_;
-  Env env_;
+  OnFinished on_finished_;
   PodPtr pod_;
   bool is_gone_ = false;
+  bool has_begun_ = false;
+  bool has_news_ = false;       // since the last turn began
   std::uint64_t revision_ = 0;  // of the newest change that the worker has not taken yet; 0: none
   std::uint64_t cause_ = 0;     // of the change that caused the work in progress; 0: a timer did
-  std::optional<Rejection> rejection_, resize_refusal_;
-  std::optional<Eviction> eviction_;
+  Boxed<Rejection> rejection_, resize_refusal_;
+  Boxed<Eviction> eviction_;
   PodState state_;
-  Signal changed_;
+  std::optional<Signal> changed_;  // while it has a coroutine
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -41,7 +41,8 @@ std::string scratch_excess(const api::Pod& pod, const PodRuntime& running) {
     const auto* record = running.latest(container.name);
     if (!record || !record->inside->files) continue;
     const auto log = static_cast<std::int64_t>(std::min(record->inside->log.end(), kMaxLogBytes));
-    const std::int64_t used = scratch_bytes(*record->inside->files->mounts().at("/").root) + log;
+    const auto& root = record->inside->files->mounts().at("/").root;
+    const std::int64_t used = (root ? scratch_bytes(*root) : 0) + log;
     total += used;
     const auto limit = container.resources.limits.find("ephemeral-storage");
     if (limit == container.resources.limits.end() || used <= api::quantity_value(limit->second)) continue;

@@ -32,6 +32,7 @@ bool is_control_plane_program(const api::Pod& pod, const api::Container& contain
 // The annotation for this container, else the one for all containers, else null.
 const std::string* find_annotation(const api::Pod& pod, const api::Container& container, std::string_view name) {
   const auto& all = pod.metadata.annotations;
+  if (all.empty()) return nullptr;
   std::string key = "kubeloop.dev/" + std::string(name);
   if (auto it = all.find(key + "." + container.name); it != all.end()) return &it->second;
   if (auto it = all.find(key); it != all.end()) return &it->second;

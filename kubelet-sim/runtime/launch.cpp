@@ -93,24 +93,30 @@ std::vector<std::int64_t> probed_ports_of(const api::Container& container) {
   return ports;
 }
 
-// What its kubelet says about the cluster's DNS becomes the pod's own configuration.
-std::shared_ptr<const api::Pod> with_dns_of_node(api::Pod pod, const ControlPlane* plane, const std::string& node) {
-  auto& spec = pod.spec;
+// What its kubelet says about the cluster's DNS becomes the pod's own configuration. Null if it says nothing.
+PodPtr with_dns_of_node(const api::Pod& given, const ControlPlane* plane, const std::string& node) {
+  const auto& policy = given.spec.dnsPolicy;
   const bool follows_kubelet =
-      spec.dnsPolicy == "ClusterFirstWithHostNet" || (spec.dnsPolicy == "ClusterFirst" && !spec.hostNetwork);
-  if (plane && follows_kubelet && plane->own_dns.contains(node)) {
-    const auto& [servers, domain] = plane->own_dns.at(node);
-    spec.dnsPolicy = servers.empty() ? "Default" : "None";
-    auto& config = spec.dnsConfig ? *spec.dnsConfig : spec.dnsConfig.emplace();
-    config.nameservers.insert(config.nameservers.begin(), servers.begin(), servers.end());
-    if (!servers.empty())
-      config.options.insert(config.options.begin(), decltype(config.options)::value_type{"ndots", "5"});
-    if (!servers.empty() && !domain.empty()) {
-      config.searches.insert(config.searches.begin(),
-                             {pod.metadata.namespace_ + ".svc." + domain, "svc." + domain, domain});
-    }
+      policy == "ClusterFirstWithHostNet" || (policy == "ClusterFirst" && !given.spec.hostNetwork);
+  if (!plane || !follows_kubelet || !plane->own_dns.contains(node)) return nullptr;
+  api::Pod pod{given.metadata, given.spec, {}};
+  const auto& [servers, domain] = plane->own_dns.at(node);
+  pod.spec.dnsPolicy = servers.empty() ? "Default" : "None";
+  auto& config = pod.spec.dnsConfig ? *pod.spec.dnsConfig : pod.spec.dnsConfig.emplace();
+  config.nameservers.insert(config.nameservers.begin(), servers.begin(), servers.end());
+  if (!servers.empty()) config.options.insert(config.options.begin(), api::PodDnsOption{"ndots", "5"});
+  if (!servers.empty() && !domain.empty()) {
+    config.searches.insert(config.searches.begin(),
+                           {pod.metadata.namespace_ + ".svc." + domain, "svc." + domain, domain});
   }
   return std::make_shared<const api::Pod>(std::move(pod));
+}
+
+// For the start of the pod's first container.
+void settle_spec(PodRuntime& pod, const api::Pod& spec, const ControlPlane* plane) {
+  const PodPtr own = with_dns_of_node(spec, plane, pod.node);
+  pod.keeps_spec = own || is_mirror(spec);
+  if (own || !pod.spec) pod.spec = own ? own : std::make_shared<const api::Pod>(spec);
 }
 
 void set_confinement(Container& inside, const api::Pod& pod, const api::Container& container) {
@@ -146,7 +152,7 @@ void set_limits(Container& inside, const api::Pod& pod, const api::ResourceRequi
 
 std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
                                                 const ContainerRecord& record) {
-  if (!pod.spec) pod.spec = with_dns_of_node(api::Pod{spec.metadata, spec.spec, {}}, kernel_.control_plane, pod.node);
+  if (!pod.network) settle_spec(pod, spec, kernel_.control_plane);
   if (!pod.network && is_mirror(spec) && spec.spec.hostNetwork && links_.host_network)
     pod.network = links_.host_network(pod.node);
   if (!pod.network) {
@@ -173,6 +179,7 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
   inside->has_arguments = !container.args.empty();
   for (const auto& port : container.ports) inside->declared_ports.push_back(port.containerPort);
   inside->folder = absolute_path("/", container.workingDir);
+  inside->message_path = termination_path(container);
   inside->probed_ports = probed_ports_of(container);
   inside->is_meant_to_end = is_meant_to_end(spec, container);
   set_confinement(*inside, spec, container);
@@ -181,11 +188,6 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
   inside->oom_score_adjustment = oom_score_of(spec, record.resources, object.get());
   inside->network = pod.network;
   inside->processes = process_namespace(pod, container);
-  const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address, object.get()};
-  const auto services = links_.service_variables ? links_.service_variables(spec) : api::StringMap();
-  inside->variables = variables_of(sources, container, Variables(services.begin(), services.end()));
-  if (auto saved = saved_variables(record.id)) inside->variables = std::move(*saved);
-  inside->files = volumes_.file_system(pod, container, *inside);
   return inside;
 }
 
@@ -194,10 +196,17 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
                             ContainerRecord& record, const Behaviour& behaviour) {
   record.inside = make_inside(pod, spec, container, record);
   Container& inside = *record.inside;
-  Words line = command_of(container, inside.image, inside.variables);
-  inside.variables.merge(usual_variables(inside));
+  const auto object = links_.find_node ? links_.find_node(pod.node) : nullptr;
+  const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address, object.get()};
+  const auto saved = saved_variables(record.id);
+  const auto services = links_.service_variables && !saved ? links_.service_variables(spec) : nullptr;
+  Variables variables = saved ? *saved : variables_of(sources, container, services ? *services : Variables());
+  inside.files = volumes_.file_system(pod, container, inside, variables);
+  const Words line = command_of(container, inside.image, variables);
+  variables.merge(usual_variables(inside));
+  inside.variables = PackedVariables(variables, services);
   if (auto error = entry_for(behaviour.start_errors, record.attempt); !error.empty()) return error;
-  if (is_too_long(line, inside.variables)) return std::string(kCannotStart) + "exec: argument list too long";
+  if (is_too_long(line, variables)) return std::string(kCannotStart) + "exec: argument list too long";
   const bool is_described = !behaviour.runs.empty();
   if (is_described) {
     inside.has_every_program = inside.runs_unknown_program = true;
@@ -209,23 +218,24 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
   }
   if (!behaviour.log.empty()) inside.log.append(behaviour.log + "\n", false, record.started_wall);
   Process::Body body = is_described ? described_program(line) : command_body(line);
-  if (saved_variables(record.id)) body = known_to_run(std::move(body));
+  if (saved) body = known_to_run(std::move(body));
   auto first = inside.start(std::move(body), container.stdin_, container.tty);
   first->lag = std::max(kernel_.clock.now() - record.started_at, Duration(0));
   first->run_at(std::max(record.started_at, kernel_.clock.now()));
-  first->on_exit = [this, &pod, name = container.name, id = record.id, path = termination_path(container)](int code) {
-    auto& records = pod.containers[name];
-    if (auto ended = std::ranges::find(records, id, &ContainerRecord::id); ended != records.end()) {
-      record_exit(pod, *ended, code, path);
+  first->on_exit = [this, &pod, &inside](int code) {
+    for (auto& [name, records] : pod.containers) {
+      for (auto& one : records) {
+        if (one.inside.get() == &inside) return record_exit(pod, one, code);
+      }
     }
   };
   record.falls_back_to_log = container.terminationMessagePolicy == "FallbackToLogsOnError";
   return "";
 }
 
-void Runtime::record_exit(PodRuntime& pod, ContainerRecord& record, int code, const std::string& message_path) {
+void Runtime::record_exit(PodRuntime& pod, ContainerRecord& record, int code) {
   Container& inside = *record.inside;
-  const auto message = inside.files->is_used() ? inside.files->find(message_path) : nullptr;
+  const auto message = inside.files->is_used() ? inside.files->find(inside.message_path) : nullptr;
   if (message && record.message.empty()) record.message = last_bytes(message->text(), kMaxMessageBytes);
   inside.files = nullptr;
   const Instant now = kernel_.clock.now();

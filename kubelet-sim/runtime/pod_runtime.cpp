@@ -4,6 +4,25 @@
 #include <algorithm>
 
 namespace kubeloop::kubelet_sim {
+namespace {
+
+// Null unless the pod is the mirror of a static one.
+const std::string* mirrored_manifest(const api::Pod& pod) {
+  static const std::string kAnnotation = "kubernetes.io/config.mirror";
+  const auto found = pod.metadata.annotations.find(kAnnotation);
+  return found == pod.metadata.annotations.end() ? nullptr : &found->second;
+}
+
+}  // namespace
+
+const std::string& identity_of(const api::Pod& pod) {
+  const auto* manifest = mirrored_manifest(pod);
+  return manifest ? *manifest : pod.metadata.uid;
+}
+
+bool is_mirror(const api::Pod& pod) {
+  return mirrored_manifest(pod) != nullptr;
+}
 
 const ContainerRecord* PodRuntime::latest(const std::string& container) const {
   auto it = containers.find(container);

@@ -1,7 +1,6 @@
 // What the simulated container runtime knows about one pod: its sandbox, its containers and the last image pull.
 // Anything that takes time stores the instant at which it is done, and readers compare it with the current time.
 #pragma once
-#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -17,15 +16,12 @@
 
 namespace kubeloop::kubelet_sim {
 
+using PodPtr = std::shared_ptr<const api::Pod>;
+
 // What the node knows a pod by: its uid. The mirror of a static pod stands for a manifest instead, whose containers
-// live on when somebody deletes the mirror.
-inline std::string identity_of(const api::Pod& pod) {
-  auto mirror = pod.metadata.annotations.find("kubernetes.io/config.mirror");
-  return mirror == pod.metadata.annotations.end() ? pod.metadata.uid : mirror->second;
-}
-inline bool is_mirror(const api::Pod& pod) {
-  return pod.metadata.annotations.contains("kubernetes.io/config.mirror");
-}
+// live on when somebody deletes the mirror. The result is part of `pod`.
+const std::string& identity_of(const api::Pod& pod);
+bool is_mirror(const api::Pod& pod);
 
 // Finds a container in the spec, including init containers. Returns null when there is none.
 const api::Container* find_container(const api::Pod& pod, std::string_view name);
@@ -37,9 +33,7 @@ using HandlerKind = std::variant<ProbeKind, HookKind>;
 
 struct ContainerRecord {
   std::string id;          // "containerd://<64 hex>"
-  std::string image;       // normalized: "docker.io/library/nginx:latest"
   std::string spec_image;  // as in the spec when the container was created
-  std::string image_id;    // repository digest
   int attempt = 0;         // 0 for the first start; equals restartCount
   Instant started_at{};
   WallTime started_wall{};
@@ -53,6 +47,8 @@ struct ContainerRecord {
   std::map<HandlerKind, std::shared_ptr<std::optional<ProbeReply>>> replies;
   bool is_stopping = false;
 
+  std::string image() const { return normalized_image(spec_image); }
+  std::string image_id() const { return image_digest(spec_image); }
   bool has_started(Instant now) const { return started_at <= now; }
   bool has_exited(Instant now) const { return exits_at <= now; }
   bool is_running(Instant now) const { return has_started(now) && !has_exited(now); }
@@ -64,7 +60,6 @@ struct ContainerRecord {
 };
 
 struct Sandbox {
-  std::string id;
   std::string ip;
   Instant ready_at{};
   Instant gone_at = Instant::max();
@@ -73,7 +68,6 @@ struct Sandbox {
 };
 
 struct PullRecord {
-  std::string image;  // as in the spec
   Instant done_at{};
   Duration took{};          // without waiting for other pulls
   Duration with_waiting{};  // including that wait
@@ -88,18 +82,20 @@ struct PodRuntime {
   bool is_resumed = false;  // from a snapshot, so that its back-offs go on
   std::optional<Sandbox> sandbox;
   std::optional<PullRecord> pull;
-  std::string sandbox_error;              // of the last try to create a sandbox; "" = it succeeded
-  int sandboxes_made = 0;                 // tries, including failed ones
-  std::map<std::string, int> pulls_made;  // by image, normalized
-  // By container name: how often it was tried to create it, and the error of the last try ("" = it succeeded).
-  std::map<std::string, int> creations;
-  std::map<std::string, std::string> create_errors;
+  std::string sandbox_error, create_error;  // of the last try to create a sandbox, or a container; "" = it succeeded
+  int sandboxes_made = 0;                   // tries, including failed ones
+  // How often it was tried to create a container, by its name, and to pull an image, by its normalized name.
+  std::map<std::string, int> tries;
   std::map<std::string, std::vector<ContainerRecord>> containers;  // by name; at most two each, the latest last
   int exits = 0;  // how many containers have ended before their `exits_at`, and when the last one did
   Instant last_exit_at{};
 
+  // The newest version that the kubelet has seen, so that no older one stays in memory. A static pod, and one with DNS
+  // settings from its kubelet, keeps the version with which its first container has started.
+  PodPtr spec;
+  bool keeps_spec = false;
+
   // What its containers share; null before the first one starts.
-  std::shared_ptr<const api::Pod> spec;
   std::shared_ptr<NetworkNamespace> network;
   std::shared_ptr<ProcessNamespace> processes;  // only with shareProcessNamespace
   std::map<std::string, FilePointer> volumes;

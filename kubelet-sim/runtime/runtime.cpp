@@ -62,7 +62,15 @@ Behaviour Runtime::behaviour(const api::Pod& pod, const api::Container& containe
 }
 
 Runtime::Node& Runtime::node(const std::string& name) {
-  return nodes_[name];
+  if (const auto known = node_index_.find(name); known != node_index_.end()) return *known->second;
+  auto& [key, added] = *nodes_.try_emplace(name).first;
+  node_index_.emplace(key, &added);
+  return added;
+}
+
+const Runtime::Node* Runtime::find_node(const std::string& name) const {
+  const auto known = node_index_.find(name);
+  return known == node_index_.end() ? nullptr : known->second;
 }
 
 NodeFiles Runtime::files_of_node(const std::string& name) {
@@ -100,8 +108,8 @@ void Runtime::set_pod_cidr(const std::string& name, const std::string& cidr) {
 }
 
 bool Runtime::is_network_ready(const std::string& name) const {
-  auto it = nodes_.find(name);
-  return it != nodes_.end() && !it->second.cidr_prefix.empty() && it->second.has_network_plugin;
+  const Node* entry = find_node(name);
+  return entry && !entry->cidr_prefix.empty() && entry->has_network_plugin;
 }
 
 void Runtime::set_network_plugin(const std::string& name, bool is_ready) {
@@ -109,22 +117,32 @@ void Runtime::set_network_plugin(const std::string& name, bool is_ready) {
 }
 
 PodRuntime& Runtime::pod(const std::string& name, const api::Pod& pod) {
-  std::string uid = identity_of(pod);
+  const std::string& uid = identity_of(pod);
   auto& entry = node(name).pods[uid];
   if (entry.uid.empty()) {
     entry.node = name;
     entry.namespace_ = pod.metadata.namespace_;
     entry.name = pod.metadata.name;
-    entry.uid = std::move(uid);
+    entry.uid = uid;
   }
   return entry;
 }
 
+PodRuntime& Runtime::follow(const std::string& name, const PodPtr& newest) {
+  PodRuntime& known = pod(name, *newest);
+  if (!known.keeps_spec) known.spec = newest;
+  return known;
+}
+
+std::string Runtime::sandbox_id(const PodRuntime& pod) const {
+  return pod.sandbox ? rng_.fork(pod.uid).fork("sandbox").word(64, kHex) : "";
+}
+
 const PodRuntime* Runtime::find(const std::string& name, const std::string& uid) const {
-  auto it = nodes_.find(name);
-  if (it == nodes_.end()) return nullptr;
-  auto pod = it->second.pods.find(uid);
-  return pod == it->second.pods.end() ? nullptr : &pod->second;
+  const Node* entry = find_node(name);
+  if (!entry) return nullptr;
+  auto pod = entry->pods.find(uid);
+  return pod == entry->pods.end() ? nullptr : &pod->second;
 }
 
 void Runtime::forget(const std::string& name, const std::string& uid) {
@@ -145,16 +163,13 @@ Duration Runtime::jittered(Duration cost, const std::string& uid, std::string_vi
 }
 
 std::string Runtime::take_address(Node& entry) {
-  std::set<std::string> used;
-  for (const auto& [uid, pod] : entry.pods) {
-    if (pod.sandbox) used.insert(pod.sandbox->ip);
-  }
   // Round robin, so that an address is not reused immediately.
   for (int tries = 0; tries < kLastHost; ++tries) {
     int host = entry.next_host;
     entry.next_host = host >= kLastHost ? 2 : host + 1;
     std::string ip = fmt::format("{}{}", entry.cidr_prefix, host);
-    if (!used.contains(ip)) return ip;
+    const auto has_it = [&](const auto& pod) { return pod.second.sandbox && pod.second.sandbox->ip == ip; };
+    if (std::ranges::none_of(entry.pods, has_it)) return ip;
   }
   return fmt::format("{}{}", entry.cidr_prefix, kLastHost);
 }
@@ -166,7 +181,6 @@ void Runtime::create_sandbox(Node& entry, PodRuntime& pod, const api::Pod& spec,
     pod.sandbox_error = runtime_handler_error(spec, *links_.objects, files);
   if (!pod.sandbox_error.empty()) return;
   Sandbox sandbox;
-  sandbox.id = rng_.fork(pod.uid).fork("sandbox").word(64, kHex);
   sandbox.ip = op.is_host_network ? entry.address : take_address(entry);
   sandbox.ready_at = now + jittered(timings_.sandbox_create, pod.uid, "sandbox");
   pod.sandbox = std::move(sandbox);
@@ -176,11 +190,10 @@ void Runtime::pull_image(Node& entry, PodRuntime& pod, const api::Pod& spec, con
   const api::Container* container = find_container(spec, op.container);
   if (!container) return;
   std::string full = normalized_image(container->image);
-  PullBehaviour planned = entry_for(behaviour(spec, *container).pulls, pod.pulls_made[full]++);
+  PullBehaviour planned = entry_for(behaviour(spec, *container).pulls, pod.tries[full]++);
   if (planned.is_guessed && is_loaded(pod.node, container->image)) planned.error = PullError::kNone;
   PullRecord pull;
   pull.is_guessed = planned.is_guessed && !container->image.contains("nosuch") && !container->image.contains("missing");
-  pull.image = container->image;
   pull.size_bytes = planned.size_bytes;
   pull.error = pull_error_text(planned.error, container->image);
   // If the image is present, the node only checks it with the registry.
@@ -204,17 +217,15 @@ void Runtime::start_container(PodRuntime& pod, const api::Pod& spec, const Start
   if (!container) return;
   ContainerRecord record;
   Behaviour container_behaviour = behaviour_of(spec, *container, rules_);
-  std::string& create_error = pod.create_errors[op.container];
-  create_error = entry_for(container_behaviour.create_errors, pod.creations[op.container]++);
+  std::string& create_error = pod.create_error;
+  create_error = entry_for(container_behaviour.create_errors, pod.tries[op.container]++);
   if (const auto files = files_of_node(pod.node); files && create_error.empty())
     create_error = profile_error(spec, *container, files);
   if (!create_error.empty()) return;
   std::string what = fmt::format("{}/{}", op.container, op.attempt);
   record.resources = op.resources;
-  record.id = "containerd://" + rng_.fork(pod.uid).fork(what).word(64, kHex);
-  record.image = normalized_image(container->image);
+  record.id = concatenated({"containerd://", rng_.fork(pod.uid).fork(what).word(64, kHex)});
   record.spec_image = container->image;
-  record.image_id = image_digest(container->image);
   record.attempt = op.attempt;
   Duration cost = jittered(timings_.container_start, pod.uid, what);
   record.started_at = now + cost;
@@ -237,8 +248,6 @@ void Runtime::start_container(PodRuntime& pod, const api::Pod& spec, const Start
   StartEntry entry;
   entry.at = now + cost;
   entry.node = pod.node;
-  entry.namespace_ = pod.namespace_;
-  entry.pod = pod.name;
   entry.uid = pod.uid;
   entry.container = op.container;
   entry.attempt = op.attempt;
@@ -255,9 +264,10 @@ void Runtime::stop_container(PodRuntime& pod, const api::Pod& spec, const StopCo
   if (record.has_exited(now)) return;
   if (!record.has_started(now)) {
     // Created but not running yet: remove it without a trace.
-    std::erase_if(starts_, [&](const StartEntry& start) {
-      return start.uid == pod.uid && start.node == pod.node && start.container == op.container && start.at > now;
+    const auto start = std::find_if(starts_.rbegin(), starts_.rend(), [&](const StartEntry& one) {
+      return one.uid == pod.uid && one.node == pod.node && one.container == op.container;
     });
+    if (start != starts_.rend() && start->at > now) starts_.erase(std::next(start).base());
     record.inside->kill();
     it->second.pop_back();
     return;
@@ -296,9 +306,7 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
   auto record_of = [&](const std::string& id, int attempt) {
     ContainerRecord record;
     record.id = id;
-    record.image = normalized_image(container.image);
     record.spec_image = container.image;
-    record.image_id = image_digest(container.image);
     record.attempt = attempt;
     record.resources = container.resources;
     return record;
@@ -356,12 +364,11 @@ void Runtime::adopt(const std::string& name, const api::Pod& spec, Instant now, 
     if (records.empty()) continue;
     const auto& record = records.back();
     auto size = entry_for(behaviour(spec, *find_container(spec, container)).pulls, 0).size_bytes;
-    entry.images[record.image] = CachedImage{record.image, record.image_id, size, Instant{}};
+    entry.images[record.image()] = CachedImage{record.image(), record.image_id(), size, Instant{}};
   }
   auto* ready = api::find_condition(spec.status.conditions, "PodReadyToStartContainers");
   if (spec.status.podIP.empty() || !ready || ready->status != "True") return;
   Sandbox sandbox;
-  sandbox.id = rng_.fork(pod_runtime.uid).fork("sandbox").word(64, kHex);
   sandbox.ip = spec.status.podIP;
   sandbox.ready_at = now;
   pod_runtime.sandbox = std::move(sandbox);
@@ -369,8 +376,8 @@ void Runtime::adopt(const std::string& name, const api::Pod& spec, Instant now, 
 
 const std::map<std::string, CachedImage>& Runtime::images(const std::string& name) const {
   static const std::map<std::string, CachedImage> kNone;
-  auto it = nodes_.find(name);
-  return it == nodes_.end() ? kNone : it->second.images;
+  const Node* entry = find_node(name);
+  return entry ? entry->images : kNone;
 }
 
 bool Runtime::has_image(const std::string& name, std::string_view image, Instant now) const {

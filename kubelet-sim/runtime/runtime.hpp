@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "kubelet-sim/runtime/behaviour.hpp"
@@ -22,7 +23,7 @@ namespace kubeloop::kubelet_sim {
 // One start of a container. Checkers use it to verify that only one node ran a pod. The last 100,000 are kept.
 struct StartEntry {
   Instant at{};
-  std::string node, namespace_, pod, uid, container;
+  std::string node, uid, container;
   int attempt = 0;
 };
 
@@ -57,6 +58,10 @@ class Runtime {
 
   // The runtime state of the pod on that node, created if absent.
   PodRuntime& pod(const std::string& node, const api::Pod& pod);
+  // The same, and `newest` becomes its `spec`. Otherwise the runtime makes a copy of the pod.
+  PodRuntime& follow(const std::string& node, const PodPtr& newest);
+  // "" if the pod has no sandbox.
+  std::string sandbox_id(const PodRuntime& pod) const;
   const PodRuntime* find(const std::string& node, const std::string& uid) const;
   // Recreates the pod's containers from its status, after the process was restarted.
   void adopt(const std::string& node, const api::Pod& pod, Instant now, WallTime wall);
@@ -110,6 +115,7 @@ class Runtime {
   };
 
   Node& node(const std::string& name);
+  const Node* find_node(const std::string& name) const;
   bool is_loaded(const std::string& node, std::string_view image) const;
   Duration jittered(Duration cost, const std::string& uid, std::string_view what) const;
   std::string take_address(Node& node);
@@ -124,7 +130,7 @@ class Runtime {
                                          const ContainerRecord& record);
   std::string launch(PodRuntime& pod, const api::Pod& spec, const api::Container& container, ContainerRecord& record,
                      const Behaviour& behaviour);
-  void record_exit(PodRuntime& pod, ContainerRecord& record, int code, const std::string& message_path);
+  void record_exit(PodRuntime& pod, ContainerRecord& record, int code);
   // snapshot.cpp
   bool is_saved(const std::string& uid) const;
   std::optional<Variables> saved_variables(const std::string& id) const;
@@ -139,6 +145,7 @@ class Runtime {
   Volumes volumes_;
   std::shared_ptr<nlohmann::json> saved_;  // until it is restored
   std::map<std::string, Node> nodes_;
+  std::unordered_map<std::string_view, Node*> node_index_;
   std::deque<StartEntry> starts_;
   std::uint64_t started_total_ = 0;
 };

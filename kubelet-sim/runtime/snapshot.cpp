@@ -23,9 +23,10 @@ json saved_container(const Container& inside) {
   for (std::size_t at = 0; const auto piece = inside.log.next(at);) {
     log.push_back({piece->at.time_since_epoch().count(), piece->is_error, piece->text});
   }
+  const auto root = inside.files ? inside.files->mounts().at("/").root : nullptr;
   return {{"log", std::move(log)},
-          {"variables", inside.variables},
-          {"files", inside.files ? saved_file(*inside.files->mounts().at("/").root) : json()}};
+          {"variables", inside.variables.unpacked()},
+          {"files", root ? saved_file(*root) : json()}};
 }
 
 void restore_container(Container& inside, const json& saved) {
@@ -103,7 +104,7 @@ json Runtime::snapshot() const {
   saved["format"] = kSnapshotFormat;
   for (const auto& [name, entry] : nodes_) {
     for (const auto& [uid, pod] : entry.pods) {
-      if (kernel_.control_plane && pod.spec && is_mirror(*pod.spec)) continue;  // it starts from its manifest
+      if (kernel_.control_plane && pod.network && is_mirror(*pod.spec)) continue;  // it starts from its manifest
       json& volumes = saved["volumes"][uid] = json::object();
       for (const auto& [volume, root] : pod.volumes) {
         if (!kernel_.control_plane || !may_have_certificates(*pod.spec, volume)) volumes[volume] = saved_file(*root);

@@ -48,6 +48,13 @@ bool is_in_memory(const api::Volume& volume) {
   return volume.emptyDir ? volume.emptyDir->medium == "Memory" : is_projected(volume) && !volume.configMap;
 }
 
+// Every pod has it, and few read it. Null if this one has none.
+const api::Volume* token_volume(const api::Pod& pod) {
+  const auto found = std::ranges::find_if(
+      pod.spec.volumes, [](const auto& one) { return one.projected && one.name.starts_with(kTokenVolumePrefix); });
+  return found == pod.spec.volumes.end() ? nullptr : &*found;
+}
+
 // The kubelet gives a token to the user of the containers, if they all have the same.
 std::optional<std::int64_t> token_owner(const api::Pod& pod) {
   constexpr std::int64_t kNotSet = -1;
@@ -95,11 +102,10 @@ void add_image_files(File& root, const KnownImage* image) {
   }
 }
 
-std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Container& spec, const Container& inside) {
+FilePointer Volumes::make_root(const PodRuntime& pod, const Container& inside) const {
   auto root = kernel_.new_disk();
-  root->disk()->is_measured = spec.resources.limits.contains("ephemeral-storage");
   root->fill = [image = inside.image, network = inside.network, whole = pod.spec, folder = inside.folder,
-                message = termination_path(spec), processes = std::weak_ptr(inside.processes)](File& top) {
+                message = inside.message_path, processes = std::weak_ptr(inside.processes)](File& top) {
     using enum File::Kind;
     add_image_files(top, image);
     add_proc_files(top, processes, network);
@@ -109,23 +115,47 @@ std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Con
     top.add(message, kRegular)->mode = 0666;
     top.add(folder, kFolder);
   };
+  return root;
+}
+
+// Most containers never look at a file, so the root folder and the token are made at the first look.
+std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Container& spec, const Container& inside,
+                                                 const Variables& variables) {
+  const Instant began = kernel_.clock.now();
   const bool is_read_only = spec.securityContext && spec.securityContext->readOnlyRootFilesystem.value_or(false);
-  auto files = std::make_shared<FileSystem>(std::move(root), is_read_only);
+  auto files = std::make_shared<FileSystem>(nullptr, is_read_only);
   const auto& volumes = pod.spec->spec.volumes;
   for (const auto& mount : spec.volumeMounts) {
     const auto volume = std::ranges::find(volumes, mount.name, &api::Volume::name);
     const std::string path = absolute_path("/", mount.mountPath);
     if (volume == volumes.end() || path == "/") continue;
-    auto& made = pod.volumes[mount.name];
-    if (!made || volume->hostPath) made = make_volume(pod, *volume);  // its path may lead elsewhere by now
-    const std::string part = mount.subPath + with_variables(mount.subPathExpr, inside.variables);
+    const std::string part = mount.subPath + with_variables(mount.subPathExpr, variables);
+    const auto made = part.empty() && &*volume == token_volume(*pod.spec) ? nullptr : volume_root(pod, *volume, began);
     const auto& claim = volume->persistentVolumeClaim;
     files->mount(
         path, part.empty() ? made : part_of(made, part, File::Kind::kFolder),
         mount.readOnly || is_projected(*volume) || (claim && claim->readOnly) || (volume->nfs && volume->nfs->readOnly),
         is_in_memory(*volume));
   }
+  files->make_roots_later([this, &pod, &inside, began, wall = kernel_.clock.wall(),
+                           is_measured = spec.resources.limits.contains("ephemeral-storage")](FileSystem& all) {
+    for (const auto& [path, mount] : all.mounts()) {
+      if (mount.root) continue;
+      const auto root = path == "/" ? make_root(pod, inside) : volume_root(pod, *token_volume(*pod.spec), began);
+      if (path == "/") {
+        root->disk()->is_measured = is_measured;
+        root->modified = wall;
+      }
+      all.mount(path, root, mount.is_read_only, mount.is_in_memory);
+    }
+  });
   return files;
+}
+
+FilePointer Volumes::volume_root(PodRuntime& pod, const api::Volume& volume, Instant began) {
+  auto& made = pod.volumes[volume.name];
+  if (!made || volume.hostPath) made = make_volume(pod, volume, began);  // its path may lead elsewhere by now
+  return made;
 }
 
 FilePointer Volumes::machine(const std::string& node) {
@@ -170,7 +200,7 @@ FilePointer Volumes::exported(const api::NfsVolume& nfs) {
   return part_of(server, nfs.path, File::Kind::kFolder);
 }
 
-FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volume) {
+FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volume, Instant began) {
   if (const auto& host = volume.hostPath) {
     return part_of(machine(pod.node), host->path,
                    host->type.starts_with("File") ? File::Kind::kRegular : File::Kind::kFolder);
@@ -188,20 +218,19 @@ FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volum
   root->mode = (group ? 02777 : 0777) | (is_in_memory(volume) ? 01000 : 0);
   root->group = group.value_or(root->group);
   if (!is_projected(volume)) return root;
-  // `spec` keeps `volume` alive.
-  root->refresh = [this, spec = pod.spec, &volume, began = kernel_.clock.now(),
-                   round = std::int64_t{-1}](File& folder) mutable {
+  const auto index = static_cast<std::size_t>(&volume - pod.spec->spec.volumes.data());  // the same in each version
+  root->refresh = [this, &pod, index, began, round = std::int64_t{-1}](File& folder) mutable {
     const std::int64_t present = (kernel_.clock.now() - began) / kVolumeSync;
-    if (std::exchange(round, present) != present) project(folder, spec, volume);
+    if (std::exchange(round, present) != present) project(folder, pod.spec, pod.spec->spec.volumes.at(index));
   };
-  if (!volume.name.starts_with(kTokenVolumePrefix)) root->entries();  // every pod has that one, and few read it
+  if (!volume.name.starts_with(kTokenVolumePrefix)) root->entries();
   return root;
 }
 
 // Files that change are replaced, so that one that is mounted with subPath stays as it was.
-void Volumes::project(File& root, const std::shared_ptr<const api::Pod>& first, const api::Volume& volume) const {
-  auto pod = links_.find_pod ? links_.find_pod(first->metadata.namespace_ + "/" + first->metadata.name) : nullptr;
-  if (!pod || pod->metadata.uid != first->metadata.uid) pod = first;
+void Volumes::project(File& root, const PodPtr& known, const api::Volume& volume) const {
+  auto pod = links_.find_pod ? links_.find_pod(known->metadata.namespace_ + "/" + known->metadata.name) : nullptr;
+  if (!pod || pod->metadata.uid != known->metadata.uid) pod = known;
   const auto missing = links_.objects ? missing_volumes(*pod, *links_.objects) : std::vector<MissingVolume>();
   if (std::ranges::count(missing, volume.name, &MissingVolume::volume) > 0) return;
   const auto before = std::exchange(root.entries(), {});

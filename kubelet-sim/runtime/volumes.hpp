@@ -24,7 +24,7 @@ struct RuntimeLinks {
   std::function<void(const api::Pod&, const api::TokenProjection&, std::function<void(std::string)> done)>
       request_token;
   // WEB_SERVICE_HOST and the like, for the Services that exist now.
-  std::function<api::StringMap(const api::Pod&)> service_variables;
+  std::function<SharedVariables(const api::Pod&)> service_variables;
   // A container, a probe or a hook of the pod has ended.
   std::function<void(const PodRuntime&)> on_change;
   // The network that a static pod with hostNetwork shares with its node; null: it gets ports of its own.
@@ -41,8 +41,10 @@ class Volumes {
   // Both must outlive this.
   Volumes(Kernel& kernel, const RuntimeLinks& links) : kernel_(kernel), links_(links) {}
 
-  // `inside` must have its image, variables and network.
-  std::shared_ptr<FileSystem> file_system(PodRuntime& pod, const api::Container& spec, const Container& inside);
+  // `inside` must have its image and network. The files refer to it and to `pod`: nobody may look at them after
+  // the container has ended.
+  std::shared_ptr<FileSystem> file_system(PodRuntime& pod, const api::Container& spec, const Container& inside,
+                                          const Variables& variables);
   // The root folder of a node, in which hostPath volumes lie.
   FilePointer machine(const std::string& node);
 
@@ -59,8 +61,11 @@ class Volumes {
  private:
   FilePointer exported(const api::NfsVolume& nfs);
   FilePointer folder_on_node(Content& content, const std::string& path, const std::string& node);
-  FilePointer make_volume(const PodRuntime& pod, const api::Volume& volume);
-  void project(File& root, const std::shared_ptr<const api::Pod>& pod, const api::Volume& volume) const;
+  FilePointer make_root(const PodRuntime& pod, const Container& inside) const;
+  // `began`: when it was mounted first.
+  FilePointer volume_root(PodRuntime& pod, const api::Volume& volume, Instant began);
+  FilePointer make_volume(const PodRuntime& pod, const api::Volume& volume, Instant began);
+  void project(File& root, const PodPtr& known, const api::Volume& volume) const;
   void load_token(File& file, Process& reader, const api::Pod& pod, const api::TokenProjection& token) const;
 
   Kernel& kernel_;

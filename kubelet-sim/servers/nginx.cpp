@@ -161,8 +161,7 @@ http::Response nginx_response(const NginxDirective& http, const WebRequest& web)
   return response;
 }
 
-std::vector<ServerPlan::Port> nginx_ports(NginxDirective parsed) {
-  const auto config = std::make_shared<const NginxDirective>(std::move(parsed));
+std::vector<ServerPlan::Port> nginx_ports(const NginxConfig& config) {
   std::vector<ServerPlan::Port> ports;
   for (const auto* http : config->all("http")) {
     for (const auto* server : http->all("server")) {
@@ -239,7 +238,7 @@ int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
   const CommandLine options(line, "cgsp");
   if (options.has('v') || options.has('V')) return shell.fail(server_text("nginx version: nginx/{tag}", process, 0), 0);
   const std::string path = shell.absolute(options.value('c', "/etc/nginx/nginx.conf"));
-  std::expected<NginxDirective, std::string> config = default_nginx_config(image.ports[0].port);
+  std::expected<NginxConfig, std::string> read = default_nginx_config(image.ports[0].port);
   const bool has_volumes = std::ranges::any_of(process.files->mounts(), [](const auto& one) {
     return one.first != "/" && !one.first.starts_with("/var/run/secrets");
   });
@@ -248,9 +247,10 @@ int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
   // Most never change it, and large clusters need not make the files of each.
   if (shell.container().image == &image && (process.files->is_used() || has_volumes || options.has('c'))) {
     if (is_entrypoint) fill_templates(shell);
-    config = read_nginx_config(*process.files, path);
+    read = read_nginx_config(*process.files, path);
   }
-  const std::string error = config ? prepare_block(shell, *config, *config) : config.error();
+  const NginxConfig config = read.value_or(nullptr);
+  const std::string error = config ? prepare_block(shell, *config, *config) : read.error();
   if (!error.empty()) return shell.fail("nginx: [emerg] " + error);
   if (options.has('t') || options.has('T')) {
     return shell.fail(
@@ -266,12 +266,12 @@ int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
   plan.ready_after = image.ready_after;
   plan.memory = image.memory;
   plan.is_daemon = !has_word(line, "daemon off") && NginxScope{{&*config}}.value("daemon", "on") != "off";
-  plan.ports = nginx_ports(std::move(*config));
+  plan.ports = nginx_ports(config);
   plan.reload = [path](Process& server) {
     auto changed = read_nginx_config(*server.files, path);
     if (!changed) return;
     server.container().network->close_listeners(server);
-    open_ports(server, nginx_ports(std::move(*changed)), server.now());
+    open_ports(server, nginx_ports(*changed), server.now());
   };
   process.line.insert(process.line.begin(), "nginx: master process");
   return run_server(shell, plan);

@@ -158,18 +158,21 @@ const NginxDirective* NginxScope::find(std::string_view name) const {
   return nullptr;
 }
 
-std::expected<NginxDirective, std::string> read_nginx_config(FileSystem& files, const std::string& path) {
+std::expected<NginxConfig, std::string> read_nginx_config(FileSystem& files, const std::string& path) {
   NginxDirective config;
   NginxParser parser(files);
   parser.read_file(path, config, 0);
   if (!parser.error.empty()) return std::unexpected(parser.error);
   if (config.all("events").empty()) return std::unexpected("no \"events\" section in configuration");
-  return config;
+  return std::make_shared<const NginxDirective>(std::move(config));
 }
 
-NginxDirective default_nginx_config(std::int64_t port) {
+NginxConfig default_nginx_config(std::int64_t port) {
+  thread_local std::map<std::int64_t, NginxConfig> by_port;  // only the ports of the image tables
+  NginxConfig& known = by_port[port];
+  if (known) return known;
   const NginxDirective server{"server", {}, {{"listen", {std::to_string(port)}}, {"root", {"/usr/share/nginx/html"}}}};
-  return NginxDirective{"", {}, {NginxDirective{"http", {}, {server}}}};
+  return known = std::make_shared<const NginxDirective>(NginxDirective{"", {}, {NginxDirective{"http", {}, {server}}}});
 }
 
 }  // namespace kubeloop::kubelet_sim

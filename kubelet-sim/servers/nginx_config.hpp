@@ -2,6 +2,7 @@
 // directives that it knows and ignores the others.
 #pragma once
 #include <expected>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,8 @@ struct NginxDirective {
   std::string argument(std::size_t index = 0) const { return index < arguments.size() ? arguments[index] : ""; }
 };
 
+using NginxConfig = std::shared_ptr<const NginxDirective>;
+
 // The blocks that apply to a request, from the outermost to the innermost.
 struct NginxScope {
   std::vector<const NginxDirective*> blocks;
@@ -37,8 +40,8 @@ struct NginxScope {
 
 // Reads the file with all that it includes. The result has no name, and the file as its block. The error is in the
 // words of nginx.
-std::expected<NginxDirective, std::string> read_nginx_config(FileSystem& files, const std::string& path);
-// What the image's own files say, without reading them.
-NginxDirective default_nginx_config(std::int64_t port);
+std::expected<NginxConfig, std::string> read_nginx_config(FileSystem& files, const std::string& path);
+// What the image's own files say, without reading them. All containers with that port share it.
+NginxConfig default_nginx_config(std::int64_t port);
 
 }  // namespace kubeloop::kubelet_sim

@@ -32,7 +32,7 @@ http::Response podinfo_page(const WebRequest& web) {
   if (web.path != "/" && web.path != "/api/info" && web.path != "/version") return error_page(404);
   const std::string version = image_tag(container.image_name);
   const auto own = container.variables.find("PODINFO_UI_MESSAGE");
-  return answer(200, "message", own == container.variables.end() ? "greetings from podinfo v" + version : own->second,
+  return answer(200, "message", own ? std::string(*own) : "greetings from podinfo v" + version,
                 fmt::format("  \"hostname\": {},\n  \"version\": {},\n", http::json_string(container.network->hostname),
                             http::json_string(version)));
 }

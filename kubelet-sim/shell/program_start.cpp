@@ -70,7 +70,8 @@ Process::Body command_body(Words line) {
 }
 
 std::string exec_error(Container& container, const std::string& program) {
-  const auto path = locate_program(container, *container.files, program, container.folder, container.variables["PATH"]);
+  const auto search = container.variables.find("PATH").value_or("");
+  const auto path = locate_program(container, *container.files, program, container.folder, search);
   if (path.empty() && !program.contains('/'))
     return fmt::format("exec: \"{}\": executable file not found in $PATH", program);
   if (path.empty()) return fmt::format("exec: \"{0}\": stat {0}: no such file or directory", program);

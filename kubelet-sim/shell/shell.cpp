@@ -14,7 +14,8 @@ namespace kubeloop::kubelet_sim {
 Shell::Shell(Process& process, std::string name) : process_(&process), name_(std::move(name)), kind_(kind_of(name_)) {
   scope_.folder = container().folder;
   scope_.parameters = {name_};
-  for (const auto& [variable, value] : container().variables) scope_.variables[variable] = ShellVariable{value, true};
+  for (auto& [variable, value] : container().variables.unpacked())
+    scope_.variables.emplace_hint(scope_.variables.end(), variable, ShellVariable{std::move(value), true});
 }
 
 ShellKind Shell::kind_of(std::string_view name) const {

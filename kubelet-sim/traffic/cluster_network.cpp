@@ -57,7 +57,7 @@ ClusterNetwork::ClusterNetwork(Cluster& cluster, Runtime& runtime, Rng rng)
   cluster.add_ons.are_needed = [&runtime] { return runtime.kernel().control_plane && !runtime.has_snapshot(); };
   cluster.add_ons.as_started = [&runtime](const api::Pod& pod) -> const api::Pod& {
     const auto* running = runtime.kernel().control_plane ? runtime.find(pod.spec.nodeName, identity_of(pod)) : nullptr;
-    return running && running->spec ? *running->spec : pod;
+    return running && running->keeps_spec ? *running->spec : pod;
   };
   cluster.add_ons.has_kube_proxy = [this](const std::string& node) { return has_kube_proxy(node); };
   cluster.add_ons.corefile_of = [this](const api::Pod& pod) -> const Corefile* {

@@ -1,6 +1,7 @@
 // Keeps a Cluster up to date. It watches the objects that direct traffic, and shares the kubelets' watches of pods and
 // nodes, which must outlive it.
 #pragma once
+#include "kubelet-sim/kernel/packed_variables.hpp"
 #include "kubelet-sim/traffic/cluster.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/on_demand_informer.hpp"
@@ -30,7 +31,15 @@ class ClusterWatch {
     keep_index(nodes, cluster_.nodes);
     keep_index(services_, cluster_.services);
     keep_index(slices_, cluster_.slices);
-    services_.add_handler([this](const auto&, const auto&, std::uint64_t) { services_changed.notify(); });
+    services_.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      const auto& metadata = (after ? after : before)->metadata;
+      variables_.erase(metadata.namespace_);
+      if (full_name(metadata) == "default/kubernetes") variables_.clear();
+      services_changed.notify();
+    });
+    namespaces_.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      if (!after) variables_.erase(before->metadata.name);
+    });
   }
   ClusterWatch(const ClusterWatch&) = delete;
 
@@ -65,6 +74,13 @@ class ClusterWatch {
     co_await grants_.wait_until_settled();
   }
   Cluster& cluster() { return cluster_; }
+  // service_variables(), which the pods of a namespace share until one of its Services changes.
+  SharedVariables variables_for(const api::Pod& pod) {
+    auto& known = variables_[pod.spec.enableServiceLinks ? pod.metadata.namespace_ : ""];
+    if (known) return known;
+    const auto made = service_variables(cluster_, pod);
+    return known = std::make_shared<const Variables>(made.begin(), made.end());
+  }
 
   Signal services_changed;
 
@@ -100,6 +116,7 @@ class ClusterWatch {
   int gateway_services_ = 0;
   bool watches_classes_ = false, watches_secrets_ = false;
   Cluster cluster_;
+  std::map<std::string, SharedVariables> variables_;  // by namespace; "": for pods without enableServiceLinks
 };
 
 }  // namespace kubeloop::kubelet_sim::traffic

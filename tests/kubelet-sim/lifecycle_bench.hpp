@@ -131,14 +131,14 @@ class LifecycleBench {
     }
   }
 
-  void write_status(const api::PodStatus& status) {
+  void write_status(const StatusPtr& status) {
     ++status_writes;
-    write("status " + summary(status));
+    write("status " + summary(*status));
     if (fails_status_writes) {
       record_status_failure(state, now_, timings);
       return;
     }
-    pod_.status = status;
+    pod_.status = *status;
     bump();
     record_status_written(state, status, pod_.metadata.revision());
   }

@@ -260,6 +260,7 @@ int play_du(Shell& shell, const Words& line) {
 int play_df(Shell& shell, const Words& line) {
   static constexpr std::string_view kRow = "{:20} {:>9} {:>9} {:>9} {:>3}% {}\n";
   const CommandLine options(line, "");
+  shell.process().files->make_roots();
   const auto mounts = shell.process().files->mounts();
   Words paths = options.operands;
   for (const auto& mount : mounts) {

@@ -2,11 +2,12 @@
 // and formats times.
 #include "kubelet-sim/shell/commands/text_format.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
-#include <map>
 
 #include "libs/base/text.hpp"
 
@@ -152,7 +153,7 @@ std::string format_date(WallTime time, const std::string& format) {
   gmtime_r(&seconds, &parts);
   const std::string fraction = std::to_string((time.time_since_epoch() % 1s + 1s).count()).substr(1);
   // strftime does not know these, or would use the time zone of the host.
-  const std::map<std::string, std::string> own = {
+  const std::pair<std::string_view, std::string> own[] = {
       {"%s", std::to_string(seconds)}, {"%N", fraction}, {"%3N", fraction.substr(0, 3)},
       {"%6N", fraction.substr(0, 6)},  {"%Z", "UTC"},    {"%:z", "+00:00"}};
   std::string text;
@@ -162,11 +163,16 @@ std::string format_date(WallTime time, const std::string& format) {
     const std::string part = format.substr(at, end + 1 - at);
     at = end + 1;
     char value[64];
-    const auto found = own.find(part.ends_with('s') && part[0] == '%' ? "%s" : part);
-    text += found != own.end() ? found->second
-                               : std::string(value, std::strftime(value, sizeof value, part.c_str(), &parts));
+    const std::string_view name = part.ends_with('s') && part[0] == '%' ? std::string_view("%s") : part;
+    const auto* found = std::ranges::find_if(own, [&](const auto& one) { return one.first == name; });
+    text += found != std::end(own) ? found->second
+                                   : std::string(value, std::strftime(value, sizeof value, part.c_str(), &parts));
   }
   return text;
+}
+
+std::string klog_line(char level, WallTime time, int pid, std::string_view text) {
+  return fmt::format("{}{} {:7} {}", level, format_date(time, "%m%d %T.%6N"), pid, text);
 }
 
 std::string replace_all(std::string text, std::string_view from, std::string_view to) {

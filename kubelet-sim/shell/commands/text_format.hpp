@@ -25,6 +25,9 @@ FormattedText format_text(std::string_view format, const std::vector<std::string
 // Formats a time in UTC, as `date` does.
 std::string format_date(WallTime time, const std::string& format);
 
+// A line in the format of klog, without its line break. `level` is 'I', 'W', 'E' or 'F'.
+std::string klog_line(char level, WallTime time, int pid, std::string_view text);
+
 // Stops replacing when the text has grown beyond a megabyte.
 std::string replace_all(std::string text, std::string_view from, std::string_view to);
 
