@@ -79,6 +79,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
+    write_slots->free = o.max_pod_writes;
     network.api_server = traffic::api_gateway(env, transport, tasks);
     if (cluster) {
       runtime.kernel().control_plane = &cluster->plane;
@@ -134,7 +135,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   std::shared_ptr<NodeAgent> make_agent(Node& node) {
     auto name = fmt::format("{}#{}", node.profile.name, ++node.lives);
     auto agent = std::make_shared<NodeAgent>(env.child(name), node.profile, timings, runtime, objects.objects(), client,
-                                             node.last_seen);
+                                             write_slots, node.last_seen);
     agent->report_to(tasks);
     agent->set_journal([&node](std::string_view what, std::string_view error) {
       if (node.machine) node.machine->log_kubelet_error(what, error);
@@ -308,6 +309,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   Timings timings;
   std::unique_ptr<KubeadmCluster> cluster;  // null: a plain one
   client::ApiClient client;
+  WriteSlots write_slots = std::make_shared<WriteSlot::Pool>();
   ObjectWatch objects;
   Runtime runtime;
   TaskGroup tasks;

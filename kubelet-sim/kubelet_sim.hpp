@@ -4,6 +4,7 @@
 // handlers (node control, logs, exec, console, port-forward) and the functions that read and write the configuration
 // file.
 #pragma once
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <set>
@@ -38,6 +39,7 @@ struct Options {
   std::string snapshot;          // of another process, whose containers and silent nodes this one resumes
   ImageRules image_rules;
   Timings timings;
+  std::size_t max_pod_writes = SIZE_MAX;          // under way at once, of all nodes: statuses, deletions and notes
   std::shared_ptr<const KubeadmOptions> kubeadm;  // null: a plain cluster
 
   Options() = default;

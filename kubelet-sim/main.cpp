@@ -15,6 +15,8 @@ using namespace kubeloop;
 
 namespace {
 
+constexpr std::size_t kMaxPodWrites = 256;  // enough to keep all connections busy
+
 struct KubeadmFlags {
   std::string folder;
   int api_port = 0;
@@ -90,6 +92,7 @@ int main(int argc, char** argv) {
     if (config) chosen = *config;
     if (kubeadm.options) chosen.add_control_plane(*kubeadm.options);
     chosen.timings = timings;
+    chosen.max_pod_writes = kMaxPodWrites;
     chosen.snapshot = *snapshot;
     if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());
     chosen.ingress_port = ingress_port;

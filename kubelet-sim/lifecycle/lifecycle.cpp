@@ -20,14 +20,16 @@ Turn step(PodState& state, const Observation& observed) {
 }
 
 void share_statuses(PodState& state, const PodPtr& pod) {
-  for (StatusPtr* own : {&state.published, &state.generated}) {
-    const api::PodStatus& status = **own;
+  const auto shared = [&](const StatusPtr& own) {
     // The conditions of others must not become the kubelet's.
     const bool is_same =
-        &status != &pod->status && is_same_status(status, pod->status) &&
-        std::ranges::equal(status.conditions, pod->status.conditions, {}, &api::Condition::type, &api::Condition::type);
-    if (is_same) *own = StatusPtr(pod, &pod->status);
-  }
+        own.get() != &pod->status && is_same_status(*own, pod->status) &&
+        std::ranges::equal(own->conditions, pod->status.conditions, {}, &api::Condition::type, &api::Condition::type);
+    return is_same ? StatusPtr(pod, &pod->status) : own;
+  };
+  const bool is_all_published = state.generated == state.published;
+  state.published = shared(state.published);
+  state.generated = is_all_published ? state.published : shared(state.generated);
 }
 
 void record_status_written(PodState& state, StatusPtr status, std::uint64_t revision) {

@@ -15,9 +15,9 @@ constexpr int kStatusAttempts = 5;  // nodeStatusUpdateRetry
 }  // namespace
 
 NodeAgent::NodeAgent(Env env, const NodeProfile& profile, const Timings& timings, Runtime& runtime,
-                     const ReferencedObjects& objects, const client::ApiClient& process_client,
+                     const ReferencedObjects& objects, const client::ApiClient& process_client, WriteSlots write_slots,
                      NodePods::LastSeen& last_seen)
-    : context_(std::move(env), profile, timings, runtime, objects, process_client),
+    : context_(std::move(env), profile, timings, runtime, objects, process_client, std::move(write_slots)),
       pods_(context_, last_seen),
       evictions_(context_, pods_),
       static_pods_(context_, pods_),

@@ -18,7 +18,8 @@ class NodeAgent {
 
   // `profile`, `timings`, `runtime`, `objects` and `last_seen` must outlive the agent.
   NodeAgent(Env env, const NodeProfile& profile, const Timings& timings, Runtime& runtime,
-            const ReferencedObjects& objects, const client::ApiClient& process_client, NodePods::LastSeen& last_seen);
+            const ReferencedObjects& objects, const client::ApiClient& process_client, WriteSlots write_slots,
+            NodePods::LastSeen& last_seen);
 
   // Starts registration, lease and status. Pods follow with pods().start().
   // `is_resumed`: it takes over from another kubelet, so no event says that it starts.

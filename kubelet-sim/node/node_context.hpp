@@ -5,6 +5,7 @@
 #include <string>
 
 #include "kubelet-sim/node/node_status.hpp"
+#include "kubelet-sim/node/write_slots.hpp"
 #include "kubelet-sim/runtime/references.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/timings.hpp"
@@ -25,7 +26,7 @@ inline client::ClientIdentity node_identity(const std::string& node) {
 
 struct NodeContext {
   NodeContext(Env e, const NodeProfile& p, const Timings& t, Runtime& r, const ReferencedObjects& o,
-              const client::ApiClient& process_client)
+              const client::ApiClient& process_client, WriteSlots slots)
       : env(std::move(e)),
         profile(p),
         timings(t),
@@ -33,6 +34,7 @@ struct NodeContext {
         objects(o),
         node_files(r.files_of_node(p.name)),
         client(process_client.as(node_identity(p.name))),
+        write_slots(std::move(slots)),
         tasks(env, TaskGroup::OnException::kEnd),
         // A real kubelet records 32 events about a crashing pod within 45 s.
         events(env.child("events"), tasks, client, "kubelet", p.name, false) {
@@ -53,6 +55,7 @@ struct NodeContext {
   const ReferencedObjects& objects;
   NodeFiles node_files;
   client::ApiClient client;  // acts as system:node:NAME
+  WriteSlots write_slots;    // of the whole process
   TaskGroup tasks;
   client::EventRecorder events;
   Instant relist_origin;

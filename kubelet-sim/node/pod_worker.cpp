@@ -52,8 +52,13 @@ const Timings& manifest_timings() {
   return kQuick;
 }
 
-awaitable<void> ignore_answer(awaitable<Result<std::string>> request) {
-  co_await std::move(request);
+awaitable<void> post_note(NodeContext* context, std::string note, client::Cause cause) {
+  WriteSlot slot(context->write_slots);
+  if (!slot.is_granted()) {
+    note.shrink_to_fit();
+    co_await slot.wait();
+  }
+  co_await context->client.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), cause);
 }
 
 }  // namespace
@@ -69,8 +74,8 @@ PodWorker::PodWorker(NodeContext& context, PodPtr pod, std::optional<Rejection> 
 
 void PodWorker::look_again() {
   has_news_ = true;
-  if (changed_) return changed_->notify();
-  changed_.emplace();
+  if (changed_) changed_->notify();
+  if (std::exchange(has_coroutine_, true)) return;
   context_.tasks.spawn(concatenated({"pod ", pod_->metadata.namespace_, "/", pod_->metadata.name}),
                        run(shared_from_this()));
 }
@@ -82,6 +87,7 @@ Log PodWorker::log() const {
 void PodWorker::update(PodPtr pod, std::uint64_t revision) {
   if (pod->metadata.annotations != pod_->metadata.annotations) plan_oom_kills(context_.runtime, *pod, now());
   pod_ = std::move(pod);
+  share_statuses(state_, pod_);  // or they would keep the version before
   revision_ = revision;
   look_again();
 }
@@ -165,10 +171,13 @@ awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self) {
     if (!self->state_.is_working) self->cause_ = 0;
     if (self->has_news_) continue;
     share_statuses(self->state_, pod);
-    if (!turn.wake_at) co_return self->changed_.reset();
+    if (!turn.wake_at) break;
     const Instant at = *turn.wake_at;
+    self->changed_.emplace();
     co_await self->changed_->wait_until(self->context_.env, at);
+    self->changed_.reset();
   }
+  self->has_coroutine_ = false;
 }
 
 awaitable<void> PodWorker::perform(PodPtr pod, Action action, client::Cause cause) {
@@ -195,6 +204,8 @@ awaitable<void> PodWorker::write_status(PodPtr pod, StatusPtr status, client::Ca
     record_status_written(state_, status, 0);
     co_return;
   }
+  WriteSlot slot(context_.write_slots);
+  if (!slot.is_granted()) co_await slot.wait();
   std::string body = status_patch(pod->metadata.uid, *state_.published, *status);
   auto answer = co_await context_.client.patch(api::kPods, pod->metadata.namespace_, pod->metadata.name,
                                                client::PatchType::kStrategicMerge, std::move(body), cause, "status");
@@ -226,11 +237,12 @@ void PodWorker::post_steps(const ReportSteps& report, client::Cause cause) {
     }
     note.member("step", step.text).end();
   }
-  auto request = context_.client.raw("POST", "/kubeloop/v1/flow", "application/json", note.end().end().take(), cause);
-  context_.tasks.spawn("steps", ignore_answer(std::move(request)));
+  context_.tasks.spawn("steps", post_note(&context_, note.end().end().take(), cause));
 }
 
 awaitable<void> PodWorker::remove(PodPtr pod, client::Cause cause) {
+  WriteSlot slot(context_.write_slots);
+  if (!slot.is_granted()) co_await slot.wait();
   client::DeleteOptions options(pod->metadata.uid);
   options.grace_seconds = 0;
   auto answer =

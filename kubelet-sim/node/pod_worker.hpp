@@ -62,13 +62,14 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
   PodPtr pod_;
   bool is_gone_ = false;
   bool has_begun_ = false;
+  bool has_coroutine_ = false;
   bool has_news_ = false;       // since the last turn began
   std::uint64_t revision_ = 0;  // of the newest change that the worker has not taken yet; 0: none
   std::uint64_t cause_ = 0;     // of the change that caused the work in progress; 0: a timer did
   Boxed<Rejection> rejection_, resize_refusal_;
   Boxed<Eviction> eviction_;
   PodState state_;
-  std::optional<Signal> changed_;  // while it has a coroutine
+  std::optional<Signal> changed_;  // while it waits for a time
 };
 
 }  // namespace kubeloop::kubelet_sim

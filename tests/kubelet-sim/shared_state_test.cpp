@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "kubelet-sim/node/pods_by_node.hpp"
+#include "kubelet-sim/node/write_slots.hpp"
 #include "kubelet-sim/shell/commands/text_format.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/kubelet-sim/lifecycle_bench.hpp"
@@ -104,6 +105,42 @@ TEST_CASE("a log that drops its oldest pieces keeps the others in order") {
   for (std::size_t at = 0; at < kept.size(); at += 5)
     REQUIRE(kept.substr(at, 4) == std::to_string(5000 - (kept.size() - at) / 5));
   CHECK(log.text(log.position_of_last(2)) == "4998\n4999\n");
+}
+
+TEST_CASE("a write slot goes to the first that still waits") {
+  const auto pool = std::make_shared<WriteSlot::Pool>(WriteSlot::Pool{.free = 1});
+  std::optional<WriteSlot> slots[4];
+  for (auto& slot : slots) slot.emplace(pool);
+  slots[1].reset();
+  CHECK_FALSE(slots[2]->is_granted());
+  slots[0].reset();
+  CHECK(slots[2]->is_granted());
+  CHECK_FALSE(slots[3]->is_granted());
+  for (auto& slot : slots) slot.reset();
+  CHECK(pool->free == 1);
+}
+
+TEST_CASE("with one write at a time no write is lost, and a node that stops gives its slots back") {
+  KubeletWorld world(2);
+  world.stop_sim();
+  world.options.max_pod_writes = 1;
+  world.start_sim();
+  world.run_for(1s);
+  world.give_network();
+  world.give_network("node-2", "10.128.2");
+  for (const std::string node : {"node-1", "node-2"}) {
+    REQUIRE(world.sim->stop_node(node).has_value());
+    for (int i = 0; i < 5; ++i) world.create_pod(world.pod_body(fmt::format("{}-{}", node, i), "nginx", node));
+  }
+  world.run_for(1s);
+  for (const char* node : {"node-1", "node-2"}) REQUIRE(world.sim->start_node(node).has_value());
+  world.hub.loop.run_ready();
+  CHECK(world.count_sent("PATCH", "/pods/") == 1);
+  REQUIRE(world.sim->stop_node("node-1").has_value());
+  world.run_for(20s);
+  for (int i = 0; i < 5; ++i) CHECK(world.has_phase(fmt::format("node-2-{}", i), "Running"));
+  CHECK(world.count_sent("PATCH", "/pods/node-2") == 10);
+  CHECK(world.count_sent("POST", "/kubeloop/v1/flow") == 5);
 }
 
 TEST_CASE("the pods of a node are found in the order of their keys") {
