@@ -34,6 +34,10 @@ std::uint64_t written_revision(const std::string& answer) {
   return view ? std::strtoull(view->metadata.resourceVersion.c_str(), nullptr, 10) : 0;
 }
 
+bool is_write(const Action& action) {
+  return std::holds_alternative<PatchStatus>(action) || std::holds_alternative<DeletePod>(action);
+}
+
 api::ObjectReference reference_to(const api::Pod& pod, const std::string& field_path) {
   api::ObjectReference about;
   about.kind = "Pod";
@@ -152,13 +156,27 @@ Turn PodWorker::next_turn() {
 }
 
 awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self) {
+  // Static pods take no slot: the API server, for which the others wait, may be one of them.
+  const bool takes_slots = !is_mirror(*self->pod_);
+  std::optional<WriteSlot> slot;
+  if (takes_slots && !self->has_begun_ && self->pod_->status.startTime.empty()) {
+    slot.emplace(self->context_.write_slots, /*is_of_new_pod=*/true);
+    if (!slot->is_granted()) co_await slot->wait();
+  }
   int turns_at_once = 0;
   for (;;) {
     PodPtr pod = self->pod_;
     const Instant began = self->now();
     Turn turn = self->next_turn();
     client::Cause cause(self->cause_);
-    for (auto& action : turn.actions) co_await self->perform(pod, std::move(action), cause);
+    for (auto& action : turn.actions) {
+      if (takes_slots && !slot && is_write(action)) {
+        slot.emplace(self->context_.write_slots);
+        if (!slot->is_granted()) co_await slot->wait();
+      }
+      co_await self->perform(pod, std::move(action), cause);
+    }
+    slot.reset();
     if (turn.is_finished) co_return self->on_finished_(*pod);
     const Instant now = self->now();
     if (turn.wake_at && *turn.wake_at <= now) {
@@ -204,8 +222,6 @@ awaitable<void> PodWorker::write_status(PodPtr pod, StatusPtr status, client::Ca
     record_status_written(state_, status, 0);
     co_return;
   }
-  WriteSlot slot(context_.write_slots);
-  if (!slot.is_granted()) co_await slot.wait();
   std::string body = status_patch(pod->metadata.uid, *state_.published, *status);
   auto answer = co_await context_.client.patch(api::kPods, pod->metadata.namespace_, pod->metadata.name,
                                                client::PatchType::kStrategicMerge, std::move(body), cause, "status");
@@ -241,8 +257,6 @@ void PodWorker::post_steps(const ReportSteps& report, client::Cause cause) {
 }
 
 awaitable<void> PodWorker::remove(PodPtr pod, client::Cause cause) {
-  WriteSlot slot(context_.write_slots);
-  if (!slot.is_granted()) co_await slot.wait();
   client::DeleteOptions options(pod->metadata.uid);
   options.grace_seconds = 0;
   auto answer =

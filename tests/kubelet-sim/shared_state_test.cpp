@@ -107,15 +107,17 @@ TEST_CASE("a log that drops its oldest pieces keeps the others in order") {
   CHECK(log.text(log.position_of_last(2)) == "4998\n4999\n");
 }
 
-TEST_CASE("a write slot goes to the first that still waits") {
+TEST_CASE("a write slot goes to the first that still waits, and to new pods last") {
   const auto pool = std::make_shared<WriteSlot::Pool>(WriteSlot::Pool{.free = 1});
   std::optional<WriteSlot> slots[4];
-  for (auto& slot : slots) slot.emplace(pool);
+  for (auto& slot : slots) slot.emplace(pool, /*is_of_new_pod=*/&slot == &slots[2]);
   slots[1].reset();
-  CHECK_FALSE(slots[2]->is_granted());
-  slots[0].reset();
-  CHECK(slots[2]->is_granted());
   CHECK_FALSE(slots[3]->is_granted());
+  slots[0].reset();
+  CHECK(slots[3]->is_granted());
+  CHECK_FALSE(slots[2]->is_granted());
+  slots[3].reset();
+  CHECK(slots[2]->is_granted());
   for (auto& slot : slots) slot.reset();
   CHECK(pool->free == 1);
 }
