@@ -5,30 +5,30 @@
 namespace kubeloop::simulator {
 namespace {
 
-std::string check_text(const std::string& check) {
+std::string text_of_check(const std::string& check) {
   return parse_one_check(check).text;
 }
 
 TEST_CASE("the description of every kind of check in words") {
-  CHECK(check_text("object: pod/default/a, condition: Ready") == "pod/default/a is Ready");
-  CHECK(check_text("objects: pods, namespace: '*', selector: app=web, count: {$gte: 3}") ==
+  CHECK(text_of_check("object: pod/default/a, condition: Ready") == "pod/default/a is Ready");
+  CHECK(text_of_check("objects: pods, namespace: '*', selector: app=web, count: {$gte: 3}") ==
         "at least 3 pods of all namespaces with app=web exist");
-  CHECK(check_text("placement: {selector: app=web, on: {zone: a}, differentNodes: true}") ==
+  CHECK(text_of_check("placement: {selector: app=web, on: {zone: a}, differentNodes: true}") ==
         "pods with app=web are on nodes with topology.kubernetes.io/zone=a and on different nodes");
-  CHECK(check_text("placement: {selector: app=web, namespace: team, notOn: node-1, spread: {topologyKey: zone}}") ==
+  CHECK(text_of_check("placement: {selector: app=web, namespace: team, notOn: node-1, spread: {topologyKey: zone}}") ==
         "pods with app=web in team are not on node-1 and spread over topology.kubernetes.io/zone (skew 1)");
-  CHECK(check_text("events: {reason: FailedScheduling, regarding: pod/default/a, count: 0}") ==
+  CHECK(text_of_check("events: {reason: FailedScheduling, regarding: pod/default/a, count: 0}") ==
         "there are 0 events FailedScheduling about pod/default/a");
-  CHECK(check_text("order: [{object: pod/default/a, created: true}, {object: pod/default/a, condition: Ready}]") ==
+  CHECK(text_of_check("order: [{object: pod/default/a, created: true}, {object: pod/default/a, condition: Ready}]") ==
         "pod/default/a is created, then pod/default/a is Ready");
-  CHECK(check_text("noDowntime: {service: web}") == "service default/web has at least 1 ready endpoint");
-  CHECK(check_text("noDowntime: {selector: app=web, minReady: 2}") == "at least 2 of pods with app=web are ready");
-  CHECK(check_text("reachable: {service: team/web}") == "service team/web reaches pods");
-  CHECK(check_text("writes: {by: scheduler, verb: create, resource: pod, count: {$lte: 10}}") ==
+  CHECK(text_of_check("noDowntime: {service: web}") == "service default/web has at least 1 ready endpoint");
+  CHECK(text_of_check("noDowntime: {selector: app=web, minReady: 2}") == "at least 2 of pods with app=web are ready");
+  CHECK(text_of_check("reachable: {service: team/web}") == "service team/web reaches pods");
+  CHECK(text_of_check("writes: {by: scheduler, verb: create, resource: pod, count: {$lte: 10}}") ==
         "scheduler writes (create) pods at most 10 times");
-  CHECK(check_text("latency: {from: created, to: ready, of: {selector: app=web}, p99: '<5s', max: 10s}") ==
+  CHECK(text_of_check("latency: {from: created, to: ready, of: {selector: app=web}, p99: '<5s', max: 10s}") ==
         "pods with app=web get from created to ready with p99 < 5s, max <= 10s");
-  CHECK(check_text("object: secret/default/s, matches: {data: {password: x}}").find("x}") == std::string::npos);
+  CHECK(text_of_check("object: secret/default/s, matches: {data: {password: x}}").find("x}") == std::string::npos);
 }
 
 TEST_CASE("invalid checks: the text and the line of the error") {
