@@ -99,7 +99,7 @@ TEST_CASE("a view is empty after a failed read, and complete after the next one"
 
 TEST_CASE("of very many objects that are only counted, the view keeps what decides") {
   ReadWorld world;
-  world.check = parse_one_check("{objects: pods, condition: Ready, matches: {spec: {priority: 1}}, count: 6000}");
+  world.check = parse_one_check("objects: pods, condition: Ready, matches: {spec: {priority: 1}}, count: 6000");
   for (int i = 1000; i < 7000; ++i) {
     world.hub.pods[std::to_string(i)] = fmt::format(
         R"({{"metadata":{{"name":"a{}","namespace":"default"}},"spec":{{"nodeName":"n","priority":1}},"status":)"
