@@ -20,7 +20,7 @@ class EncodedEvents {
     return found == messages_.end() ? nullptr : &found->second;
   }
 
-  void keep(const api::WatchEvent& event, std::string message) {
+  void keep(const api::WatchEvent& event, std::string message) {  // NOLINT(performance-unnecessary-value-param) moved
     const auto [kept, is_new] = messages_.try_emplace({event.object, event.type}, std::move(message));
     if (!is_new) return;
     order_.push_back(kept);
