@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "libs/base/text.hpp"
+#include "libs/client/informer.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -15,7 +16,7 @@ Write write_to(Write::Verb verb, const api::Resource& kind, const api::ObjectMet
   write.plural = kind.plural;
   write.path = kind.path(object.namespace_, object.name);
   write.subresource = subresource;
-  write.key = object.namespace_.empty() ? object.name : object.namespace_ + "/" + object.name;
+  write.key = client::key_in(object);
   write.uid = object.uid;
   write.revision = object.resourceVersion;
   write.body = std::move(body);

@@ -1,4 +1,4 @@
-// Builds the patches for owner references and statuses.
+// Builds the writes for owner references, owned pods and statuses.
 #include "controller-manager/object_writes.hpp"
 
 #include "controller-manager/references.hpp"
@@ -27,6 +27,16 @@ void plan_ownership_of(const api::Resource& kind, const api::ObjectMeta& object,
                                                          : json{{"$patch", "delete"}, {"uid", owner.uid}});
   effects.add(Write::patch(kind, any_revision(object), std::move(patch)).strategic());
   if (matches) effects.alive = {owner_kind.path(owner.namespace_, owner.name), owner.uid};
+}
+
+Write create_owned_pod(const std::string& namespace_, json pod) {
+  return Write::create(api::kPods, namespace_, std::move(pod))
+      .reported("Create", "Created pod: {}", "Error creating: ");
+}
+
+Write delete_owned_pod(const api::Pod& pod) {
+  return Write::remove(api::kPods, any_revision(pod.metadata))
+      .reported("Delete", "Deleted pod: {}", "Error deleting: ");
 }
 
 Sequence set_pod_status(const api::Pod& pod, const std::optional<WantedCondition>& condition, const std::string& phase,

@@ -1,4 +1,4 @@
-// Writes that several controllers plan: adopt or release an object, and change the status of a pod. Pure.
+// Writes that several controllers plan: adopt or release an object, and create, delete or change a pod. Pure.
 #pragma once
 #include <optional>
 #include <string>
@@ -19,6 +19,10 @@ inline bool is_active(const api::Namespace* namespace_) {
 // ControllerRefManager in Kubernetes' controller_ref_manager.
 void plan_ownership_of(const api::Resource& kind, const api::ObjectMeta& object, bool matches,
                        const api::Resource& owner_kind, const api::ObjectMeta& owner, Effects& effects);
+
+// Both with the events of their owner. Source: RealPodControl in Kubernetes' controller_utils.
+Write create_owned_pod(const std::string& namespace_, nlohmann::json pod);
+Write delete_owned_pod(const api::Pod& pod);
 
 // Sets a condition and a phase (unless empty) in the pod's status; empty if the status already has both.
 // lastTransitionTime becomes `now` if the condition's status changes.

@@ -1,6 +1,7 @@
 // Builds the pod of a DaemonSet, with the tolerations that keep it on a troubled node, and matches it with nodes.
 #include "controller-manager/controllers/daemonset/plan.hpp"
 
+#include "controller-manager/object_writes.hpp"
 #include "controller-manager/references.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/node_rules.hpp"
@@ -59,8 +60,7 @@ Write DaemonPod::create_on(const std::string& node) const {
   required["nodeSelectorTerms"][0]["matchFields"][0] = {
       {"key", "metadata.name"}, {"operator", "In"}, {"values", json::array({node})}};
   pod["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] = std::move(required);
-  return Write::create(api::kPods, namespace_, std::move(pod))
-      .reported("Create", "Created pod: {}", "Error creating: ");
+  return create_owned_pod(namespace_, std::move(pod));
 }
 
 bool DaemonPod::is_same_version(const api::Pod& pod) const {

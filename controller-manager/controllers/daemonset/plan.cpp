@@ -7,6 +7,7 @@
 #include <set>
 
 #include "controller-manager/field_values.hpp"
+#include "controller-manager/object_writes.hpp"
 #include "controller-manager/references.hpp"
 #include "controller-manager/template_hash.hpp"
 
@@ -40,10 +41,7 @@ struct DaemonSetPlanner {
   void create(const std::string& node) {
     if (plan.writes.size() < kMostDaemonsAtOnce) plan.add(wanted.create_on(node));
   }
-  void remove(const api::Pod* pod) {
-    plan.add(Write::remove(api::kPods, any_revision(pod->metadata))
-                 .reported("Delete", "Deleted pod: {}", "Error deleting: "));
-  }
+  void remove(const api::Pod* pod) { plan.add(delete_owned_pod(*pod)); }
 
   void find_places(const NodesByName& nodes, const OwnedPods::Pods& pods) {
     for (const auto& [name, node] : nodes)

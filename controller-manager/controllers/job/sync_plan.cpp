@@ -111,8 +111,7 @@ Effects plan_job(Assessment assessment, const std::shared_ptr<JobMemory>& memory
   for (const auto& pod : changes.deletes) {
     effects.writes.emplace_back();
     if (changes.untracks_deleted && is_tracked(*pod)) effects.append(untrack(*pod));
-    effects.append(Write::remove(api::kPods, any_revision(pod->metadata))
-                       .reported("Delete", "Deleted pod: {}", "Error deleting: "));
+    effects.append(delete_owned_pod(*pod));
   }
   for (std::size_t i = 0; std::cmp_less(i, changes.creates); ++i) {
     auto pod = job_pod_body(seen, i < changes.indexes.size() ? std::optional(changes.indexes[i]) : std::nullopt);
@@ -121,8 +120,7 @@ Effects plan_job(Assessment assessment, const std::shared_ptr<JobMemory>& memory
       break;
     }
 
-    effects.add(Write::create(api::kPods, seen.job->metadata.namespace_, std::move(*pod))
-                    .reported("Create", "Created pod: {}", "Error creating: "));
+    effects.add(create_owned_pod(seen.job->metadata.namespace_, std::move(*pod)));
   }
   effects.again_after = seen.deadline_in;
   if (changes.wait) effects.again_within(std::max(*changes.wait, kJobBatchPeriod));

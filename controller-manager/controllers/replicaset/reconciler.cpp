@@ -133,8 +133,7 @@ class ReplicaSets final : public PlanController {
       effects.error = pod.error();
       return;
     }
-    const auto write = Write::create(api::kPods, set.metadata.namespace_, *pod)
-                           .reported("Create", "Created pod: {}", "Error creating: ");
+    const auto write = create_owned_pod(set.metadata.namespace_, *pod);
     while (count-- > 0) effects.add(write);
   }
 
@@ -145,8 +144,7 @@ class ReplicaSets final : public PlanController {
     }
     const auto neighbours = count < pods.size() ? neighbours_of(set) : std::map<std::string, std::int64_t>();
     for (const auto& pod : pods_to_delete(std::move(pods), count, neighbours, wall()))
-      effects.add(Write::remove(api::kPods, any_revision(pod->metadata))
-                      .reported("Delete", "Deleted pod: {}", "Error deleting: "));
+      effects.add(delete_owned_pod(*pod));
   }
 
   std::map<std::string, std::int64_t> neighbours_of(const api::ReplicaSet& set) const {
