@@ -11,7 +11,7 @@ if(CCACHE)
        CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 
-# A unit needs up to 2.5 GB, so a machine with many cores and little memory compiles fewer at once.
+# Each compiler is allowed 3 GB, so a machine with many cores and little memory compiles fewer units at once.
 cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
 math(EXPR compilers "${megabytes} / 3000 + 1")
 set_property(GLOBAL PROPERTY JOB_POOLS compilers=${compilers})
