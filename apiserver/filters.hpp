@@ -71,6 +71,8 @@ Verdict impersonate(ServingState& serving, RequestContext& ctx);
 Verdict limit_concurrency(ServingState& serving, RequestContext& ctx);
 // 403 unless an authorizer allows the request.
 Verdict authorize(ServingState& serving, RequestContext& ctx);
+// With --audit-log-mode=blocking-strict, waits until the request is on record. 500 if it cannot be.
+Verdict wait_for_audit(ServingState& serving, RequestContext& ctx);
 
 }  // namespace filters
 }  // namespace kubeloop::apiserver

@@ -32,7 +32,8 @@ constexpr Filter kFilters[] = {
     {"", filters::audit},                       //
     {"impersonation", filters::impersonate},    //
     {"", filters::limit_concurrency},           //
-    {"authorization", filters::authorize},
+    {"authorization", filters::authorize},      //
+    {"", filters::wait_for_audit},
 };
 
 // These read no stored object, and never wait.
@@ -230,6 +231,7 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
   audit_answer(hub->options.auditor, *ctx, response);
   if (wants_other_format(*ctx)) response = co_await in_wanted_format(hub, ctx, std::move(response));
   audit_delivery(ctx, response);
+  if (ctx->audited && ctx->audited->must_wait()) co_await ctx->audited->written();
   finish(*hub, *ctx, response);
   if (ctx->ticket->takes_turns() && response.code == 200) {
     auto owner = std::make_shared<std::pair<HubPtr, RequestPtr>>(hub, ctx);

@@ -231,11 +231,11 @@ void AuditedRequest::put_annotations(const Decision* decision) {
   close_with(event_, '}');
 }
 
-bool AuditedRequest::record(const RequestContext& ctx, AuditStage stage) {
+void AuditedRequest::record(const RequestContext& ctx, AuditStage stage, bool is_last) {
   const auto number = static_cast<std::size_t>(stage);
-  if (has_ended_) return true;
-  has_ended_ = stage >= AuditStage::kResponseComplete;
-  if (rule_.omitted_stages[number] || auditor_->backends.empty()) return true;
+  if (has_ended_) return;
+  has_ended_ = is_last || stage >= AuditStage::kResponseComplete;
+  if (rule_.omitted_stages[number] || auditor_->backends.empty()) return;
 
   event_.assign(head_, 0, stage_at_);
   put_field(event_, R"("stage":)", kAuditStages[number]);
@@ -258,9 +258,17 @@ bool AuditedRequest::record(const RequestContext& ctx, AuditStage stage) {
 
   ++auditor_->events;
   const bool is_urgent = code_ != 0 && (code_ != 200 || ctx.info.is_write() || ctx.info.resource == "secrets");
+  for (const auto& backend : auditor_->backends) must_wait_ |= backend->add(event_, is_urgent);
+}
+
+awaitable<bool> AuditedRequest::written() {
+  must_wait_ = false;
   bool is_recorded = true;
-  for (const auto& backend : auditor_->backends) is_recorded &= backend->add(event_, is_urgent);
-  return is_recorded;
+  for (const auto& backend : auditor_->backends) {
+    const bool has_it = co_await backend->written();
+    is_recorded = is_recorded && has_it;
+  }
+  co_return is_recorded;
 }
 
 awaitable<void> Auditor::stop() {

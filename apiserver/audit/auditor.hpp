@@ -37,9 +37,13 @@ class AuditedRequest {
   void note_response(const RequestContext& ctx, const http::Response& response);
   // Replaces the status of the response.
   void note_failure(const Status& status);
-  // Writes the event, unless the rule omits the stage or the last event was written. Returns false as
-  // AuditBackend::add() does.
-  bool record(const RequestContext& ctx, AuditStage stage);
+  // Hands the event to the backends, unless the rule omits the stage or the last event was written. One of the stage
+  // ResponseComplete or later is always the last.
+  void record(const RequestContext& ctx, AuditStage stage, bool is_last = false);
+  // Whether the request should wait for written() before it goes on.
+  bool must_wait() const { return must_wait_; }
+  // Returns false as AuditBackend::written() does.
+  awaitable<bool> written();
 
   bool is_delivered = false;  // the response has left the handler chain
 
@@ -59,7 +63,7 @@ class AuditedRequest {
   std::map<std::string, std::string> annotations_;
   std::size_t annotation_bytes_ = 0;
   int code_ = 0;
-  bool is_truncated_ = false, has_ended_ = false;
+  bool is_truncated_ = false, has_ended_ = false, must_wait_ = false;
 };
 
 // The handler chain calls these two for each response: before and after it converts it into the client's format. A

@@ -2,6 +2,7 @@
 // and drops and counts further ones. Single-threaded.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -18,9 +19,12 @@ class AuditBackend {
  public:
   virtual ~AuditBackend() = default;
   virtual std::string_view name() const = 0;
-  // `event` is JSON without line breaks. `is_urgent`: a crash should not lose it. Returns false if the request must not
-  // be served, because it cannot be recorded.
+  // `event` is JSON without line breaks. `is_urgent`: a crash should not lose it. Returns true if the request should
+  // wait for written().
   virtual bool add(std::string_view event, bool is_urgent) = 0;
+  // Waits for the events so far, for a limited time. False if the request must not be served, because it cannot be
+  // recorded.
+  virtual awaitable<bool> written() { co_return true; }
   // Delivers the waiting events, for at most two seconds.
   virtual awaitable<void> stop() = 0;
 
@@ -33,7 +37,9 @@ struct AuditLogOptions {
   int max_megabytes = 100;
   int max_backups = 0, max_days = 0;  // 0: no limit
 };
-Result<std::unique_ptr<AuditBackend>> open_audit_log(Env env, AuditLogOptions options);
+// Runs `work` away from the event loop, and then `done` on it, as WorkerThread::run() does.
+using AuditThread = std::function<void(Task work, Task done)>;
+Result<std::unique_ptr<AuditBackend>> open_audit_log(Env env, AuditLogOptions options, AuditThread thread);
 
 struct AuditWebhookOptions {
   int buffer_size = 10'000, batch_size = 400;  // events

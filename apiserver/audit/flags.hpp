@@ -4,6 +4,7 @@
 #include "apiserver/outside_server.hpp"
 #include "libs/base/command_line.hpp"
 #include "libs/base/user_file.hpp"
+#include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -51,7 +52,9 @@ class AuditFlags {
     if (!has_backend) return nullptr;
     auto auditor = std::make_shared<Auditor>(env.clock, std::move(*policy));
     if (!log_.path.empty()) {
-      auto log = open_audit_log(env.child("log"), log_);
+      const auto thread = std::make_shared<WorkerThread>(env.executor);
+      auto log = open_audit_log(env.child("log"), log_,
+                                [thread](Task work, Task done) { thread->run(std::move(work), std::move(done)); });
       if (!log) return failure(log.error());
       auditor->backends.push_back(std::move(*log));
     }

@@ -26,12 +26,12 @@ class AuditWebhook final : public AuditBackend {
   bool add(std::string_view event, bool) override {
     if (std::ssize(events_) >= options_.buffer_size || bytes_ + event.size() > kMaxWaitingAuditBytes) {
       if (lost_events++ == 0) env_.log.error("the audit webhook is too slow: events are dropped");
-      return true;
+      return false;
     }
     events_.emplace_back(event);
     bytes_ += event.size();
     if (events_.size() == 1 || has_full_batch()) changed_.notify();
-    return true;
+    return false;
   }
 
   awaitable<void> stop() override {

@@ -42,6 +42,13 @@ std::string failed_authentication_text(const http::Request& request) {
   return "Authentication failed, " + (methods.empty() ? "no credentials provided" : "attempted: " + methods);
 }
 
+awaitable<filters::Refusal> refuse_unless_recorded(Auditor* auditor, RequestContext* ctx) {
+  const bool is_recorded = co_await ctx->audited->written();
+  if (is_recorded) co_return std::nullopt;
+  ++auditor->rejected_requests;
+  co_return status_response(*ctx, api::internal_error("failed to store audit event"));
+}
+
 }  // namespace
 
 filters::Verdict filters::audit(ServingState& serving, RequestContext& ctx) {
@@ -49,9 +56,13 @@ filters::Verdict filters::audit(ServingState& serving, RequestContext& ctx) {
   const AuditRule* rule = auditor ? auditor->policy.rule_for(ctx.authenticated_user, ctx.info) : nullptr;
   if (!rule) return std::nullopt;
   ctx.audited = std::make_shared<AuditedRequest>(auditor, *rule, ctx);
-  if (ctx.audited->record(ctx, AuditStage::kRequestReceived)) return std::nullopt;
-  ++auditor->rejected_requests;
-  return status_response(ctx, api::internal_error("failed to store audit event"));
+  ctx.audited->record(ctx, AuditStage::kRequestReceived);
+  return std::nullopt;
+}
+
+filters::Verdict filters::wait_for_audit(ServingState& serving, RequestContext& ctx) {
+  if (!ctx.audited || !ctx.audited->must_wait()) return std::nullopt;
+  return refuse_unless_recorded(serving.options.auditor.get(), &ctx);
 }
 
 void audit_answer(const std::shared_ptr<Auditor>& auditor, RequestContext& ctx, const http::Response& response) {
@@ -59,9 +70,9 @@ void audit_answer(const std::shared_ptr<Auditor>& auditor, RequestContext& ctx, 
   if (!auditor || response.code != 401) return;
   // Such a request has not reached the filter. Kubernetes gives it a single event, of this stage.
   if (const AuditRule* rule = auditor->policy.rule_for(ctx.authenticated_user, ctx.info)) {
-    AuditedRequest refused(auditor, *rule, ctx);
-    refused.note_failure(Status(401, "Unauthorized", failed_authentication_text(ctx.request)));
-    refused.record(ctx, AuditStage::kResponseStarted);
+    ctx.audited = std::make_shared<AuditedRequest>(auditor, *rule, ctx);
+    ctx.audited->note_failure(Status(401, "Unauthorized", failed_authentication_text(ctx.request)));
+    ctx.audited->record(ctx, AuditStage::kResponseStarted, /*is_last=*/true);
   }
 }
 

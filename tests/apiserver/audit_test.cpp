@@ -25,12 +25,17 @@ struct KeptEvents final : AuditBackend {
   bool add(std::string_view event, bool) override {
     CHECK(!event.contains('\n'));
     events.push_back(Json::parse(event));
-    return accepts;
+    return !accepts || is_slow;
+  }
+  awaitable<bool> written() override {
+    if (is_slow) co_await wrote.wait();
+    co_return accepts;
   }
   awaitable<void> stop() override { co_return; }
 
   Json events = Json::array();
-  bool accepts = true;
+  bool accepts = true, is_slow = false;
+  Signal wrote;
 };
 
 struct ThrowsOrHangs final : WaitingAdmission {
@@ -75,6 +80,28 @@ struct AuditBackendWorld {
     run_for(2001ms);
     CHECK(tasks.live() == 0);
   }
+  // A log whose disk takes `disk_time` for each batch.
+  std::unique_ptr<AuditBackend> log(const AuditLogOptions& options) {
+    auto thread = [this](Task work, Task done) {
+      Task both = [work = std::move(work), done = std::move(done)]() mutable { work(), done(); };
+      if (disk_time == 0s) return both();
+      loop.arm(loop.now() + disk_time, std::move(both));
+    };
+    return open_audit_log(env.child("log"), options, thread).value();
+  }
+  // "RESULT after N ms"
+  std::string wait_for_written(AuditBackend& backend) {
+    std::string outcome = "never";
+    TaskGroup tasks(env);
+    tasks.spawn("written", note_written(&backend, &outcome));
+    run_for(5s);
+    return outcome;
+  }
+  awaitable<void> note_written(AuditBackend* backend, std::string* outcome) {
+    const Instant began = loop.now();
+    const bool is_written = co_await backend->written();
+    *outcome = fmt::format("{} after {} ms", is_written, (loop.now() - began) / 1ms);
+  }
   // A webhook that answers with `code`; never if that is 0.
   std::unique_ptr<AuditBackend> webhook(AuditWebhookOptions options) {
     auto server =
@@ -93,6 +120,7 @@ struct AuditBackendWorld {
   tests::TemporaryFolder folder;
   std::string batches;
   int code = 200;
+  Duration disk_time = 0s;
 };
 
 TEST_CASE("audit: a rule selects requests as in Kubernetes") {
@@ -225,7 +253,7 @@ TEST_CASE("audit: the log is rotated between lines, and old files are removed") 
   const AuditLogOptions options{.path = path, .max_megabytes = 1, .max_backups = 2, .max_days = 1};
   tests::write_text(path, "torn");
   tests::write_text(other, "mine\n");
-  auto log = open_audit_log(world.env.child("log"), options).value();
+  auto log = world.log(options);
   log->add("urgent", true);
   CHECK(tests::read_text(path) == "torn\nurgent\n");
   for (char letter = 'a'; letter <= 'g'; ++letter) log->add(std::string(400'000, letter), false);
@@ -241,7 +269,7 @@ TEST_CASE("audit: the log is rotated between lines, and old files are removed") 
   };
   CHECK(first_letters() == "cd ef m g ");
   world.run_for(25h);
-  log = open_audit_log(world.env.child("log"), options).value();
+  log = world.log(options);
   CHECK(first_letters() == "m g ");
 }
 
@@ -249,16 +277,65 @@ TEST_CASE("audit: a log that takes nothing holds a limited number of events, and
   AuditBackendWorld world;
   const std::string path = world.folder.path() + "/pipe", event(99'999, 'x');
   REQUIRE(mkfifo(path.c_str(), 0600) == 0);
-  auto log = open_audit_log(world.env.child("log"), {.path = path}).value();
-  for (int i = 0; i < 200; ++i) CHECK(log->add(event, true));
+  auto log = world.log({.path = path});
+  for (int i = 0; i < 200; ++i) log->add(event, true);
+  CHECK(!log->add(event, true));
   CHECK(log->lost_events > 20);
   const int pipe = ::open(path.c_str(), O_RDONLY | O_NONBLOCK);
   std::string buffer(1 << 20, '\0');
   std::size_t total = 0;
   for (ssize_t n; (n = ::read(pipe, buffer.data(), buffer.size())) > 0; world.run_for(1s)) total += n;
   ::close(pipe);
-  CHECK(total == (200 - log->lost_events) * 100'000);
-  CHECK(!open_audit_log(world.env.child("log"), {"/dev/full", "blocking-strict"}).value()->add("{}", false));
+  CHECK(total == (201 - log->lost_events) * 100'000);
+  log = world.log({"/dev/full", "blocking-strict"});
+  CHECK(log->add("{}", false));
+  CHECK(world.wait_for_written(*log) == "false after 0 ms");
+}
+
+TEST_CASE("audit: a slow disk holds up only the events that are urgent, and one that hangs for two seconds") {
+  AuditBackendWorld world;
+  const std::string path = world.folder.path() + "/audit.log";
+  auto log = world.log({.path = path});
+  world.disk_time = 300ms;
+  CHECK(!log->add("read", false));
+  world.run_for(100ms);
+  CHECK(log->add("write", true));
+  CHECK(log->add("another", true));
+  CHECK(tests::read_text(path) == "");
+  CHECK(world.wait_for_written(*log) == "true after 501 ms");
+  CHECK(tests::read_text(path) == "read\nwrite\nanother\n");
+
+  world.disk_time = 1h;
+  CHECK(log->add("late", true));
+  CHECK(world.wait_for_written(*log) == "true after 2000 ms");
+  CHECK(log->add("later", true));
+  CHECK(world.wait_for_written(*log) == "true after 0 ms");
+  world.run_for(2h);
+  CHECK(tests::read_text(path).ends_with("late\nlater\n"));
+
+  log = world.log({.path = path, .mode = "blocking-strict"});
+  CHECK(log->add("read", false));
+  CHECK(world.wait_for_written(*log) == "false after 2000 ms");
+  log.reset();  // its batch is still under way
+  world.run_for(1h);
+}
+
+TEST_CASE("audit: a request is not served or answered before its backend has the event, while others are") {
+  AuditedHub f("[{level: Metadata, verbs: [create]}]");
+  f.kept->is_slow = true;
+  TaskGroup client(f.env);
+  std::optional<http::Response> answer;
+  client.spawn("post", f.keep(f.hub->handle(f.make_request("POST", kMaps, f.config_map("a").dump(), {})), answer));
+  f.run_for(1s);
+  CHECK(f.get(kMaps + "/a").code == 404);
+  f.kept->wrote.notify();
+  f.run_for(1s);
+  CHECK(f.get(kMaps + "/a").code == 200);
+  CHECK(!answer);
+  f.kept->wrote.notify();
+  f.run_for(1s);
+  REQUIRE(answer);
+  CHECK(answer->code == 201);
 }
 
 TEST_CASE("audit: the webhook gets full batches at its rate, and the rest later or at the end") {
@@ -283,7 +360,7 @@ TEST_CASE("audit: a webhook that hangs loses events, and does not hold up the en
   AuditBackendWorld world;
   world.code = 0;
   auto webhook = world.webhook({.buffer_size = 10, .batch_size = 2});
-  for (int i = 0; i < 100; ++i) CHECK(webhook->add("0", true));
+  for (int i = 0; i < 100; ++i) CHECK(!webhook->add("0", true));
   CHECK(webhook->lost_events == 90);
   world.run_for(4min);
   CHECK(webhook->lost_events == 92);

@@ -101,7 +101,8 @@ std::optional<Duration> measure_gate(const Gate& gate, HubOptions options) {
   options.is_insecure = gate.bindings == 0;
   if (gate.is_audited) {
     options.auditor = std::make_shared<Auditor>(loop, AuditPolicy{{AuditRule{.level = AuditLevel::kMetadata}}});
-    options.auditor->backends.push_back(open_audit_log(env.child("audit"), {.path = log}).value());
+    auto in_place = [](Task work, Task done) { work(), done(); };
+    options.auditor->backends.push_back(open_audit_log(env.child("audit"), {.path = log}, in_place).value());
   }
   MemoryStore store(env);
   Hub hub(env.child("hub"), store, std::move(options));
