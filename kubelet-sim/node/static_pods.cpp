@@ -148,6 +148,8 @@ awaitable<bool> StaticPods::sync() {
     bool is_current = identities.contains(identity_of(*mirror)) && mirror->metadata.deletionTimestamp.empty();
     if (is_current) continue;
     co_await remove(mirror);
+    // `kubectl delete` waits for ever if the name is taken again before it has seen that the pod is gone.
+    if (own_ && !mirror->metadata.deletionTimestamp.empty()) co_await sleep_for(context_.env, 500ms);
     is_settled = false;  // look again when it is gone
   }
   for (const auto& [key, pod] : wanted) {
