@@ -26,7 +26,8 @@ void DropInFlags::add_to(CommandLine& line) {
   line.add("--cert-dir", cert_dir, "without --tls-cert-file: has apiserver.crt and .key, or gets a self-signed pair");
   line.add("--allow-privileged", allows_privileged, "=false refuses privileged containers (true)");
   line.add("--runtime-config", runtime_config, "turns built-in APIs off: batch/v1=false,apps/v1/daemonsets=false")
-      .checked(check_runtime_config);
+      .checked(check_runtime_config)
+      .named("LIST");
   line.add("--endpoint-reconciler-type", endpoint_reconciler, "none: the service kubernetes gets no endpoints")
       .one_of({"lease", "none"})
       .shows_default();

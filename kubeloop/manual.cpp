@@ -42,7 +42,8 @@ constexpr ManualRow kVariables[] = {
 constexpr std::string_view kHabits =
     "Results go to stdout; progress, notes and errors to stderr. Without --name, a command means the cluster "
     "\"kubeloop\". If there is none of that name, the commands that only ask or enter a cluster follow kubectl's "
-    "current context; up, stop, down and repair never do. On a terminal, long work shows a count and the time left. "
+    "current context; up, stop, down, repair and snapshot never do. On a terminal, long work shows a count and the "
+    "time left. "
     "Ctrl-C prints what is known so far, and names the daemons that it leaves running.";
 
 // Those without subcommands, in the order of the help.

@@ -86,7 +86,7 @@ awaitable<DaemonStatus> find_daemon_status(const Env& env, boost::asio::io_conte
 }
 
 std::string daemon_line(const DaemonStatus& daemon) {
-  std::string detail = daemon.state == "off" ? "until a scenario starts it" : daemon.problem;
+  std::string detail = daemon.state == "off" ? "as asked; a scenario can start it" : daemon.problem;
   if (detail.empty()) detail = daemon.detail;
   if (daemon.has_process()) {
     detail = fmt::format("pid {:<8} port {}{}{}", daemon.pid, daemon.port, detail.empty() ? "" : "  ", detail);

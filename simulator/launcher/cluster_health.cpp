@@ -70,11 +70,12 @@ awaitable<std::string> find_missing_member(const Env& env, etcd::Client& client)
   co_return "";
 }
 
-// Counts nodes that are Ready and have lost the not-ready taint that every new node has.
-int ready_nodes(const std::string& text) {
+// "" if enough nodes are Ready and have lost the not-ready taint that every new node has.
+std::string missing_nodes(const std::string& text, int expected) {
   auto list = json::parse(text, nullptr, false);
-  if (!list.is_object()) return 0;
+  if (!list.is_object()) list = json::object();
   int count = 0;
+  std::string example;
   for (const auto& node : list.value("items", json::array())) {
     bool is_ready = false;
     for (const auto& condition : node.value("status", json::object()).value("conditions", json::array())) {
@@ -84,9 +85,13 @@ int ready_nodes(const std::string& text) {
     for (const auto& taint : node.value("spec", json::object()).value("taints", json::array())) {
       if (taint.value("key", "") == "node.kubernetes.io/not-ready") is_tainted = true;
     }
-    count += is_ready && !is_tainted ? 1 : 0;
+    if (is_ready && !is_tainted) {
+      ++count;
+    } else if (example.empty()) {
+      example = fmt::format(" ({} is not)", node.value("metadata", json::object()).value("name", ""));
+    }
   }
-  return count;
+  return count >= expected ? "" : fmt::format("{} of {} nodes are Ready{}", count, expected, example);
 }
 
 }  // namespace
@@ -164,9 +169,7 @@ awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& co
   // Without kubelet-sim there are no nodes, and without the controller manager they never become ready.
   if (record.off.contains("kubelet-sim") || record.off.contains("controller-manager")) co_return "";
   auto nodes = co_await read_from_hub(env, hub, "/api/v1/nodes");
-  int ready = ready_nodes(nodes.value_or(""));
-  const int expected = all_nodes(record);
-  co_return ready >= expected ? "" : fmt::format("{} of {} nodes are Ready", ready, expected);
+  co_return missing_nodes(nodes.value_or(""), all_nodes(record));
 }
 
 bool has_leader(const api::LeaseSpec& lease, const std::string& own, WallTime since, WallTime now) {

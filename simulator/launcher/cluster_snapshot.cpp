@@ -208,6 +208,7 @@ awaitable<Result<std::size_t>> restore_cluster(SnapshotJob job) {
     if (!returned) co_return failure(returned.error());
     count.error().message += "; the cluster keeps its previous objects";
   }
+  if (!count) job.progress = [](const std::string&) {};  // so that the step that has failed stays the last
   Result<void> started;
   if (has_run) started = co_await start_for_snapshot(job, false);
   if (count && !started) co_return failure(started.error());

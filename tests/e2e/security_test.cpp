@@ -101,6 +101,7 @@ TEST_CASE("Secrets are encrypted, get a new key and are decrypted again; a missi
     on_disk() { cat $DATA/kubeloop.db* | grep -aoE 'c2VzYW1l|my-label|k8s:enc:aes...:v1:...:' | sort -u | xargs; }
     value() { kubectl get secrets -l my-label -o jsonpath='{..data.k}'; })sh"};
   REQUIRE_MESSAGE(shell.cluster.up.code == 0, shell.cluster.up.all());
+  CHECK(shell.cluster.up.all().contains("Waiting for the control plane"));
   shell.expect("kubectl create secret generic a --from-literal k=sesame; kubectl label secret a my-label=1; on_disk",
                "\nc2VzYW1l my-label\n$");
   shell.expect("use '{aesgcm: {keys: [{name: a, secret: YQ==}]}}'", "keys.yaml:2: the secret must be 16, 24 or 32");

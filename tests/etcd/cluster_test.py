@@ -133,7 +133,9 @@ class Clusters(Home):
         self.assertTrue(self.status("guest")["etcdMembers"][0]["leader"])
 
         self.kubeloop("snapshot", "save", self.folder / "file", "--name=owner")
-        self.assertIn("etcdctl del", self.kubeloop("snapshot", "restore", self.folder / "file", "--name=guest", code=1))
+        refusal = self.kubeloop("snapshot", "restore", self.folder / "file", "--name=guest", code=1)
+        self.assertIn("etcdctl del", refusal)
+        self.assertNotIn("Waiting for", refusal.split("Restoring the objects")[1])
         self.kubeloop("down", "--name=guest")
         self.assertEqual(self.uid(self.up("guest", *options), "one"), uid)
         self.kubeloop("run", "pod-creation", *etcd)
