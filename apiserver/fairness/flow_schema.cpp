@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "apiserver/strategies/strategy.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -108,13 +109,8 @@ std::string_view FlowSchemaSpec::distinguisher(const User& user, const RequestIn
   return is_by_namespace_ ? std::string_view(info.namespace_) : std::string_view();
 }
 
-// FNV-1a.
 std::uint64_t flow_hash(std::string_view schema, std::string_view distinguisher) {
-  std::uint64_t hash = 14695981039346656037U;
-  for (const std::string_view part : {schema, std::string_view("/"), distinguisher}) {
-    for (const char c : part) hash = (hash ^ static_cast<unsigned char>(c)) * 1099511628211U;
-  }
-  return hash;
+  return fnv1a(distinguisher, fnv1a("/", fnv1a(schema)));
 }
 
 }  // namespace kubeloop::apiserver

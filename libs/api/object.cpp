@@ -115,6 +115,13 @@ class Digits {
   const char* end_;
 };
 
+// Appends `text` with the revision at its offset `hole`, and leaves room for a separator.
+void append_with_revision(std::string& out, std::string_view text, std::size_t hole, std::uint64_t revision) {
+  const Digits digits(revision);
+  out.reserve(out.size() + text.size() + digits.text().size() + 1);
+  out.append(text.substr(0, hole)).append(digits.text()).append(text.substr(hole));
+}
+
 // The length of the metadata member in `text`, which begins with its name; 0 when PlainJson cannot read the text.
 std::size_t metadata_length(std::string_view text) {
   constexpr std::string_view kName = "\"metadata\":";
@@ -173,11 +180,7 @@ void Object::pack(TextPacker& packer) const {
 void Object::append_packed(std::string& out, std::size_t from) const {
   std::array<char, TextPacker::kLongestText> buffer;
   packed_.unpack_to(buffer.data());
-  const std::string_view text(buffer.data(), packed_.size());
-  const Digits revision(revision_);
-  out.reserve(out.size() + text.size() + revision.text().size() + 1);
-  out.append(text.substr(from, packed_revision_at_ - from)).append(revision.text());
-  out += text.substr(packed_revision_at_);
+  append_with_revision(out, {buffer.data() + from, packed_.size() - from}, packed_revision_at_ - from, revision_);
 }
 
 void Object::append_to(std::string& out, bool with_kind) const {
@@ -186,19 +189,13 @@ void Object::append_to(std::string& out, bool with_kind) const {
     return append_packed(out, with_kind ? 0 : packed_metadata_at_);
   }
   const StoredText& stored = *this->stored();
-  std::string_view text = stored.json;
-  std::size_t hole = stored.revision_at;
-  if (hole == 0) {  // complete as it is
-    out += text;
+  if (stored.revision_at == 0) {  // complete as it is
+    out += stored.json;
     return;
   }
-  Digits revision(revision_);
-  std::size_t from = with_kind ? 0 : stored.metadata_at;
-  out.reserve(out.size() + text.size() + revision.text().size() + 1);
+  const std::size_t from = with_kind ? 0 : stored.metadata_at;
   if (!with_kind) out += '{';
-  out += text.substr(from, hole - from);
-  out += revision.text();
-  out += text.substr(hole);
+  append_with_revision(out, std::string_view(stored.json).substr(from), stored.revision_at - from, revision_);
 }
 
 std::size_t Object::size_without_kind() const {
@@ -222,7 +219,7 @@ void Object::append_metadata_to(std::string& out, std::string_view version) cons
   std::size_t hole = stored.revision_at - stored.metadata_at;
   std::size_t length = stored.revision_at == 0 ? 0 : metadata_length(text);
   if (length > hole) {
-    out.append(text.substr(0, hole)).append(Digits(revision_).text()).append(text.substr(hole, length - hole));
+    append_with_revision(out, text.substr(0, length), hole, revision_);
   } else {
     append_name(out, "metadata");
     const json& whole = document();

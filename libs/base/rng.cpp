@@ -7,6 +7,8 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "libs/base/text.hpp"
+
 namespace kubeloop {
 namespace {
 
@@ -26,11 +28,7 @@ Rng::Rng(std::uint64_t seed) : seed_(seed) {
 }
 
 Rng Rng::fork(std::string_view name) const {
-  std::uint64_t hash = 1469598103934665603ull ^ seed_;
-  for (unsigned char c : name) {
-    hash ^= c;
-    hash *= 1099511628211ull;
-  }
+  std::uint64_t hash = fnv1a(name, 1469598103934665603ull ^ seed_);
   return Rng(splitmix(hash));
 }
 

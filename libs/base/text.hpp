@@ -1,6 +1,7 @@
 // Small functions for text: character classes and lower case (ASCII only), joining, splitting, and reading a file.
 // Nothing depends on the locale.
 #pragma once
+#include <cstdint>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -25,6 +26,13 @@ std::string concatenated(std::initializer_list<std::string_view> parts);
 // The separator that belongs before `part`, unless that is empty.
 constexpr std::string_view before_any(std::string_view separator, std::string_view part) {
   return part.empty() ? "" : separator;
+}
+
+// FNV-1a of `text`, continued from `hash`. Unlike std::hash, it is the same in every build.
+constexpr std::uint64_t kFnvStart = 0xcbf29ce484222325;
+constexpr std::uint64_t fnv1a(std::string_view text, std::uint64_t hash = kFnvStart) {
+  for (const char c : text) hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+  return hash;
 }
 
 // The parts between separators, including empty ones; they point into `text`.

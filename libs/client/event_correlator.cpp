@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "libs/base/text.hpp"
+
 namespace kubeloop::client {
 namespace {
 
@@ -13,13 +15,9 @@ constexpr Duration kSimilarWindow = std::chrono::minutes(10);
 constexpr double kSpamBurst = 25;
 constexpr double kSpamRefillSeconds = 300;
 
-// FNV-1a, continued from `hash`, with a zero after each part.
-std::uint64_t event_hash(std::initializer_list<std::string_view> parts, std::uint64_t hash = 0xcbf29ce484222325) {
-  constexpr std::uint64_t kPrime = 0x100000001b3;
-  for (const auto part : parts) {
-    for (const char c : part) hash = (hash ^ static_cast<unsigned char>(c)) * kPrime;
-    hash *= kPrime;
-  }
+// Continued from `hash`, with a zero after each part.
+std::uint64_t event_hash(std::initializer_list<std::string_view> parts, std::uint64_t hash = kFnvStart) {
+  for (const auto part : parts) hash = fnv1a(std::string_view("\0", 1), fnv1a(part, hash));
   return hash;
 }
 
