@@ -57,7 +57,7 @@ class OwnedIndex {
   void erase(const T& object) {
     const auto* controller = api::controller_of(object.metadata);
     Groups& groups = controller ? by_controller_ : orphans_;
-    auto it = groups.find(controller ? controller->uid : object.metadata.namespace_);
+    auto it = groups.find(controller ? controller->uid.str() : object.metadata.namespace_);
     if (it == groups.end()) return;
     it->second.erase(client::key_of(object));
     if (it->second.empty()) groups.erase(it);

@@ -60,7 +60,7 @@ void take_earlier(std::optional<WallTime>& earliest, WallTime time) {
 
 const std::string* pod_time(const api::Pod& pod) {
   const auto* ready = api::find_condition(pod.status.conditions, "Ready");
-  return ready && !ready->lastTransitionTime.empty() ? &ready->lastTransitionTime : nullptr;
+  return ready && !ready->lastTransitionTime.empty() ? &ready->lastTransitionTime.str() : nullptr;
 }
 
 }  // namespace

@@ -123,7 +123,7 @@ std::optional<std::string> failure_patch(const api::Pod& pod, const FailureStatu
     condition["reason"] = failure.reason;
     condition["message"] = failure.message;
     condition["lastProbeTime"] = nullptr;
-    condition["lastTransitionTime"] = is_time_kept ? present->lastTransitionTime : api::format_time(now);
+    condition["lastTransitionTime"] = is_time_kept ? present->lastTransitionTime.str() : api::format_time(now);
     if (pod.metadata.generation != 0) condition["observedGeneration"] = pod.metadata.generation;
     status["conditions"] = nlohmann::ordered_json::array();
     status["conditions"].push_back(std::move(condition));

@@ -56,7 +56,7 @@ DefinitionCondition accept_names(const DefinedNames& wanted, const TakenNames& t
 
 DefinitionCondition established_condition(const Outline& definition, const DefinitionStatus& status) {
   if (!status.is_true("NamesAccepted")) return {"Established", "False", "NotAccepted", "not all names are accepted"};
-  const Json webhook = Json::parse(definition.spec.conversion.webhook.text, nullptr, false);
+  const Json webhook = Json::parse(definition.spec.conversion.webhook.text.str(), nullptr, false);
   if (!fault_of_bundle(member(webhook, "clientConfig")).empty()) {
     return {"Established", "False", "InvalidCABundle", "The conversion webhook CABundle is invalid"};
   }

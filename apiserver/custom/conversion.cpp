@@ -145,7 +145,7 @@ awaitable<Result<void>> convert_custom_objects(HubPtr hub, const CustomKind* to,
     is_other_version = true;
   }
   if (is_other_version && definition.outline().spec.conversion.strategy == "Webhook") {
-    const Json webhook = Json::parse(definition.outline().spec.conversion.webhook.text, nullptr, false);
+    const Json webhook = Json::parse(definition.outline().spec.conversion.webhook.text.str(), nullptr, false);
     auto converted = co_await convert_by_webhook(hub, &webhook, wanted, objects);
     if (!converted) co_return converted;
   }

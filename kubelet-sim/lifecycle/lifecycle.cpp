@@ -69,7 +69,7 @@ void Stepper::read_hub_status() {
   if (state_.start_time.empty()) {
     state_.published = std::make_shared<const api::PodStatus>(pod_.status);
     state_.published_revision = pod_.metadata.revision();
-    state_.start_time = pod_.status.startTime.empty() ? api::format_time(observed_.wall) : pod_.status.startTime;
+    state_.start_time = pod_.status.startTime.empty() ? api::format_time(observed_.wall) : pod_.status.startTime.str();
     if (observed_.pod_runtime->is_resumed) resume_backoffs();
   }
   if (observed_.is_gone || pod_.metadata.revision() <= state_.published_revision) return;

@@ -176,7 +176,7 @@ std::vector<api::Condition> pod_conditions(const ConditionInput& input) {
   result.push_back(condition("PodScheduled", true));
   for (auto& one : result) {
     const auto* before = api::find_condition(input.previous, one.type);
-    one.lastTransitionTime = before && before->status == one.status ? before->lastTransitionTime : input.now;
+    one.lastTransitionTime = before && before->status == one.status ? before->lastTransitionTime.str() : input.now;
     one.observedGeneration = input.pod.metadata.generation;
   }
   return result;

@@ -210,8 +210,9 @@ void NodeAgent::record_condition_events(const std::vector<api::Condition>& befor
   for (const auto& condition : after) {
     const auto* old = api::find_condition(before, condition.type);
     if (!old || old->status == condition.status) continue;
-    std::string reason = condition.type == "Ready" ? (condition.status == "True" ? "NodeReady" : "NodeNotReady")
-                                                   : "Node" + condition.reason.substr(std::string("Kubelet").size());
+    std::string reason = condition.type == "Ready"
+                             ? (condition.status == "True" ? "NodeReady" : "NodeNotReady")
+                             : "Node" + condition.reason.str().substr(std::string("Kubelet").size());
     event(reason, "Node " + context_.profile.name + " status is now: " + reason);
   }
 }

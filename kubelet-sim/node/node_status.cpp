@@ -179,7 +179,7 @@ std::vector<api::Condition> node_conditions(const std::vector<api::Condition>& p
     condition.lastHeartbeatTime = now;
     const auto* before = api::find_condition(previous, text.type);
     const bool is_same = before && before->status == text.status && !before->lastTransitionTime.empty();
-    condition.lastTransitionTime = is_same ? before->lastTransitionTime : now;
+    condition.lastTransitionTime = is_same ? before->lastTransitionTime.str() : now;
     conditions.push_back(std::move(condition));
   }
   return conditions;

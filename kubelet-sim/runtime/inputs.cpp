@@ -274,7 +274,7 @@ std::string sub_path_error(const InputSources& from, const api::Container& conta
     std::erase_if(variables, [](const auto& one) { return one.second.empty(); });
     const std::string path = with_variables(mount.subPathExpr, variables);
     if (const auto at = path.find("$(");
-        at != std::string::npos && mount.subPathExpr.contains(path.substr(at, path.find(')', at) - at)))
+        at != std::string::npos && mount.subPathExpr.str().contains(path.substr(at, path.find(')', at) - at)))
       return "missing value for " + path.substr(at + 2, path.find(')', at) - at - 2);
     if (path.starts_with('/')) return fmt::format("error SubPath `{}` must not be an absolute path", path);
     if (std::ranges::count(split(path, '/'), "..") > 0)

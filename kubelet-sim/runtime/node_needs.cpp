@@ -52,8 +52,7 @@ std::vector<MissingVolume> missing_host_paths(const api::Pod& pod, const Referen
   std::vector<MissingVolume> missing;
   for (const auto& volume : pod.spec.volumes) {
     const auto* bound = objects && volume.persistentVolumeClaim ? objects->bound_volume(pod, volume) : nullptr;
-    auto host = bound ? bound->spec.hostPath : std::nullopt;
-    if (!bound && volume.hostPath) host = *volume.hostPath;
+    const auto& host = bound ? bound->spec.hostPath : volume.hostPath;
     if (!host) continue;
     if (auto error = host_path_error(*host, files); !error.empty())
       missing.push_back({bound ? bound->metadata.name : volume.name, std::move(error)});

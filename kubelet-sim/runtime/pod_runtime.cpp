@@ -52,7 +52,7 @@ std::string host_name_of(const api::Pod& pod) {
   const auto& spec = pod.spec;
   if (spec.hostNetwork) return spec.nodeName;
   if (!spec.hostnameOverride.empty()) return spec.hostnameOverride;
-  std::string name = (spec.hostname.empty() ? pod.metadata.name : spec.hostname).substr(0, kLongest);
+  std::string name = (spec.hostname.empty() ? pod.metadata.name : spec.hostname.str()).substr(0, kLongest);
   name.erase(name.find_last_not_of("-.") + 1);
   if (!spec.setHostnameAsFQDN || spec.subdomain.empty()) return name;
   return name + "." + spec.subdomain + "." + pod.metadata.namespace_ + ".svc.cluster.local";

@@ -95,7 +95,7 @@ std::string resolv_conf_text(const api::Pod& pod) {
 
 std::string hosts_text(const api::Pod& pod, const std::string& ip) {
   const auto& spec = pod.spec;
-  const auto& host = spec.hostNetwork ? spec.nodeName : spec.hostname.empty() ? pod.metadata.name : spec.hostname;
+  const auto& host = spec.hostNetwork ? spec.nodeName : spec.hostname.empty() ? pod.metadata.name : spec.hostname.str();
   auto text = fmt::format(
       "# Kubernetes-managed hosts file{}.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
       "fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n{}\t",

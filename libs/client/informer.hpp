@@ -19,8 +19,7 @@ namespace kubeloop::client {
 std::string key_in(const api::ObjectMeta& metadata);
 template <class T>
 std::string key_of(const T& object) {
-  const auto& meta = object.metadata;
-  return meta.namespace_.empty() ? meta.name : meta.namespace_ + "/" + meta.name;
+  return key_in(object.metadata);
 }
 
 // What does not depend on the view, for code that knows only metadata.

@@ -15,7 +15,7 @@ using nlohmann::json;
 
 json driver_parameters(const char* source, const api::DeviceConfiguration& config,
                        const std::vector<std::string>& requests) {
-  json entry = {{"source", source}, {"opaque", json::parse(config.opaque.text, nullptr, false)}};
+  json entry = {{"source", source}, {"opaque", json::parse(config.opaque.text.str(), nullptr, false)}};
   if (entry["opaque"].is_discarded()) entry.erase("opaque");
   if (!requests.empty()) entry["requests"] = requests;
   return entry;

@@ -89,7 +89,7 @@ Status unreadable_answer() {
   return Status(500, "InternalError", "the server's answer cannot be read");
 }
 
-constexpr int kObjectsPerPage = 5000;
+constexpr int kObjectsPerPage = 1000;
 
 // Copies the members of `object` that `shape` has too, and of these only what it has inside.
 void copy_like(const json& shape, const json& object, json& out) {
@@ -107,13 +107,14 @@ void copy_like(const json& shape, const json& object, json& out) {
 json reduced_for_count(json object, const Expectation& expected) {
   static const json kIdentity = {
       {"apiVersion", true}, {"kind", true}, {"metadata", {{"name", true}, {"namespace", true}, {"labels", true}}}};
+  static const json kVerdict = {{"type", true}, {"status", true}};
   json reduced;
   copy_like(kIdentity, object, reduced);
   if (expected.matches && expected.matches->is_object()) copy_like(*expected.matches, object, reduced);
   const std::string type = expected.condition.substr(0, expected.condition.find('='));
   if (const json* conditions = at(object, {"status", "conditions"}); conditions && !type.empty()) {
     for (const json& one : *conditions) {
-      if (text_at(one, {"type"}) == type) reduced["status"]["conditions"] = json::array({one});
+      if (text_at(one, {"type"}) == type) copy_like(kVerdict, one, reduced["status"]["conditions"][0]);
     }
   }
   return object_problem(reduced, expected) == object_problem(object, expected) ? reduced : object;

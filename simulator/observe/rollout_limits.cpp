@@ -127,7 +127,7 @@ class RolloutLimits final : public Checker {
     Share share{"", is_active(*pod) && is_ready(*pod)};
     if (const auto* owner = api::controller_of(pod->metadata)) {
       auto replica_set = shares_.find(owner->uid);
-      share.workload = replica_set == shares_.end() ? owner->uid : replica_set->second.workload;
+      share.workload = replica_set == shares_.end() ? owner->uid.str() : replica_set->second.workload;
       share.replicas = owner->kind == "StatefulSet";
       auto version = pod->metadata.labels.find("controller-revision-hash");
       if (owner->kind == "DaemonSet" && is_active(*pod) && !pod->spec.nodeName.empty() &&

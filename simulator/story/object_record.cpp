@@ -161,7 +161,7 @@ void ObjectRecord::take_line(const std::string& resource, std::string_view line,
   if (!event || event->object.text.empty()) return;
   if (event->type == "ERROR") {
     resource_version.clear();
-    if (event->object.text.contains(R"("code":410)")) note_gap();
+    if (event->object.text.str().contains(R"("code":410)")) note_gap();
     return;
   }
   auto object = api::decode_view<NamedObject>(event->object.text);

@@ -243,7 +243,7 @@ TEST_CASE("Endpoints are created, left unchanged, or patched") {
     CHECK(patch["metadata"]["labels"] == json::parse(R"({"service.kubernetes.io/headless":""})"));
   }
   SUBCASE("only the resourceVersion in a targetRef differs") {
-    auto subsets = json::parse(current.subsets.text);
+    auto subsets = json::parse(current.subsets.text.str());
     subsets[0]["addresses"][0]["targetRef"]["resourceVersion"] = "12";
     current.subsets.text = subsets.dump();
     CHECK(plan_endpoints(service, {pod}, &current, std::nullopt).writes.empty());

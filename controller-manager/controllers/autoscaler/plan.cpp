@@ -28,7 +28,7 @@ struct Explainer {
     api::Condition wanted{type, is_true ? "True" : "False", std::move(reason), std::move(message)};
     const auto* before = api::find_condition(seen.autoscaler.status.conditions, type);
     wanted.lastTransitionTime =
-        before && before->status == wanted.status ? before->lastTransitionTime : api::format_time(seen.now);
+        before && before->status == wanted.status ? before->lastTransitionTime.str() : api::format_time(seen.now);
     auto& all = decision.status.conditions;
     const auto place = std::ranges::find(all, type, &api::Condition::type);
     (place == all.end() ? all.emplace_back() : *place) = std::move(wanted);

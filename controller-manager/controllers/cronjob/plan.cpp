@@ -122,7 +122,8 @@ struct CronJobPlanner {
   }
 
   void follow(const api::CronSchedule& schedule) {
-    const auto& last = status.lastScheduleTime.empty() ? cron_job.metadata.creationTimestamp : status.lastScheduleTime;
+    const auto& last =
+        status.lastScheduleTime.empty() ? cron_job.metadata.creationTimestamp.str() : status.lastScheduleTime;
     WallTime since = std::max(api::parse_time(last).value_or(now), WallTime());
     auto passed = api::last_scheduled_time(schedule, zone, since, now);
     auto next = api::next_scheduled_time(schedule, zone, passed.value_or(since));

@@ -69,7 +69,7 @@ std::string canonical_template(const std::string& text) {
 }
 
 Result<nlohmann::json> new_set_body(const api::Deployment& deployment, const DeploymentPlan& plan) {
-  json pattern = json::parse(deployment.spec.template_.text, nullptr, false);
+  json pattern = json::parse(deployment.spec.template_.text.str(), nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
   if (!pattern["metadata"].is_object()) pattern["metadata"] = json::object();
   pattern["metadata"]["labels"][kTemplateHashLabel] = plan.hash;

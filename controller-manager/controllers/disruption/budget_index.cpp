@@ -33,7 +33,7 @@ void count(BudgetPods& budget, const api::Pod& pod, int sign) {
 bool has_same_counts(const api::Pod& a, const api::Pod& b) {
   auto controller = [](const api::Pod& pod) {
     const auto* reference = api::controller_of(pod.metadata);
-    return reference ? reference->uid : std::string();
+    return reference ? reference->uid.str() : std::string();
   };
   return a.metadata.deletionTimestamp.empty() == b.metadata.deletionTimestamp.empty() && is_ready(a) == is_ready(b) &&
          a.metadata.labels == b.metadata.labels && controller(a) == controller(b);

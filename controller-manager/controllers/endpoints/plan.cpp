@@ -95,7 +95,7 @@ json subsets_json(const std::vector<Subset>& subsets) {
 // The stored subsets without the pods' resourceVersions, which are allowed to differ.
 json comparable(const api::RawJson& stored) {
   if (stored.text.empty()) return json::array();
-  json subsets = json::parse(stored.text, nullptr, false);
+  json subsets = json::parse(stored.text.str(), nullptr, false);
   if (!subsets.is_array()) return json::array();
   for (auto& subset : subsets) {
     if (!subset.is_object()) continue;

@@ -36,7 +36,7 @@ Effects plan_ephemeral_claim(const api::Pod& pod, const api::Volume& volume, con
               {{"metadata.labels", wanted->metadata.labels},
                {"metadata.annotations", wanted->metadata.annotations},
                {"metadata.ownerReferences", nlohmann::json::array({controller_reference(api::kPods, pod.metadata)})},
-               {"spec", nlohmann::json::parse(wanted->spec.text, nullptr, false)}})
+               {"spec", nlohmann::json::parse(wanted->spec.text.str(), nullptr, false)}})
       .or_warn(reference_to(pod), "FailedBinding", fmt::format("{}: create PVC {}: ", about, name));
 }
 

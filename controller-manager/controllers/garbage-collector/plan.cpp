@@ -79,7 +79,8 @@ ReferencePatch release_patch(const api::ObjectMeta& live, const std::vector<std:
   }
   json kept = json::array();
   for (const auto& reference : live.ownerReferences) {
-    if (std::ranges::find(owner_uids, reference.uid) == owner_uids.end()) kept.push_back(reference_json(reference));
+    if (std::ranges::find(owner_uids, reference.uid.str()) == owner_uids.end())
+      kept.push_back(reference_json(reference));
   }
   return make_patch(live, std::move(strategic), std::move(kept));
 }

@@ -20,7 +20,7 @@ bool is_served_class(const api::GatewayClass& one) {
 }
 
 json parsed_status(const api::RawJson& status) {
-  return json::parse(status.text, nullptr, false);
+  return json::parse(status.text.str(), nullptr, false);
 }
 
 // The entry of a list that has this value in that field; else null.

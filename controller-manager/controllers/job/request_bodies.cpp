@@ -65,7 +65,7 @@ void add_index(const Assessment& a, std::int64_t index, json& metadata, json& sp
 
 Result<nlohmann::json> job_pod_body(const Assessment& a, std::optional<std::int64_t> index) {
   const api::Job& job = *a.job;
-  json pattern = json::parse(job.spec.template_.text, nullptr, false);
+  json pattern = json::parse(job.spec.template_.text.str(), nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
   json pod = owned_pod(std::move(pattern), api::kJobs, job.metadata);
   json& metadata = pod["metadata"];

@@ -103,7 +103,7 @@ std::int64_t plan_replicas(const api::ReplicaSet& set, std::int64_t active) {
 }
 
 Result<nlohmann::json> pod_from_template(const api::ReplicaSet& set, const api::Resource& kind) {
-  json pattern = json::parse(set.spec.template_.text, nullptr, false);
+  json pattern = json::parse(set.spec.template_.text.str(), nullptr, false);
   if (!pattern.is_object()) return failure(400, "BadRequest", "the template is not a JSON object");
   return owned_pod(std::move(pattern), kind, set.metadata);
 }

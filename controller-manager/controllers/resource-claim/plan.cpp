@@ -55,7 +55,7 @@ Effects create_claim_from_template(const api::Pod& pod, const api::PodResourceCl
                {"metadata.labels", model->spec.metadata.labels},
                {"metadata.annotations", annotations},
                {"metadata.ownerReferences", json::array({owner})},
-               {"spec", json::parse(model->spec.spec.text.empty() ? "{}" : model->spec.spec.text)}})
+               {"spec", json::parse(model->spec.spec.text.empty() ? "{}" : model->spec.spec.text.str())}})
       .or_warn(reference_to(pod), "FailedResourceClaimCreation", about + "create ResourceClaim " + name + ": ");
 }
 

@@ -39,28 +39,28 @@ void put_boolean(const ViewType::Slot& slot, bool value) {
 // Writes parse events back as compact JSON, until the first value is complete.
 class RawWriter {
  public:
-  void start(std::string& out) { out_ = &out; }
+  void start(RawJson& out) { out_ = &out; }
   bool is_active() const { return out_ != nullptr; }
 
   void scalar(std::string_view text) {
     separate();
-    *out_ += text;
+    text_ += text;
     end_value();
   }
   void key(const std::string& name) {
     separate();
-    *out_ += in_quotes(name);
-    *out_ += ':';
+    text_ += in_quotes(name);
+    text_ += ':';
     needs_comma_ = false;
   }
   void open(char bracket) {
     separate();
-    *out_ += bracket;
+    text_ += bracket;
     needs_comma_ = false;
     ++depth_;
   }
   void close(char bracket) {
-    *out_ += bracket;
+    text_ += bracket;
     --depth_;
     end_value();
   }
@@ -68,14 +68,15 @@ class RawWriter {
 
  private:
   void separate() {
-    if (needs_comma_) *out_ += ',';
+    if (needs_comma_) text_ += ',';
   }
   void end_value() {
     needs_comma_ = depth_ > 0;
-    if (depth_ == 0) out_ = nullptr;
+    if (depth_ == 0) std::exchange(out_, nullptr)->text = std::exchange(text_, {});
   }
 
-  std::string* out_ = nullptr;
+  RawJson* out_ = nullptr;
+  std::string text_;
   std::size_t depth_ = 0;
   bool needs_comma_ = false;
 };
@@ -161,9 +162,7 @@ class Reader final : public nlohmann::json_sax<nlohmann::json> {
   // If the value is kept as text, activates the writer, which takes the following events, and returns true.
   bool begins_raw(const ViewType::Slot& slot) {
     if (!slot.type || !slot.type->is_raw) return false;
-    auto& raw = *static_cast<RawJson*>(slot.at);
-    raw.text.clear();
-    raw_.start(raw.text);
+    raw_.start(*static_cast<RawJson*>(slot.at));
     return true;
   }
   bool write(std::string_view text) {
@@ -280,7 +279,7 @@ class PlainReader {
     const char* from = json_.at();
     json_.expect_compact();
     if (!json_.skip(depth) || !json_.is_compact()) return false;
-    out.text.assign(from, json_.at());
+    out.text = std::string_view(from, json_.at());
     return true;
   }
 

@@ -16,12 +16,13 @@
 
 #include "libs/base/boxed.hpp"
 #include "libs/base/result.hpp"
+#include "libs/base/shared_text.hpp"
 
 namespace kubeloop::api {
 
 // A member of a view that stays compact JSON text, whatever its value is; "" when absent.
 struct RawJson {
-  std::string text;
+  SharedText text;
 
   bool operator==(const RawJson&) const = default;
 };
@@ -84,6 +85,8 @@ template <class T>
 const ViewType& view_type();
 template <>
 const ViewType& view_type<std::string>();
+template <>
+const ViewType& view_type<SharedText>();
 template <>
 const ViewType& view_type<RawJson>();
 template <>

@@ -14,6 +14,15 @@ std::size_t member_hash(std::string_view key) {
   return key.size() * 7 + static_cast<std::size_t>(key.front()) * 3 + static_cast<std::size_t>(key.back());
 }
 
+template <class Text>
+const ViewType& text_view_type() {
+  static const ViewType kType{
+      .string = [](void* at, std::string_view value) { *static_cast<Text*>(at) = Text(value); },
+      // Quantities and IntOrStrings can be numbers in JSON.
+      .integer = [](void* at, std::int64_t value) { *static_cast<Text*>(at) = std::to_string(value); }};
+  return kType;
+}
+
 }  // namespace
 
 ViewType::Slot ViewType::member(void* at, std::string_view key) const {
@@ -45,11 +54,12 @@ namespace view_detail {
 
 template <>
 const ViewType& view_type<std::string>() {
-  static const ViewType kType{
-      .string = [](void* at, std::string_view value) { *static_cast<std::string*>(at) = std::string(value); },
-      // Quantities and IntOrStrings can be numbers in JSON.
-      .integer = [](void* at, std::int64_t value) { *static_cast<std::string*>(at) = std::to_string(value); }};
-  return kType;
+  return text_view_type<std::string>();
+}
+
+template <>
+const ViewType& view_type<SharedText>() {
+  return text_view_type<SharedText>();
 }
 
 template <>

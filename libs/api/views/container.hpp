@@ -100,7 +100,8 @@ struct EnvFromSource {
 BOOST_DESCRIBE_STRUCT(EnvFromSource, (), (prefix, configMapRef, secretRef))
 
 struct VolumeMount {
-  std::string name, mountPath, subPath, subPathExpr, recursiveReadOnly;
+  std::string name;
+  SharedText mountPath, subPath, subPathExpr, recursiveReadOnly;
   bool readOnly = false;
   bool operator==(const VolumeMount&) const = default;
 };
@@ -148,8 +149,9 @@ struct ContainerResizePolicy {
 BOOST_DESCRIBE_STRUCT(ContainerResizePolicy, (), (resourceName, restartPolicy))
 
 struct Container {
-  std::string name, image, imagePullPolicy, restartPolicy, terminationMessagePolicy, terminationMessagePath, workingDir;
-  std::string targetContainerName;  // of an ephemeral container: it sees the processes of that one
+  std::string name, image;
+  SharedText imagePullPolicy, restartPolicy, terminationMessagePolicy, terminationMessagePath, workingDir;
+  SharedText targetContainerName;  // of an ephemeral container: it sees the processes of that one
   std::vector<std::string> command, args;
   std::vector<ContainerPort> ports;
   std::vector<EnvVar> env;

@@ -1,7 +1,7 @@
 // Typed views are plain structs with those fields of an object that our components read. This file has the parts that
 // many kinds share: metadata, conditions, label selectors. Unknown and missing fields are tolerated. A view is never
 // written back: components POST, PATCH what they own, or use a subresource. Times stay text (libs/api/time.hpp parses
-// them).
+// them). A member that is mostly empty, or the same in many pods, is a SharedText: there may be 150,000 of them.
 #pragma once
 #include <boost/describe.hpp>
 
@@ -20,15 +20,18 @@ namespace kubeloop::api {
 using StringMap = std::map<std::string, std::string>;
 
 struct OwnerReference {
-  std::string apiVersion, kind, name, uid;
+  SharedText apiVersion, kind, name, uid;
   bool controller = false;
   bool blockOwnerDeletion = false;
 };
 BOOST_DESCRIBE_STRUCT(OwnerReference, (), (apiVersion, kind, name, uid, controller, blockOwnerDeletion))
 
 struct ObjectMeta {
-  std::string name, generateName, uid, resourceVersion, creationTimestamp, deletionTimestamp;
-  std::string namespace_;
+  std::string name;
+  SharedText generateName;
+  std::string uid, resourceVersion;
+  SharedText creationTimestamp;
+  std::string deletionTimestamp, namespace_;
   std::int64_t generation = 0;
   std::optional<std::int64_t> deletionGracePeriodSeconds;
   StringMap labels, annotations;
@@ -45,7 +48,7 @@ BOOST_DESCRIBE_STRUCT(ObjectMeta, (),
 extern template const ViewType& view_detail::view_type<ObjectMeta>();
 
 struct Condition {
-  std::string type, status, reason, message, lastTransitionTime, lastProbeTime, lastHeartbeatTime, lastUpdateTime;
+  SharedText type, status, reason, message, lastTransitionTime, lastProbeTime, lastHeartbeatTime, lastUpdateTime;
   std::int64_t observedGeneration = 0;
 };
 BOOST_DESCRIBE_STRUCT(Condition, (),

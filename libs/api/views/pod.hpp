@@ -7,7 +7,7 @@
 namespace kubeloop::api {
 
 struct Toleration {
-  std::string key, operator_, value, effect;
+  SharedText key, operator_, value, effect;
   std::optional<std::int64_t> tolerationSeconds;
 };
 BOOST_DESCRIBE_STRUCT(Toleration, (), (key, operator_, value, effect, tolerationSeconds))
@@ -144,7 +144,7 @@ struct NfsVolume {
 };
 BOOST_DESCRIBE_STRUCT(NfsVolume, (), (server, path, readOnly))
 struct TokenProjection {
-  std::string path, audience;
+  SharedText path, audience;
   std::int64_t expirationSeconds = 3600;
 };
 BOOST_DESCRIBE_STRUCT(TokenProjection, (), (path, audience, expirationSeconds))
@@ -206,8 +206,9 @@ struct PodDnsConfig {
 BOOST_DESCRIBE_STRUCT(PodDnsConfig, (), (nameservers, searches, options))
 
 struct PodSpec {
-  std::string nodeName, schedulerName, serviceAccountName, restartPolicy, priorityClassName, preemptionPolicy;
-  std::string hostname, subdomain, dnsPolicy, hostnameOverride, runtimeClassName;
+  std::string nodeName;
+  SharedText schedulerName, serviceAccountName, restartPolicy, priorityClassName, preemptionPolicy;
+  SharedText hostname, subdomain, dnsPolicy, hostnameOverride, runtimeClassName;
   Boxed<PodDnsConfig> dnsConfig;
   std::vector<HostAlias> hostAliases;
   bool hostNetwork = false, shareProcessNamespace = false, enableServiceLinks = true, setHostnameAsFQDN = false;
@@ -236,7 +237,7 @@ template <>
 inline constexpr std::string_view kDetails<PodSpec> = "dnsConfig hostAliases securityContext ";
 
 struct ContainerStateRunning {
-  std::string startedAt;
+  SharedText startedAt;
   bool operator==(const ContainerStateRunning&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(ContainerStateRunning, (), (startedAt))
@@ -272,7 +273,9 @@ struct ContainerUser {
 BOOST_DESCRIBE_STRUCT(ContainerUser, (), (linux_))
 
 struct ContainerStatus {
-  std::string name, image, imageID, containerID;
+  std::string name;
+  SharedText image, imageID;
+  std::string containerID;
   bool ready = false;
   std::optional<bool> started;
   std::int64_t restartCount = 0;
@@ -296,7 +299,10 @@ struct PodIP {
 BOOST_DESCRIBE_STRUCT(PodIP, (), (ip))
 
 struct PodStatus {
-  std::string phase, reason, message, hostIP, podIP, startTime, nominatedNodeName, qosClass;
+  std::string phase;
+  SharedText reason, message, hostIP;
+  std::string podIP;
+  SharedText startTime, nominatedNodeName, qosClass;
   std::int64_t observedGeneration = 0;
   std::vector<PodIP> hostIPs, podIPs;
   std::vector<Condition> conditions;

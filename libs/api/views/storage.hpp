@@ -65,7 +65,7 @@ struct PersistentVolumeSpec {
   std::optional<ObjectReference> claimRef;
   VolumeNodeAffinity nodeAffinity;
   std::optional<CSIVolume> csi;
-  std::optional<HostPathVolume> hostPath, local;
+  Boxed<HostPathVolume> hostPath, local;
   std::optional<NfsVolume> nfs;
   RawJson gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume;
 };
