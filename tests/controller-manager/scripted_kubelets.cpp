@@ -84,7 +84,7 @@ void ScriptedKubelets::on_pod(const Pod& pod, bool is_gone) {
     ending_.insert(metadata.uid);
     after(std::stod(seconds), [=, this] { stop(pod); });
   } else if (pod->status.phase == "Pending" && started_.insert(metadata.uid).second) {
-    auto number = starts_[metadata.ownerReferences.empty() ? metadata.uid : metadata.ownerReferences[0].uid]++;
+    auto number = starts_[metadata.ownerReferences.empty() ? metadata.uid : metadata.ownerReferences[0].uid.str()]++;
     after(kSecondsToStart, [=, this] { start(pod, number, 0); });
   }
 }

@@ -146,7 +146,7 @@ class LifecycleBench {
   static std::string condition(const api::PodStatus& status, const char* type) {
     const auto* found = api::find_condition(status.conditions, type);
     if (!found) return "-";
-    return found->reason.empty() ? found->status : found->status + "/" + found->reason;
+    return found->reason.empty() ? found->status.str() : found->status + "/" + found->reason;
   }
   static std::string summary(const api::PodStatus& status) {
     std::string text = status.phase;

@@ -91,7 +91,7 @@ TEST_CASE("a pod that keeps running needs only two status writes") {
   CHECK(status.observedGeneration == 1);
   const auto& container = status.containerStatuses.at(0);
   CHECK(container.image == "docker.io/library/nginx:1.29");
-  CHECK(container.imageID.starts_with("docker.io/library/nginx@sha256:"));
+  CHECK(container.imageID.str().starts_with("docker.io/library/nginx@sha256:"));
   CHECK(container.containerID.size() == std::string("containerd://").size() + 64);
   CHECK(container.state.running->startedAt == "2026-01-01T00:00:02Z");
 }

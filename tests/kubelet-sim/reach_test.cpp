@@ -69,7 +69,7 @@ class TableCluster {
     auto& pod = add(pods_, key, spec);
     const auto state = spec.value("state", "");
     pod.status.podIP = spec["ip"];
-    pod.status.hostIP = all_["nodes"][pod.spec.nodeName];
+    pod.status.hostIP = all_["nodes"][pod.spec.nodeName].get<std::string>();
     pod.status.phase = state == "ended" ? "Succeeded" : "Running";
     pod.status.conditions.push_back({"Ready", state == "unready" ? "False" : "True"});
     if (state == "terminating") pod.metadata.deletionTimestamp = "2026-01-01T00:00:00Z";
