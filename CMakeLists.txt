@@ -31,6 +31,10 @@ set(CMAKE_CXX_FLAGS_RELEASE "-DNDEBUG")
 add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initializers -Wno-deprecated-declarations
                     -ffp-contract=off -fno-plt -ffunction-sections
                     -fno-omit-frame-pointer -momit-leaf-frame-pointer)  # so that `perf record -g` finds the callers
+# g++ takes the files of a unit for headers, and would warn about each coroutine with a local type.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wno-subobject-linkage>)
+endif()
 add_link_options(LINKER:--gc-sections)
 # Makes Asio allocate its own memory with operator new, like all other code.
 add_compile_definitions(BOOST_ASIO_DISABLE_STD_ALIGNED_ALLOC BOOST_ASIO_DISABLE_BOOST_ALIGN
