@@ -15,7 +15,10 @@ constexpr Duration kTimeToClose = std::chrono::seconds(10);
 
 // Reads until the client closes. Input that `duplex` no longer takes is discarded; its output may still be on its way.
 awaitable<void> pass_input(ConnectionInput& input, Duplex& duplex, bool& takes_input) {
-  while (!input.bytes().empty() || co_await input.fill()) {
+  for (;;) {
+    if (input.bytes().empty()) {
+      if (!co_await input.fill()) break;
+    }
     std::string bytes(input.bytes());
     input.consume(bytes.size());
     if (!takes_input) continue;

@@ -86,6 +86,7 @@ class TidyTest(unittest.TestCase):
         for line in ["co_await f(Options{1, 2});", "co_await f({1, 2});", "auto x = co_await f(a, Options{});",
                      "co_await f([x] { return x; });", "co_await f([&](int i) { g(i); });", "co_await g(\n    Pod{name});",
                      "if (co_await f(Options{1})) {\n}",
+                     "while (has_more || co_await f()) {\n}", "is_done = is_ready && !(co_await f());",
                      "co_await f(is_new ? made() : old);"]:
             with self.subTest(line=line):
                 self.expect("scheduler/queue.cpp", "awaitable<void> h() {\n  " + line + "\n}\n", "scheduler/queue.cpp:2: co_await:")
@@ -93,7 +94,8 @@ class TidyTest(unittest.TestCase):
     def test_allowed_co_await(self):
         for line in ["co_await f(options);", "auto x = co_await f(std::move(a));", "while (co_await f(a)) {\n  g();\n}",
                      "if (!co_await f(a)) {\n  co_return;\n}", "Options o{1, 2};\n  co_await f(o);", "co_await f(names[i]);",
-                     "for (auto& x : co_await f(a)) {\n}", "co_return co_await f(a);"]:
+                     "for (auto& x : co_await f(a)) {\n}", "co_return co_await f(a);",
+                     "if (a && b) co_await f(a);"]:
             with self.subTest(line=line):
                 self.clean("scheduler/queue.cpp", "awaitable<void> h() {\n  " + line + "\n}\n")
 
