@@ -166,10 +166,13 @@ awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& co
     reason = co_await ask_daemon(env, context, directory, record, name);
     if (!reason.empty()) co_return name + " is not ready: " + reason;
   }
-  // Without kubelet-sim there are no nodes, and without the controller manager they never become ready.
-  if (record.off.contains("kubelet-sim") || record.off.contains("controller-manager")) co_return "";
+  if (!gets_ready_nodes(record)) co_return "";
   auto nodes = co_await read_from_hub(env, hub, "/api/v1/nodes");
   co_return missing_nodes(nodes.value_or(""), all_nodes(record));
+}
+
+bool gets_ready_nodes(const ClusterRecord& record) {
+  return !record.off.contains("kubelet-sim") && !record.off.contains("controller-manager");
 }
 
 bool has_leader(const api::LeaseSpec& lease, const std::string& own, WallTime since, WallTime now) {

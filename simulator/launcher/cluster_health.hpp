@@ -25,6 +25,9 @@ std::string failed_check(const std::string& body);
 // for such a member, 503 if etcd refuses our certificate or we its, 504 with the reason of each member.
 awaitable<Result<void>> wait_for_etcd(const Env& env, ClusterDirectory directory, ClusterRecord record);
 
+// Without kubelet-sim there are no nodes, and without the controller manager they never become ready.
+bool gets_ready_nodes(const ClusterRecord& record);
+
 // Returns "" when every daemon is ready, the scheduler and the controller manager have a leader, and all nodes are
 // Ready, otherwise what is missing. Ignores daemons that are off. `since` is when the caller began to ask.
 awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,

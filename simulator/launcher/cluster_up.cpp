@@ -374,9 +374,9 @@ class ClusterStarter {
 
   awaitable<Result<void>> wait_until_serving() {
     const std::string count = options_.state.path.empty() ? std::to_string(record.nodes) : "the";
-    const bool gets_nodes = !record.off.contains("kubelet-sim") && !record.off.contains("controller-manager");
-    progress_(gets_nodes ? fmt::format("Waiting for {} {} to be Ready", count, count == "1" ? "node" : "nodes")
-                         : "Waiting for the control plane");
+    progress_(gets_ready_nodes(record)
+                  ? fmt::format("Waiting for {} {} to be Ready", count, count == "1" ? "node" : "nodes")
+                  : "Waiting for the control plane");
     WallTime since = env_.clock.wall();
     Instant deadline = env_.clock.now() + kServeLimit;
     std::set<std::string> seen;  // a new obstacle is progress, such as one more node that is Ready
