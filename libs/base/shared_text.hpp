@@ -2,7 +2,7 @@
 // many. Its characters never change, so copies share them, and so do equal short texts that one thread has made lately.
 // Reads like a const std::string. Threads may share its characters.
 #pragma once
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <atomic>
 #include <compare>

@@ -2,7 +2,6 @@
 #include "libs/base/shared_text.hpp"
 
 #include <doctest/doctest.h>
-#include <fmt/format.h>
 
 #include <thread>
 #include <vector>
