@@ -70,7 +70,8 @@ awaitable<std::string> find_missing_member(const Env& env, etcd::Client& client)
   co_return "";
 }
 
-// "" if enough nodes are Ready and have lost the not-ready taint that every new node has.
+}  // namespace
+
 std::string missing_nodes(const std::string& text, int expected) {
   auto list = json::parse(text, nullptr, false);
   if (!list.is_object()) list = json::object();
@@ -93,8 +94,6 @@ std::string missing_nodes(const std::string& text, int expected) {
   }
   return count >= expected ? "" : fmt::format("{} of {} nodes are Ready{}", count, expected, example);
 }
-
-}  // namespace
 
 std::string failed_check(const std::string& body) {
   auto start = body.find("[-]");

@@ -25,6 +25,9 @@ std::string failed_check(const std::string& body);
 // for such a member, 503 if etcd refuses our certificate or we its, 504 with the reason of each member.
 awaitable<Result<void>> wait_for_etcd(const Env& env, ClusterDirectory directory, ClusterRecord record);
 
+// `text` is a NodeList. Returns "" if enough nodes are Ready and have lost the not-ready taint that every new node has,
+// otherwise how many are, and the name of one that is not.
+std::string missing_nodes(const std::string& text, int expected);
 // Without kubelet-sim there are no nodes, and without the controller manager they never become ready.
 bool gets_ready_nodes(const ClusterRecord& record);
 

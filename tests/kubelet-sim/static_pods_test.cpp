@@ -1,6 +1,7 @@
 // Tests static pods: the mirror at the API server, and that the containers belong to the manifest on the node.
 #include <doctest/doctest.h>
 
+#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
 #include "kubelet-sim/node/static_pods.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
@@ -41,6 +42,23 @@ TEST_CASE("a static pod has a mirror; deleting the mirror does not stop its cont
   auto second = world.pod("web-node-1");
   CHECK(container_of(second) == container_of(first));
   CHECK(second["status"]["containerStatuses"][0]["restartCount"] == 0);
+}
+
+TEST_CASE("on a node of kubeadm, the name of a deleted mirror stays free until kubectl can have seen that") {
+  KubeletWorld world;
+  world.stop_sim();
+  world.options.add_control_plane({});
+  world.start_sim();
+  const std::string mirror = "/api/v1/namespaces/kube-system/pods/kube-scheduler-controlplane";
+  const auto exists = [&] { return world.hub.get(mirror).code == 200; };
+  REQUIRE(world.run_until(60s, exists));
+  world.run_for(30s);
+
+  REQUIRE(world.hub.remove(mirror).code == 200);
+  world.run_for(400ms);
+  CHECK_FALSE(exists());
+  world.run_for(200ms);
+  CHECK(exists());
 }
 
 TEST_CASE("a changed manifest gives new containers, and without a manifest the pod ends") {

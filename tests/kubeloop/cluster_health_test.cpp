@@ -20,6 +20,17 @@ TEST_CASE("the reason for not being ready is that of the first failed check") {
   CHECK(failed_check("") == "its answer to /readyz is: ");
 }
 
+TEST_CASE("nodes count when they are Ready and untainted, and the first that does not is named") {
+  const std::string nodes = R"({"items": [
+    {"metadata": {"name": "a"}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}},
+    {"metadata": {"name": "b"}, "status": {"conditions": [{"type": "Ready", "status": "True"}]},
+     "spec": {"taints": [{"key": "node.kubernetes.io/not-ready"}]}},
+    {"metadata": {"name": "c"}, "status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}]})";
+  CHECK(missing_nodes(nodes, 1) == "");
+  CHECK(missing_nodes(nodes, 3) == "1 of 3 nodes are Ready (b is not)");
+  CHECK(missing_nodes("", 3) == "0 of 3 nodes are Ready");
+}
+
 TEST_CASE("a lease has a leader when its holder lives and has time to renew it") {
   WallTime now = *api::parse_time("2026-01-01T00:01:00Z");
   auto lease_of = [&](const std::string& holder, int age_seconds) {
