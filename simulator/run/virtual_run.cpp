@@ -11,6 +11,7 @@
 
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/faults/fault.hpp"
+#include "simulator/scenario/check_steps.hpp"
 #include "simulator/sim_loop.hpp"
 #include "simulator/story/story.hpp"
 
@@ -37,10 +38,12 @@ std::string last_activity(const std::vector<FlowEvent>& events) {
   return "nothing";
 }
 
-// Runs whose story is not needed read only the commits.
+// Runs whose story is not needed read only the commits, unless that would change their course: a watch of changes and
+// the merge of several hubs' logs both wait until they know that nothing earlier will come.
 FlowInterest interest_of(const Scenario& scenario, const VirtualRunOptions& options, bool shows_events) {
   const bool is_watched = options.spectator.on_event && !options.spectator.needs_only_commits;
-  bool is_short = options.detail == Detail::kSteps && scenario.checks.empty() && !shows_events && !is_watched;
+  const bool steers_run = follows_changes(scenario) || scenario.control_plane.apiservers > 1;
+  bool is_short = options.detail == Detail::kSteps && !steers_run && !shows_events && !is_watched;
   return is_short ? FlowInterest::kCommits : FlowInterest::kEverything;
 }
 

@@ -26,6 +26,15 @@ bool is_unreliable_under_faults(const Check& check) {
 
 }  // namespace
 
+bool follows_changes(const Scenario& scenario) {
+  const auto follows = [](const Step& step) {
+    const Check* check = check_of(step);
+    return (check && needs_history(*check)) || std::holds_alternative<InvariantStep>(step.action) ||
+           std::holds_alternative<EventuallyStep>(step.action) || std::holds_alternative<SustainedStep>(step.action);
+  };
+  return !scenario.checks.empty() || std::ranges::any_of(scenario.steps, follows);
+}
+
 CheckSteps::CheckSteps(const StepContext& context, client::ClientIdentity identity)
     : context_(context),
       tasks_(context.env),

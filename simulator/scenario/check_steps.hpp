@@ -14,6 +14,9 @@
 
 namespace kubeloop::simulator {
 
+// Whether a check of the scenario may watch the cluster's changes, instead of only reading its objects.
+bool follows_changes(const Scenario& scenario);
+
 class CheckSteps {
  public:
   struct Judged {

@@ -151,19 +151,31 @@ TEST_CASE("the detail of the report and a spectator do not change a run") {
 }
 
 // A sweep reads only the commits from the flow log. The command that repeats one of its failures reads everything.
+void check_same_steps(const Scenario& scenario) {
+  CAPTURE(scenario.name);
+  VirtualRunOptions options;
+  options.shuffle_seed = 5;
+  options.draws_faults = true;
+  options.detail = Detail::kSteps;
+  auto swept = run_in_virtual_time(scenario, options);
+  options.detail = Detail::kObjects;
+  auto recorded = run_in_virtual_time(scenario, options);
+  CHECK(swept.history == recorded.history);
+  CHECK(swept.loop_steps == recorded.loop_steps);
+}
+
 TEST_CASE("a run with a full report takes the same steps as the run in a sweep") {
   auto loaded = all_combinations();
   for (int place : some_or_all(static_cast<int>(loaded.scenarios.size()), 2)) {
-    auto i = static_cast<std::size_t>(place - 1);
-    VirtualRunOptions options;
-    options.shuffle_seed = 5;
-    options.draws_faults = true;
-    options.detail = Detail::kSteps;
-    auto swept = run_in_virtual_time(loaded.scenarios[i], options);
-    options.detail = Detail::kObjects;
-    auto recorded = run_in_virtual_time(loaded.scenarios[i], options);
-    CHECK_MESSAGE(swept.history == recorded.history, loaded.files[i]);
-    CHECK_MESSAGE(swept.loop_steps == recorded.loop_steps, loaded.files[i]);
+    check_same_steps(loaded.scenarios[static_cast<std::size_t>(place - 1)]);
+  }
+}
+
+TEST_CASE("so does a run with several API servers, and one whose `always` begins after a commit of an Event") {
+  for (const char* file : {"/scenarios/high-availability.yaml", "/scenarios/lessons/missing-configmap-heals.yaml"}) {
+    const auto scenario = load_scenario(source_folder() + file);
+    REQUIRE(scenario.has_value());
+    check_same_steps(*scenario);
   }
 }
 
