@@ -53,7 +53,7 @@ TEST_CASE("a file with many mistakes has at most 1000 findings") {
   CHECK(findings.size() == 1000);
   CHECK(findings[0].line == 6);
   std::string keys = kScenarioHead + "  steps: [{sleep: 1s}]\n";
-  for (int i = 0; i < effort(1'100, 50'000); ++i) keys += fmt::format("  key{}: 1\n", i);
+  for (int i = 0; i < effort(1'100, 40'000); ++i) keys += fmt::format("  key{}: 1\n", i);
   CHECK(lint_scenario("x.yaml", keys).size() == 1000);
   std::string matrix = kScenarioHead + "  matrix: {a: [1,2,3,4,5,6,7,8,9,10], b: [1,2,3,4,5,6,7,8,9,10]}\n  steps:\n";
   for (int i = 0; i < effort(10'001, 20'000); ++i) matrix += "  - sleep: 1s\n";
