@@ -98,7 +98,8 @@ def go_vet(job: Job) -> Result:
         is_in_module = any((job.root / above / "go.mod").exists() for above in [folder, *folder.parents])
         targets = ["."] if is_in_module else sorted(file.name for file in (job.root / folder).glob("*.go"))
         tags = ",".join(build_tags([job.root / path for path in paths]))
-        ended = run(["go", "vet", f"-tags={tags}", *targets], job.root / folder)
+        # vet compiles all dependencies for their types alone, which is quicker without optimisation.
+        ended = run(["go", "vet", "-gcflags=all=-N -l -dwarf=false", f"-tags={tags}", *targets], job.root / folder)
         located = [match for line in ended.stderr.splitlines() if (match := GO_FINDING.match(line))]
         if ended.returncode != 0 and not located:
             raise breakdown(ended)
