@@ -270,6 +270,7 @@ TEST_CASE("yaml: writing") {
   CHECK(to_yaml(json(nullptr)) == "null\n");
   CHECK(parse_yaml(R"("a\N\_\u0085b")", "x")->front().value == "a\u0085\u00a0\u0085b");
   CHECK(to_yaml(json("a\u0085b\ufeff")) == "\"a\\u0085b\\ufeff\"\n");  // must be escaped
+  CHECK(to_yaml({{"\u00ada", "b\u00a0"}, {"-\u00a0c", "d\u00a0e"}}) == "'-\u00a0c': d\u00a0e\n'\u00ada': 'b\u00a0'\n");
   struct Case {
     const char* text;
     const char* yaml;

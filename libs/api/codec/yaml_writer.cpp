@@ -6,6 +6,7 @@
 
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/api/codec/yaml_text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -30,7 +31,7 @@ bool is_plain(std::string_view text) {
     char next = i + 1 < text.size() ? text[i + 1] : '\0';
     if (is_control(c) || (c == ':' && next == ' ') || (c == ' ' && next == '#')) return false;
   }
-  return true;
+  return find_invisible_syntax(text, /*may_be_key=*/true).empty();  // parse_yaml() would take it for a typing mistake
 }
 
 // Whether the text without quotes would have another type than string. Includes dates, which other YAML parsers turn
