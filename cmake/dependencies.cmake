@@ -55,7 +55,11 @@ endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   check_linker_flag(CXX -fuse-ld=lld KUBELOOP_HAS_LLD)
   if(KUBELOOP_HAS_LLD)
-    add_link_options(-fuse-ld=lld LINKER:--icf=safe)
+    add_link_options(-fuse-ld=lld)
+    # The sanitizers' own libraries lack the tables for it, and lld would warn about each of their files.
+    if(NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
+      add_link_options(LINKER:--icf=safe)
+    endif()
   endif()
 endif()
 
