@@ -47,8 +47,9 @@ void Stepper::probe_all() {
     // Probing begins once a status has shown that the container runs.
     const auto* shown = find_status(statuses, container.name);
     if (!shown || !shown->state.running || shown->containerID != record->id) return;
+    const bool has_started = shown->started.value_or(false);  // a probe may replace `statuses`
     if (container.startupProbe && !is_ending) probe(container, ProbeKind::kStartup, *container.startupProbe, *record);
-    if (!shown->started.value_or(false)) return;
+    if (!has_started) return;
     if (container.livenessProbe && !is_ending) {
       probe(container, ProbeKind::kLiveness, *container.livenessProbe, *record);
     }
