@@ -8,6 +8,7 @@
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
+#include <utility>
 
 #include "libs/base/text.hpp"
 
@@ -60,6 +61,25 @@ std::string formatted(std::string format, const std::string& argument, std::stri
     std::snprintf(text.data(), text.size(), format.c_str(), number_of_argument<long long>(argument, error, read));
   }
   return text.data();
+}
+
+// Reads the flags, the width and the precision after the '%' at `at`, and leaves `at` at the letter. The result is safe
+// for snprintf: a '*' has become the number that `take_argument` gives.
+std::string read_directive(std::string_view format, std::size_t& at, const auto& take_argument) {
+  auto read_all_of = [&](std::string_view characters) {
+    const std::size_t begin = std::exchange(at, std::min(format.find_first_not_of(characters, at), format.size()));
+    return std::string(format.substr(begin, at - begin));
+  };
+  auto skip = [&](char c) { return at < format.size() && format[at] == c && ++at; };
+  auto read_number = [&] {
+    return skip('*') ? std::to_string(std::atoi(take_argument().c_str())) : read_all_of("0123456789");
+  };
+  skip('%');
+  std::string directive = "%" + read_all_of("-+ #0");
+  directive += read_number();
+  if (!skip('.')) return directive;
+  const std::string precision = read_number();
+  return precision.starts_with('-') ? directive : directive + '.' + precision;
 }
 
 }  // namespace
@@ -120,11 +140,7 @@ FormattedText format_text(std::string_view format, const std::vector<std::string
         i = end - 1;
         continue;
       }
-      std::string one = "%";
-      for (++i; i < format.size() && std::string_view("-+ #0123456789.*").contains(format[i]); ++i) {
-        // Only a number may become a part of the format that snprintf gets.
-        format[i] == '*' ? one += std::to_string(std::atoi(take().c_str())) : one += format[i];
-      }
+      const std::string one = read_directive(format, i, take);
       char letter = i < format.size() ? format[i] : '%';
       if (letter == '%') {
         result.text += '%';
