@@ -27,6 +27,9 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 # The optimisation is chosen for each target (cmake/compile.cmake).
 set(CMAKE_CXX_FLAGS_RELEASE "-DNDEBUG")
+if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
+  set(has_sanitizers ON)
+endif()
 
 add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initializers -Wno-deprecated-declarations
                     -ffp-contract=off -fno-plt -ffunction-sections
@@ -114,7 +117,7 @@ kubeloop_objects(kubeloop_power_loss ${power_loss} kubeloop_base SQLite::SQLite3
 # A faster malloc, with large pages for virtual time and without for the daemons. The sanitizers bring their own.
 foreach(name malloc daemon_malloc)
   add_library(kubeloop_${name} INTERFACE)
-  if(JEMALLOC AND NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
+  if(JEMALLOC AND NOT has_sanitizers)
     add_library(${name}_conf OBJECT cmake/malloc_conf.c)
     target_compile_definitions(${name}_conf PRIVATE $<$<STREQUAL:${name},malloc>:KUBELOOP_LARGE_PAGES>)
     target_link_libraries(kubeloop_${name} INTERFACE $<TARGET_OBJECTS:${name}_conf> -Wl,-u,malloc ${JEMALLOC})

@@ -57,7 +57,7 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   if(KUBELOOP_HAS_LLD)
     add_link_options(-fuse-ld=lld)
     # The sanitizers' own libraries lack the tables for it, and lld would warn about each of their files.
-    if(NOT "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
+    if(NOT has_sanitizers)
       add_link_options(LINKER:--icf=safe)
     endif()
   endif()
