@@ -150,7 +150,7 @@ TEST_CASE("the detail of the report and a spectator do not change a run") {
   }
 }
 
-// A sweep reads only the commits from the flow log. The command that repeats one of its failures reads everything.
+// A sweep reads as little of the flow log as it can. The command that repeats one of its failures reads everything.
 void check_same_steps(const Scenario& scenario) {
   CAPTURE(scenario.name);
   VirtualRunOptions options;

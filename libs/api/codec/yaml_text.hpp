@@ -1,5 +1,5 @@
-// For yaml.cpp: what it reads from the text itself, because yaml-cpp reads it differently from kubectl, or gives a
-// message that does not help. Pure.
+// What is read from the text of YAML itself, because yaml-cpp reads it differently from kubectl, or gives a message
+// that does not help. Pure.
 #pragma once
 #include <cstddef>
 #include <string>
