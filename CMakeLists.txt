@@ -156,5 +156,6 @@ include(cmake/install.cmake)
 
 if(KUBELOOP_TESTS)
   enable_testing()
+  kubeloop_precompile(tests tests/support/precompiled.hpp -O0)
   add_subdirectory(tests)
 endif()

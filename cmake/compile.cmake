@@ -67,6 +67,7 @@ endfunction()
 # kubeloop_precompile(name header [options...]): builds precompiled/<name>.pch with clang. With g++ it does nothing,
 # because there precompiled headers take more time than they save. Also writes the preprocessed text to <name>.pch.sum:
 # the compiler cache uses it to recognise the header, because unlike the .pch file it has no paths and times in it.
+# Call it from the top folder only: CMake reads the relative paths of the depfile from the caller's build folder.
 function(kubeloop_precompile name header)
   if(NOT CMAKE_CXX_COMPILER_ID MATCHES Clang)
     return()

@@ -1,6 +1,5 @@
 # The files tests/<component>/*_test.cpp form one program, test_<component>. It links the libraries that this component
 # may use, and virtual time.
-kubeloop_precompile(tests tests/support/precompiled.hpp -O0)
 
 # Tests are compiled without optimisation: they are a third of the code, but take little of the time when they run.
 function(kubeloop_compile_tests name)
