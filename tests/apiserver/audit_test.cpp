@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <filesystem>
+#include <set>
 
 #include "apiserver/admission/plugins.hpp"
 #include "apiserver/audit/auditor.hpp"
