@@ -10,6 +10,17 @@
 #include "libs/base/planted.hpp"
 
 namespace kubeloop::kubelet_sim {
+namespace {
+
+// The deletion of a mirror means nothing for the containers of its static pod.
+NodePods::PodPtr without_deletion(const api::Pod& mirror) {
+  auto pod = std::make_shared<api::Pod>(mirror);
+  pod->metadata.deletionTimestamp = {};
+  pod->metadata.deletionGracePeriodSeconds = {};
+  return pod;
+}
+
+}  // namespace
 
 void NodePods::start(std::vector<PodPtr> pods, std::shared_ptr<const api::Node> node) {
   node_ = std::move(node);
@@ -28,9 +39,9 @@ void NodePods::start(std::vector<PodPtr> pods, std::shared_ptr<const api::Node> 
   }
   for (const auto& pod : pods) {
     if (is_planted("kubelet-forgets-deletion") && !pod->metadata.deletionTimestamp.empty()) continue;
-    add(pod, false);
+    add(is_mirror(*pod) ? without_deletion(*pod) : pod, false);
   }
-  for (const auto& pod : orphans) add(pod, true);
+  for (const auto& pod : orphans) add(pod, !is_mirror(*pod));  // keep_static() ends those without a manifest
 }
 
 void NodePods::on_change(const PodPtr& before, const PodPtr& after, std::uint64_t revision) {

@@ -133,7 +133,7 @@ awaitable<void> StaticPods::keep() {
 
 // Returns false when something must be tried again.
 awaitable<bool> StaticPods::sync() {
-  if (!node_ || (files_.empty() && mirrors_.empty())) co_return true;
+  if (!node_) co_return true;
   std::vector<std::string> errors;
   auto wanted = mirror_pods(files_, *node_, context_.env.clock.wall(), errors);
   for (const auto& error : errors) report_once(error);

@@ -44,6 +44,51 @@ TEST_CASE("a static pod has a mirror; deleting the mirror does not stop its cont
   CHECK(second["status"]["containerStatuses"][0]["restartCount"] == 0);
 }
 
+TEST_CASE("the containers of a static pod live on when its mirror is deleted while the kubelet is away") {
+  KubeletWorld world;
+  world.run_for(1s);
+  world.give_network();
+  REQUIRE(world.hub.post(kFolder, folder_with("nginx:1.27")).code == 201);
+  REQUIRE(world.run_until(10s, [&] { return world.has_phase("web-node-1", "Running"); }));
+  world.run_for(5s);
+  const auto first = world.pod("web-node-1");
+  const std::string mirror = "/api/v1/namespaces/default/pods/web-node-1";
+  SUBCASE("the process starts again") {
+    world.stop_sim();
+    REQUIRE(world.hub.remove(mirror).code == 200);
+    world.start_sim();
+  }
+  SUBCASE("the node starts again") {
+    REQUIRE(world.sim->stop_node("node-1"));
+    std::string options;
+    SUBCASE("the mirror is terminating") {}
+    SUBCASE("the mirror is gone") { options = "?gracePeriodSeconds=0"; }
+    REQUIRE(world.hub.remove(mirror + options).code == 200);
+    world.run_for(1s);
+    REQUIRE(world.sim->start_node("node-1"));
+  }
+  world.run_for(60s);
+  const auto second = world.pod("web-node-1");
+  CHECK(second["metadata"]["uid"] != first["metadata"]["uid"]);
+  REQUIRE(world.has_phase("web-node-1", "Running"));
+  CHECK(second["status"]["containerStatuses"] == first["status"]["containerStatuses"]);
+}
+
+TEST_CASE("a static pod ends when its mirror and its manifest are both gone") {
+  KubeletWorld world;
+  world.run_for(1s);
+  world.give_network();
+  REQUIRE(world.hub.post(kFolder, folder_with("nginx:1.27")).code == 201);
+  REQUIRE(world.run_until(10s, [&] { return world.has_phase("web-node-1", "Running"); }));
+  REQUIRE(world.sim->stop_node("node-1"));
+  REQUIRE(world.hub.remove("/api/v1/namespaces/default/pods/web-node-1?gracePeriodSeconds=0").code == 200);
+  REQUIRE(world.hub.remove(kFolder + "/node-1-manifests").code == 200);
+  world.run_for(1s);
+  REQUIRE(world.sim->start_node("node-1"));
+  world.run_for(30s);
+  CHECK(world.sim->runtime().pods_on("node-1").empty());
+}
+
 TEST_CASE("on a node of kubeadm, the name of a deleted mirror stays free until kubectl can have seen that") {
   KubeletWorld world;
   world.stop_sim();
