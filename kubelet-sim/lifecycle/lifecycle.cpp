@@ -34,7 +34,10 @@ void share_statuses(PodState& state, const PodPtr& pod) {
 
 void record_status_written(PodState& state, StatusPtr status, std::uint64_t revision) {
   state.published = std::move(status);
-  state.published_revision = std::max(state.published_revision, revision);
+  if (revision > state.published_revision) {
+    state.published_revision = revision;
+    state.has_seen_published = false;
+  }
   state.status_retry_at = std::nullopt;
 }
 
@@ -64,7 +67,8 @@ Turn Stepper::run() {
   return std::move(turn_);
 }
 
-// Compares the status at the API server with the one last written.
+// Compares the status at the API server with the one last written. The revision of our own write is compared too,
+// since that patch may have met a change that we had not seen yet.
 void Stepper::read_hub_status() {
   if (state_.start_time.empty()) {
     state_.published = std::make_shared<const api::PodStatus>(pod_.status);
@@ -72,15 +76,19 @@ void Stepper::read_hub_status() {
     state_.start_time = pod_.status.startTime.empty() ? api::format_time(observed_.wall) : pod_.status.startTime.str();
     if (observed_.pod_runtime->is_resumed) resume_backoffs();
   }
-  if (observed_.is_gone || pod_.metadata.revision() <= state_.published_revision) return;
-  if (!is_same_status(pod_.status, *state_.published)) {
+  const std::uint64_t revision = pod_.metadata.revision();
+  const bool is_newer = revision > state_.published_revision;
+  const bool is_own_write = revision == state_.published_revision && !state_.has_seen_published;
+  if (observed_.is_gone || !(is_newer || is_own_write)) return;
+  if (state_.published.get() != &pod_.status && !is_same_status(pod_.status, *state_.published)) {
     // Somebody else has changed fields that the kubelet owns (node-lifecycle sets Ready to False): report them again.
     state_.published = std::make_shared<const api::PodStatus>(pod_.status);
     state_.is_sync_requested = true;
     state_.has_generated = false;
   }
-  if (!pod_.spec.readinessGates.empty()) state_.is_sync_requested = true;
-  state_.published_revision = pod_.metadata.revision();
+  if (is_newer && !pod_.spec.readinessGates.empty()) state_.is_sync_requested = true;
+  state_.published_revision = revision;
+  state_.has_seen_published = true;
 }
 
 // Returns true when the pod may run here.

@@ -167,6 +167,7 @@ struct PodState {
   // nothing runs any more.
   StatusPtr generated, published;
   bool has_generated = false;
+  bool has_seen_published = true;  // the watch has delivered `published_revision`
   std::uint64_t published_revision = 0;
   std::optional<Instant> status_retry_at;  // set after a failed status write
 

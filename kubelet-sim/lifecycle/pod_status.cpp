@@ -45,6 +45,8 @@ void set_phase(api::PodStatus& status, const PodState& state, const Observation&
     status.phase = "Failed";
     status.reason = "DeadlineExceeded";
     status.message = "Pod was active on the node longer than the specified deadline";
+  } else if (status.phase == "Pending" && state.published->phase == "Running") {
+    status.phase = "Running";  // a kubelet that has died had started containers that this one does not know
   }
 }
 

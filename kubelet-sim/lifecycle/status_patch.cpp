@@ -83,12 +83,7 @@ void write_status_entry(JsonWriter& out, const api::ContainerStatus& from) {
   out.end();
 }
 
-void write_status_entry(JsonWriter& out, const api::PodIP& from) {
-  out.object().member("ip", from.ip).end();
-}
-
-template <class T>
-std::string status_list_text(const std::vector<T>& entries) {
+std::string status_list_text(const std::vector<api::ContainerStatus>& entries) {
   if (entries.empty()) return "null";
   JsonWriter out;
   out.list();
@@ -96,7 +91,7 @@ std::string status_list_text(const std::vector<T>& entries) {
   return out.end().take();
 }
 
-// These three write the member if it differs; as null if it was removed.
+// These four write the member if it differs; as null if it was removed.
 void write_change(JsonWriter& out, std::string_view name, const std::string& before, const std::string& after) {
   if (before != after) write_text_or_null(out, name, after);
 }
@@ -105,11 +100,24 @@ void write_change(JsonWriter& out, std::string_view name, std::int64_t before, s
   if (before != after) after == 0 ? out.name(name).raw("null") : out.member(name, after);
 }
 
-template <class T>
-void write_change(JsonWriter& out, std::string_view name, const std::vector<T>& before, const std::vector<T>& after) {
+void write_change(JsonWriter& out, std::string_view name, const std::vector<api::ContainerStatus>& before,
+                  const std::vector<api::ContainerStatus>& after) {
   if (before == after) return;
   // They may differ only in members that a status does not show.
   if (const std::string text = status_list_text(after); text != status_list_text(before)) out.name(name).raw(text);
+}
+
+// Lists of addresses are merged by `ip`, so the patch must name those that go.
+void write_change(JsonWriter& out, std::string_view name, const std::vector<api::PodIP>& before,
+                  const std::vector<api::PodIP>& after) {
+  if (before == after) return;
+  if (after.empty()) return void(out.name(name).raw("null"));
+  out.name(name).list();
+  for (const auto& entry : after) out.object().member("ip", entry.ip).end();
+  for (const auto& entry : before) {
+    if (!std::ranges::count(after, entry)) out.object().member("$patch", "delete").member("ip", entry.ip).end();
+  }
+  out.end();
 }
 
 bool is_same_condition(const api::Condition& a, const api::Condition& b) {

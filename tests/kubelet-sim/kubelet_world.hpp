@@ -28,6 +28,7 @@ class RecordingTransport final : public http::Transport {
  public:
   RecordingTransport(http::Transport& inner, Clock& clock) : inner_(inner), clock_(clock) {}
   awaitable<Result<http::Response>> send(http::Request request) override {
+    if (changes) changes(request);
     Sent one;
     one.at = clock_.now();
     one.method = request.method;
@@ -46,6 +47,7 @@ class RecordingTransport final : public http::Transport {
     co_return answer;
   }
   std::vector<Sent> sent;
+  std::function<void(http::Request&)> changes;
 
  private:
   http::Transport& inner_;

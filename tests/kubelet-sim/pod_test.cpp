@@ -16,6 +16,17 @@ void make_ready(KubeletWorld& world, int nodes = 1) {
   for (int i = 1; i <= nodes; ++i) world.give_network(fmt::format("node-{}", i), fmt::format("10.128.{}", i));
 }
 
+// Has the effect of another client's write that arrives just before the kubelet's first one that contains `text`.
+void write_unseen(KubeletWorld& world, const std::string& text, const Json& status) {
+  world.transport.changes = [=, is_done = false](http::Request& request) mutable {
+    if (is_done || !request.target.contains("/pods/web/status") || !request.body.contains(text)) return;
+    is_done = true;
+    auto patch = Json::parse(request.body);
+    patch["status"].update(status);
+    request.body = patch.dump();
+  };
+}
+
 }  // namespace
 
 TEST_CASE("a bound pod starts to run: two status writes, five conditions, and the events in order") {
@@ -139,6 +150,24 @@ TEST_CASE("after a restart, kubelet-sim takes over the pods that were running") 
         std::vector<std::string>{"node-1"});
   REQUIRE(world.run_until(60s, [&] { return world.has_phase("job", "Succeeded"); }));
   CHECK(KubeletWorld::condition(world.pod("job"), "Ready", "reason") == "PodCompleted");
+}
+
+TEST_CASE("a status that another write has changed just before the kubelet's own is put right") {
+  KubeletWorld world;
+  make_ready(world);
+  SUBCASE("a kubelet that has died meanwhile had started the pod with another address") {
+    write_unseen(world, "ContainerCreating", {{"phase", "Running"}, {"podIP", "10.128.1.99"}});
+  }
+  SUBCASE("the node had looked unready") {
+    write_unseen(world, "Running", Json::parse(R"({"conditions":[{"type":"Ready","status":"False"}]})"));
+  }
+  world.create_pod(world.pod_body("web", "nginx", "node-1"));
+  REQUIRE(world.run_until(10s, [&] { return world.has_phase("web", "Running"); }));
+  CHECK_FALSE(world.run_until(30s, [&] { return !world.has_phase("web", "Running"); }));
+  const auto pod = world.pod("web");
+  CHECK(KubeletWorld::condition(pod, "Ready") == "True");
+  CHECK(pod["status"]["podIPs"] == Json::parse(R"([{"ip":"10.128.1.2"}])"));
+  CHECK(world.count_sent("PATCH", "/pods/web/status") <= 3);
 }
 
 TEST_CASE("a pod that requests more CPU than is free on its node fails at once") {
