@@ -15,12 +15,11 @@ std::vector<std::string> Expectations::observe(const std::string& uid, std::uint
   return freed;
 }
 
-std::vector<std::string> Expectations::expire(
-    Instant now, const std::function<std::uint64_t(const std::string& plural)>& revision_of) {
+std::vector<std::string> Expectations::expire(Instant now, const IsLost& is_lost) {
   std::vector<std::string> freed;
   for (auto it = by_uid_.begin(); it != by_uid_.end();) {
     const Expected& write = it->second;
-    const Duration patience = revision_of(write.plural) >= write.revision ? 1s : 300s;
+    const Duration patience = is_lost(it->first, write) ? 1s : 300s;
     it = now - write.since >= patience ? drop(it, freed) : std::next(it);
   }
   return freed;

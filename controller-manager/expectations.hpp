@@ -22,6 +22,7 @@ class Expectations {
     std::string plural;
     std::uint64_t revision;
     Instant since;
+    std::string object{};  // its key in the informer
   };
   void expect(const std::string& uid, Expected write);
   bool is_waiting(const std::string& key) const { return counts_.contains(key); }
@@ -29,10 +30,9 @@ class Expectations {
 
   // These two return the keys that wait no longer.
   std::vector<std::string> observe(const std::string& uid, std::uint64_t revision);
-  // Gives up the writes whose events will not come: after a second those that their informer has passed, as it does
-  // when it lists anew, and after five minutes all.
-  std::vector<std::string> expire(Instant now,
-                                  const std::function<std::uint64_t(const std::string& plural)>& revision_of);
+  // Gives up the writes whose events will not come: after a second those that are lost, and after five minutes all.
+  using IsLost = std::function<bool(const std::string& uid, const Expected& write)>;
+  std::vector<std::string> expire(Instant now, const IsLost& is_lost);
 
   bool is_empty() const { return by_uid_.empty(); }
 

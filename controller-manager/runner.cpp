@@ -118,13 +118,16 @@ bool Runner::holds_back(const std::string& key, client::Cause cause) {
 }
 
 awaitable<void> Runner::expire_expectations() {
-  const std::function<std::uint64_t(const std::string&)> revision_of = [this](const std::string& plural) {
-    return informers_.at(plural)->revision();
+  // An informer that lists anew never sees an object that has come and gone. For one that it has, an event will come.
+  const Expectations::IsLost is_lost = [this](const std::string& uid, const Expectations::Expected& write) {
+    const auto& informer = *informers_.at(write.plural);
+    const auto* shown = informer.find_metadata(write.object);
+    return informer.revision() >= write.revision && !(shown && shown->uid == uid);
   };
   while (true) {
     while (expectations_.is_empty()) co_await expected_.wait();
     co_await sleep_for(context_.env, 1s);
-    for (const auto& key : expectations_.expire(context_.env.clock.now(), revision_of)) {
+    for (const auto& key : expectations_.expire(context_.env.clock.now(), is_lost)) {
       queue_.add(key, held_[key]);
       held_.erase(key);
     }
@@ -276,11 +279,12 @@ void Runner::expect(const Write& write, const api::ObjectMeta* answer, const Tur
   if (informer == informers_.end()) return;
   const auto& uid = answer ? answer->uid : write.uid;
   const auto revision = answer ? answer->revision() : Expectations::kGone;
-  const auto* shown = informer->second->find_metadata(answer ? key_in(*answer) : write.key);
+  std::string object = answer ? key_in(*answer) : write.key;
+  const auto* shown = informer->second->find_metadata(object);
   const bool is_unseen =
       shown && shown->uid == uid ? shown->revision() < revision : answer && write.verb == Write::Verb::kCreate;
   if (!is_unseen) return;
-  expectations_.expect(uid, {turn.key, write.plural, revision, context_.env.clock.now()});
+  expectations_.expect(uid, {turn.key, write.plural, revision, context_.env.clock.now(), std::move(object)});
   expected_.notify();
 }
 

@@ -132,7 +132,7 @@ TEST_CASE("expectations hold until all events have arrived, or until they cannot
   CHECK(expectations.observe("b", Expectations::kGone) == Keys{"web"});
   CHECK_FALSE(expectations.is_waiting("web"));
 
-  const auto at_nine = [](const std::string&) { return 9; };
+  const auto at_nine = [](const std::string&, const Expectations::Expected& write) { return write.revision <= 9; };
   expectations.expect("c", {"passed", "pods", 9, start});
   expectations.expect("d", {"ahead", "pods", 10, start});
   CHECK(expectations.expire(start + 999ms, at_nine).empty());

@@ -252,6 +252,27 @@ TEST_CASE("the hub stays down for the duration of the fault, however it was kill
   }
 }
 
+TEST_CASE("a failed pod is counted once, although the watch holds its states back while those of others arrive") {
+  std::string steps = kBegin + R"(  - apply:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: adopted, labels: &labels {app: fails}}
+      spec: &pod {restartPolicy: Never, containers: [{name: c, image: busybox, command: [sh, -c, "sleep 60; false"]}]}
+    - apiVersion: batch/v1
+      kind: Job
+      metadata: {name: fails}
+      spec: {manualSelector: true, selector: {matchLabels: *labels}, template: {metadata: {labels: *labels}, spec: *pod}}
+  - fault: {watch: controller-manager, kind: skip, by: 5s, resource: pods}
+  - wait: {object: job/fails, matches: {status: {failed: 1}}, within: 2m}
+)" + kApplyPod;
+  for (const std::string value : {"a", "b", "c", "d", "e", "f"}) {
+    steps += "  - patch: {object: pod/adopted, with: {metadata: {labels: {turn: " + value + "}}}}\n  - sleep: 3s\n";
+  }
+  steps += "  - assert: {object: job/fails, matches: {status: {failed: 1}}}\n";
+  const auto report = run_in_fidelity(valid_scenario(kScenarioHead + steps), Fidelity::kDirect).report;
+  CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+}
+
 TEST_CASE("a fault on a node that does not exist is an error") {
   auto message_of = [](const std::string& fault) {
     auto report =
