@@ -39,6 +39,11 @@ struct Expectation {
   std::string event_reason;
   std::string event_message;
   std::optional<nlohmann::json> event_count;  // number of distinct events; unset = at least one
+
+  bool needs_events() const {
+    const auto resource = find_resource(object);
+    return !event_reason.empty() || (resource && !object.custom && resource->kind == api::kEvents.kind);
+  }
 };
 
 // A set of nodes, given by name or by label selector.
@@ -153,7 +158,7 @@ struct Check {
     auto* expected = std::get_if<Expectation>(&what);
     return std::holds_alternative<NoDowntimeCheck>(what) || std::holds_alternative<WritesCheck>(what) ||
            std::holds_alternative<LatencyCheck>(what) || std::holds_alternative<EventsCheck>(what) ||
-           (expected && !expected->event_reason.empty());
+           (expected && expected->needs_events());
   }
 };
 

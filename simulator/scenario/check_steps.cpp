@@ -167,8 +167,12 @@ awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& ou
     }
     if (!problem.empty()) {
       set_step_verdict(outcome, background.number, Verdict::kAssertion, "did not come true before the end: " + problem);
-    } else if (!background.is_eventual && !runner_.missed_changes().empty()) {
-      set_step_verdict(outcome, background.number, Verdict::kError, "cannot be judged: " + runner_.missed_changes());
+    } else if (const auto missed = runner_.missed_changes(); !background.is_eventual && !missed.empty()) {
+      if (runs_under_faults()) {
+        outcome.steps.at(background.number).message = "judged in part: " + missed;
+      } else {
+        set_step_verdict(outcome, background.number, Verdict::kError, "cannot be judged: " + missed);
+      }
     }
   }
   Duration at_least = context_.wait_policy.is_lenient ? kAssertTimeUnderFaults : Duration::zero();

@@ -186,6 +186,49 @@ TEST_CASE("checks miss no violation when the hub restarts") {
   }
 }
 
+TEST_CASE("under random faults, no check of events is judged") {
+  VirtualRunOptions options;
+  options.draws_faults = true;
+  for (const std::string kind : {"events", "ev", "events.events.k8s.io"}) {
+    const auto scenario = standing_scenario("  - assert: {objects: " + kind + ", count: 1000}\n");
+    CHECK(run_standing(scenario).verdict == Verdict::kAssertion);
+    CHECK(run_in_virtual_time(scenario, options).verdict == Verdict::kPassed);
+  }
+}
+
+TEST_CASE("states that nobody could see are an error, but under random faults only a remark") {
+  const std::string begin = R"(
+  steps:
+  - apply:
+    - apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: sites.example.com}
+      spec:
+        group: example.com
+        scope: Namespaced
+        names: {kind: Site, plural: sites}
+        versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+    - {apiVersion: example.com/v1, kind: Site, metadata: {name: shop}}
+  - always: {objects: sites, count: {$lte: 1}}
+  - sleep: 1s
+)";
+  VirtualRunOptions options;
+  options.faults = {{PlannedFault{0s, {.kind = FaultKind::kDiskSlow, .duration = 100ms, .amount = 1ms}}}};
+  int gaps = 0;
+  for (int call = 1; call <= 12 && gaps == 0; ++call) {
+    const auto scenario = standing_scenario(
+        "  - fault: {disk: power-cut, carriedOut: true, for: 1s, atCall: " + std::to_string(call) +
+            "}\n  - delete: {object: crd/sites.example.com}\n  - sleep: 30s\n",
+        begin);
+    if (!run_standing(scenario).message.contains("cannot be judged: not every state of sites")) continue;
+    ++gaps;
+    const auto report = run_in_virtual_time(scenario, options);
+    CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+    CHECK(report.steps.at(1).message.starts_with("judged in part: not every state of sites"));
+  }
+  CHECK(gaps == 1);
+}
+
 TEST_CASE("the same seed gives the same report, also of violations found in the background") {
   auto scenario =
       standing_scenario("  - always: {object: replicaset/default/web, matches: {spec: {replicas: {$gte: 1}}}}" + kFlap);
