@@ -36,5 +36,7 @@ spec:
   - underFaults: false  # the scheduler repeats a lost message only after 5 minutes
     wait: {objects: pods, selector: app=web, count: 1, condition: PodScheduled=False, within: 10s}
   - patch: {object: node/east-3, with: {metadata: {labels: {topology.kubernetes.io/zone: b}}}}
-  - wait: {objects: pods, selector: app=web, count: 4, condition: Ready, within: 60s}
-  - assert: {placement: {selector: app=web, spread: {topologyKey: kubernetes.io/hostname, maxSkew: 0}}}
+  - underFaults: false  # a kubelet that starts again puts its own zone back
+    wait: {objects: pods, selector: app=web, count: 4, condition: Ready, within: 60s}
+  - underFaults: false
+    assert: {placement: {selector: app=web, spread: {topologyKey: kubernetes.io/hostname, maxSkew: 0}}}

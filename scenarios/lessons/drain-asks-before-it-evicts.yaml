@@ -38,9 +38,11 @@ spec:
   - sleep: 1m
   - name: cordon has moved nothing
     assert: {objects: pods, condition: Ready, matches: {spec: {nodeName: node-1}}, count: 3}
-  - delete: {object: pod/default/precious, evict: true}
+  - underFaults: false  # a pod that has become unready may be evicted until the budget's status has caught up
+    delete: {object: pod/default/precious, evict: true}
     refused: {code: 429, message: Cannot evict pod as it would violate the pod's disruption budget.}
-  - drain: {node: node-1, within: 1m, blocked: true}
+  - underFaults: false
+    drain: {node: node-1, within: 1m, blocked: true}
   - assert: {object: pod/default/precious, condition: Ready}
   - delete: {object: pdb/default/precious}
   - drain: {node: node-1, within: 1m}

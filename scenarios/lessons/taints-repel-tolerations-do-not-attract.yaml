@@ -54,7 +54,8 @@ spec:
   - name: kubectl taint nodes node-1 repair=now:NoExecute
     patch: {object: node/node-1, with: {spec: {taints: [{key: repair, value: now, effect: NoExecute}]}}}
   - wait: {object: pod/default/plain, absent: true, within: 5s}
-  - assert: {object: pod/default/tolerates-for-a-minute, condition: Ready}
+  - underFaults: false  # the other pod may take that minute to go
+    assert: {object: pod/default/tolerates-for-a-minute, condition: Ready}
   - wait: {object: pod/default/tolerates-for-a-minute, absent: true, notBefore: 55s, within: 65s}
   - underFaults: false
     eventually:
