@@ -261,7 +261,10 @@ TEST_CASE("a failed pod is counted once, although the watch holds its states bac
     - apiVersion: batch/v1
       kind: Job
       metadata: {name: fails}
-      spec: {manualSelector: true, selector: {matchLabels: *labels}, template: {metadata: {labels: *labels}, spec: *pod}}
+      spec:
+        manualSelector: true
+        selector: {matchLabels: *labels}
+        template: {metadata: {labels: *labels}, spec: *pod}
   - fault: {watch: controller-manager, kind: skip, by: 5s, resource: pods}
   - wait: {object: job/fails, matches: {status: {failed: 1}}, within: 2m}
 )" + kApplyPod;
