@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 #include <unordered_map>
+#include <utility>
 
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
@@ -32,7 +33,7 @@ class StoryBuilder {
   std::vector<StoryLine> build() {
     index();
     for (const auto& event : events_) {
-      bool is_opening = first_user_seq_ == 0 || event.seq < first_user_seq_;
+      bool is_opening = !first_user_write_ || &event < first_user_write_;
       if (event.kind == FlowKind::kGap) {
         add_gap(event);
       } else if (event.kind == FlowKind::kCommit) {
@@ -52,23 +53,30 @@ class StoryBuilder {
  private:
   bool is_on_etcd() const { return store_.contains("etcd"); }
 
-  // Finds the stages of each request, the first node, and the first write of the scenario.
+  // Finds the stages of each request, the first node, the first write of the scenario, and where the hub has restarted.
   void index() {
+    std::uint64_t last_seq = 0;
     for (const auto& event : events_) {
+      if (event.kind != FlowKind::kGap && std::exchange(last_seq, event.seq) >= event.seq) restarts_.push_back(&event);
       if (event.kind == FlowKind::kStage) index_stage(event);
       bool is_user_write = event.kind == FlowKind::kCommit && event.actor() == kScenarioActor;
-      if (is_user_write && first_user_seq_ == 0) first_user_seq_ = event.seq;
+      if (is_user_write && !first_user_write_) first_user_write_ = &event;
       bool is_first_node = event.kind == FlowKind::kCommit && first_node_.empty() && event.verb() == "create" &&
                            event.object_name().starts_with("nodes/");
       if (is_first_node) first_node_ = event.object_name();
     }
-    if (first_user_seq_ == 0) return;
+    if (!first_user_write_) return;
     // The user's request is logged before its commit.
     for (const auto& event : events_) {
       bool is_user_write =
           event.kind == FlowKind::kRequest && event.actor() == kScenarioActor && !is_read(event.verb());
-      if (is_user_write) first_user_seq_ = std::min(first_user_seq_, event.seq);
+      if (is_user_write) first_user_write_ = std::min(first_user_write_, &event);
     }
+  }
+
+  // A restarted hub counts its events and requests from 1 again.
+  bool is_same_life(const FlowEvent& a, const FlowEvent& b) const {
+    return std::ranges::upper_bound(restarts_, &a) == std::ranges::upper_bound(restarts_, &b);
   }
 
   void index_stage(const FlowEvent& event) {
@@ -210,7 +218,7 @@ class StoryBuilder {
     if (it == stages_.end()) return;
     for (const auto* stage : it->second) {
       std::string name = stage->stage;
-      if (name == "response") continue;
+      if (name == "response" || !is_same_life(*stage, event)) continue;
       if (name == "storage") name += " (" + store_ + (is_on_etcd() ? ")" : ", instead of etcd)");
       line.stages.push_back({name, stage->duration_us});
     }
@@ -341,7 +349,8 @@ class StoryBuilder {
   std::unordered_map<std::string_view, std::vector<const FlowEvent*>> responses_;  // by request id
   std::map<std::string, std::vector<const FlowEvent*>> open_notes_;  // of admission, by request, until its response
   std::unordered_map<const FlowEvent*, std::vector<const FlowEvent*>> admission_notes_;  // by response
-  std::uint64_t first_user_seq_ = 0;
+  const FlowEvent* first_user_write_ = nullptr;
+  std::vector<const FlowEvent*> restarts_;  // the first event of each restarted hub
   std::string first_node_;
   int other_nodes_ = 0;
   std::size_t other_nodes_line_ = 0;

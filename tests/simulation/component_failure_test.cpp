@@ -2,6 +2,8 @@
 // that loses its leader lease ends too, and the next step that fails because of it says so.
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 #include "simulator/run/run_scenario.hpp"
 
 namespace kubeloop::simulator {
@@ -65,6 +67,15 @@ TEST_CASE("the leaders go on when the hub is back before the renew deadline") {
   auto report = run_steps("  - component: {kill: apiserver}\n  - sleep: 6s\n  - component: {start: apiserver}\n" +
                           kApplyWebPod + kPodIsReady + "  - sleep: 30s\n");
   CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+}
+
+TEST_CASE("the story goes on when the hub has restarted, and counts its events from 1 again") {
+  const std::string restart = "  - component: {kill: apiserver}\n  - component: {start: apiserver}\n";
+  const auto report = run_steps("  - sleep: 10m\n" + kApplyWebPod + restart + kPodIsReady);
+  REQUIRE_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+  CHECK(std::ranges::any_of(report.story, [](const StoryLine& line) {
+    return std::ranges::count(line.details, "status.phase = Running") == 1;
+  }));
 }
 
 }  // namespace
