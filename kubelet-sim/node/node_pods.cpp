@@ -111,9 +111,10 @@ void NodePods::add(const PodPtr& pod, bool is_gone) {
     context_.runtime.follow(context_.profile.name, pod);
     context_.runtime.adopt(context_.profile.name, *pod, context_.env.clock.now(), context_.env.clock.wall());
   }
-  last_seen_[uid] = pod;
+  const bool is_new = last_seen_.insert_or_assign(uid, pod).second;
   auto worker =
       std::make_shared<PodWorker>(context_, pod, std::move(rejection), [this](const api::Pod& gone) { forget(gone); });
+  if (!is_new && !is_mirror(*pod)) worker->take_over();
   workers_[uid] = worker;
   is_gone ? worker->mark_deleted(0) : worker->look_again();
 }

@@ -17,6 +17,7 @@ namespace {
 // The limit for consecutive turns without waiting. No pod needs that many, so reaching it is a bug, which must not
 // block the process.
 constexpr int kMaxTurnsAtOnce = 1000;
+constexpr Duration kReadRetry = 1s;
 
 // All that is read of the answer to a write.
 struct WrittenMetadata {
@@ -89,6 +90,8 @@ Log PodWorker::log() const {
 }
 
 void PodWorker::update(PodPtr pod, std::uint64_t revision) {
+  if (is_ahead_of_watch_ && pod->metadata.revision() < pod_->metadata.revision()) return;
+  is_ahead_of_watch_ = false;
   if (pod->metadata.annotations != pod_->metadata.annotations) plan_oom_kills(context_.runtime, *pod, now());
   pod_ = std::move(pod);
   share_statuses(state_, pod_);  // or they would keep the version before
@@ -145,6 +148,25 @@ Observation PodWorker::observe() const {
   return observed;
 }
 
+// Waits for the API server, as a kubelet that has just started does. If that refuses, the watch's copy must do.
+awaitable<void> PodWorker::read_pod() {
+  const client::Cause cause;
+  while (!is_gone_) {
+    auto answer = co_await context_.client.get(api::kPods, pod_->metadata.namespace_, pod_->metadata.name, cause);
+    if (answer) {
+      auto read = api::decode_view<api::Pod>(*answer);
+      if (!read || read->metadata.uid != pod_->metadata.uid) break;
+      const std::uint64_t revision = read->metadata.revision();
+      if (revision <= pod_->metadata.revision()) break;
+      update(std::make_shared<const api::Pod>(std::move(*read)), revision);
+      is_ahead_of_watch_ = true;
+      break;
+    }
+    if (const int code = answer.error().code; code >= 400 && code < 500 && code != 429) break;
+    co_await sleep_for(context_.env, kReadRetry);
+  }
+}
+
 Turn PodWorker::next_turn() {
   has_news_ = false;
   if (!std::exchange(has_begun_, true)) plan_oom_kills(context_.runtime, *pod_, now());  // for what it takes over
@@ -163,6 +185,7 @@ awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self) {
     slot.emplace(self->context_.write_slots, /*is_of_new_pod=*/true);
     if (!slot->is_granted()) co_await slot->wait();
   }
+  if (self->is_taken_over_ && !self->has_begun_) co_await self->read_pod();
   int turns_at_once = 0;
   for (;;) {
     PodPtr pod = self->pod_;

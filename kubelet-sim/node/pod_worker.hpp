@@ -22,6 +22,9 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
   // is called when the pod is gone and cleaned up. The worker begins at the first look_again().
   PodWorker(NodeContext& context, PodPtr pod, std::optional<Rejection> rejection, OnFinished on_finished);
 
+  // Before the first look_again(): the pod is taken over from a stopped kubelet, whose last writes the watch of the
+  // process may not have delivered yet. The worker then begins by reading the pod.
+  void take_over() { is_taken_over_ = true; }
   // Reports that the pod changed at `revision`.
   void update(PodPtr pod, std::uint64_t revision);
   // Reports that the pod object was deleted: its containers are stopped.
@@ -48,6 +51,7 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
 
  private:
   static awaitable<void> run(std::shared_ptr<PodWorker> self);
+  awaitable<void> read_pod();
   Turn next_turn();
   Observation observe() const;
   Instant now() const { return context_.env.clock.now(); }
@@ -61,6 +65,8 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
   OnFinished on_finished_;
   PodPtr pod_;
   bool is_gone_ = false;
+  bool is_taken_over_ = false;
+  bool is_ahead_of_watch_ = false;  // `pod_` was read, and the watch has not reached it yet
   bool has_begun_ = false;
   bool has_coroutine_ = false;
   bool has_news_ = false;       // since the last turn began

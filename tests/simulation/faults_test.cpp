@@ -276,6 +276,29 @@ TEST_CASE("a failed pod is counted once, although the watch holds its states bac
   CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
 }
 
+TEST_CASE("a restarted kubelet does not go by a copy of a pod that is older than its last write") {
+  const std::string steps = kBegin + R"(  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: one, finalizers: [example.com/keep]}
+      spec:
+        nodeName: node-1
+        terminationGracePeriodSeconds: 5
+        containers: [{name: c, image: busybox, command: [sleep, 1h]}]
+)" + kOneIsReady + R"(  - delete: {object: pod/one}
+  - sleep: 1s
+  - fault: {watch: kubelet-sim, kind: stale, events: 100, by: 1m}
+  - wait: {object: pod/one, matches: {status: {phase: Failed}}, within: 20s}
+  - never: {object: pod/one, matches: {status: {conditions: [{reason: ContainersNotReady}]}}}
+  - sleep: 5s
+  - node: {stop: node-1}
+  - node: {start: node-1}
+  - sleep: 2m
+)";
+  const auto report = run_in_fidelity(valid_scenario(kScenarioHead + steps), Fidelity::kDirect).report;
+  CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+}
+
 TEST_CASE("a fault on a node that does not exist is an error") {
   auto message_of = [](const std::string& fault) {
     auto report =
