@@ -2,7 +2,7 @@
 // long waits, and that a cluster full of waiting objects causes no requests. Source: Kubernetes' controllers.
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "tests/controller-manager/hub_world.hpp"
+#include "tests/controller-manager/death_at_write.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -13,7 +13,7 @@ const std::string kVolumePath = "/api/v1/persistentvolumes/", kInDefault = "/api
 
 // Objects are written in YAML, and the controllers get a second after each write.
 struct YamlWorld : HubWorld {
-  YamlWorld() {
+  explicit YamlWorld(std::optional<std::uint64_t> shuffle = std::nullopt) : HubWorld(1, shuffle) {
     options.creates_service_accounts = true;
     start_manager();
     run_for(1s);
@@ -116,6 +116,32 @@ TEST_CASE("a disk grows when it is mounted, and stays on a failed node for six m
                "{spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}}");
   }
   CHECK(world.at(kStoragePath + "volumeattachments", "/items").empty());
+}
+
+TEST_CASE("a node does not list a detached disk, wherever a new controller manager is killed") {
+  std::uint64_t shuffle = 0;  // decides whether the node or the volume is looked at first
+  const auto detach = [&shuffle](int last_write, bool dies_before, std::string* outcome) {
+    YamlWorld world(shuffle);
+    world.add_kubelet();
+    world.make(kStoragePath + "storageclasses", "disk", "provisioner: disk.kubeloop.dev");
+    world.claim("data", "storageClassName: disk");
+    world.add_pod("p", "n",
+                  HubWorld::json::parse(R"({"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"data"}}]})"));
+    world.run_for(1s);
+    REQUIRE(world.at("/api/v1/nodes/n", "/status/volumesAttached").size() == 1);
+    world.stop_manager();
+    world.send("DELETE", kInDefault + "pods/p", "{gracePeriodSeconds: 0}");
+    world.start_manager();
+    DeathAtWrite death(world, last_write, dies_before, 100ms);
+    death.step(10s);
+    *outcome = fmt::format("{} attachments, {}", world.at(kStoragePath + "volumeattachments", "/items").size(),
+                           world.at("/api/v1/nodes/n", "/status/volumesAttached").dump());
+    return death.writes();
+  };
+  while (++shuffle <= 8) {
+    CAPTURE(shuffle);
+    check_every_death("0 attachments, null", 2, detach);
+  }
 }
 
 TEST_CASE("a load balancer gets the address that it asks for when that is free") {

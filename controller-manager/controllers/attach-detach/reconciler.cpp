@@ -65,18 +65,26 @@ class AttachDetach final : public PlanController {
       use.node = informers_.nodes.find(attachment->spec.nodeName).get();
       if (use.pods.empty()) {
         use.unused_for = now - unused_since_.try_emplace(key, now).first->second;
-      } else {
-        unused_since_.erase(key);
+      } else if (unused_since_.erase(key) > 0) {
+        queue_.add(kNodePrefix + attachment->spec.nodeName, client::Cause());  // it may have been left out there
       }
     }
     return uses;
   }
 
-  Effects report(const std::string& node_name, const api::VolumeAttachment* except = nullptr) const {
+  bool is_due_for_detach(const api::PersistentVolume& volume, const std::string& node) {
+    const auto uses = uses_of(volume.metadata.name, &volume);
+    const auto use = uses.find(node);
+    return use != uses.end() && use->second.pods.empty() &&
+           attach_detach::time_until_detach(use->second) <= Duration::zero();
+  }
+
+  // Leaves out what is about to be detached, so that no later write can bring it back.
+  Effects report(const std::string& node_name) {
     std::vector<api::CSIVolume> attached;
     for (const auto& [key, one] : index_.of(kNodePrefix + node_name)) {
       const auto volume = informers_.volumes.find(one->spec.source.persistentVolumeName);
-      if (one.get() != except && one->status.attached && volume && volume->spec.csi)
+      if (one->status.attached && volume && volume->spec.csi && !is_due_for_detach(*volume, node_name))
         attached.push_back(*volume->spec.csi);
     }
     const auto node = informers_.nodes.find(node_name);
@@ -93,8 +101,7 @@ class AttachDetach final : public PlanController {
       if (!use.pods.empty() || !use.attachment->metadata.deletionTimestamp.empty()) continue;
       const Duration left = attach_detach::time_until_detach(use);
       // The node comes first: once the attachment is gone, nothing reminds a new controller manager of it.
-      if (left <= Duration::zero())
-        return report(node, use.attachment).remove(api::kVolumeAttachments, use.attachment->metadata);
+      if (left <= Duration::zero()) return report(node).remove(api::kVolumeAttachments, use.attachment->metadata);
       effects.again_within(left);
     }
     if (const auto node = volume ? attach_detach::node_to_attach(*volume, uses) : ""; !node.empty())
