@@ -27,6 +27,7 @@ spec:
           nodeSelector: {kubernetes.io/hostname: node-2}
           containers: [{name: nginx, image: nginx:1.27}]
   - wait: {object: pod/default/web, condition: Ready, within: 30s}
+  - wait: {object: node/node-2, condition: Ready, matches: {spec: {taints: null}}, within: 30s}
   - node: {stop: node-2}
   - wait: {object: node/node-2, condition: Ready=Unknown, within: 60s}
   - wait:

@@ -47,6 +47,7 @@ spec:
   - delete: {object: pdb/default/precious}
   - drain: {node: node-1, within: 1m}
   - assert: {objects: pods, matches: {spec: {nodeName: node-1}}, count: 0}
+  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: node-2}}, count: 2, within: 60s}
   - name: kubectl uncordon node-1
     patch: {object: node/node-1, with: {spec: {unschedulable: null}}}
   - wait: {object: node/node-1, shows: {STATUS: Ready}, matches: {spec: {taints: null}}, within: 10s}

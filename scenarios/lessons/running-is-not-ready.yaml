@@ -16,7 +16,7 @@ spec:
       - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
       - apiVersion: v1
         kind: Pod
-        metadata: {name: web, labels: {app: web}, annotations: {kubeloop.dev/readiness: fail 0s-3m}}
+        metadata: {name: web, labels: {app: web}, annotations: {kubeloop.dev/readiness: fail 0s-5m}}
         spec:
           containers: [{name: nginx, image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}}}]
   - wait: {object: pod/default/web, shows: {STATUS: Running, READY: 0/1}, within: 30s}
@@ -32,5 +32,5 @@ spec:
   - assert: {objects: endpointslices, selector: kubernetes.io/service-name=web, count: 1, matches: {endpoints: [{conditions: {ready: false}}]}}
   - assert: {object: endpoints/default/web, matches: {subsets: [{addresses: null, notReadyAddresses: [{targetRef: {name: web}}]}]}}
   - name: the application answers at last
-    wait: {object: pod/default/web, shows: {STATUS: Running, READY: 1/1, RESTARTS: 0}, within: 2m}
+    wait: {object: pod/default/web, shows: {STATUS: Running, READY: 1/1, RESTARTS: 0}, within: 4m}
   - wait: {reachable: {service: default/web}, within: 10s}
