@@ -18,8 +18,8 @@ std::string to_html(const std::vector<RunReport>& reports);
 std::string live_page(const std::string& title);
 
 // JUnit XML for build servers: one test suite per run, one test case per step. A failed assertion or a timeout is a
-// failure, any other problem an error; a step that was not reached is skipped. A run that failed without a failed step
-// gets a test case of its own. Each failure names the command that repeats the run.
+// failure, any other problem an error; a step that was not reached, or left out under faults, is skipped. A run that
+// failed without a failed step gets a test case of its own. Each failure names the command that repeats the run.
 std::string to_junit(const std::vector<RunReport>& reports);
 
 struct MermaidLimits {

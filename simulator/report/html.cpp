@@ -49,7 +49,7 @@ std::string facts(const RunReport& report) {
 
 std::string step_row(std::size_t number, const std::string& state, const std::string& text, int line,
                      const std::string& took, const std::string& message) {
-  std::string mark = state == "passed" ? "ok" : state == "not run" ? "not run" : "failed";
+  std::string mark = state == "passed" ? "ok" : state == "not run" || state == "skipped" ? state : "failed";
   std::string extra = message.empty() ? "" : fmt::format("<p class=\"why\">{}</p>", escape_markup(message));
   // The answer to `explain` has tables.
   if (message.contains('\n')) extra = fmt::format("<pre>{}</pre>", escape_markup(message));
@@ -63,7 +63,7 @@ std::string steps(const RunReport& report) {
   std::string rows;
   std::size_t number = 0;
   for (const auto& step : report.steps) {
-    rows += step_row(++number, verdict_name(step.verdict), step.text, step.line,
+    rows += step_row(++number, step.is_skipped ? "skipped" : verdict_name(step.verdict), step.text, step.line,
                      shown_seconds(step.ended - step.started), step.message);
   }
   for (const auto& step : report.unrun) rows += step_row(++number, "not run", step.text, step.line, "", "");
@@ -81,8 +81,10 @@ std::string steps_tally(const RunReport& report) {
   auto failed = std::ranges::count_if(report.steps, [](const auto& step) { return step.verdict != Verdict::kPassed; });
   auto count = report.steps.size() + report.unrun.size();
   std::string out = fmt::format("{} {}", count, count == 1 ? "step" : "steps");
-  if (failed == 0 && report.unrun.empty()) return out + ", all passed";
+  const std::size_t skipped = report.skipped_steps();
+  if (failed == 0 && skipped == 0 && report.unrun.empty()) return out + ", all passed";
   if (failed != 0) out += fmt::format(", {} failed", failed);
+  if (skipped != 0) out += fmt::format(", {} skipped under faults", skipped);
   return report.unrun.empty() ? out : out + fmt::format(", {} not run", report.unrun.size());
 }
 
@@ -91,6 +93,9 @@ std::string notes(const RunReport& report) {
   for (const auto& timing : report.shortened) {
     out += fmt::format("<p class=\"note\">In real time {} is shortened to {}.</p>\n", escape_markup(timing.name),
                        format_duration(timing.value));
+  }
+  for (const auto& name : report.skipped_checks) {
+    out += fmt::format("<p class=\"note\">The check {} is not judged under faults.</p>\n", escape_markup(name));
   }
   if (report.is_truncated) {
     out += "<p class=\"note\">More events happened than were recorded: the story has gaps.</p>\n";

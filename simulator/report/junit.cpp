@@ -10,6 +10,9 @@
 namespace kubeloop::simulator {
 namespace {
 
+constexpr const char* kSkippedUnderFaults = "skipped under faults";
+constexpr const char* kNotReached = "the run did not reach this step";
+
 std::string junit_seconds(Duration d) {
   return fmt::format("{:.3f}", static_cast<double>(d.count()) / 1e9);
 }
@@ -22,9 +25,13 @@ struct TestCase {
   std::string name;
   Duration took{};
   Verdict verdict = Verdict::kPassed;
-  std::string message;
+  std::string message;  // why it failed or was skipped
   bool is_skipped = false;
 };
+
+TestCase skipped_case(std::string name, std::string why) {
+  return {std::move(name), Duration::zero(), Verdict::kPassed, std::move(why), true};
+}
 
 std::vector<TestCase> cases_of(const RunReport& report) {
   std::vector<TestCase> cases;
@@ -36,6 +43,7 @@ std::vector<TestCase> cases_of(const RunReport& report) {
       has_failed_step = true;
       test.message = fmt::format("line {}: {}", step.line, step.message);
     }
+    if (step.is_skipped) test = skipped_case(test.name, kSkippedUnderFaults);
     cases.push_back(std::move(test));
   }
   for (const auto& check : report.checks) {
@@ -44,10 +52,9 @@ std::vector<TestCase> cases_of(const RunReport& report) {
     has_failed_step = has_failed_step || !check.is_passed();
     cases.push_back(std::move(test));
   }
+  for (const auto& name : report.skipped_checks) cases.push_back(skipped_case("check " + name, kSkippedUnderFaults));
   for (const auto& step : report.unrun) {
-    TestCase test{fmt::format("{:02} {}", cases.size() + 1, step.text)};
-    test.is_skipped = true;
-    cases.push_back(std::move(test));
+    cases.push_back(skipped_case(fmt::format("{:02} {}", cases.size() + 1, step.text), kNotReached));
   }
   if (report.verdict != Verdict::kPassed && !has_failed_step) {
     cases.push_back({"the run as a whole", Duration::zero(), report.verdict, report.message});
@@ -59,7 +66,7 @@ std::string case_text(const TestCase& test, const RunReport& report) {
   std::string out = fmt::format(R"(    <testcase name="{}" classname="{}" time="{}")", escape_markup(test.name),
                                 escape_markup(report.scenario), junit_seconds(test.took));
   if (test.is_skipped) {
-    return out + ">\n      <skipped message=\"the run did not reach this step\"/>\n    </testcase>\n";
+    return out + fmt::format(">\n      <skipped message=\"{}\"/>\n    </testcase>\n", escape_markup(test.message));
   }
   if (test.verdict == Verdict::kPassed) return out + "/>\n";
   std::string again = report.command.empty() ? "" : "\nto run it again: " + report.command;

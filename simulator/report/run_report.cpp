@@ -86,13 +86,15 @@ std::string steps_text(const RunReport& report, bool shows_all) {
     bool is_passed = step.verdict == Verdict::kPassed;
     if (is_passed && step.message.empty() && !shows_all) continue;
     double took = static_cast<double>((step.ended - step.started).count()) / 1e9;
-    out += fmt::format("  {} {:<6} {} ({:.3f}s)\n", is_passed ? "ok  " : "FAIL", fmt::format("l.{}", step.line),
-                       step.text, took);
+    const char* mark = is_passed ? "ok  " : "FAIL";
+    if (step.is_skipped) mark = "skip";
+    out += fmt::format("  {} {:<6} {} ({:.3f}s)\n", mark, fmt::format("l.{}", step.line), step.text, took);
     if (!step.message.empty()) out += fmt::format("       {}\n", fmt::join(split(step.message, '\n'), "\n       "));
   }
   for (const auto& check : report.checks) {
     if (shows_all || !check.is_passed()) out += "  " + to_line(check) + "\n";
   }
+  for (const auto& name : report.skipped_checks) out += "  skip " + name + ": not judged under faults\n";
   if (!report.checks.empty()) out += "  " + summary(report.checks) + "\n";
   return out;
 }
@@ -131,6 +133,7 @@ ordered report_json(const RunReport& report) {
                      {"started", api::format_micro_time(step.started)},
                      {"ended", api::format_micro_time(step.ended)}};
     if (!step.message.empty()) entry["message"] = step.message;
+    if (step.is_skipped) entry["skipped"] = true;
     steps.push_back(std::move(entry));
   }
   for (const auto& pod : report.pods) {
@@ -173,6 +176,7 @@ ordered report_json(const RunReport& report) {
     for (const auto& check : report.checks) checks.push_back(to_json(check));
     out["checks"] = checks;
   }
+  if (!report.skipped_checks.empty()) out["skippedChecks"] = report.skipped_checks;
   out["pods"] = pods;
   out["story"] = story_json(report.story);
   return out;
@@ -184,6 +188,10 @@ Duration RunReport::duration() const {
   WallTime last = began;
   for (const auto& step : steps) last = std::max(last, step.ended);
   return last - began;
+}
+
+std::size_t RunReport::skipped_steps() const {
+  return static_cast<std::size_t>(std::ranges::count_if(steps, &StepOutcome::is_skipped));
 }
 
 std::string verdict_name(Verdict verdict) {
@@ -223,6 +231,7 @@ std::string verdict_line(const RunReport& report) {
   if (report.shuffle_seed) mode += fmt::format(", shuffle {}", *report.shuffle_seed);
   std::string text = fmt::format("{} ({}): {}, {} step{}", report.scenario, mode, verdict_name(report.verdict),
                                  report.steps.size(), report.steps.size() == 1 ? "" : "s");
+  if (report.skipped_steps() > 0) text += fmt::format(" ({} skipped under faults)", report.skipped_steps());
   if (!report.message.empty()) text += ": " + report.message;
   return printable(text);
 }

@@ -44,6 +44,7 @@ struct RunReport {
   std::vector<UnrunStep> unrun;
   std::vector<CheckOutcome> checks;  // of spec.checks
   std::string command;               // the command that repeats the run; "" when it was not started from a command line
+  std::vector<std::string> skipped_checks;     // the names of those spec.checks that are left out because of faults
   std::optional<ReportedViolation> violation;  // the first violation
   std::vector<std::string> causes;             // the commits that led to the violation or failure, newest first
   std::vector<ReportedFault> faults;           // faults that were injected
@@ -63,6 +64,8 @@ struct RunReport {
 
   // From the first event to the end of the last step.
   Duration duration() const;
+  // How many of `steps` were skipped because of faults.
+  std::size_t skipped_steps() const;
 };
 
 // How much the text tells.

@@ -52,6 +52,7 @@ StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scena
     const auto step = std::ranges::find(next, scenario.steps.end(), outcome.text, &Step::text);
     if (step == scenario.steps.end()) continue;
     next = step + 1;
+    if (outcome.is_skipped) continue;
     if (auto sentence = sentence_about(*step, outcome)) frame.outside.push_back(std::move(*sentence));
     if (auto switched = switch_by(*step, outcome)) frame.switches.push_back(std::move(*switched));
     if (step->refusal && outcome.verdict == Verdict::kPassed) {
@@ -100,10 +101,21 @@ void note_begun_step(std::vector<StepOutcome>& steps, const Step& step, WallTime
   steps.push_back({step.text, step.line, Verdict::kError, kInterruptedMessage, now, now});
 }
 
+void note_outcome(RunReport& report, ScenarioOutcome outcome) {
+  report.verdict = outcome.verdict;
+  report.steps = std::move(outcome.steps);
+  report.checks = std::move(outcome.checks);
+  report.skipped_checks = std::move(outcome.skipped_checks);
+}
+
 void note_unrun_steps(RunReport& report, const Scenario& scenario) {
-  for (std::size_t i = report.steps.size(); i < scenario.steps.size(); ++i) {
-    report.unrun.push_back({scenario.steps[i].text, scenario.steps[i].line});
+  // The steps of an interrupted run lack those that were skipped, so their number does not say where it ended.
+  auto next = scenario.steps.begin();
+  for (const auto& outcome : report.steps) {
+    const auto step = std::ranges::find(next, scenario.steps.end(), outcome.text, &Step::text);
+    if (step != scenario.steps.end()) next = step + 1;
   }
+  for (; next != scenario.steps.end(); ++next) report.unrun.push_back({next->text, next->line});
 }
 
 }  // namespace kubeloop::simulator

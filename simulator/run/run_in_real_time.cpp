@@ -133,9 +133,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
     }
     auto outcome = co_await run_steps(context, scenario, on_step);
     co_await sleep_for(env, kRealSettle);
-    report.verdict = outcome.verdict;
-    report.steps = std::move(outcome.steps);
-    report.checks = std::move(outcome.checks);
+    note_outcome(report, std::move(outcome));
   } catch (...) {
     error = std::current_exception();
     report.verdict = Verdict::kError;

@@ -102,6 +102,8 @@ void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecor
 StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scenario, const std::string& store);
 // Keeps `steps` such that it could stand in the report if the run were interrupted during this step, which begins.
 void note_begun_step(std::vector<StepOutcome>& steps, const Step& step, WallTime now);
+// Moves the verdict, the steps and the checks into the report.
+void note_outcome(RunReport& report, ScenarioOutcome outcome);
 // Lists the steps that the run did not reach.
 void note_unrun_steps(RunReport& report, const Scenario& scenario);
 

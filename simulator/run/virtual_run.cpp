@@ -163,10 +163,8 @@ awaitable<void> VirtualRun::run_phases() {
   auto outcome = co_await run_steps(context, scenario_, on_step);
   const Instant end = std::max(env_.clock.now() + kVirtualSettle, Instant{} + options_.lasts);
   co_await sleep_until(env_, end);
-  report_.verdict = outcome.verdict;
-  report_.steps = std::move(outcome.steps);
-  report_.checks = std::move(outcome.checks);
-  bool is_late = outcome.verdict == Verdict::kTimeout || outcome.verdict == Verdict::kAssertion;
+  note_outcome(report_, std::move(outcome));
+  bool is_late = report_.verdict == Verdict::kTimeout || report_.verdict == Verdict::kAssertion;
   if (healed && is_late) report_.verdict = Verdict::kLiveness;
   if (!healed) fill_report();
   if (options_.after_steps) options_.after_steps(cluster_);

@@ -24,6 +24,12 @@ bool is_unreliable_under_faults(const Check& check) {
   return check.is_affected_by_faults() || needs_history(check);
 }
 
+CheckSteps::Judged skipped() {
+  CheckSteps::Judged judged;
+  judged.is_skipped = true;
+  return judged;
+}
+
 }  // namespace
 
 bool follows_changes(const Scenario& scenario) {
@@ -58,7 +64,7 @@ awaitable<CheckSteps::Judged> CheckSteps::prepare(const Scenario& scenario) {
 }
 
 awaitable<CheckSteps::Judged> CheckSteps::run(const WaitStep& step) {
-  if (runs_under_faults() && is_unreliable_under_faults(step.expected)) co_return Judged();
+  if (runs_under_faults() && is_unreliable_under_faults(step.expected)) co_return skipped();
   Instant began = context_.env.clock.now();
   Instant deadline = context_.wait_policy.deadline(began, step.within);
   auto result = co_await runner_.wait_until_true(step.expected, step.within, deadline);
@@ -71,7 +77,7 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const WaitStep& step) {
 }
 
 awaitable<CheckSteps::Judged> CheckSteps::run(const AssertStep& step) {
-  if (runs_under_faults() && is_unreliable_under_faults(step.expected)) co_return Judged();
+  if (runs_under_faults() && is_unreliable_under_faults(step.expected)) co_return skipped();
   if (context_.wait_policy.is_lenient) {
     Instant deadline = context_.wait_policy.deadline(context_.env.clock.now(), kAssertTimeUnderFaults);
     auto result = co_await runner_.wait_until_true(step.expected, kAssertTimeUnderFaults, deadline);
@@ -84,7 +90,7 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const AssertStep& step) {
 }
 
 awaitable<CheckSteps::Judged> CheckSteps::run(const InvariantStep& step, std::size_t number) {
-  if (runs_under_faults() && is_unreliable_under_faults(step.check)) co_return Judged();
+  if (runs_under_faults() && is_unreliable_under_faults(step.check)) co_return skipped();
   auto mode = step.is_never ? SpanCheck::Mode::kNever : SpanCheck::Mode::kAlways;
   std::function<void()> on_update = [this] { find_violation(); };
   auto span = co_await runner_.start_span(step.check, mode, on_update);
@@ -102,7 +108,7 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const InvariantStep& step, std::si
 }
 
 awaitable<CheckSteps::Judged> CheckSteps::run(const EventuallyStep& step, std::size_t number) {
-  if (runs_under_faults() && is_unreliable_under_faults(step.check)) co_return Judged();
+  if (runs_under_faults() && is_unreliable_under_faults(step.check)) co_return skipped();
   BackgroundCheck background;
   background.check = &step.check;
   background.number = number;
@@ -177,7 +183,10 @@ awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& ou
   }
   Duration at_least = context_.wait_policy.is_lenient ? kAssertTimeUnderFaults : Duration::zero();
   for (const auto& named : scenario.checks) {
-    if (runs_under_faults() && is_unreliable_under_faults(named.check)) continue;
+    if (runs_under_faults() && is_unreliable_under_faults(named.check)) {
+      outcome.skipped_checks.push_back(named.name);
+      continue;
+    }
     auto judged = co_await runner_.judge(named, at_least);
     if (!judged.is_passed() && outcome.verdict == Verdict::kPassed) outcome.verdict = Verdict::kAssertion;
     outcome.checks.push_back(std::move(judged));

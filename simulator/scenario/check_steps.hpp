@@ -22,6 +22,7 @@ class CheckSteps {
   struct Judged {
     Verdict verdict = Verdict::kPassed;
     std::string message;
+    bool is_skipped = false;
 
     Judged() = default;
     Judged(Verdict v, std::string m) : verdict(v), message(std::move(m)) {}

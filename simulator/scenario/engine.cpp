@@ -24,6 +24,7 @@ struct Outcome {
   std::string message;
   bool is_missing = false;  // the object to act on does not exist
   int code = 0;             // the HTTP status with which the server has refused a request
+  bool is_skipped = false;
 
   Outcome() = default;
   Outcome(Verdict v, std::string m) : verdict(v), message(std::move(m)) {}
@@ -59,7 +60,9 @@ Outcome judge_refusal(const Refusal& expected, const Outcome& outcome) {
 }
 
 Outcome outcome_of(CheckSteps::Judged judged) {
-  return Outcome(judged.verdict, std::move(judged.message));
+  Outcome outcome(judged.verdict, std::move(judged.message));
+  outcome.is_skipped = judged.is_skipped;
+  return outcome;
 }
 
 Outcome outcome_of(const Result<void>& result) {
@@ -370,13 +373,19 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
   Instant first = env.clock.now();
   for (const auto& step : scenario.steps) {
     co_await wait_for_begin(env, step, first);
-    if (is_skipped(context, step)) continue;
-    if (on_step) on_step(step);
+    const bool is_left_out = is_skipped(context, step);
+    if (on_step && !is_left_out) on_step(step);
     StepOutcome result;
     result.text = step.text;
     result.line = step.line;
     result.started = env.clock.wall();
     result.next_event = context.flow.next();
+    if (is_left_out) {
+      result.ended = result.started;
+      result.is_skipped = true;
+      outcome.steps.push_back(result);
+      continue;
+    }
     auto ran =
         co_await runner.checks().run_unless_violated(run_with_retries(runner, context, step, outcome.steps.size()));
     if (runner.checks().record_violation(outcome)) co_return;
@@ -385,6 +394,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     std::string problem = runner.background().problem();
     if (done.verdict == Verdict::kPassed && !problem.empty()) done = Outcome(Verdict::kError, problem);
     result.verdict = done.verdict;
+    result.is_skipped = done.is_skipped;
     const bool is_refused = step.refusal && done.verdict == Verdict::kPassed;
     if (is_refused) {
       result.refusal = std::move(done.message);

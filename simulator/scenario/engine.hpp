@@ -38,12 +38,14 @@ struct StepOutcome {
   WallTime started{}, ended{};
   std::string refusal{};  // the server's message, if it has refused the step as it had to
   std::uint64_t next_event = 0;  // of the flow log, when it began; in virtual time, many steps begin at one instant
+  bool is_skipped = false;       // because of faults; its verdict is then kPassed, since it does not fail the run
 };
 
 struct ScenarioOutcome {
   Verdict verdict = Verdict::kPassed;
-  std::vector<StepOutcome> steps;    // only those that were run
-  std::vector<CheckOutcome> checks;  // of spec.checks; empty when a step failed
+  std::vector<StepOutcome> steps;           // only those that were reached
+  std::vector<CheckOutcome> checks;         // of spec.checks; empty when a step failed
+  std::vector<std::string> skipped_checks;  // the names of those that are left out because of faults
 };
 
 // How long steps may wait. While faults are injected that are not steps of the scenario, time limits count from the end
@@ -67,7 +69,7 @@ struct StepContext {
   std::function<void(std::int64_t done, std::int64_t all)> progress = nullptr;  // during steps with many objects
 };
 
-// Stops at the first step that fails. Calls `on_step` before each step.
+// Stops at the first step that fails. Calls `on_step` before each step, unless `underFaults: false` skips it.
 awaitable<ScenarioOutcome> run_steps(StepContext context, const Scenario& scenario,
                                      std::function<void(const Step&)> on_step);
 

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "simulator/report/formats.hpp"
 #include "simulator/run/run_scenario.hpp"
 #include "tests/support/effort.hpp"
 
@@ -194,6 +195,38 @@ TEST_CASE("under random faults, no check of events is judged") {
     CHECK(run_standing(scenario).verdict == Verdict::kAssertion);
     CHECK(run_in_virtual_time(scenario, options).verdict == Verdict::kPassed);
   }
+}
+
+TEST_CASE("what is left out under random faults is reported as skipped, and the story does not confirm it") {
+  const auto scenario = standing_scenario(R"(
+  - {name: left out, underFaults: false, sleep: 1s}
+  - {name: many events, assert: {objects: events, count: 1000}}
+  - {name: two nodes, wait: {objects: nodes, count: 2, within: 60s}}
+  checks:
+  - {name: no events, objects: events, count: 0}
+)",
+                                          "  steps:");
+  VirtualRunOptions options;
+  options.draws_faults = true;
+  const auto report = run_in_virtual_time(scenario, options);
+  REQUIRE_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+  CHECK(report.unrun.empty());
+  CHECK(verdict_line(report).ends_with("passed, 3 steps (2 skipped under faults)"));
+
+  const std::string story = to_text(report, Verbosity::kPlain);
+  CHECK(story.contains("confirms: two nodes"));
+  CHECK_FALSE(story.contains("many events"));
+  CHECK_FALSE(story.contains("left out"));
+  CHECK(story.contains("skip no events: not judged under faults"));
+  CHECK(to_text(report, Verbosity::kRequests).contains("  skip l."));
+
+  const auto written = nlohmann::json::parse(to_json_text({report}))["scenarios"][0];
+  CHECK(written["steps"][0].value("skipped", false));
+  CHECK(written["steps"][1].value("skipped", false));
+  CHECK_FALSE(written["steps"][2].contains("skipped"));
+  CHECK(written["skippedChecks"] == nlohmann::json::array({"no events"}));
+  CHECK(to_junit({report}).contains(R"(tests="4" failures="0" errors="0" skipped="3")"));
+  CHECK(to_html({report}).contains("3 steps, 2 skipped under faults"));
 }
 
 TEST_CASE("states that nobody could see are an error, but under random faults only a remark") {
