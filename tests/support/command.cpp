@@ -13,6 +13,8 @@
 #include <fstream>
 #include <iterator>
 #include <regex>
+#include <string_view>
+#include <utility>
 
 namespace kubeloop::tests {
 namespace {
@@ -43,6 +45,13 @@ bool drain(int fd, std::string& into) {
   return n > 0;
 }
 
+// Writes what fits into the pipe and takes it from `rest`. Closes the pipe after the last byte, and sets `fd` to -1.
+void feed(int& fd, std::string_view& rest) {
+  const auto n = write(fd, rest.data(), rest.size());
+  if (n > 0) rest.remove_prefix(static_cast<std::size_t>(n));
+  if (rest.empty()) close(std::exchange(fd, -1));
+}
+
 int exit_code(int status) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
@@ -54,20 +63,23 @@ CommandResult run_command(const std::vector<std::string>& argv, const std::map<s
   int in[2], out[2], err[2];
   if (pipe2(in, O_CLOEXEC) || pipe2(out, O_CLOEXEC) || pipe2(err, O_CLOEXEC)) std::abort();
   pid_t pid = start(argv, environment, in[0], out[1], err[1]);
-  close(in[0]);
+  // in[0] stays open: a write to a pipe without a reader would end the test with SIGPIPE.
   close(out[1]);
   close(err[1]);
-  [[maybe_unused]] auto written = write(in[1], input.data(), input.size());
-  close(in[1]);
+  fcntl(in[1], F_SETFL, O_NONBLOCK);
+  std::string_view unwritten = input;
   CommandResult result;
   bool has_out = true, has_err = true;
   int left_ms = timeout_seconds * 1000;
   while ((has_out || has_err) && left_ms > 0) {
-    pollfd fds[2] = {{has_out ? out[0] : -1, POLLIN, 0}, {has_err ? err[0] : -1, POLLIN, 0}};
-    if (poll(fds, 2, kPollStepMs) == 0) left_ms -= kPollStepMs;
+    pollfd fds[3] = {{has_out ? out[0] : -1, POLLIN, 0}, {has_err ? err[0] : -1, POLLIN, 0}, {in[1], POLLOUT, 0}};
+    if (poll(fds, 3, kPollStepMs) == 0) left_ms -= kPollStepMs;
     if (fds[0].revents) has_out = drain(out[0], result.out);
     if (fds[1].revents) has_err = drain(err[0], result.err);
+    if (fds[2].revents) feed(in[1], unwritten);
   }
+  close(in[0]);
+  if (in[1] >= 0) close(in[1]);
   if (left_ms <= 0) {
     result.is_timed_out = true;
     ::kill(pid, SIGKILL);
