@@ -94,7 +94,7 @@ std::vector<Mistake> component_mistakes() {
       {"kubelet-forgets-deletion", "a restarted kubelet ignores pods that are being deleted",
        "tests/simulation/scenarios/kubelet-restart.yaml", "step"},
       {"kubelet-forgets-containers", "a restarted kubelet starts the containers of running pods again",
-       "tests/simulation/scenarios/kubelet-restart.yaml", "phases-never-go-back"},
+       "tests/simulation/scenarios/kubelet-restart.yaml", "step"},
       {"kubelet-gives-up-on-status", "a pod status that the hub refused is not written again",
        "tests/simulation/scenarios/refused-status.yaml", "step"},
   };

@@ -19,6 +19,7 @@ spec:
       - {apiVersion: v1, kind: Pod, metadata: {name: stays, labels: {app: web}}, spec: {containers: [{name: app, image: "nginx:1.27"}]}}
       - {apiVersion: v1, kind: Pod, metadata: {name: goes, labels: {app: web}}, spec: {terminationGracePeriodSeconds: 20, containers: [{name: app, image: "nginx:1.27"}]}}
   - wait: {objects: pods, selector: app=web, count: 2, condition: Ready, within: 60s}
+  - always: {object: pod/default/stays, unchanged: [status.containerStatuses, status.podIP]}
   - delete: {object: pod/default/goes}
   - component: {kill: kubelet-sim}
   - sleep: 3s
