@@ -316,6 +316,36 @@ TEST_CASE("yaml: writing") {
   }
 }
 
+TEST_CASE("yaml: as in kubectl, a long key and one of several lines get a question mark") {
+  const std::string fits(128, 'k');
+  const std::string key(129, 'k');
+  CHECK(to_yaml({{fits, 1}}) == fits + ": 1\n");
+  CHECK(to_yaml({{key, 1}}) == "? " + key + "\n: 1\n");
+  CHECK(to_yaml({{key, json::object()}}) == "? " + key + "\n: {}\n");
+  CHECK(to_yaml({{key, "a\nb\n"}}) == "? " + key + "\n: |\n  a\n  b\n");
+  CHECK(to_yaml({{key, {1, 2}}}) == "? " + key + "\n: - 1\n  - 2\n");
+  CHECK(to_yaml(json::array({{{key, {{"a", 1}, {"b", 2}}}, {"z", 3}}})) ==
+        "- ? " + key + "\n  : a: 1\n    b: 2\n  z: 3\n");
+  CHECK(to_yaml({{"a\nb", 1}}) == "? |-\n  a\n  b\n: 1\n");
+  CHECK(to_yaml({{"a\rb", 1}}) == "? \"a\\rb\"\n: 1\n");
+}
+
+TEST_CASE("yaml: keys of any length are read back unchanged") {
+  const json members = json::parse(R"([1, null, "a\nb\n\n", {}, [1, [2]], {"a": {"b": 1}, "c": [1]}])");
+  for (const std::string_view part : {"k", "\x01", "a\t", "a b", "a: ", "a\n", "- ", "\u00e4"}) {
+    for (const std::size_t bytes : {128U, 129U, 600U, 1025U, 5000U}) {
+      std::string key;
+      while (key.size() < bytes) key += part;
+      for (const json& member : members) {
+        const json value = {{key, member}, {"list", json::array({{{key, member}, {"z", 1}}})}};
+        const std::string yaml = to_yaml(value);
+        CAPTURE(yaml);
+        REQUIRE(parse_one(yaml) == value);
+      }
+    }
+  }
+}
+
 TEST_CASE("yaml: written text is read back unchanged") {
   Rng rng(99);
   for (int i = 0; i < effort(1'000, 20'000); ++i) {

@@ -112,12 +112,12 @@ std::string literal(std::string_view text, std::size_t indent) {
 }
 
 // `indent` is for the lines of a block scalar.
-std::string scalar(const json& value, std::size_t indent, bool is_key) {
+std::string scalar(const json& value, std::size_t indent) {
   if (!value.is_string()) return value.dump();
   const auto& text = value.get_ref<const std::string&>();
   if (has_unprintable(text)) return double_quoted(text);
   if (!text.empty() && is_plain(text)) return has_other_type(text) ? double_quoted(text) : text;
-  if (!is_key && !text.empty() && can_be_literal(text)) return literal(text, indent);
+  if (!text.empty() && can_be_literal(text)) return literal(text, indent);
   for (char c : text) {
     if (is_control(c)) return double_quoted(text);
   }
@@ -154,30 +154,50 @@ bool is_block(const json& value) {
   return value.is_structured() && !value.empty();
 }
 
-// Writes the lines of a map or list. With `is_continued`, the first one continues the current line (after "- ").
+// Whether the key is written as "? KEY", with ": VALUE" on the next line. The rule is that of Kubernetes' writer.
+// Without the mark, YAML allows a key one line of 1024 characters, which 128 bytes fit even if all of them are escaped.
+bool is_explicit_key(std::string_view key) {
+  constexpr std::size_t kMaxSimpleKeyBytes = 128;
+  return key.size() > kMaxSimpleKeyBytes || key.contains('\n') || key.contains('\r');
+}
+
+void write_block(std::string& out, const json& value, std::size_t indent, bool is_continued);
+
+// Writes "- ", "? " or ": ", and the value, which begins on the same line.
+void write_marked(std::string& out, std::string_view mark, const json& value, std::size_t indent) {
+  out += mark;
+  if (is_block(value)) {
+    write_block(out, value, indent + 2, true);
+  } else {
+    append_folded(out, scalar(value, indent + 2), indent + 2);
+    out += '\n';
+  }
+}
+
+// Writes the lines of a map or list. With `is_continued`, the first one continues the current line (after a mark).
 void write_block(std::string& out, const json& value, std::size_t indent, bool is_continued) {
   if (value.is_array()) {
     for (const auto& element : value) {
       if (!std::exchange(is_continued, false)) out.append(indent, ' ');
-      out += "- ";
-      if (is_block(element)) {
-        write_block(out, element, indent + 2, true);
-      } else {
-        append_folded(out, scalar(element, indent + 2, false), indent + 2);
-        out += '\n';
-      }
+      write_marked(out, "- ", element, indent);
     }
     return;
   }
   for (const auto& [key, member] : value.items()) {
     if (!std::exchange(is_continued, false)) out.append(indent, ' ');
-    out += scalar(json(key), indent, true) + ":";
+    if (is_explicit_key(key)) {
+      write_marked(out, "? ", json(key), indent);
+      out.append(indent, ' ');
+      write_marked(out, ": ", member, indent);
+      continue;
+    }
+    out += scalar(json(key), indent) + ":";
     if (is_block(member)) {
       out += '\n';
       write_block(out, member, member.is_array() ? indent : indent + 2, false);
     } else {
       out += ' ';
-      append_folded(out, scalar(member, indent + 2, false), indent + 2);
+      append_folded(out, scalar(member, indent + 2), indent + 2);
       out += '\n';
     }
   }
@@ -186,7 +206,7 @@ void write_block(std::string& out, const json& value, std::size_t indent, bool i
 }  // namespace
 
 std::string to_yaml(const json& value) {
-  if (!is_block(value)) return scalar(value, 2, false) + "\n";
+  if (!is_block(value)) return scalar(value, 2) + "\n";
   std::string out;
   write_block(out, value, 0, false);
   return out;
