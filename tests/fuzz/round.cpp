@@ -107,6 +107,8 @@ awaitable<void> Round::attack() {
     auto outcome = co_await connection.send(shot);
     --busy_;
     judge(outcome, shot, number);
+    // A shot has deleted it. Every pod would wait for it and then be refused, before it is validated.
+    if (outcome.code == 403 && outcome.body.contains("service account fuzz/default:")) co_await prepare();
     if (outcome.took > kSuspicious) co_await measure(connection, shot, number);
   }
 }
