@@ -6,7 +6,7 @@
 
 #include <set>
 
-#include "controller-manager/controller.hpp"
+#include "controller-manager/framework/controller.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"

@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "controller-manager/options.hpp"
+#include "controller-manager/framework/options.hpp"
 #include "libs/base/env.hpp"
 #include "libs/http/transport.hpp"
 

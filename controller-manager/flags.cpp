@@ -4,7 +4,7 @@
 
 #include <charconv>
 
-#include "controller-manager/controller.hpp"
+#include "controller-manager/framework/controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "controller-manager/controller.hpp"
 #include "controller-manager/controller_manager.hpp"
+#include "controller-manager/framework/controller.hpp"
 #include "libs/api/flags/real_flags.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/node_mode.hpp"

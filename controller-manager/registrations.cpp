@@ -1,5 +1,5 @@
 // The list of all controllers, and the rule by which the flag --controllers enables them.
-#include "controller-manager/controller.hpp"
+#include "controller-manager/framework/controller.hpp"
 
 #include <fmt/core.h>
 

@@ -14,9 +14,9 @@
 #include "apiserver/custom/custom_kind.hpp"
 #include "apiserver/negotiation.hpp"
 #include "apiserver/responses.hpp"
+#include "libs/api/openapi/openapi_custom.hpp"
+#include "libs/api/openapi/openapi_v2.hpp"
 #include "libs/api/schema/discovery.hpp"
-#include "libs/api/schema/openapi_custom.hpp"
-#include "libs/api/schema/openapi_v2.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/worker_thread.hpp"
 

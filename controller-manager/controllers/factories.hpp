@@ -3,7 +3,7 @@
 #pragma once
 #include <memory>
 
-#include "controller-manager/controller.hpp"
+#include "controller-manager/framework/controller.hpp"
 
 namespace kubeloop::controller_manager {
 

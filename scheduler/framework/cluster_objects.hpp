@@ -10,8 +10,8 @@
 #include "libs/api/views/apps.hpp"
 #include "libs/api/views/storage.hpp"
 #include "libs/api/views/workload.hpp"
-#include "scheduler/devices/device_index.hpp"
 #include "scheduler/framework/cluster_event.hpp"
+#include "scheduler/framework/device_index.hpp"
 
 namespace kubeloop::scheduler {
 

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "apiserver/admission/options.hpp"
-#include "controller-manager/options.hpp"
+#include "controller-manager/framework/options.hpp"
 #include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election_plan.hpp"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "apiserver/hub.hpp"
-#include "controller-manager/options.hpp"
+#include "controller-manager/framework/options.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/timings.hpp"
 #include "libs/client/leader_election.hpp"

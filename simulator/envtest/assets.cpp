@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "controller-manager/controller.hpp"
+#include "controller-manager/framework/controller.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "simulator/launcher/cluster_directory.hpp"

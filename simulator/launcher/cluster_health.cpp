@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "controller-manager/options.hpp"
+#include "controller-manager/framework/options.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/cancellable.hpp"

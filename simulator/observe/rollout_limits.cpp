@@ -3,7 +3,7 @@
 // that begins with all pods ready, until a disturbance: a pod fails, somebody else deletes one, or a node changes.
 #include <fmt/core.h>
 
-#include "controller-manager/field_values.hpp"
+#include "controller-manager/framework/field_values.hpp"
 #include "simulator/observe/checker.hpp"
 #include "simulator/observe/rest_state.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "controller-manager/controller.hpp"
+#include "controller-manager/framework/controller.hpp"
 #include "libs/client/api_client.hpp"
 #include "simulator/cluster/component_options.hpp"
 #include "simulator/cluster/kubeadm_objects.hpp"

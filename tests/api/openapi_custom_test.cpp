@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "libs/api/schema/openapi_custom.hpp"
-#include "libs/api/schema/openapi_v2.hpp"
+#include "libs/api/openapi/openapi_custom.hpp"
+#include "libs/api/openapi/openapi_v2.hpp"
 
 namespace kubeloop::api {
 namespace {

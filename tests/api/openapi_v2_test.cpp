@@ -1,6 +1,6 @@
 // Tests the document of OpenAPI v2, as JSON and as protobuf. Sources: swagger.json of Kubernetes v1.35, and
 // OpenAPIv2.proto of github.com/google/gnostic-models.
-#include "libs/api/schema/openapi_v2.hpp"
+#include "libs/api/openapi/openapi_v2.hpp"
 
 #include <doctest/doctest.h>
 

@@ -10,8 +10,8 @@
 #include "controller-manager/controllers/deployment/rollout_plan.hpp"
 #include "controller-manager/controllers/deployment/set_state.hpp"
 #include "controller-manager/controllers/deployment/status_plan.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/template_hash.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/template_hash.hpp"
 #include "libs/api/time.hpp"
 
 using namespace kubeloop;

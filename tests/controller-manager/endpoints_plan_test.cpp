@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "controller-manager/controllers/endpoints/subsets.hpp"
-#include "controller-manager/service_endpoints.hpp"
+#include "controller-manager/framework/service_endpoints.hpp"
 #include "libs/api/time.hpp"
 
 using namespace kubeloop;

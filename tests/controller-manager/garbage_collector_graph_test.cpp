@@ -7,7 +7,7 @@
 
 #include "controller-manager/controllers/garbage-collector/graph.hpp"
 #include "controller-manager/controllers/garbage-collector/plan.hpp"
-#include "controller-manager/discovery.hpp"
+#include "controller-manager/framework/discovery.hpp"
 
 using namespace kubeloop;
 using namespace kubeloop::controller_manager;

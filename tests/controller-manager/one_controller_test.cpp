@@ -1,5 +1,5 @@
 // Tests that a controller manager runs only the controllers that the flag --controllers names.
-#include "controller-manager/controller.hpp"
+#include "controller-manager/framework/controller.hpp"
 #include "tests/controller-manager/workload_world.hpp"
 
 using namespace kubeloop;

@@ -6,14 +6,14 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "controller-manager/controller.hpp"
 #include "controller-manager/controllers/node-ipam/plan.hpp"
 #include "controller-manager/controllers/pod-garbage-collector/reconciler.hpp"
 #include "controller-manager/controllers/root-ca-publisher/reconciler.hpp"
 #include "controller-manager/controllers/serviceaccount/reconciler.hpp"
 #include "controller-manager/controllers/taint-eviction/reconciler.hpp"
 #include "controller-manager/controllers/ttl/reconciler.hpp"
-#include "controller-manager/template_hash.hpp"
+#include "controller-manager/framework/controller.hpp"
+#include "controller-manager/framework/template_hash.hpp"
 #include "tests/support/command.hpp"
 
 using namespace kubeloop;

@@ -2,7 +2,7 @@
 #include "tests/controller-manager/recorded_run.hpp"
 
 #include "apiserver/feature_gates.hpp"
-#include "controller-manager/discovery.hpp"
+#include "controller-manager/framework/discovery.hpp"
 #include "libs/base/text.hpp"
 #include "scheduler/scheduler.hpp"
 #include "tests/controller-manager/scripted_kubelets.hpp"

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "controller-manager/controllers/replicaset/plan.hpp"
-#include "controller-manager/runner.hpp"
+#include "controller-manager/framework/runner.hpp"
 #include "libs/api/time.hpp"
 
 using namespace kubeloop;

@@ -1,5 +1,5 @@
 // Tests the runner: where its updates start from, how it waits for its own writes, and how it retries.
-#include "controller-manager/expectations.hpp"
+#include "controller-manager/framework/expectations.hpp"
 #include "tests/controller-manager/workload_world.hpp"
 
 using namespace kubeloop;

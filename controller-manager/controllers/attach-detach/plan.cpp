@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::controller_manager::attach_detach {

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/volume_rules.hpp"
 

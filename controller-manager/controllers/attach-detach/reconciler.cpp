@@ -2,7 +2,7 @@
 // "node/NAME" for a node whose list of attached volumes has changed.
 #include "controller-manager/controllers/attach-detach/plan.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

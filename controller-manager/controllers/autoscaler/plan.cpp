@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 

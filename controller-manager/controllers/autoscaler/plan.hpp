@@ -6,8 +6,8 @@
 #include <expected>
 #include <memory>
 
-#include "controller-manager/effects.hpp"
-#include "controller-manager/options.hpp"
+#include "controller-manager/framework/effects.hpp"
+#include "controller-manager/framework/options.hpp"
 #include "libs/api/views/autoscaling.hpp"
 #include "libs/api/views/pod.hpp"
 

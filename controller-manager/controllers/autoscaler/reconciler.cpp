@@ -6,8 +6,8 @@
 
 #include "controller-manager/controllers/autoscaler/plan.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/discovery.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/discovery.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::controller_manager {

@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/signing.hpp"

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-#include "controller-manager/field_values.hpp"
+#include "controller-manager/framework/field_values.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"

@@ -1,7 +1,7 @@
 // Decides what becomes of a CertificateSigningRequest: whether it may be approved without a person, whether its signer
 // accepts it, and when it is deleted. Source: the approver, signer and cleaner in Kubernetes' certificates controller.
 #pragma once
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/base/crypto/certificates.hpp"
 
 namespace kubeloop::controller_manager::certificates {

@@ -1,7 +1,7 @@
 // The three controllers of CertificateSigningRequests: the approver, the signer and the cleaner.
 #include "controller-manager/controllers/certificates/plan.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::controller_manager {

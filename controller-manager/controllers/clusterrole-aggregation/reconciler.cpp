@@ -3,7 +3,7 @@
 #include <set>
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::controller_manager {

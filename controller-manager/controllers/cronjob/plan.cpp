@@ -3,9 +3,9 @@
 #include <fmt/core.h>
 
 #include "controller-manager/controllers/cronjob/plan.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/cron_schedule.hpp"
 #include "libs/api/time.hpp"
 

@@ -1,7 +1,7 @@
 // Decides the next step of a CronJob. Pure.
 #pragma once
-#include "controller-manager/effects.hpp"
-#include "controller-manager/object_index.hpp"
+#include "controller-manager/framework/effects.hpp"
+#include "controller-manager/framework/object_index.hpp"
 #include "libs/api/views/apps.hpp"
 #include "libs/api/views/workload.hpp"
 

@@ -3,7 +3,7 @@
 // CronJob's status has that time. Source: Kubernetes' cronjob_controllerv2.
 #include "controller-manager/controllers/cronjob/plan.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -1,8 +1,8 @@
 // Builds the pod of a DaemonSet, with the tolerations that keep it on a troubled node, and matches it with nodes.
 #include "controller-manager/controllers/daemonset/plan.hpp"
 
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/node_rules.hpp"
 

@@ -6,10 +6,10 @@
 
 #include <set>
 
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/references.hpp"
-#include "controller-manager/template_hash.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/references.hpp"
+#include "controller-manager/framework/template_hash.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

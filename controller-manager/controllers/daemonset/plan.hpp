@@ -2,7 +2,7 @@
 // it must not have. When that is settled, a rolling update replaces outdated pods within maxUnavailable or maxSurge.
 // Pure. Source: Kubernetes' daemon_controller and its update.go.
 #pragma once
-#include "controller-manager/workloads/revisions.hpp"
+#include "controller-manager/framework/revisions.hpp"
 #include "libs/api/views/node.hpp"
 
 namespace kubeloop::controller_manager {

@@ -2,7 +2,7 @@
 // node comes or goes, or when its labels or taints change.
 #include "controller-manager/controllers/daemonset/plan.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

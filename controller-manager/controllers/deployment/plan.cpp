@@ -10,7 +10,7 @@
 #include "controller-manager/controllers/deployment/rollout_plan.hpp"
 #include "controller-manager/controllers/deployment/set_state.hpp"
 #include "controller-manager/controllers/deployment/status_plan.hpp"
-#include "controller-manager/template_hash.hpp"
+#include "controller-manager/framework/template_hash.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -3,9 +3,9 @@
 // Kubernetes' deployment controller.
 #include "controller-manager/controllers/deployment/request_bodies.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

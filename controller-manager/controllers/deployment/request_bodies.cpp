@@ -6,9 +6,9 @@
 
 #include "controller-manager/controllers/deployment/set_state.hpp"
 #include "controller-manager/controllers/deployment/status_plan.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/resource.hpp"
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "controller-manager/controllers/deployment/plan.hpp"
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 
 #include <nlohmann/json.hpp>
 

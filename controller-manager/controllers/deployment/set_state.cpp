@@ -6,7 +6,7 @@
 #include <charconv>
 #include <string_view>
 
-#include "controller-manager/field_values.hpp"
+#include "controller-manager/framework/field_values.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -5,8 +5,8 @@
 #include <ranges>
 #include <tuple>
 
-#include "controller-manager/object_index.hpp"
-#include "controller-manager/owned_pods.hpp"
+#include "controller-manager/framework/object_index.hpp"
+#include "controller-manager/framework/owned_pods.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/owned_pods.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/owned_pods.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {

@@ -6,9 +6,9 @@
 #include "controller-manager/controllers/disruption/budget_index.hpp"
 #include "controller-manager/controllers/disruption/plan.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/kind_follower.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/kind_follower.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/views/autoscaling.hpp"
 
 namespace kubeloop::controller_manager {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/effects.hpp"
-#include "controller-manager/service_endpoints.hpp"
+#include "controller-manager/framework/effects.hpp"
+#include "controller-manager/framework/service_endpoints.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::controller_manager {

@@ -3,8 +3,8 @@
 // Source: Kubernetes' endpoints controller.
 #include "controller-manager/controllers/endpoints/plan.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/service_endpoints.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/service_endpoints.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

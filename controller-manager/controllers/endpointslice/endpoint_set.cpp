@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "controller-manager/owned_pods.hpp"
-#include "controller-manager/service_endpoints.hpp"
+#include "controller-manager/framework/owned_pods.hpp"
+#include "controller-manager/framework/service_endpoints.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::controller_manager {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/service_endpoints.hpp"
+#include "controller-manager/framework/service_endpoints.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/api/views/service.hpp"

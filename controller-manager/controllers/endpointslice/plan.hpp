@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/service_endpoints.hpp"
+#include "controller-manager/framework/service_endpoints.hpp"
 #include "libs/api/views/node.hpp"
 
 namespace kubeloop::controller_manager {

@@ -5,8 +5,8 @@
 
 #include "controller-manager/controllers/endpointslice/slice_object.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/base/planted.hpp"
 
 namespace kubeloop::controller_manager {

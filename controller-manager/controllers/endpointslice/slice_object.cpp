@@ -5,9 +5,9 @@
 #include <nlohmann/json.hpp>
 
 #include "controller-manager/controllers/endpointslice/endpoint_set.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/references.hpp"
-#include "controller-manager/service_endpoints.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/references.hpp"
+#include "controller-manager/framework/service_endpoints.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

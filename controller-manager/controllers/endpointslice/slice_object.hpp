@@ -5,7 +5,7 @@
 #include <string>
 
 #include "controller-manager/controllers/endpointslice/plan.hpp"
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/views/service.hpp"
 #include "libs/base/time.hpp"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "controller-manager/kind_follower.hpp"
+#include "controller-manager/framework/kind_follower.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -11,9 +11,9 @@
 #include <tuple>
 #include <vector>
 
-#include "controller-manager/controller.hpp"
-#include "controller-manager/discovery.hpp"
-#include "controller-manager/kind_watch.hpp"
+#include "controller-manager/framework/controller.hpp"
+#include "controller-manager/framework/discovery.hpp"
+#include "controller-manager/framework/kind_watch.hpp"
 
 namespace kubeloop::controller_manager {
 

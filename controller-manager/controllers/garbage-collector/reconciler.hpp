@@ -13,11 +13,11 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/controller.hpp"
 #include "controller-manager/controllers/garbage-collector/graph.hpp"
 #include "controller-manager/controllers/garbage-collector/monitors.hpp"
 #include "controller-manager/controllers/garbage-collector/plan.hpp"
-#include "controller-manager/kind_follower.hpp"
+#include "controller-manager/framework/controller.hpp"
+#include "controller-manager/framework/kind_follower.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/client/event_recorder.hpp"
 #include "libs/client/work_queue.hpp"

@@ -1,7 +1,7 @@
 // Decides what the built-in controller of the Gateway API writes: the Service behind which a Gateway listens, and the
 // status of GatewayClasses, Gateways and HTTPRoutes. Pure.
 #pragma once
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/gateway_rules.hpp"
 
 namespace kubeloop::controller_manager {

@@ -2,7 +2,7 @@
 // sends no request before. Its objects are few and depend on each other, so each change queues them all.
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/gateway/plan.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/client/on_demand_informer.hpp"
 
 namespace kubeloop::controller_manager {

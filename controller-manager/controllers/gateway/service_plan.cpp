@@ -6,7 +6,7 @@
 #include <set>
 
 #include "controller-manager/controllers/gateway/plan.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/text.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/owned_pods.hpp"
+#include "controller-manager/framework/owned_pods.hpp"
 #include "libs/api/views/workload.hpp"
 #include "libs/base/time.hpp"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "controller-manager/controllers/job/assessment.hpp"
-#include "controller-manager/owned_pods.hpp"
+#include "controller-manager/framework/owned_pods.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::controller_manager {

@@ -4,8 +4,8 @@
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/job/request_bodies.hpp"
 #include "controller-manager/controllers/job/sync_plan.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -2,8 +2,8 @@
 #include "controller-manager/controllers/job/sync_plan.hpp"
 
 #include "controller-manager/controllers/job/request_bodies.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/references.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -2,7 +2,7 @@
 // status, removes the finalizers of ended pods, and writes the status again. Pure, apart from the JobMemory.
 #pragma once
 #include "controller-manager/controllers/job/tracking.hpp"
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 
 namespace kubeloop::controller_manager {
 

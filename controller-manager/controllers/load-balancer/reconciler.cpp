@@ -6,8 +6,8 @@
 #include <set>
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/ingress_rules.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/views/network.hpp"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "controller-manager/field_values.hpp"
+#include "controller-manager/framework/field_values.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/result.hpp"

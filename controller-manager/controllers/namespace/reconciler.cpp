@@ -10,9 +10,9 @@
 
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/namespace/plan.hpp"
-#include "controller-manager/discovery.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/discovery.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/base/planted.hpp"
 
 namespace kubeloop::controller_manager {

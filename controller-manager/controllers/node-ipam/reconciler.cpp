@@ -3,8 +3,8 @@
 // allocator in Kubernetes.
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/node-ipam/plan.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

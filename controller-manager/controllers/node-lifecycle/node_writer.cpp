@@ -1,8 +1,8 @@
 // Builds the changes to the conditions and taints of nodes, and to the condition of their pods.
 #include "controller-manager/controllers/node-lifecycle/node_writer.hpp"
 
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {

@@ -2,7 +2,7 @@
 // that no heartbeat and no other taint is lost. Pure.
 #pragma once
 #include "controller-manager/controllers/node-lifecycle/node_plan.hpp"
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/views/pod.hpp"
 
 namespace kubeloop::controller_manager {

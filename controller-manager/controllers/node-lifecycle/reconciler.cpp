@@ -7,8 +7,8 @@
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/node-lifecycle/node_writer.hpp"
 #include "controller-manager/controllers/node-lifecycle/zone_plan.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/node_rules.hpp"
 
 namespace kubeloop::controller_manager {

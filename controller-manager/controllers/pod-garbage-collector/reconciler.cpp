@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

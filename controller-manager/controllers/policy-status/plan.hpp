@@ -3,7 +3,7 @@
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include "controller-manager/discovery.hpp"
+#include "controller-manager/framework/discovery.hpp"
 #include "libs/cel/type.hpp"
 
 namespace kubeloop::controller_manager {

@@ -2,7 +2,7 @@
 // of the objects. Source: Kubernetes' validatingadmissionpolicystatus controller.
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/policy-status/plan.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <tuple>
 
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/time.hpp"
 

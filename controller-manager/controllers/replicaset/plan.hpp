@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "controller-manager/controllers/replicaset/pod_tally.hpp"
-#include "controller-manager/owned_pods.hpp"
+#include "controller-manager/framework/owned_pods.hpp"
 #include "libs/api/views/workload.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"

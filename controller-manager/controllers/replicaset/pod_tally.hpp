@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "controller-manager/owned_pods.hpp"
+#include "controller-manager/framework/owned_pods.hpp"
 #include "libs/api/views/workload.hpp"
 #include "libs/base/time.hpp"
 

@@ -5,9 +5,9 @@
 
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/replicaset/plan.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/base/planted.hpp"
 
 namespace kubeloop::controller_manager {

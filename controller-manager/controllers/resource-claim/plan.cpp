@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/device_rules.hpp"
 #include "libs/base/rng.hpp"
 

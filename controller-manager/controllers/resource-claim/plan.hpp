@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/views/devices.hpp"
 
 namespace kubeloop::controller_manager {

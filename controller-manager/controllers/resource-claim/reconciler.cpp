@@ -2,7 +2,7 @@
 // about both.
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/resource-claim/plan.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/device_rules.hpp"
 
 namespace kubeloop::controller_manager {

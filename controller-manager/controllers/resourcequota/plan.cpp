@@ -5,7 +5,7 @@
 
 #include <utility>
 
-#include "controller-manager/object_index.hpp"
+#include "controller-manager/framework/object_index.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -1,10 +1,10 @@
 // Watches the kinds that quotas count, and writes the status of each ResourceQuota whose usage or spec has changed.
-#include "controller-manager/controllers/resourcequota/reconciler.hpp"
 #include "controller-manager/controllers/factories.hpp"
+#include "controller-manager/controllers/resourcequota/reconciler.hpp"
 
 #include <algorithm>
 
-#include "controller-manager/object_index.hpp"
+#include "controller-manager/framework/object_index.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/planted.hpp"
 

@@ -9,8 +9,8 @@
 #include <string>
 
 #include "controller-manager/controllers/resourcequota/plan.hpp"
-#include "controller-manager/kind_follower.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/kind_follower.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/views/storage.hpp"
 
 namespace kubeloop::controller_manager {

@@ -2,8 +2,8 @@
 #include "controller-manager/controllers/root-ca-publisher/reconciler.hpp"
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -2,7 +2,7 @@
 // that pods use to verify the API server; restores it if it is deleted or changed. Source: Kubernetes' root CA
 // certificate publisher.
 #pragma once
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/views/core.hpp"
 
 namespace kubeloop::controller_manager {

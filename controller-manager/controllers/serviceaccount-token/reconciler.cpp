@@ -2,8 +2,8 @@
 // it when that account is gone. The hub signs the token and binds it to the Secret, so it is valid as long as the
 // Secret exists. Source: Kubernetes' tokens controller.
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/crypto/encoding.hpp"
 

@@ -2,7 +2,7 @@
 #include "controller-manager/controllers/serviceaccount/reconciler.hpp"
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -1,7 +1,7 @@
 // The service account controller: keeps a ServiceAccount `default` in every active namespace; recreates it if it is
 // deleted. Source: Kubernetes' serviceaccounts controller.
 #pragma once
-#include "controller-manager/object_writes.hpp"
+#include "controller-manager/framework/object_writes.hpp"
 #include "libs/api/views/core.hpp"
 
 namespace kubeloop::controller_manager {

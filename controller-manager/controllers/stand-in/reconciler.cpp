@@ -2,8 +2,8 @@
 // with the label kStandInLabel it keeps one pod of the same name, so that an evicted pod comes back and needs a node
 // again.
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 
 namespace kubeloop::controller_manager {
 

@@ -6,8 +6,8 @@
 
 #include <charconv>
 
-#include "controller-manager/references.hpp"
-#include "controller-manager/workloads/revisions.hpp"
+#include "controller-manager/framework/references.hpp"
+#include "controller-manager/framework/revisions.hpp"
 
 namespace kubeloop::controller_manager {
 

@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/references.hpp"
-#include "controller-manager/template_hash.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/references.hpp"
+#include "controller-manager/framework/template_hash.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::controller_manager {

@@ -2,7 +2,7 @@
 // from the highest down, and then replaces outdated pods from the highest down. With the policy OrderedReady every step
 // waits until the members before it are available. Pure. Source: Kubernetes' stateful_set_control.
 #pragma once
-#include "controller-manager/workloads/revisions.hpp"
+#include "controller-manager/framework/revisions.hpp"
 #include "libs/api/views/storage.hpp"
 
 namespace kubeloop::controller_manager {

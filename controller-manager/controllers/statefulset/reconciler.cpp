@@ -2,7 +2,7 @@
 // replaces a pod before the old one is gone, even if its node is lost.
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/statefulset/plan.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "controller-manager/controllers/volume-binder/plan.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager::storage_driver {

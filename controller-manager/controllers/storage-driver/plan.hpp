@@ -4,7 +4,7 @@
 #pragma once
 #include <string_view>
 
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/volume_rules.hpp"
 

@@ -4,7 +4,7 @@
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/storage-driver/plan.hpp"
 #include "controller-manager/controllers/volume-binder/plan.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/volume_rules.hpp"
 
 namespace kubeloop::controller_manager {

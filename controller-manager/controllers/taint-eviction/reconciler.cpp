@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/object_writes.hpp"
-#include "controller-manager/plan_controller.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/object_writes.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/node_rules.hpp"
 
 namespace kubeloop::controller_manager {

@@ -2,7 +2,7 @@
 #include "controller-manager/controllers/ttl-after-finished/reconciler.hpp"
 
 #include "controller-manager/controllers/factories.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "controller-manager/controllers/volume-binder/plan.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/references.hpp"
 #include "libs/api/quantity.hpp"
 
 namespace kubeloop::controller_manager::binder {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "controller-manager/effects.hpp"
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/volume_rules.hpp"
 
 namespace kubeloop::controller_manager::binder {

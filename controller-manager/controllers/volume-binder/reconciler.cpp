@@ -2,7 +2,7 @@
 // ("name") in one queue. Kubernetes looks at all of them every 15 s; here each change queues those that it can affect.
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/volume-binder/plan.hpp"
-#include "controller-manager/plan_controller.hpp"
+#include "controller-manager/framework/plan_controller.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {

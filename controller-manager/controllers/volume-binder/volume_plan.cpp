@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include "controller-manager/controllers/volume-binder/plan.hpp"
-#include "controller-manager/field_values.hpp"
-#include "controller-manager/references.hpp"
+#include "controller-manager/framework/field_values.hpp"
+#include "controller-manager/framework/references.hpp"
 
 namespace kubeloop::controller_manager::binder {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "libs/api/ip_address.hpp"
 #include "libs/api/rules/ip_forms.hpp"
-#include "libs/api/rules/rule.hpp"
+#include "libs/api/schema/rule.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
 

@@ -11,7 +11,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/field_error.hpp"
 #include "libs/api/rules/internal_form.hpp"
-#include "libs/api/rules/rule.hpp"
+#include "libs/api/schema/rule.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::api {

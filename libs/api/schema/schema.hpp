@@ -13,7 +13,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "libs/api/rules/rule.hpp"
+#include "libs/api/schema/rule.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::api {

@@ -1,0 +1,84 @@
+// Converts percentages, empty values and conditions to and from the form that they have in API objects.
+#include "controller-manager/framework/field_values.hpp"
+
+#include <charconv>
+#include <nlohmann/json.hpp>
+
+#include "libs/api/time.hpp"
+
+namespace kubeloop::controller_manager {
+namespace {
+
+using nlohmann::json;
+
+json condition_json(const api::Condition& condition) {
+  json result = json::object();
+  result["type"] = condition.type;
+  result["status"] = condition.status;
+  for (const auto& [key, value] :
+       {std::pair("lastProbeTime", &condition.lastProbeTime), std::pair("lastUpdateTime", &condition.lastUpdateTime),
+        std::pair("lastTransitionTime", &condition.lastTransitionTime), std::pair("reason", &condition.reason),
+        std::pair("message", &condition.message)}) {
+    if (!value->empty()) result[key] = *value;
+  }
+  return result;
+}
+
+}  // namespace
+
+std::optional<std::int64_t> int_or_percent(const std::string& text, std::int64_t total, bool rounds_up) {
+  const char* end = text.data() + text.size() - (is_percent(text) ? 1 : 0);
+  std::int64_t number = 0;
+  auto [at, error] = std::from_chars(text.data(), end, number);
+  if (error != std::errc() || at != end) return std::nullopt;
+  if (!is_percent(text)) return number;
+  std::int64_t hundredths = number * total;
+  return (hundredths + (rounds_up && hundredths > 0 ? 99 : 0)) / 100;
+}
+
+json null_if_zero(std::int64_t count) {
+  return count == 0 ? json() : json(count);
+}
+json null_if_empty(const std::string& text) {
+  return text.empty() ? json() : json(text);
+}
+json null_if_empty(const std::vector<std::string>& list) {
+  return list.empty() ? json() : json(list);
+}
+
+json map_patch(const api::StringMap& before, const api::StringMap& after) {
+  json patch = json::object();
+  for (const auto& [key, value] : before) {
+    if (!after.contains(key)) patch[key] = nullptr;
+  }
+  for (const auto& [key, value] : after) {
+    auto it = before.find(key);
+    if (it == before.end() || it->second != value) patch[key] = value;
+  }
+  return patch;
+}
+
+json conditions_json(const std::vector<api::Condition>& conditions) {
+  json list;
+  for (const auto& condition : conditions) list.push_back(condition_json(condition));
+  return list;
+}
+
+std::optional<json> condition_change(const std::vector<api::Condition>& current, const WantedCondition& wanted,
+                                     WallTime now) {
+  const auto* known = api::find_condition(current, wanted.type);
+  bool is_same_status = known && known->status == wanted.status;
+  if (is_same_status && (wanted.reason.empty() || known->reason == wanted.reason) &&
+      (wanted.message.empty() || known->message == wanted.message)) {
+    return std::nullopt;
+  }
+  json change = json::object();
+  change["type"] = wanted.type;
+  change["status"] = wanted.status;
+  if (!wanted.reason.empty()) change["reason"] = wanted.reason;
+  if (!wanted.message.empty()) change["message"] = wanted.message;
+  if (!is_same_status) change["lastTransitionTime"] = api::format_time(now);
+  return change;
+}
+
+}  // namespace kubeloop::controller_manager

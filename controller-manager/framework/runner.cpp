@@ -1,0 +1,291 @@
+// Turns writes into requests, and their answers into events, expectations and the outcome.
+#include "controller-manager/framework/runner.hpp"
+
+#include <algorithm>
+
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/api/patch/apply_patch.hpp"
+
+namespace kubeloop::controller_manager {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kMostWritesAtOnce = 500;
+constexpr int kMostUpdateTries = 5;
+
+// Source: NamespaceTerminatingCause in Kubernetes' core API, set by the admission plugin NamespaceLifecycle.
+bool is_namespace_terminating(const Status& refusal) {
+  return std::ranges::count(refusal.causes, "NamespaceTerminating", &StatusCause::reason) > 0;
+}
+
+bool creates_objects(const Sequence& sequence) {
+  return std::ranges::count(sequence, Write::Verb::kCreate, &Write::verb) > 0;
+}
+
+// The hub may answer a write that has removed the object with the object's last state.
+bool was_removed(const Write& write, const api::ObjectMeta& answer) {
+  if (answer.deletionTimestamp.empty()) return write.verb == Write::Verb::kDelete;
+  return answer.finalizers.empty() && answer.deletionGracePeriodSeconds.value_or(0) == 0;
+}
+
+std::string target_of(const Write& write) {
+  return write.subresource.empty() ? write.path : write.path + "/" + write.subresource;
+}
+
+// The body of an update, without what the hub keeps anyway, which is most of the text.
+Result<json> updated_object(const api::Object& original, const Write& write) {
+  json object = original.copy_document();
+  if (!api::member_of(object, "metadata").is_object())
+    return failure(500, "InternalError", "the object cannot be read");
+  json& metadata = object["metadata"];
+  if (!write.uid.empty() && metadata["uid"] != write.uid)
+    return failure(404, "NotFound", write.key + " has been replaced");
+  if (!write.revision.empty() && metadata["resourceVersion"] != write.revision)
+    return failure(409, "Conflict", write.key + " has changed since it was read");
+  metadata.erase("managedFields");
+  if (write.subresource == "status") object.erase("spec");
+  if (write.body.is_array()) return api::apply_json_patch(std::move(object), write.body);
+  if (!write.is_strategic) return api::apply_merge_patch(std::move(object), write.body);
+  for (const auto& kind : api::Schema::builtin().kinds()) {
+    if (kind->plural == write.plural) return api::apply_strategic_merge(std::move(object), write.body, *kind->type);
+  }
+  return failure(415, "UnsupportedMediaType", "a strategic merge patch needs a built-in kind");
+}
+
+// If the caller is cancelled, the tasks are cancelled and joined first.
+awaitable<void> run_all(const Env& env, std::vector<awaitable<void>> tasks) {
+  TaskGroup group(env);
+  for (auto& task : tasks) group.spawn("write", std::move(task));
+  tasks.clear();
+  std::exception_ptr error;
+  try {
+    co_await group.join();
+  } catch (...) {
+    error = std::current_exception();
+  }
+  if (!error) co_return;
+  co_await asio::this_coro::throw_if_cancelled(false);
+  co_await group.stop_and_join();
+  std::rethrow_exception(error);
+}
+
+}  // namespace
+
+std::vector<std::int64_t> slow_start_batches(std::int64_t count) {
+  std::vector<std::int64_t> batches;
+  for (std::int64_t batch = 1; count > 0; batch *= 2) {
+    batches.push_back(std::min(batch, count));
+    count -= batches.back();
+  }
+  return batches;
+}
+
+// One turn of one key.
+struct Runner::Turn {
+  std::string key;
+  client::Cause cause;
+  api::ObjectReference subject{};
+  Outcome outcome{};
+
+  Event complete(Event event) const {
+    if (event.about.name.empty()) event.about = subject;
+    return event;
+  }
+};
+
+Runner::Runner(const ControllerContext& context, client::WorkQueue& queue, const char* event_source)
+    : context_(context),
+      client_(context.client),
+      queue_(queue),
+      events_(context.env.child("events"), context.tasks, context.client, event_source, "") {}
+
+void Runner::rely_on(AnyInformer& informer) {
+  if (!informers_.emplace(informer.kind().plural, &informer).second) return;
+  informer.add_metadata_handler([this](const auto* before, const auto* after, std::uint64_t revision) {
+    for (const auto& key :
+         expectations_.observe((after ? after : before)->uid, after ? revision : Expectations::kGone)) {
+      if (auto held = held_.extract(key)) queue_.add(key, std::max(held.mapped().revision, revision));
+    }
+  });
+}
+
+bool Runner::holds_back(const std::string& key, client::Cause cause) {
+  if (!expectations_.is_waiting(key)) return false;
+  held_[key].fold(cause);
+  return true;
+}
+
+awaitable<void> Runner::expire_expectations() {
+  // An informer that lists anew never sees an object that has come and gone. For one that it has, an event will come.
+  const Expectations::IsLost is_lost = [this](const std::string& uid, const Expectations::Expected& write) {
+    const auto& informer = *informers_.at(write.plural);
+    const auto* shown = informer.find_metadata(write.object);
+    return informer.revision() >= write.revision && !(shown && shown->uid == uid);
+  };
+  while (true) {
+    while (expectations_.is_empty()) co_await expected_.wait();
+    co_await sleep_for(context_.env, 1s);
+    for (const auto& key : expectations_.expire(context_.env.clock.now(), is_lost)) {
+      queue_.add(key, held_[key]);
+      held_.erase(key);
+    }
+  }
+}
+
+awaitable<Result<void>> Runner::carry_out(std::string key, Effects effects, client::Cause cause) {
+  Turn turn{std::move(key), cause};
+  Result<void> result;
+  if (effects.absent && !effects.writes.empty()) result = co_await confirm(*effects.absent, false, cause);
+  if (effects.alive && result) result = co_await confirm(*effects.alive, true, cause);
+  if (!result) co_return result;
+  if (effects.findings.empty()) last_findings_.erase(turn.key);
+  while (true) {
+    if (!effects.subject.name.empty()) turn.subject = effects.subject;
+    turn.cause.fold(effects.cause);
+    if (effects.again_after) queue_.add_after(turn.key, *effects.again_after, client::Cause());
+    record_events(effects, turn);
+    turn.outcome = {std::vector<int>(effects.writes.size()), effects.error, "", {}};
+    if (!effects.writes.empty()) co_await send_all(effects.writes, turn);
+    if (turn.outcome.error && result) result = failure(*turn.outcome.error);
+    if (!effects.then) co_return result;
+    turn.outcome.now = context_.env.clock.wall();
+    effects = effects.then(turn.outcome);
+  }
+}
+
+awaitable<Result<void>> Runner::confirm(const Effects::ObjectAt& object, bool is_alive, client::Cause cause) {
+  const auto text = co_await client_.raw("GET", object.path, "", "", cause);
+  if (!text && text.error().code != 404) co_return failure(text.error());
+  const auto live = api::decode_view<api::AnyObject>(text.value_or("{}"));
+  if (!live) co_return failure(live.error());
+  const bool exists = text && (object.uid.empty() || object.uid == live->metadata.uid);
+  if (is_alive ? exists && live->metadata.deletionTimestamp.empty() : !exists) co_return Result<void>();
+  co_return failure(409, "Conflict", "the informer has not seen the last change of " + object.path + " yet");
+}
+
+void Runner::record(const Event& event, client::Cause cause) {
+  events_.event(event.about, event.type, event.reason, event.message, cause);
+}
+
+// Kubernetes repeats findings at every sync. We record them once, so that nothing is written while nothing changes.
+void Runner::record_events(const Effects& effects, const Turn& turn) {
+  for (const auto& event : effects.events) record(turn.complete(event), turn.cause);
+  if (effects.findings.empty()) return;
+  std::string text;
+  for (const auto& event : effects.findings) text += event.about.uid + event.message;
+  if (std::exchange(last_findings_[turn.key], text) == text && !effects.changes_anything()) return;
+  for (const auto& event : effects.findings) record(turn.complete(event), turn.cause);
+}
+
+awaitable<void> Runner::send_all(const std::vector<Sequence>& sequences, Turn& turn) {
+  auto& codes = turn.outcome.codes;
+  if (sequences.size() == 1) co_return co_await send_sequence(sequences[0], codes[0], turn);
+  std::vector<std::size_t> creating, others;
+  for (std::size_t i = 0; i < sequences.size(); ++i) (creates_objects(sequences[i]) ? creating : others).push_back(i);
+
+  std::vector<awaitable<void>> batch;
+  for (const std::size_t i : others) {
+    batch.push_back(send_sequence(sequences[i], codes[i], turn));
+    if (batch.size() < kMostWritesAtOnce && i != others.back()) continue;
+    co_await run_all(context_.env, std::move(batch));
+    batch.clear();
+  }
+  auto next = creating.begin();
+  for (const std::int64_t size : slow_start_batches(std::ssize(creating))) {
+    for (; std::ssize(batch) < size; ++next) batch.push_back(send_sequence(sequences[*next], codes[*next], turn));
+    co_await run_all(context_.env, std::move(batch));
+    batch.clear();
+    if (std::any_of(next - size, next, [&](std::size_t i) { return codes[i] != 200; })) break;
+  }
+}
+
+awaitable<void> Runner::send_sequence(const Sequence& sequence, int& code, Turn& turn) {
+  for (const Write& write : sequence) {
+    if (write.fault_point) co_await context_.env.faults.reach(write.fault_point);
+    auto answer = co_await send(write, turn.cause);
+    code = answer ? note_success(write, std::move(*answer), turn) : note_failure(write, answer.error(), turn);
+    if (code != 200) break;
+  }
+}
+
+awaitable<Result<std::string>> Runner::send(const Write& write, client::Cause cause) {
+  using enum Write::Verb;
+  if (write.verb == kUpdate) return send_update(write, cause);
+  const char* method = write.verb == kCreate ? "POST" : "DELETE";
+  const char* type = "application/json";
+  if (write.verb == kPatch) {
+    method = "PATCH";
+    type = write.is_strategic ? "application/strategic-merge-patch+json" : "application/merge-patch+json";
+  }
+  return client_.raw(method, target_of(write), type, api::json_text(write.body), cause);
+}
+
+// The hub is read only in two cases. The texts of pods and nodes are not kept, because they are many and hardly ever
+// updated. And an update that is right for any revision is repeated on the live object after a conflict.
+awaitable<Result<std::string>> Runner::send_update(const Write& write, client::Cause cause) {
+  api::ObjectPtr original = write.original;
+  if (const auto it = informers_.find(write.plural); !original && it != informers_.end() && it->second->keeps_texts()) {
+    original = it->second->find_original(write.key);
+    if (!original) co_return failure(404, "NotFound", write.key + " is gone");
+  }
+  const std::string source = write.subresource == "scale" ? target_of(write) : write.path;
+  for (int tries = 1;; ++tries) {
+    if (!original) {
+      auto live = co_await client_.raw("GET", source, "", "", cause);
+      if (!live) co_return live;
+      original = api::Object::received(std::move(*live));
+    }
+    const auto object = updated_object(*std::exchange(original, nullptr), write);
+    if (!object) co_return failure(object.error());
+    auto answer = co_await client_.raw("PUT", target_of(write), "application/json", api::json_text(*object), cause);
+    if (answer || answer.error().code != 409 || !write.revision.empty() || tries == kMostUpdateTries) co_return answer;
+  }
+}
+
+int Runner::note_success(const Write& write, std::string answer, Turn& turn) {
+  const auto object = api::decode_view<api::AnyObject>(answer).value_or(api::AnyObject()).metadata;
+  expect(write, was_removed(write, object) ? nullptr : &object, turn);
+  const auto name = write.verb == Write::Verb::kCreate ? object.name : write.key.substr(write.key.find('/') + 1);
+  for (Event event : write.on_success) {
+    if (const auto at = event.message.find("{}"); at != std::string::npos) event.message.replace(at, 2, name);
+    record(turn.complete(std::move(event)), turn.cause);
+  }
+  turn.outcome.answer = std::move(answer);
+  return 200;
+}
+
+int Runner::note_failure(const Write& write, const Status& error, Turn& turn) {
+  const bool is_deletion = write.verb == Write::Verb::kDelete;
+  if (error.code == 404 || (is_deletion && write.revision.empty() && client::is_gone(error))) {
+    expect(write, nullptr, turn);
+    return is_deletion ? 200 : 404;
+  }
+  // The owner is deleted together with its namespace.
+  if (is_namespace_terminating(error)) return error.code;
+  if (!turn.outcome.error) turn.outcome.error = error;
+  if (error.code == 409) return error.code;
+  for (Event event : write.on_failure) {
+    event.message += error.message;
+    record(turn.complete(std::move(event)), turn.cause);
+  }
+  return error.code;
+}
+
+// `answer` is null if the object is gone. The event may have been faster than the answer.
+void Runner::expect(const Write& write, const api::ObjectMeta* answer, const Turn& turn) {
+  const auto informer = informers_.find(write.plural);
+  if (informer == informers_.end()) return;
+  const auto& uid = answer ? answer->uid : write.uid;
+  const auto revision = answer ? answer->revision() : Expectations::kGone;
+  std::string object = answer ? key_in(*answer) : write.key;
+  const auto* shown = informer->second->find_metadata(object);
+  const bool is_unseen =
+      shown && shown->uid == uid ? shown->revision() < revision : answer && write.verb == Write::Verb::kCreate;
+  if (!is_unseen) return;
+  expectations_.expect(uid, {turn.key, write.plural, revision, context_.env.clock.now(), std::move(object)});
+  expected_.notify();
+}
+
+}  // namespace kubeloop::controller_manager
