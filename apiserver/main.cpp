@@ -1,8 +1,8 @@
 // The entry point of the program apiserver: parses the flags, then runs the server until it is stopped.
 #include <cstdlib>
 
-#include "apiserver/server_program.hpp"
-#include "apiserver/storage/store_tool.hpp"
+#include "apiserver/server/server_program.hpp"
+#include "apiserver/system/store_tool.hpp"
 #include "libs/base/node_mode.hpp"
 
 int main(int argc, char** argv) {

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/codec/json_member.hpp"

@@ -1,11 +1,11 @@
 // The three admission plugins for certificate requests. CertificateApproval and CertificateSigning demand the verb
 // `approve` or `sign` on the request's signer. CertificateSubjectRestriction refuses client certificates for the group
 // system:masters, whose rights nobody could take back. Source: plugin/pkg/admission/certificates.
-#include "libs/base/crypto/certificates.hpp"
 #include "apiserver/admission/plugins.hpp"
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::apiserver {

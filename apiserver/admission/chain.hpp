@@ -3,8 +3,8 @@
 // name, must live until the call returns.
 #pragma once
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/hub_state.hpp"
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -4,7 +4,7 @@
 #include <fmt/core.h>
 
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/resource_list_validation.hpp"
+#include "apiserver/kinds/strategies/resource_list_validation.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/storage/object_map.hpp"
-#include "apiserver/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -2,7 +2,7 @@
 // kept.
 #include "apiserver/admission/default_class.hpp"
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

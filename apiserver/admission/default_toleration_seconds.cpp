@@ -1,7 +1,7 @@
 // DefaultTolerationSeconds: adds tolerations to a pod that let it stay for some time (300 s by default) on a node that
 // is not ready or unreachable, unless the pod already tolerates these taints.
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "apiserver/admission/plugins.hpp"
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/status.hpp"
 
 namespace kubeloop::apiserver {

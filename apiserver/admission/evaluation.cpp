@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/hub_state.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/worker_thread.hpp"
 

@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "apiserver/admission/optional_plugin.hpp"
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 #include "libs/api/status.hpp"
 
 namespace kubeloop::apiserver {

@@ -5,7 +5,7 @@
 #include <fmt/ranges.h>
 
 #include "apiserver/admission/evaluation.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 

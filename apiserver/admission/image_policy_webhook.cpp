@@ -2,8 +2,8 @@
 // Source: plugin/pkg/admission/imagepolicy.
 #include "apiserver/admission/flow_notes.hpp"
 #include "apiserver/admission/optional_plugin.hpp"
-#include "apiserver/hub_state.hpp"
-#include "apiserver/outside_server.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/request/outside_server.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::apiserver {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/quota/amounts.hpp"
 #include "libs/api/views/quota.hpp"

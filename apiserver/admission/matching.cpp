@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "apiserver/admission/review.hpp"
-#include "apiserver/registry/conversions.hpp"
-#include "apiserver/strategies/pods.hpp"
+#include "apiserver/kinds/conversions.hpp"
+#include "apiserver/kinds/strategies/pods/pods.hpp"
 #include "libs/api/status.hpp"
 
 namespace kubeloop::apiserver {

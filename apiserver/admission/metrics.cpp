@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "apiserver/metrics.hpp"
+#include "apiserver/hub/metrics.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

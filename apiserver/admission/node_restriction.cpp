@@ -6,8 +6,8 @@
 
 #include "apiserver/admission/plugins.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/storage/object_header.hpp"
-#include "apiserver/strategies/strategy.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/encoding.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 #include "apiserver/admission/options.hpp"
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 

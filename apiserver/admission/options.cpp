@@ -3,8 +3,8 @@
 #include "apiserver/admission/options.hpp"
 
 #include "apiserver/admission/plugin_configurations.hpp"
-#include "apiserver/hub.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/hub/hub.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 

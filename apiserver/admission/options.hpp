@@ -8,7 +8,7 @@
 #include <string>
 
 #include "apiserver/admission/pod-security/standards.hpp"
-#include "apiserver/expiring_cache.hpp"
+#include "apiserver/request/expiring_cache.hpp"
 #include "libs/base/env.hpp"
 
 namespace kubeloop::apiserver {

@@ -4,7 +4,7 @@
 
 #include "apiserver/admission/optional_plugin.hpp"
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

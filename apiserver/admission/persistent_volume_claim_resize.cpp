@@ -1,6 +1,6 @@
 // PersistentVolumeClaimResize: a claim can request more storage only if its storage class allows volumes to grow.
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/resource_list_validation.hpp"
+#include "apiserver/kinds/strategies/resource_list_validation.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -1,7 +1,7 @@
 // Implements the readers of plugins' configurations.
 #include "apiserver/admission/plugin_configurations.hpp"
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 

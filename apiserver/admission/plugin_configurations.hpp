@@ -2,7 +2,7 @@
 // `options`. Errors name file and line. Source: the plugins in k8s.io/kubernetes/plugin/pkg/admission.
 #pragma once
 #include "apiserver/admission/options.hpp"
-#include "apiserver/config_file.hpp"
+#include "apiserver/request/config_file.hpp"
 
 namespace kubeloop::apiserver {
 

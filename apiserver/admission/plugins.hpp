@@ -9,8 +9,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "apiserver/hub.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/hub/hub.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "apiserver/storage/object_map.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/result.hpp"

@@ -4,7 +4,7 @@
 
 #include "apiserver/admission/plugins.hpp"
 #include "apiserver/admission/pod-security/existing_pods.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/status.hpp"
 
 namespace kubeloop::apiserver {

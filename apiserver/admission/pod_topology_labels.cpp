@@ -1,7 +1,7 @@
 // PodTopologyLabels: copies the zone and region labels of the node into a Binding. The binding then adds them to the
 // pod.
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
-#include "apiserver/strategies/system_priority_classes.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/system_priority_classes.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::apiserver {

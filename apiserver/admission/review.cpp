@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "apiserver/custom/conversion.hpp"
+#include "apiserver/admission/conversion.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/update.hpp"
 #include "libs/api/codec/json.hpp"

@@ -1,7 +1,7 @@
 // ServiceAccount: a new pod that names no service account gets the one called default. Checks that the account exists,
 // takes over its image pull secrets, and mounts its token into the containers.
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

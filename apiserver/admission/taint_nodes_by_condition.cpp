@@ -1,7 +1,7 @@
 // TaintNodesByCondition: taints a new node as not ready, so that no pod is scheduled there before the node controller
 // removes the taint.
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -1,10 +1,10 @@
 // ValidatingAdmissionPolicy: evaluates every policy (policies/) that matches a request, once for each of its matching
 // bindings and each of their params. Source: k8s.io/apiserver/pkg/admission/plugin/policy/validating.
+#include "apiserver/admission/conversion.hpp"
 #include "apiserver/admission/policies/consequences.hpp"
 #include "apiserver/admission/policies/params.hpp"
 #include "apiserver/admission/policies/policies.hpp"
 #include "apiserver/admission/review.hpp"
-#include "apiserver/custom/conversion.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "apiserver/aggregation/merged_discovery.hpp"
 #include "apiserver/aggregation/proxy.hpp"
-#include "apiserver/background.hpp"
 #include "apiserver/registry/verbs.hpp"
+#include "apiserver/system/background.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/cancellable.hpp"

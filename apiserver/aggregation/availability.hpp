@@ -1,7 +1,7 @@
 // Keeps the condition Available of the APIServices of other servers, and reads what these serve. Source:
 // k8s.io/kube-aggregator (controllers/status/remote).
 #pragma once
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 
 namespace kubeloop::apiserver {
 

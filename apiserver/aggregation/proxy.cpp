@@ -2,7 +2,7 @@
 #include "apiserver/aggregation/proxy.hpp"
 
 #include "apiserver/authentication/authentication.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

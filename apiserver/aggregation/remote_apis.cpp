@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "apiserver/strategies/conditions.hpp"
+#include "apiserver/kinds/strategies/conditions.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::apiserver {

@@ -1,7 +1,7 @@
 // The flags --audit-* of the program apiserver, and the Auditor that they describe.
 #pragma once
 #include "apiserver/audit/auditor.hpp"
-#include "apiserver/outside_server.hpp"
+#include "apiserver/request/outside_server.hpp"
 #include "libs/base/command_line.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/base/worker_thread.hpp"

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "apiserver/config_file.hpp"
+#include "apiserver/request/config_file.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

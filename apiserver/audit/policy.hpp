@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 
 namespace kubeloop::apiserver {
 

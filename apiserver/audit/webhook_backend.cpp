@@ -3,7 +3,7 @@
 #include <deque>
 
 #include "apiserver/audit/backends.hpp"
-#include "apiserver/outside_server.hpp"
+#include "apiserver/request/outside_server.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
 

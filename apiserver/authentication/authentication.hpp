@@ -3,7 +3,7 @@
 #pragma once
 #include "apiserver/authentication/client_certificates.hpp"
 #include "apiserver/authentication/service_account_tokens.hpp"
-#include "apiserver/expiring_cache.hpp"
+#include "apiserver/request/expiring_cache.hpp"
 
 namespace kubeloop::apiserver {
 

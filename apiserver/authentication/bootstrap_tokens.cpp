@@ -3,7 +3,7 @@
 #include <set>
 
 #include "apiserver/authentication/authenticator.hpp"
-#include "apiserver/registry/metadata.hpp"
+#include "apiserver/kinds/metadata.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"

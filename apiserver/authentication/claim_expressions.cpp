@@ -5,9 +5,9 @@
 
 #include <optional>
 
-#include "apiserver/request_context.hpp"
-#include "apiserver/strategies/rule_functions.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/rule_functions.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/admission/compiler.hpp"
 #include "libs/base/text.hpp"
 

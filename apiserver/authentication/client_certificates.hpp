@@ -6,7 +6,7 @@
 #include <string>
 
 #include "apiserver/authentication/authenticator.hpp"
-#include "apiserver/expiring_cache.hpp"
+#include "apiserver/request/expiring_cache.hpp"
 #include "libs/base/crypto/certificates.hpp"
 
 namespace kubeloop::apiserver {

@@ -2,7 +2,7 @@
 // requests. Refuses unknown fields: to ignore a rule would let in whom it should keep out.
 #include "apiserver/authentication/claim_expressions.hpp"
 #include "apiserver/authentication/options.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/http/absolute_url.hpp"

@@ -2,7 +2,7 @@
 // credentials of virtual time.
 #include "apiserver/authentication/container_requests.hpp"
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/container_requests.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/key_proof.hpp"

@@ -5,7 +5,7 @@
 #include "apiserver/authentication/authenticator.hpp"
 #include "apiserver/authentication/claim_expressions.hpp"
 #include "apiserver/authentication/web_token.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/cancellable.hpp"
 

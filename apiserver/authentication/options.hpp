@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/outside_server.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/outside_server.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/base/crypto/signing.hpp"
 
 namespace kubeloop::apiserver {

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <set>
 
-#include "apiserver/registry/endpoint.hpp"
-#include "apiserver/registry/metadata.hpp"
+#include "apiserver/kinds/endpoint.hpp"
+#include "apiserver/kinds/metadata.hpp"
 #include "libs/api/status.hpp"
 #include "libs/api/time.hpp"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"

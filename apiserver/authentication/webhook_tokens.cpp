@@ -4,8 +4,8 @@
 
 #include "apiserver/authentication/authenticator.hpp"
 #include "apiserver/authentication/web_token.hpp"
-#include "apiserver/expiring_cache.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/request/expiring_cache.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/signal.hpp"
 

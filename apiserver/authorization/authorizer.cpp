@@ -2,8 +2,8 @@
 #include "apiserver/authorization/authorizer.hpp"
 
 #include "apiserver/authorization/default_policy.hpp"
-#include "apiserver/hub.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/hub/hub.hpp"
+#include "apiserver/request/request_context.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -3,7 +3,7 @@
 // (webhook.cpp). Owned by the hub; single-threaded.
 #pragma once
 #include "apiserver/authorization/policy.hpp"
-#include "apiserver/expiring_cache.hpp"
+#include "apiserver/request/expiring_cache.hpp"
 #include "libs/base/env.hpp"
 #include "libs/http/message.hpp"
 

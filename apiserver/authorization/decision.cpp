@@ -3,7 +3,7 @@
 
 #include <fmt/core.h>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
 

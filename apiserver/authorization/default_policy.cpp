@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/request_context.hpp"
-#include "apiserver/strategies/pods.hpp"
+#include "apiserver/kinds/strategies/pods/pods.hpp"
+#include "apiserver/request/request_context.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

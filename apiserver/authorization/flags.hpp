@@ -2,7 +2,7 @@
 // Node,RBAC as with kubeadm, so that a forgotten flag lets nobody in.
 #pragma once
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/outside_server.hpp"
+#include "apiserver/request/outside_server.hpp"
 #include "libs/base/command_line.hpp"
 #include "libs/base/text.hpp"
 

@@ -4,10 +4,10 @@
 
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/authorization/default_policy.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "apiserver/storage/object_map.hpp"
-#include "apiserver/strategies/strategy.hpp"
 #include "libs/api/selectors/field_selector.hpp"
 
 namespace kubeloop::apiserver {

@@ -5,7 +5,7 @@
 
 #include <set>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
 

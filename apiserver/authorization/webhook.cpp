@@ -1,9 +1,9 @@
 // The authorizer Webhook: it posts a SubjectAccessReview to a server outside the cluster, and caches the answer. When
 // the server fails, it has no opinion. Source: plugin/pkg/authorizer/webhook in k8s.io/apiserver.
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/outside_server.hpp"
-#include "apiserver/request_context.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/request/outside_server.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::apiserver {

@@ -9,8 +9,8 @@
 
 #include "apiserver/aggregation/merged_discovery.hpp"
 #include "apiserver/authentication/authentication.hpp"
-#include "apiserver/negotiation.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/negotiation.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/api/schema/discovery.hpp"
 #include "libs/base/crypto/encoding.hpp"

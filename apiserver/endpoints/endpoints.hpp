@@ -3,7 +3,7 @@
 #pragma once
 #include <optional>
 
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -5,7 +5,7 @@
 
 #include <charconv>
 
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/json_writer.hpp"

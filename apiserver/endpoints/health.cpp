@@ -7,8 +7,8 @@
 #include <array>
 #include <set>
 
-#include "apiserver/background.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
+#include "apiserver/system/background.hpp"
 #include "libs/base/node_mode.hpp"
 #include "libs/base/text.hpp"
 

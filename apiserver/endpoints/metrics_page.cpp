@@ -2,7 +2,7 @@
 #include "apiserver/audit/auditor.hpp"
 #include "apiserver/endpoints/endpoints.hpp"
 #include "apiserver/fairness/flow_control.hpp"
-#include "apiserver/metrics.hpp"
+#include "apiserver/hub/metrics.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

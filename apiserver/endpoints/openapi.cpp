@@ -11,9 +11,9 @@
 
 #include "apiserver/aggregation/remote_apis.hpp"
 #include "apiserver/authentication/authenticator.hpp"
-#include "apiserver/custom/custom_kind.hpp"
-#include "apiserver/negotiation.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/kinds/custom/custom_kind.hpp"
+#include "apiserver/request/negotiation.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/openapi/openapi_custom.hpp"
 #include "libs/api/openapi/openapi_v2.hpp"
 #include "libs/api/schema/discovery.hpp"

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "apiserver/fairness/flow_control.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
 

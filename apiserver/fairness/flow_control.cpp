@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "apiserver/responses.hpp"
-#include "apiserver/strategies/system_flow_control.hpp"
+#include "apiserver/kinds/strategies/system_flow_control.hpp"
+#include "apiserver/request/responses.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

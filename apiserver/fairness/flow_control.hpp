@@ -13,7 +13,7 @@
 #include "apiserver/fairness/options.hpp"
 #include "apiserver/fairness/seats.hpp"
 #include "apiserver/fairness/turns.hpp"
-#include "apiserver/filters.hpp"
+#include "apiserver/hub/filters.hpp"
 #include "libs/base/metrics.hpp"
 
 namespace kubeloop::apiserver {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 
 namespace kubeloop::apiserver {
 

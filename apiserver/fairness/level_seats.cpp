@@ -5,7 +5,7 @@
 #include <cmath>
 #include <set>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/base/rng.hpp"
 
 namespace kubeloop::apiserver {

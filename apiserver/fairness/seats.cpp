@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 #include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "apiserver/storage/object_map.hpp"
 
 namespace kubeloop::apiserver {

@@ -1,8 +1,8 @@
 // The filter that asks the audit policy about a request, and the later stages of that request: its response begins, is
 // complete, or never comes. audit/auditor.cpp writes the events.
 #include "apiserver/audit/auditor.hpp"
-#include "apiserver/filters.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/hub/filters.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "apiserver/filters.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/hub/filters.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 

@@ -1,8 +1,8 @@
 // The filter that refuses what the user may not do. It makes a question of the request, and keeps the answer for the
 // audit log and the story. The decision is made in apiserver/authorization/.
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/filters.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/hub/filters.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/selectors/field_selector.hpp"
 
 namespace kubeloop::apiserver {

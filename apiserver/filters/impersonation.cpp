@@ -4,8 +4,8 @@
 #include <strings.h>
 
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/filters.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/hub/filters.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
 

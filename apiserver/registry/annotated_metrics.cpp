@@ -5,7 +5,7 @@
 
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/verbs.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"

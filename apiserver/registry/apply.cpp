@@ -5,13 +5,13 @@
 #include <fmt/format.h>
 
 #include "apiserver/audit/auditor.hpp"
-#include "apiserver/custom/objects.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/hub/output.hpp"
+#include "apiserver/kinds/custom/objects.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/registry/update.hpp"
 #include "apiserver/registry/verbs.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/apply/typed_fields.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"

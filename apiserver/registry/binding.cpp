@@ -5,11 +5,11 @@
 #include <fmt/core.h>
 
 #include "apiserver/admission/chain.hpp"
+#include "apiserver/kinds/metadata.hpp"
+#include "apiserver/kinds/strategies/conditions.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/commit.hpp"
-#include "apiserver/registry/metadata.hpp"
-#include "apiserver/responses.hpp"
-#include "apiserver/strategies/conditions.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/planted.hpp"
 

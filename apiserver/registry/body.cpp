@@ -8,8 +8,8 @@
 #include <charconv>
 
 #include "apiserver/audit/auditor.hpp"
-#include "apiserver/custom/objects.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/custom/objects.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/status.hpp"

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/result.hpp"

@@ -8,9 +8,9 @@
 #include <set>
 #include <vector>
 
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/update.hpp"
-#include "apiserver/strategies/strategy.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/status.hpp"
 

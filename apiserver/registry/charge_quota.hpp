@@ -9,7 +9,7 @@
 #include <string>
 
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 #include "libs/api/quota/quota_item.hpp"
 
 namespace kubeloop::apiserver {

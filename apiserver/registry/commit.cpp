@@ -2,8 +2,8 @@
 // helpers that make writes and handle conflicts.
 #include "apiserver/registry/commit.hpp"
 
-#include "apiserver/custom/conversion.hpp"
-#include "apiserver/metrics.hpp"
+#include "apiserver/admission/conversion.hpp"
+#include "apiserver/hub/metrics.hpp"
 #include "apiserver/registry/shared_commit.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"

@@ -2,8 +2,8 @@
 // own write as soon as it has the response. Also records for the flow log which request made which revision. Every
 // write of the registry goes through here.
 #pragma once
-#include "apiserver/hub_state.hpp"
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 
 namespace kubeloop::apiserver {
 

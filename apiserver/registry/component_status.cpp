@@ -1,9 +1,9 @@
 // Answers GET componentstatuses: whether the store, the scheduler and the controller manager work. Kubernetes asks
 // their health endpoints; here a component is healthy as long as somebody holds its leader lease.
-#include "apiserver/output.hpp"
+#include "apiserver/hub/output.hpp"
 #include "apiserver/registry/list_options.hpp"
 #include "apiserver/registry/verbs.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 

@@ -14,7 +14,7 @@
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/registry/kubelet_query.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
 

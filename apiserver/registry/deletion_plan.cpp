@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "apiserver/custom/conditions.hpp"
-#include "apiserver/registry/metadata.hpp"
+#include "apiserver/kinds/custom/conditions.hpp"
+#include "apiserver/kinds/metadata.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/planted.hpp"
 

@@ -7,7 +7,7 @@
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/remove.hpp"
 #include "apiserver/registry/update.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <fmt/core.h>
 
-#include "apiserver/registry/metadata.hpp"
-#include "apiserver/strategies/conditions.hpp"
+#include "apiserver/kinds/metadata.hpp"
+#include "apiserver/kinds/strategies/conditions.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/status.hpp"
 #include "libs/api/time.hpp"

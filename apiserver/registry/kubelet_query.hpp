@@ -3,7 +3,7 @@
 #pragma once
 #include <string>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::apiserver {

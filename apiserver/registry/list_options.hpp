@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "apiserver/registry/endpoint.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/kinds/endpoint.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "apiserver/storage/store.hpp"
 #include "libs/api/selectors/field_selector.hpp"
 #include "libs/api/selectors/label_selector.hpp"

@@ -1,7 +1,7 @@
 // Names the field manager of a request, and records in metadata.managedFields which fields the request has changed.
 #include "apiserver/registry/managers.hpp"
 
-#include "apiserver/custom/objects.hpp"
+#include "apiserver/kinds/custom/objects.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 

@@ -2,8 +2,8 @@
 #pragma once
 #include <string>
 
-#include "apiserver/registry/endpoint.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/kinds/endpoint.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/api/apply/managed_fields.hpp"
 
 namespace kubeloop::apiserver {

@@ -6,12 +6,12 @@
 #include <algorithm>
 
 #include "apiserver/audit/auditor.hpp"
-#include "apiserver/custom/objects.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/hub/output.hpp"
+#include "apiserver/kinds/custom/objects.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/verbs.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/patch/apply_patch.hpp"
 #include "libs/api/patch/merge_list.hpp"

@@ -4,14 +4,14 @@
 
 #include <fmt/core.h>
 
-#include "apiserver/answer_format.hpp"
-#include "apiserver/custom/conversion.hpp"
+#include "apiserver/admission/conversion.hpp"
 #include "apiserver/fairness/flow_control.hpp"
-#include "apiserver/negotiation.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/hub/answer_format.hpp"
+#include "apiserver/hub/output.hpp"
 #include "apiserver/registry/list_options.hpp"
 #include "apiserver/registry/verbs.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/negotiation.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"

@@ -2,8 +2,8 @@
 // LIST use all of this; watch, deletecollection and scale use parts. Long lists are built in slices, so that other
 // requests can run in between.
 #pragma once
-#include "apiserver/hub_state.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/hub/output.hpp"
 #include "apiserver/registry/list_options.hpp"
 
 namespace kubeloop::apiserver {

@@ -4,12 +4,12 @@
 #include <fmt/core.h>
 
 #include "apiserver/admission/chain.hpp"
-#include "apiserver/custom/conversion.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/admission/conversion.hpp"
+#include "apiserver/hub/output.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/verbs.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/registry/body.hpp"
-#include "apiserver/registry/endpoint.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::apiserver {

@@ -1,18 +1,18 @@
 // Handles POST of the reviews, which ask who somebody is and what they may do. Answers TokenReview and
 // SelfSubjectReview. Validates the access and rules reviews, which access_reviews.cpp then answers.
-#include "apiserver/negotiation.hpp"
 #include "apiserver/registry/verbs.hpp"
+#include "apiserver/request/negotiation.hpp"
 
 #include <algorithm>
 #include <array>
 
 #include "apiserver/admission/chain.hpp"
 #include "apiserver/authentication/authentication.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/hub/output.hpp"
+#include "apiserver/kinds/strategies/rule_functions.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/managers.hpp"
-#include "apiserver/responses.hpp"
-#include "apiserver/strategies/rule_functions.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/rules/internal_form.hpp"
 #include "libs/api/time.hpp"

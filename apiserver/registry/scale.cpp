@@ -4,16 +4,16 @@
 
 #include <fmt/core.h>
 
-#include "apiserver/custom/columns.hpp"
-#include "apiserver/custom/objects.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/hub/output.hpp"
+#include "apiserver/kinds/custom/columns.hpp"
+#include "apiserver/kinds/custom/objects.hpp"
+#include "apiserver/kinds/strategies/pods/pods.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/update.hpp"
-#include "apiserver/responses.hpp"
-#include "apiserver/strategies/pods.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/http/query_switch.hpp"
 

@@ -1,9 +1,9 @@
 // Implements commit_shared(): adds guards and claims to a write, and plans them again when they have changed.
 #include "apiserver/registry/shared_commit.hpp"
 
-#include "apiserver/custom/definitions.hpp"
+#include "apiserver/hub/definitions.hpp"
+#include "apiserver/hub/stored_addresses.hpp"
 #include "apiserver/registry/commit.hpp"
-#include "apiserver/registry/stored_addresses.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/planted.hpp"
 

@@ -2,8 +2,8 @@
 // everything on which it depends: beside its own key, the namespace and the definition of a new object, and the claims
 // of a service's addresses. Called by commit_write().
 #pragma once
-#include "apiserver/hub_state.hpp"
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -1,15 +1,15 @@
 // Reads the claims of cluster IPs and node ports, and plans their writes. Source: the allocators in
 // k8s.io/kubernetes/pkg/registry/core/service.
-#include "apiserver/registry/stored_addresses.hpp"
+#include "apiserver/hub/stored_addresses.hpp"
 
 #include <algorithm>
 #include <set>
 
-#include "apiserver/background.hpp"
+#include "apiserver/kinds/metadata.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
-#include "apiserver/registry/metadata.hpp"
 #include "apiserver/registry/shared_commit.hpp"
+#include "apiserver/system/background.hpp"
 #include "libs/api/views/service.hpp"
 #include "libs/base/crypto/encoding.hpp"
 

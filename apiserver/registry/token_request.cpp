@@ -6,9 +6,9 @@
 
 #include "apiserver/admission/chain.hpp"
 #include "apiserver/authentication/authentication.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/hub/output.hpp"
 #include "apiserver/registry/body.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::apiserver {

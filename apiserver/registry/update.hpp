@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "apiserver/hub_state.hpp"
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -2,8 +2,8 @@
 // binding, eviction and scale, and one for reviews. Each handles a request that has passed the filters and returns the
 // response. `endpoint` is the resource in the path.
 #pragma once
-#include "apiserver/hub_state.hpp"
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "apiserver/custom/conversion.hpp"
-#include "apiserver/custom/definitions.hpp"
-#include "apiserver/metrics.hpp"
-#include "apiserver/output.hpp"
+#include "apiserver/admission/conversion.hpp"
+#include "apiserver/hub/definitions.hpp"
+#include "apiserver/hub/metrics.hpp"
+#include "apiserver/hub/output.hpp"
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/verbs.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/responses.hpp"
 #include "apiserver/storage/watch_hub.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/status.hpp"

@@ -1,5 +1,5 @@
 // Reads an EncryptionConfiguration (apiserver.config.k8s.io/v1), and finds the providers of a resource. Pure.
-#include "apiserver/config_file.hpp"
+#include "apiserver/request/config_file.hpp"
 #include "apiserver/storage/encryption.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"

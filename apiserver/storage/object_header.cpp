@@ -6,7 +6,7 @@
 #include <limits>
 #include <vector>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -42,7 +42,7 @@ class DaemonHost {
   virtual bool runs_api_server() const = 0;
   // 409 while another API server runs, 429 when too many processes do.
   virtual Result<std::unique_ptr<HostProcess>> start(const DaemonRequest& request) = 0;
-  // Runs a verb of the API server's store tool (apiserver/storage/store_tool.hpp) on the store with that name.
+  // Runs a verb of the API server's store tool (apiserver/system/store_tool.hpp) on the store with that name.
   virtual Result<std::unique_ptr<HostProcess>> run_store_tool(const std::string& store,
                                                               const std::vector<std::string>& arguments,
                                                               const std::string& input) = 0;

@@ -23,7 +23,7 @@ inline constexpr const char* kNodeStoreVariable = "KUBELOOP_NODE_STORE";
 inline constexpr const char* kNodeKeyVariable = "KUBELOOP_NODE_KEY";
 // "v1.35.1", for /version.
 inline constexpr const char* kNodeVersionVariable = "KUBELOOP_NODE_VERSION";
-// "1": the program apiserver works on its store instead of serving (apiserver/storage/store_tool.hpp).
+// "1": the program apiserver works on its store instead of serving (apiserver/system/store_tool.hpp).
 inline constexpr const char* kStoreToolVariable = "KUBELOOP_STORE_TOOL";
 
 using NodeRoutes = std::map<std::string, std::uint16_t>;

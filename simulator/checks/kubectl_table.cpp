@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "apiserver/custom/columns.hpp"
+#include "apiserver/kinds/custom/columns.hpp"
 #include "libs/api/codec/json_member.hpp"
 
 namespace kubeloop::simulator {

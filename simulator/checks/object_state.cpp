@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "apiserver/printers/table.hpp"
+#include "apiserver/kinds/printers/table.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "simulator/checks/expression.hpp"

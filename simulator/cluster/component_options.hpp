@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/hub.hpp"
+#include "apiserver/hub/hub.hpp"
 #include "controller-manager/framework/options.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/timings.hpp"

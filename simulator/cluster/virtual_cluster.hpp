@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "apiserver/hub.hpp"
+#include "apiserver/hub/hub.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/base/env.hpp"
 #include "scheduler/review.hpp"

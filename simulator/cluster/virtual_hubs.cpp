@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "apiserver/flow_log.hpp"
+#include "apiserver/request/flow_log.hpp"
 #include "apiserver/storage/etcd/etcd_store.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "simulator/cluster/component_options.hpp"

@@ -1,7 +1,7 @@
 // Decides what is imported of CustomResourceDefinitions and their objects. Declared in import.hpp.
 #include <algorithm>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
 #include "simulator/import/import.hpp"

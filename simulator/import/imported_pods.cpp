@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "controller-manager/controllers/factories.hpp"
 #include "kubelet-sim/runtime/image.hpp"
 #include "libs/api/codec/view.hpp"

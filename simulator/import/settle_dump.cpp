@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "kubelet-sim/node/node_status.hpp"
 #include "simulator/import/import.hpp"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/device_rules.hpp"
 #include "simulator/import/import.hpp"
 

@@ -7,8 +7,8 @@
 #include <array>
 #include <utility>
 
-#include "apiserver/registry/endpoint.hpp"
-#include "apiserver/strategies/validation.hpp"
+#include "apiserver/kinds/endpoint.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/device_rules.hpp"
 #include "libs/api/status.hpp"

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::simulator {

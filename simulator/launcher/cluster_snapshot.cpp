@@ -10,8 +10,8 @@
 
 #include "apiserver/storage/etcd/etcd_store.hpp"
 #include "apiserver/storage/memory_store.hpp"
-#include "apiserver/storage/snapshot.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
+#include "apiserver/system/snapshot.hpp"
 #include "libs/base/user_file.hpp"
 #include "simulator/launcher/etcd_members.hpp"
 

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <deque>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/http/url.hpp"
 #include "simulator/observe/checker.hpp"
 

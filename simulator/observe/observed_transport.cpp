@@ -4,7 +4,7 @@
 #include <charconv>
 #include <optional>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/client/json_slices.hpp"
 #include "libs/http/url.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <unordered_map>
 
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "simulator/observe/checker.hpp"
 

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <sstream>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 #include "simulator/perf/workload.hpp"

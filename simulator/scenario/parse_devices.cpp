@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
-#include "apiserver/registry/endpoint.hpp"
-#include "apiserver/strategies/validation.hpp"
+#include "apiserver/kinds/endpoint.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"
 #include "simulator/scenario/parse.hpp"
 

@@ -10,7 +10,7 @@
 #include <optional>
 #include <utility>
 
-#include "apiserver/hub.hpp"
+#include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/certificates.hpp"

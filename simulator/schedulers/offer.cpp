@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/storage/object_header.hpp"
-#include "apiserver/strategies/strategy.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "simulator/import/import.hpp"
 #include "simulator/scenario/object_reference.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/base/text.hpp"
 #include "simulator/stage/director.hpp"
 #include "simulator/stage/printed_row.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/flow_event.hpp"
+#include "apiserver/request/flow_event.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/http/transport.hpp"

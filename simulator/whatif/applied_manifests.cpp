@@ -6,7 +6,7 @@
 #include <memory>
 #include <utility>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "simulator/cluster/virtual_cluster.hpp"

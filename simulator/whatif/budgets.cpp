@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/view.hpp"
 #include "scheduler/framework/pod_index.hpp"
 #include "simulator/whatif/whatif.hpp"

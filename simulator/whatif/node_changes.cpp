@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
 #include "simulator/scenario/did_you_mean.hpp"

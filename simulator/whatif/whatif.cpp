@@ -7,7 +7,7 @@
 #include <memory>
 #include <utility>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "simulator/regression/recording.hpp"
 #include "simulator/run/run_scenario.hpp"
 

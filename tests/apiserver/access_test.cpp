@@ -1,7 +1,7 @@
 // Tests who may send requests to the API server: certificates, anonymous callers and impersonation. Also tests its
 // limits on concurrent requests and on their duration. Source: Kubernetes' generic API server.
 #include "apiserver/fairness/options.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

@@ -1,6 +1,6 @@
 // ValidatingAdmissionPolicies, as far as the recorded conversations cannot show them.
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/outside_server.hpp"
+#include "apiserver/request/outside_server.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

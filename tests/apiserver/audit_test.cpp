@@ -9,7 +9,7 @@
 
 #include "apiserver/admission/plugins.hpp"
 #include "apiserver/audit/auditor.hpp"
-#include "apiserver/outside_server.hpp"
+#include "apiserver/request/outside_server.hpp"
 #include "libs/base/text.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 #include "tests/support/command.hpp"

@@ -1,7 +1,7 @@
 // Tests the printer columns of custom kinds, and their JSONPath.
 #include <doctest/doctest.h>
 
-#include "apiserver/custom/columns.hpp"
+#include "apiserver/kinds/custom/columns.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::apiserver {

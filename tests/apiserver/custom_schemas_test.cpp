@@ -2,9 +2,9 @@
 // limits of the work.
 #include <doctest/doctest.h>
 
-#include "apiserver/custom/schema/cel_types.hpp"
-#include "apiserver/custom/schema/limits.hpp"
-#include "apiserver/custom/schema/structural.hpp"
+#include "apiserver/kinds/custom/schema/cel_types.hpp"
+#include "apiserver/kinds/custom/schema/limits.hpp"
+#include "apiserver/kinds/custom/schema/structural.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/field_error.hpp"

@@ -1,7 +1,7 @@
 // Tests what an update of a CustomResourceDefinition may change. tests/golden has the rules for new ones.
 #include <doctest/doctest.h>
 
-#include "apiserver/custom/definition/strategy.hpp"
+#include "apiserver/kinds/custom/definition/strategy.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

@@ -1,7 +1,7 @@
 // Tests the function that decides what a DELETE does to an object, without a server. Source: the generic registry's
 // BeforeDelete and the strategies of pods and namespaces.
+#include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/registry/remove.hpp"
-#include "apiserver/strategies/kinds.hpp"
 #include "libs/api/time.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 

@@ -1,6 +1,6 @@
 // Tests Events in the API server: the same stored object is served as v1 and as events.k8s.io/v1, and it expires.
 // Source: the conversion of events.k8s.io/v1, its selectable fields, --event-ttl.
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

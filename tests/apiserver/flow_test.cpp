@@ -1,6 +1,6 @@
 // Tests the flow log, the API server's record of every request: what is recorded, in which order, and how clients read
-// it. apiserver/flow_event.hpp describes the format.
-#include "apiserver/flow_log.hpp"
+// it. apiserver/request/flow_event.hpp describes the format.
+#include "apiserver/request/flow_log.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // Tests the formats of responses: protobuf, YAML and JSON, for objects, lists, errors and watches.
-#include "apiserver/negotiation.hpp"
+#include "apiserver/request/negotiation.hpp"
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/api/codec/protobuf_wire.hpp"
 #include "tests/apiserver/hub_fixture.hpp"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/hub.hpp"
+#include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "libs/base/task_group.hpp"
 #include "simulator/sim_loop.hpp"

@@ -1,6 +1,6 @@
 // Tests Jobs in the API server: defaults, generated labels, validation, allowed changes, status rules and deletion.
 // Source: Kubernetes' batch defaults, strategy and validation.
-#include "apiserver/strategies/jobs.hpp"
+#include "apiserver/kinds/strategies/jobs/jobs.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

@@ -1,6 +1,6 @@
 // The admission plugins that are off by default, and the configuration file of admission.
 #include "apiserver/admission/options.hpp"
-#include "apiserver/outside_server.hpp"
+#include "apiserver/request/outside_server.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 #include "tests/support/command.hpp"
 

@@ -1,9 +1,9 @@
 // Tests the API server's small parsers and writers: request paths, Accept headers, continue tokens, durations and
 // indented JSON.
-#include "apiserver/negotiation.hpp"
 #include "apiserver/registry/list_options.hpp"
-#include "apiserver/request_context.hpp"
-#include "apiserver/responses.hpp"
+#include "apiserver/request/negotiation.hpp"
+#include "apiserver/request/request_context.hpp"
+#include "apiserver/request/responses.hpp"
 #include "libs/api/time.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 

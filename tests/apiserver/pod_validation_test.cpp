@@ -1,6 +1,6 @@
 // Tests the validation of pods and of node taints: which objects are refused, and with which messages. Source:
 // Kubernetes' core validation.
-#include "apiserver/strategies/kinds.hpp"
+#include "apiserver/kinds/strategies/kinds.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 namespace kubeloop::apiserver {

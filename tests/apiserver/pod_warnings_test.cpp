@@ -1,6 +1,6 @@
 // Tests the warnings that the API server sends for pods and pod templates. The rules are those of Kubernetes'
 // GetWarningsForPod that the server implements.
-#include "apiserver/strategies/pods.hpp"
+#include "apiserver/kinds/strategies/pods/pods.hpp"
 
 #include "tests/apiserver/hub_fixture.hpp"
 

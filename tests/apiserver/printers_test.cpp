@@ -7,7 +7,7 @@
 #include <sstream>
 #include <string>
 
-#include "apiserver/printers/table.hpp"
+#include "apiserver/kinds/printers/table.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"
 #include "tests/support/command.hpp"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "apiserver/custom/schema/limits.hpp"
-#include "apiserver/custom/schema/structural.hpp"
+#include "apiserver/kinds/custom/schema/limits.hpp"
+#include "apiserver/kinds/custom/schema/structural.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "tests/fuzz/random_changes.hpp"

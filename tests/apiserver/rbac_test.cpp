@@ -3,7 +3,7 @@
 #include <fstream>
 
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/request_context.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "tests/apiserver/roles_fixture.hpp"
 #include "tests/support/command.hpp"
 

@@ -1,5 +1,5 @@
 // Tests the command-line flags of the apiserver program.
-#include "apiserver/server_program.hpp"
+#include "apiserver/server/server_program.hpp"
 
 #include <doctest/doctest.h>
 

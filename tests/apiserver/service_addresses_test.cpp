@@ -1,6 +1,6 @@
 // Tests how cluster IPs and node ports are allocated to Services: the ranges, the pool of free numbers, and what the
 // stored Services already use.
-#include "apiserver/registry/service_addresses.hpp"
+#include "apiserver/hub/service_addresses.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 // Tests ReplicaSets and Deployments in the API server: defaults, generation, status, validation and deletion. Source:
 // Kubernetes' apps defaults, strategies and validation.
+#include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/registry/remove.hpp"
-#include "apiserver/strategies/kinds.hpp"
 #include "libs/api/time.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "apiserver/audit/auditor.hpp"
 #include "apiserver/authentication/options.hpp"
-#include "apiserver/hub.hpp"
+#include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/task_group.hpp"

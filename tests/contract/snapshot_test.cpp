@@ -1,5 +1,5 @@
 // Tests snapshots, from each store into SQLite and back, and what only a shared store can do.
-#include "apiserver/storage/snapshot.hpp"
+#include "apiserver/system/snapshot.hpp"
 
 #include <filesystem>
 

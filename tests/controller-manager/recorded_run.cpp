@@ -1,7 +1,7 @@
 // Starts a control plane with the flags of a recording, does its steps, and watches what becomes of the objects.
 #include "tests/controller-manager/recorded_run.hpp"
 
-#include "apiserver/feature_gates.hpp"
+#include "apiserver/hub/feature_gates.hpp"
 #include "controller-manager/framework/discovery.hpp"
 #include "libs/base/text.hpp"
 #include "scheduler/scheduler.hpp"

@@ -7,7 +7,7 @@
 #include <csignal>
 #include <ctime>
 
-#include "apiserver/custom/schema/structural.hpp"
+#include "apiserver/kinds/custom/schema/structural.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "tests/apiserver/random_schemas.hpp"

@@ -1,7 +1,7 @@
 // Test fixture: the scheduler and a real API server in virtual time, and nothing else. The test plays all other parts.
 // The scheduler never retries a rejected pod just because time has passed, so a lost wake-up shows.
 #pragma once
-#include "apiserver/hub.hpp"
+#include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "scheduler/scheduler.hpp"
 #include "simulator/sim_loop.hpp"

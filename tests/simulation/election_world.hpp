@@ -12,7 +12,7 @@
 #include <set>
 #include <string>
 
-#include "apiserver/hub.hpp"
+#include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "libs/api/views/core.hpp"

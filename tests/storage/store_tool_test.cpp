@@ -1,5 +1,5 @@
 // Tests the store tool on a store that stays open, as a hub's does: ranges of keys, snapshots, and restoring them.
-#include "apiserver/storage/store_tool.hpp"
+#include "apiserver/system/store_tool.hpp"
 
 #include <doctest/doctest.h>
 

@@ -35,7 +35,7 @@ class TidyTest(unittest.TestCase):
         self.clean("scheduler/queue.hpp", HEAD + '#include "libs/api/time.hpp"\nint depth();\n')
 
     def test_forbidden_includes(self):
-        for path, include in [("scheduler/a.cpp", '"apiserver/hub.hpp"'), ("scheduler/a.cpp", '"kubelet-sim/node.hpp"'),
+        for path, include in [("scheduler/a.cpp", '"apiserver/hub/hub.hpp"'), ("scheduler/a.cpp", '"kubelet-sim/node.hpp"'),
                               ("apiserver/a.cpp", '"libs/client/api_client.hpp"'), ("libs/base/a.cpp", '"libs/api/time.hpp"'),
                               ("libs/http/a.cpp", '"libs/api/time.hpp"'), ("libs/api/a.cpp", '"simulator/sim_loop.hpp"'),
                               ("apiserver/a.cpp", '"tests/support/x.hpp"'), ("apiserver/a.cpp", '"hub.hpp"'),

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "apiserver/admission/pod-security/standards.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver::pod_security {
 

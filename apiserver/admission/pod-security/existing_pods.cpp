@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver::pod_security {
 namespace {

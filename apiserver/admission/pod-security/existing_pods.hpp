@@ -2,7 +2,7 @@
 // k8s.io/pod-security-admission/admission (EvaluatePodsInNamespace).
 #pragma once
 #include "apiserver/admission/options.hpp"
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 
 namespace kubeloop::apiserver::pod_security {
 

@@ -6,8 +6,8 @@
 
 #include "apiserver/admission/flow_notes.hpp"
 #include "apiserver/admission/metrics.hpp"
-#include "apiserver/hub_state.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/text.hpp"
 

@@ -2,7 +2,7 @@
 // k8s.io/apiserver/pkg/admission/plugin/policy/generic, k8s.io/kubernetes/pkg/registry/admissionregistration.
 #pragma once
 #include "apiserver/admission/policies/policy.hpp"
-#include "apiserver/registry/endpoint.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -2,7 +2,7 @@
 // event loop, when the first write needs it. Owned by the hub; single-threaded.
 #pragma once
 #include "apiserver/admission/policies/policy.hpp"
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 
 namespace kubeloop::apiserver {
 

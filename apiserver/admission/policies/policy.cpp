@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "apiserver/strategies/expression_rules.hpp"
-#include "apiserver/strategies/pods.hpp"
+#include "apiserver/kinds/strategies/expression_rules.hpp"
+#include "apiserver/kinds/strategies/pods/pods.hpp"
 
 namespace kubeloop::apiserver {
 namespace {

@@ -3,7 +3,7 @@
 #include <span>
 #include <string_view>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 

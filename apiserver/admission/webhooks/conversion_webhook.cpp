@@ -6,7 +6,7 @@
 
 #include "apiserver/admission/webhooks/answer_fields.hpp"
 #include "apiserver/admission/webhooks/review_client.hpp"
-#include "apiserver/strategies/field_checks.hpp"
+#include "apiserver/kinds/strategies/field_checks.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 
 namespace kubeloop::apiserver {
 

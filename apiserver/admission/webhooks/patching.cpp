@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "apiserver/custom/objects.hpp"
+#include "apiserver/kinds/custom/objects.hpp"
 #include "apiserver/registry/body.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"

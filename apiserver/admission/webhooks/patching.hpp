@@ -3,7 +3,7 @@
 #include <string>
 
 #include "apiserver/admission/review.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "apiserver/admission/webhooks/sending.hpp"
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver {
 

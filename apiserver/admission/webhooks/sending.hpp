@@ -4,7 +4,7 @@
 #pragma once
 #include <string>
 
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 #include "libs/http/absolute_url.hpp"
 #include "libs/http/tls.hpp"
 

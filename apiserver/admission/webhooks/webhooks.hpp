@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "apiserver/admission/plugins.hpp"
-#include "apiserver/hub_state.hpp"
+#include "apiserver/hub/hub_state.hpp"
 
 namespace kubeloop::apiserver {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "apiserver/registry/conversions.hpp"
+#include "apiserver/kinds/conversions.hpp"
 #include "apiserver/storage/etcd/values.hpp"
 #include "apiserver/storage/shared_store.hpp"
 #include "libs/base/printable.hpp"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "apiserver/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 
 namespace kubeloop::apiserver::etcd_driver {
 namespace {

@@ -8,12 +8,12 @@
 #include <map>
 #include <mutex>
 
-#include "apiserver/custom/outline.hpp"
-#include "apiserver/registry/conversions.hpp"
+#include "apiserver/kinds/conversions.hpp"
+#include "apiserver/kinds/custom/outline.hpp"
+#include "apiserver/kinds/strategies/jobs/jobs.hpp"
 #include "apiserver/storage/etcd/protobuf_text.hpp"
 #include "apiserver/storage/etcd/stored_definitions.hpp"
 #include "apiserver/storage/object_header.hpp"
-#include "apiserver/strategies/jobs.hpp"
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"

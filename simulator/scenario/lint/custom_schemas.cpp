@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "apiserver/custom/schema/structural.hpp"
+#include "apiserver/kinds/custom/schema/structural.hpp"
 #include "libs/api/names.hpp"
 #include "simulator/checks/cluster_view.hpp"
 #include "simulator/scenario/lint/custom_type.hpp"

@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "apiserver/registry/metadata.hpp"
-#include "apiserver/strategies/validation.hpp"
+#include "apiserver/kinds/metadata.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/user_file.hpp"

@@ -1,9 +1,0 @@
-// How CustomResourceDefinitions are written: their defaults, validation and warnings. Pure.
-#pragma once
-#include "apiserver/strategies/strategy.hpp"
-
-namespace kubeloop::apiserver {
-
-const Strategy& definition_strategy();
-
-}  // namespace kubeloop::apiserver

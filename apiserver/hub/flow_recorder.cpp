@@ -1,0 +1,141 @@
+// Records requests, their stages and their writes in the flow log. A stage can have a configured cost: the time that it
+// takes in a simulation.
+#include "apiserver/hub/flow_recorder.hpp"
+
+#include <iterator>
+#include <ranges>
+
+#include "apiserver/storage/flow_object.hpp"
+
+namespace kubeloop::apiserver {
+namespace {
+
+std::int64_t microseconds(Duration d) {
+  return std::chrono::duration_cast<std::chrono::microseconds>(d).count();
+}
+
+// The hub's own writes have no id; only their commits are recorded.
+bool is_recorded(const RequestContext& ctx) {
+  return ctx.info.is_resource && !ctx.id.empty();
+}
+
+// Whether the request's path names the written object. The paths of create and deletecollection do not.
+bool is_named_by(const RequestInfo& info, const Header& header) {
+  std::string_view resource = header.resource;
+  if (info.resource != resource.substr(0, resource.find('.')) || info.name != header.name) return false;
+  return info.namespace_ == header.namespace_ || info.resource == "namespaces";
+}
+
+std::shared_ptr<const std::string> access_data(const RequestContext& ctx, int code) {
+  constexpr std::size_t kMaxBytes = 512, kPunctuation = 24, kMaxGroups = 32;
+  const auto user = std::string_view(ctx.user.name).substr(0, kMaxBytes);
+  const auto rule = std::string_view(ctx.rule).substr(0, kMaxBytes);
+  auto data = std::make_shared<std::string>();
+  data->reserve(user.size() + rule.size() + kPunctuation);
+  append_flow_text(*data, R"({"rule":)", rule);
+  append_flow_text(*data, R"(,"user":)", user);
+  if (code == 403) {
+    data->append(R"(,"groups":[)");
+    for (const auto& group : ctx.user.groups | std::views::take(kMaxGroups))
+      append_flow_text(*data, data->ends_with('[') ? "" : ",", std::string_view(group).substr(0, kMaxBytes));
+    data->push_back(']');
+  }
+  data->push_back('}');
+  return data;
+}
+
+}  // namespace
+
+void FlowRecorder::record_arrival(const RequestContext& ctx) {
+  if (!is_recorded(ctx)) return;
+  FlowEvent event;
+  event.kind = FlowKind::kRequest;
+  event.request = ctx.flow_request();
+  add(std::move(event));
+}
+
+void FlowRecorder::record_response(const RequestContext& ctx, int code) {
+  if (!is_recorded(ctx)) return;
+  FlowEvent event;
+  event.kind = FlowKind::kStage;
+  event.request = ctx.flow_request();
+  event.stage = "response";
+  event.duration_us = microseconds(clock_.now() - ctx.started + ctx.configured_costs);
+  event.code = code;
+  if (!ctx.rule.empty()) event.data = access_data(ctx, code);
+  add(std::move(event));
+}
+
+void FlowRecorder::record_commit(const Change& change) {
+  FlowEvent event;
+  event.kind = FlowKind::kCommit;
+  if (const auto* origin = find_origin(change)) {
+    event.request = origin->request;
+    event.object = origin->object;
+  } else {
+    event.object = std::make_shared<const std::string>(flow_object_of(*change.header));
+  }
+  event.revision = change.revision;
+  event.previous = change.previous;
+  add(std::move(event));
+}
+
+// Finds the write with the same object, or only with the same key if the store has read the object from the disk again.
+const FlowRecorder::Origin* FlowRecorder::find_origin(const Change& change) const {
+  const Origin* by_key = nullptr;
+  for (const auto& write : writes_) {
+    if (write.expected != change.previous || write.key != change.key) continue;
+    if (write.written == change.object.get()) return &write;
+    if (!by_key) by_key = &write;
+  }
+  return by_key;
+}
+
+// The cost of "mutating-admission" also applies to each of its plugins that has no cost of its own.
+Duration FlowRecorder::stage_cost(const char* stage) {
+  if (auto known = known_costs_.find(stage); known != known_costs_.end()) return known->second;
+  std::string_view name = stage;
+  auto it = costs_.find(name);
+  if (it == costs_.end()) it = costs_.find(name.substr(0, name.find('/')));
+  return known_costs_[stage] = it == costs_.end() ? Duration::zero() : it->second;
+}
+
+StageTimer::StageTimer(FlowRecorder& recorder, RequestContext& ctx, const char* stage)
+    : recorder_(recorder), ctx_(ctx), stage_(is_recorded(ctx) && ctx.info.is_write() ? stage : "") {
+  if (*stage_ != 0) began_ = recorder.clock_.now();
+}
+
+void StageTimer::finish() {
+  const char* stage = std::exchange(stage_, "");
+  if (*stage == 0) return;
+  Duration took = recorder_.clock_.now() - began_;
+  if (!recorder_.costs_.empty()) {
+    auto cost = recorder_.stage_cost(stage);
+    ctx_.configured_costs += cost;
+    took += cost;
+  }
+  FlowEvent event;
+  event.kind = FlowKind::kStage;
+  event.request = ctx_.flow_request();
+  event.stage = stage;
+  event.duration_us = microseconds(took);
+  recorder_.add(std::move(event));
+}
+
+WriteInProgress::WriteInProgress(FlowRecorder& recorder, const RequestContext& ctx, const Write& write)
+    : recorder_(recorder) {
+  FlowRecorder::Origin origin;
+  origin.key = write.key;
+  origin.expected = write.expected;
+  origin.written = write.object.get();
+  origin.request = ctx.flow_request();
+  if (!is_named_by(ctx.info, *write.header)) {
+    auto object = flow_object_of(*write.header);
+    if (!ctx.info.subresource.empty()) object += "/" + ctx.info.subresource;
+    origin.object = std::make_shared<const std::string>(std::move(object));
+  }
+  recorder_.writes_.push_back(std::move(origin));
+  at_ = std::prev(recorder_.writes_.end());
+}
+
+}  // namespace kubeloop::apiserver

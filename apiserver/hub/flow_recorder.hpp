@@ -1,0 +1,87 @@
+// Records in the flow log what happens to requests: their arrival, their stages (of writes only), the response, and
+// which request committed which revision. Owned by the hub; used by the handler chain, the registry and admission.
+#pragma once
+#include <list>
+#include <map>
+#include <memory>
+#include <string>
+#include <unordered_map>
+#include <utility>
+
+#include "apiserver/request/flow_log.hpp"
+#include "apiserver/request/request_context.hpp"
+#include "apiserver/storage/store.hpp"
+#include "libs/base/env.hpp"
+
+namespace kubeloop::apiserver {
+
+class FlowRecorder {
+ public:
+  // The duration of a stage by its name, see HubOptions::stage_costs.
+  using StageCosts = std::map<std::string, Duration, std::less<>>;
+
+  // Both arguments must outlive the recorder.
+  FlowRecorder(const Clock& clock, const StageCosts& costs) : clock_(clock), costs_(costs) {}
+
+  // Adds any event, with the current time. Returns its number.
+  std::uint64_t add(FlowEvent&& event) { return log_.add(clock_.wall(), std::move(event)); }
+  void record_arrival(const RequestContext& ctx);
+  void record_response(const RequestContext& ctx, int code);
+  // Records a change that the store has committed, with the request that made it, if that write is still in progress.
+  void record_commit(const Change& change);
+
+  FlowLog& log() { return log_; }
+
+ private:
+  friend class StageTimer;
+  friend class WriteInProgress;
+  struct Origin {
+    std::string key;
+    Revision expected = 0;
+    const api::Object* written = nullptr;
+    FlowRequestPtr request;
+    std::shared_ptr<const std::string> object;  // its name in the flow log; null: the one in `request`
+  };
+
+  const Origin* find_origin(const Change& change) const;
+  Duration stage_cost(const char* stage);
+
+  const Clock& clock_;
+  const StageCosts& costs_;
+  // A cache of costs_, by the address of the stage's name.
+  std::unordered_map<const char*, Duration> known_costs_;
+  std::list<Origin> writes_;
+  FlowLog log_;
+};
+
+// Records one stage, from the timer's construction until finish() or its destruction. The duration is measured, plus
+// the configured cost of the stage. `stage` must live as long as the flow log, like a literal; a timer for "" records
+// nothing. `recorder` and `ctx` must outlive the timer.
+class StageTimer {
+ public:
+  StageTimer(FlowRecorder& recorder, RequestContext& ctx, const char* stage);
+  ~StageTimer() { finish(); }
+  StageTimer(const StageTimer&) = delete;
+
+  void finish();
+
+ private:
+  FlowRecorder& recorder_;
+  RequestContext& ctx_;
+  const char* stage_;
+  Instant began_;
+};
+
+// Exists while the store works on a write, so that record_commit() finds the request that made the change.
+class WriteInProgress {
+ public:
+  WriteInProgress(FlowRecorder& recorder, const RequestContext& ctx, const Write& write);
+  ~WriteInProgress() { recorder_.writes_.erase(at_); }
+  WriteInProgress(const WriteInProgress&) = delete;
+
+ private:
+  FlowRecorder& recorder_;
+  std::list<FlowRecorder::Origin>::iterator at_;
+};
+
+}  // namespace kubeloop::apiserver

@@ -1,0 +1,34 @@
+// Sends requests to kubelets on this machine. Any other address belongs to the simulated network, where nobody answers.
+#include "apiserver/hub/node_connections.hpp"
+
+#include <charconv>
+
+#include "libs/api/kubeconfig.hpp"
+
+namespace kubeloop::apiserver {
+
+awaitable<Result<http::Response>> NodeConnections::send(http::Request request) {
+  constexpr std::string_view kScheme = "http://";
+  constexpr std::string_view kHost = "127.0.0.1:";
+  std::string url = request.target;
+  auto path = url.find('/', kScheme.size());
+  bool is_here = url.starts_with(kScheme) && url.compare(kScheme.size(), kHost.size(), kHost) == 0;
+  if (!is_here || path == std::string::npos) {
+    co_return failure(503, "ServiceUnavailable", "");
+  }
+  std::string address = url.substr(kScheme.size(), path - kScheme.size());
+  http::HttpTransportOptions options;
+  std::from_chars(address.data() + kHost.size(), address.data() + address.size(), options.port);
+  auto& pool = pools_[address];
+  if (!pool) {
+    auto made = http::HttpTransport::make(context_, env_.child(address), options);
+    if (!made) co_return std::unexpected(made.error());
+    pool = std::move(*made);
+  }
+  request.target = url.substr(path);
+  // Read each time: `kubeloop up` writes the file after the hub has started.
+  if (!key_file_.empty()) request.target.insert(0, "/" + api::access_key(key_file_, options.port));
+  co_return co_await pool->send(std::move(request));
+}
+
+}  // namespace kubeloop::apiserver

@@ -1,0 +1,154 @@
+// The strategy of the subresource `resize` of pods, which changes only the cpu and memory of containers. Source:
+// ValidatePodResize in k8s.io/kubernetes/pkg/apis/core/validation.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "apiserver/kinds/strategies/field_checks.hpp"
+#include "apiserver/kinds/strategies/kinds.hpp"
+#include "apiserver/kinds/strategies/pods/pods.hpp"
+
+namespace kubeloop::apiserver {
+namespace {
+
+namespace field = api::field;
+
+constexpr const char* kLists[] = {"initContainers", "containers"};
+
+bool has_same_names(const Json& now, const Json& before) {
+  return std::ranges::equal(
+      now, before, {}, [](const Json& one) { return text_at(one, "name"); },
+      [](const Json& one) { return text_at(one, "name"); });
+}
+
+// Validation refuses a pod whose containers are others than before, so that is left as it is.
+void prepare_for_resize(Json& pod, const Json& old) {
+  const Json& before = member(old, "spec");
+  Json wanted = member(pod, "spec");
+  for (const char* list : kLists) {
+    if (member(wanted, list).size() != member(before, list).size()) return;
+  }
+  keep_metadata(pod, old);
+  Json spec = before;
+  for (const char* list : kLists) {
+    if (!has_same_names(member(wanted, list), member(before, list))) {
+      take_member(spec, wanted, list);
+      continue;
+    }
+    for (std::size_t i = 0; i < member(before, list).size(); ++i) {
+      for (const char* name : {"resources", "resizePolicy"}) take_member(spec[list][i], wanted[list][i], name);
+    }
+  }
+  pod["spec"] = std::move(spec);
+}
+
+bool has_same_order(const Json& spec, const Json& before, FieldErrors& errors) {
+  const auto known = errors.size();
+  for (const char* list : {"containers", "initContainers"}) {
+    const Json &now = member(spec, list), &then = member(before, list);
+    const std::string path = std::string("spec.") + list;
+    if (now.size() != then.size()) {
+      errors.push_back(field::forbidden(path, std::string(list) + " may not be added or removed on resize"));
+      continue;
+    }
+    for (std::size_t i = 0; i < then.size(); ++i) {
+      if (text_at(now[i], "name") == text_at(then[i], "name")) continue;
+      errors.push_back(field::forbidden(indexed(path, i) + ".name",
+                                        std::string(list) + " may not be renamed or reordered on resize"));
+    }
+  }
+  return errors.size() == known;
+}
+
+void check_removed(const Json& now, const Json& before, const std::string& path, FieldErrors& errors) {
+  for (const char* part : {"requests", "limits"}) {
+    const Json &amounts = member(now, part), &earlier = member(before, part);
+    const bool has_all =
+        std::ranges::all_of(earlier.items(), [&](const auto& one) { return amounts.contains(one.key()); });
+    if (has_all) continue;
+    errors.push_back(field::forbidden(path + ".resources." + part, fmt::format("resource {} cannot be removed", part)));
+  }
+}
+
+// Whether the container differs from the earlier one in anything but its cpu and memory.
+bool has_other_changes(Json container, const Json& before) {
+  const Json& earlier = member(before, "resources");
+  Json resources = Json::object();
+  for (const char* part : {"limits", "requests"}) {
+    Json amounts = member(member(container, "resources"), part);
+    if (!amounts.is_object()) amounts = Json::object();
+    for (const char* name : {"cpu", "memory"}) take_member(amounts, member(earlier, part), name);
+    if (!amounts.empty()) resources[part] = std::move(amounts);
+  }
+  container["resources"] = std::move(resources);
+  return container != before;
+}
+
+bool restarts_beside_pod(const Json& container) {
+  return text_at(container, "restartPolicy") == "Always";
+}
+
+// The kubelet reports the resources of running containers if it can change them.
+bool can_be_resized(const Json& pod) {
+  for (const Json& status : member(member(pod, "status"), "containerStatuses")) {
+    if (member(member(status, "state"), "running").is_object()) return member(status, "resources").is_object();
+  }
+  return true;
+}
+
+bool has_pod_resources(const Json& spec) {
+  const Json& resources = member(spec, "resources");
+  return !member(resources, "requests").empty() || !member(resources, "limits").empty();
+}
+
+void validate_resize(const Json& pod, const Json& old, FieldErrors& errors) {
+  validate_pod_spec(pod, errors);
+  const Json &spec = member(pod, "spec"), &before = member(old, "spec");
+  if (is_static_pod(old)) return refuse_pod_change("static pods cannot be resized", errors);
+  if (text_at(member(before, "os"), "name") == "windows")
+    return refuse_pod_change("windows pods cannot be resized", errors);
+  const auto& qos = text_at(member(old, "status"), "qosClass");
+  if (qos != pod_qos_class(pod)) {
+    errors.push_back(field::invalid("spec", qos, "Pod QOS Class may not change as a result of resizing"));
+  }
+  if (!can_be_resized(old)) {
+    errors.push_back(field::forbidden("spec", "Pod running on node without support for resize"));
+  }
+  if (has_pod_resources(before) || has_pod_resources(spec)) {
+    errors.push_back(field::forbidden("[]",
+                                      "resize of pods with pod-level resources is forbidden when "
+                                      "InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled"));
+    return;
+  }
+  if (!has_same_order(spec, before, errors)) return;
+  for (const char* list : kLists) {
+    const Json &now = member(spec, list), &then = member(before, list);
+    for (std::size_t i = 0; i < then.size(); ++i) {
+      if (list == kLists[0] && !restarts_beside_pod(then[i])) continue;
+      auto path = indexed(std::string("spec.") + list, i);
+      check_removed(member(now[i], "resources"), member(then[i], "resources"), path, errors);
+    }
+  }
+  auto refuse = [&](const char* why) { errors.push_back(field::forbidden("spec", why)); };
+  const Json &containers = member(spec, "containers"), &inits = member(spec, "initContainers");
+  for (std::size_t i = 0; i < containers.size(); ++i) {
+    if (has_other_changes(containers[i], before["containers"][i])) refuse("only cpu and memory resources are mutable");
+  }
+  for (std::size_t i = 0; i < inits.size(); ++i) {
+    const Json& earlier = before["initContainers"][i];
+    if (restarts_beside_pod(inits[i]) && has_other_changes(inits[i], earlier)) {
+      refuse("only cpu and memory resources for sidecar containers are mutable");
+    } else if (!restarts_beside_pod(inits[i]) && inits[i] != earlier) {
+      refuse("resources for non-sidecar init containers are immutable");
+    }
+  }
+}
+
+}  // namespace
+
+const Strategy& pod_resize_strategy() {
+  static const Strategy kStrategy = pod_part_strategy(prepare_for_resize, validate_resize);
+  return kStrategy;
+}
+
+}  // namespace kubeloop::apiserver

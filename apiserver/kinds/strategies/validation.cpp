@@ -1,0 +1,198 @@
+// Runs all checks of a write in Kubernetes' order, and implements those of the metadata. Source: ValidateObjectMeta and
+// ValidateObjectMetaUpdate.
+#include "apiserver/kinds/strategies/validation.hpp"
+
+#include <algorithm>
+
+#include "apiserver/kinds/custom/objects.hpp"
+#include "apiserver/kinds/strategies/field_checks.hpp"
+#include "apiserver/kinds/strategies/kinds.hpp"
+#include "apiserver/kinds/strategies/rule_functions.hpp"
+
+namespace kubeloop::apiserver {
+namespace {
+
+namespace field = api::field;
+using NameCheck = api::Messages (*)(std::string_view);
+
+api::Messages check_prefix(NameCheck check, const std::string& prefix) {
+  if (check == nullptr) return api::check_path_segment(prefix, true);
+  return check(api::mask_trailing_dash(prefix));
+}
+
+void check_names(const Json& metadata, bool is_namespaced, NameCheck check, FieldErrors& errors) {
+  const auto& prefix = text_at(metadata, "generateName");
+  if (!prefix.empty()) add_errors(errors, "metadata.generateName", prefix, check_prefix(check, prefix));
+  const auto& name = text_at(metadata, "name");
+  if (name.empty()) {
+    errors.push_back(field::required("metadata.name", "name or generateName is required"));
+  } else {
+    add_errors(errors, "metadata.name", name, check ? check(name) : api::check_path_segment(name));
+  }
+  const auto& namespace_ = text_at(metadata, "namespace");
+  if (!is_namespaced) {
+    if (!namespace_.empty()) errors.push_back(field::forbidden("metadata.namespace", "not allowed on this type"));
+  } else if (namespace_.empty()) {
+    errors.push_back(field::required("metadata.namespace"));
+  } else {
+    add_errors(errors, "metadata.namespace", namespace_, api::check_dns1123_label(namespace_));
+  }
+  check_not_negative(metadata, "generation", "metadata", errors);
+}
+
+void check_finalizers(const Json& finalizers, FieldErrors& errors) {
+  bool has_orphan = false, has_foreground = false;
+  for (const auto& one : finalizers) {
+    if (!one.is_string()) continue;
+    const auto& name = one.get_ref<const std::string&>();
+    add_errors(errors, "metadata.finalizers", name, api::check_qualified_name(name));
+    has_orphan |= name == "orphan";
+    has_foreground |= name == "foregroundDeletion";
+  }
+  if (has_orphan && has_foreground) {
+    errors.push_back(field::invalid("metadata.finalizers", finalizers,
+                                    "finalizer orphan and foregroundDeletion cannot be both set"));
+  }
+}
+
+// Go's %q of a list of strings: []string{"a", "b"}.
+std::string go_list(const std::vector<std::string>& items) {
+  std::string out = "[]string{";
+  for (const auto& item : items) out += (out.back() == '{' ? "" : ", ") + api::go_quoted(item);
+  return out + "}";
+}
+
+void check_added_finalizers(const Json& metadata, const Json& before, FieldErrors& errors) {
+  if (text_at(before, "deletionTimestamp").empty()) return;
+  std::vector<std::string> added;
+  const auto& had = member(before, "finalizers");
+  for (const auto& finalizer : member(metadata, "finalizers")) {
+    if (had.is_array() && std::find(had.begin(), had.end(), finalizer) != had.end()) continue;
+    if (finalizer.is_string()) added.push_back(finalizer.get<std::string>());
+  }
+  if (added.empty()) return;
+  std::ranges::sort(added);
+  errors.push_back(field::forbidden(
+      "metadata.finalizers",
+      "no new finalizers can be added if the object is being deleted, found new finalizers " + go_list(added)));
+}
+
+bool has_new_metadata(const ObjectWrite& write) {
+  // The hub sets the revision itself.
+  return !is_same_but(member(write.object, "metadata"), member(*write.old, "metadata"), "resourceVersion");
+}
+
+// Kinds that check their fields twice repeat the checks of changed metadata between the two.
+bool rechecks_between_fields(const ObjectWrite& write) {
+  return write.old != nullptr && write.strategy.rechecks_fields && !is_status_write(write.subresource);
+}
+
+void check_metadata_change_again(const ObjectWrite& write, FieldErrors& errors) {
+  if (!write.strategy.rechecks_metadata_change) return;
+  if (!errors.empty()) check_metadata_change(write.object, *write.old, errors);
+  if (write.strategy.has_core_finalizers) check_plain_finalizers(member(write.object, "metadata"), errors);
+}
+
+// Repeats the checks of metadata that Kubernetes repeats for this kind. If the first checks found no errors, only those
+// of the finalizers can find some.
+void check_metadata_again(const ObjectWrite& write, FieldErrors& errors) {
+  const auto& strategy = write.strategy;
+  const bool is_fine = errors.empty();
+  if (strategy.rechecks_metadata && !is_status_write(write.subresource) && write.subresource != "finalize") {
+    if (!is_fine) check_metadata(write, strategy.check_name, errors);
+    if (strategy.has_core_finalizers) check_plain_finalizers(member(write.object, "metadata"), errors);
+  }
+  if (!rechecks_between_fields(write)) check_metadata_change_again(write, errors);
+}
+
+void validate_fields(const ObjectWrite& write, api::Findings& findings) {
+  const auto& strategy = write.strategy;
+  if (write.subresource == "finalize") return validate_namespace_finalizers(write.object, findings.errors);
+  const bool is_status = is_status_write(write.subresource);
+  const bool is_change = write.old != nullptr && !is_status;
+  const bool has_form = strategy.validated_form != nullptr && !is_status;
+  const Json form = has_form ? strategy.validated_form(write.object, write.old != nullptr) : Json();
+  auto check_rules = [&] {
+    auto part = is_status ? api::ObjectPart::kStatus : api::ObjectPart::kAllButStatus;
+    const Json& object = form.is_null() ? write.object : form;
+    api::validate_object(*write.stored.type, object, write.old, part, rule_functions(), findings);
+  };
+  check_rules();
+  if (is_status) {
+    if (strategy.validate_status_update) strategy.validate_status_update(write.object, *write.old, findings.errors);
+    return;
+  }
+  if (rechecks_between_fields(write)) {
+    if (has_new_metadata(write)) check_metadata_change_again(write, findings.errors);
+    if (!findings.errors.empty()) check_rules();
+  }
+  if (is_change && strategy.validate_update) {
+    strategy.validate_update(write.object, *write.old, findings.errors);
+  } else if (strategy.validate) {
+    strategy.validate(write.object, findings.errors);
+  }
+  if (strategy.validate_version) {
+    strategy.validate_version(&write.kind != &write.stored, write.object, write.old, findings.errors);
+  }
+}
+
+// Kinds with a generation warn only when it changes.
+void add_strategy_warnings(const ObjectWrite& write, std::vector<std::string>& warnings) {
+  const auto& strategy = write.strategy;
+  if (!strategy.warnings_on_update || !write.subresource.empty()) return;
+  auto generation = [](const Json& object) { return number_at(member(object, "metadata"), "generation"); };
+  if (strategy.has_generation && generation(write.object) == generation(*write.old)) return;
+  for (auto& warning : strategy.warnings_on_update(write.object)) warnings.push_back(std::move(warning));
+}
+
+}  // namespace
+
+void check_metadata(const ObjectWrite& write, NameCheck check, FieldErrors& errors) {
+  const auto& metadata = member(write.object, "metadata");
+  check_names(metadata, write.stored.is_namespaced, check, errors);
+  check_labels_and_annotations(metadata, "metadata", errors);
+  check_owners(member(metadata, "ownerReferences"), errors);
+  check_finalizers(member(metadata, "finalizers"), errors);
+}
+
+void check_metadata_change(const Json& object, const Json& old, FieldErrors& errors) {
+  const auto& metadata = member(object, "metadata");
+  const auto& before = member(old, "metadata");
+  check_added_finalizers(metadata, before, errors);
+  for (const char* name :
+       {"name", "namespace", "uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"}) {
+    check_immutable(metadata, before, name, "metadata", errors);
+  }
+  check_labels_and_annotations(metadata, "metadata", errors);
+  check_owners(member(metadata, "ownerReferences"), errors);
+}
+
+api::Findings validate_write(const ObjectWrite& write) {
+  if (write.kind.custom) return validate_custom_object(write);
+  api::Findings findings;
+  auto& errors = findings.errors;
+  const auto& strategy = write.strategy;
+  if (write.old != nullptr) {
+    // Unchanged metadata has passed these checks before.
+    if (has_new_metadata(write)) {
+      check_metadata(write, nullptr, errors);
+      check_metadata_change(write.object, *write.old, errors);
+      check_metadata_again(write, errors);
+    }
+    validate_fields(write, findings);
+    if (errors.empty()) add_strategy_warnings(write, findings.warnings);
+    return findings;
+  }
+  if (strategy.check_name) {
+    check_metadata(write, strategy.check_name, errors);
+    if (strategy.has_core_finalizers) check_plain_finalizers(member(write.object, "metadata"), errors);
+  }
+  validate_fields(write, findings);
+  if (errors.empty() && !strategy.check_name) check_metadata(write, nullptr, errors);
+  if (errors.empty() && strategy.warnings_on_create) {
+    for (auto& warning : strategy.warnings_on_create(write.object)) findings.warnings.push_back(std::move(warning));
+  }
+  return findings;
+}
+
+}  // namespace kubeloop::apiserver
