@@ -128,12 +128,13 @@ kubeloop_library(kubeloop_api libs/api kubeloop_http nlohmann_json::nlohmann_jso
 kubeloop_library(kubeloop_etcd libs/etcd kubeloop_http ${NGHTTP2_LIBRARY})
 kubeloop_library(kubeloop_cel libs/cel kubeloop_api kubeloop_re2)
 kubeloop_library(kubeloop_client libs/client kubeloop_api)
+kubeloop_library(kubeloop_os libs/os kubeloop_api ZLIB::ZLIB)
 kubeloop_library(kubeloop_admission libs/admission kubeloop_cel)
 kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQLite::SQLite3 ZLIB::ZLIB
                  kubeloop_etcd)
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client kubeloop_cel)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client kubeloop_admission)
-kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel ZLIB::ZLIB)
+kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel kubeloop_os)
 kubeloop_library(kubeloop_simulator simulator kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager
                  kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
 kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_simulator)

@@ -1,8 +1,7 @@
 # The code that no build optimises, because a person starts it and it is done at once: commands, the tools on nodes,
 # linters. Optimising takes three times as long as compiling without. KUBELOOP_COLD matches the paths of its files.
 set(cold_paths
-    kubelet-sim/addons/ kubelet-sim/console/ kubelet-sim/control-plane/ kubelet-sim/kubeadm/ kubelet-sim/kubectl/
-    kubelet-sim/terminal/ kubelet-sim/test-images/
+    "kubelet-sim/programs/(addons|console|control-plane|kubeadm|kubectl|test-images)/"
     kubeloop/
     lab-runner/
     simulator/envtest/ simulator/launcher/ simulator/scenario/lint/ simulator/scenario/parse simulator/sweep/)

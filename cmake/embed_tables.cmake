@@ -23,11 +23,11 @@ endfunction()
 
 embed_tables(kubeloop_api libs/api/schema/tables/*.schema libs/api/schema/table_parser.hpp kubeloop::api EmbeddedTable
              embedded_tables)
-embed_tables(kubeloop_kubelet_sim kubelet-sim/images/tables/*.images kubelet-sim/images/catalogue.hpp
+embed_tables(kubeloop_os libs/os/images/tables/*.images libs/os/images/catalogue.hpp
              kubeloop::kubelet_sim EmbeddedImages embedded_images)
-embed_tables(kubeloop_kubelet_sim kubelet-sim/console/*.files kubelet-sim/console/node_files.hpp kubeloop::kubelet_sim
-             EmbeddedNodeFiles embedded_node_files)
-embed_tables(kubeloop_kubelet_sim kubelet-sim/addons/manifests/*.yaml kubelet-sim/kubeadm/addons.hpp
+embed_tables(kubeloop_kubelet_sim kubelet-sim/programs/console/*.files kubelet-sim/programs/console/node_files.hpp
+             kubeloop::kubelet_sim EmbeddedNodeFiles embedded_node_files)
+embed_tables(kubeloop_kubelet_sim kubelet-sim/programs/addons/manifests/*.yaml kubelet-sim/programs/kubeadm/addons.hpp
              kubeloop::kubelet_sim::kubeadm EmbeddedAddon embedded_addons)
 embed_tables(kubeloop_scheduler scheduler/config/*.schema scheduler/config/configuration.hpp kubeloop::scheduler
              NamedTable configuration_tables)

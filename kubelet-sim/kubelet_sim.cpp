@@ -10,12 +10,12 @@
 #include <nlohmann/json.hpp>
 #include <unordered_map>
 
-#include "kubelet-sim/console/machine.hpp"
-#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
-#include "kubelet-sim/node/node_agent.hpp"
-#include "kubelet-sim/node/pods_by_node.hpp"
-#include "kubelet-sim/node/token_request.hpp"
+#include "kubelet-sim/kubelet/node/node_agent.hpp"
+#include "kubelet-sim/kubelet/node/pods_by_node.hpp"
+#include "kubelet-sim/kubelet/node/token_request.hpp"
 #include "kubelet-sim/object_watch.hpp"
+#include "kubelet-sim/programs/console/machine.hpp"
+#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/traffic/api_gateway.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/cluster_watch.hpp"

@@ -12,9 +12,9 @@
 #include <string_view>
 #include <vector>
 
-#include "kubelet-sim/node/node_status.hpp"
+#include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
-#include "kubelet-sim/timings.hpp"
+#include "kubelet-sim/runtime/timings.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/result.hpp"
 #include "libs/http/transport.hpp"

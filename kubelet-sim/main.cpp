@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <memory>
 
-#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/runtime/snapshot.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"

@@ -3,12 +3,12 @@
 // /reach/ to their handlers.
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/kubelet/metrics/node_pages.hpp"
+#include "kubelet-sim/kubelet/metrics/usage.hpp"
+#include "kubelet-sim/kubelet/requests/guesses.hpp"
+#include "kubelet-sim/kubelet/webhooks/pod_port.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "kubelet-sim/metrics/node_pages.hpp"
-#include "kubelet-sim/metrics/usage.hpp"
-#include "kubelet-sim/requests/guesses.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
-#include "kubelet-sim/webhooks/pod_port.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"

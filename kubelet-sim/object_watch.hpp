@@ -1,7 +1,7 @@
 // Watches the ConfigMaps, Secrets, claims and volumes that pods may refer to, for all nodes of the process. Also
 // follows volume attachments and the manifests of static pods.
 #pragma once
-#include "kubelet-sim/node/static_pods.hpp"
+#include "kubelet-sim/kubelet/node/static_pods.hpp"
 #include "kubelet-sim/runtime/references.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/base/task_group.hpp"

@@ -3,7 +3,7 @@
 #pragma once
 #include <string>
 
-#include "kubelet-sim/terminal/edit_message.hpp"
+#include "libs/os/terminal/edit_message.hpp"
 
 namespace kubeloop::cli {
 

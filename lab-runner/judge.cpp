@@ -7,8 +7,8 @@
 #include <cmath>
 #include <set>
 
-#include "kubelet-sim/shell/patterns.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/patterns.hpp"
 #include "simulator/checks/object_state.hpp"
 #include "simulator/checks/pattern.hpp"
 #include "simulator/checks/track.hpp"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/shell/patterns.hpp"
 #include "lab-runner/lab.hpp"
+#include "libs/os/shell/patterns.hpp"
 #include "simulator/checks/cluster_view.hpp"
 #include "simulator/checks/parse_check.hpp"
 #include "simulator/checks/track.hpp"

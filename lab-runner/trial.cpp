@@ -9,10 +9,10 @@
 #include <csignal>
 #include <filesystem>
 
-#include "kubelet-sim/shell/syntax.hpp"
 #include "lab-runner/handover.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/syntax.hpp"
 #include "simulator/scenario/lint/lint.hpp"
 
 namespace kubeloop::lab {

@@ -1,6 +1,6 @@
 // Serves metrics.k8s.io, as metrics-server does in a real cluster: the CPU and memory that nodes and pods use. The hub
 // asks the kubelets only when a client asks, and only for the nodes concerned, so an idle cluster pays nothing. Samples
-// never reach the store or the flow log. kubelet-sim/metrics/usage.hpp describes their format.
+// never reach the store or the flow log. kubelet-sim/kubelet/metrics/usage.hpp describes their format.
 #include <span>
 
 #include "apiserver/registry/read.hpp"

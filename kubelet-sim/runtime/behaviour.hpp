@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "kubelet-sim/images/catalogue.hpp"
-#include "kubelet-sim/metrics/usage_curve.hpp"
-#include "kubelet-sim/runtime/image.hpp"
+#include "kubelet-sim/runtime/usage_curve.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
+#include "libs/os/images/catalogue.hpp"
+#include "libs/os/images/image.hpp"
 
 namespace kubeloop::kubelet_sim {
 

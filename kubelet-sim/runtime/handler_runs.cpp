@@ -6,8 +6,8 @@
 #include <charconv>
 
 #include "kubelet-sim/runtime/runtime.hpp"
-#include "kubelet-sim/servers/web_server.hpp"
-#include "kubelet-sim/shell/shell.hpp"
+#include "kubelet-sim/runtime/web_server.hpp"
+#include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

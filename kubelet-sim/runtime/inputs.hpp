@@ -5,9 +5,9 @@
 #include <map>
 #include <string>
 
-#include "kubelet-sim/kernel/container.hpp"
 #include "kubelet-sim/runtime/references.hpp"
 #include "libs/api/views/node.hpp"
+#include "libs/os/kernel/container.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/control-plane/control_plane.hpp"
+#include "kubelet-sim/programs/servers/servers.hpp"
+#include "kubelet-sim/runtime/control_plane.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
-#include "kubelet-sim/servers/servers.hpp"
-#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "libs/api/quantity.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

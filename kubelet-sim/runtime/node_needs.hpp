@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "kubelet-sim/kernel/files.hpp"
 #include "kubelet-sim/runtime/references.hpp"
+#include "libs/os/kernel/files.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -9,10 +9,10 @@
 #include <variant>
 #include <vector>
 
-#include "kubelet-sim/kernel/container.hpp"
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
+#include "libs/os/kernel/container.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -13,8 +13,8 @@
 
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "kubelet-sim/runtime/node_needs.hpp"
+#include "kubelet-sim/runtime/timings.hpp"
 #include "kubelet-sim/runtime/volumes.hpp"
-#include "kubelet-sim/timings.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/rng.hpp"
 

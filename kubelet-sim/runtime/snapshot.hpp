@@ -2,8 +2,8 @@
 #pragma once
 #include <string>
 
-#include "kubelet-sim/kernel/files.hpp"
 #include "libs/base/result.hpp"
+#include "libs/os/kernel/files.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 

@@ -6,12 +6,12 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/images/contents.hpp"
-#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/images/contents.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,7 +1,7 @@
 // Passes what containers send to the Service `kubernetes` on to the hub, with their own credentials and never with
 // those of kubelet-sim (libs/api/container_requests.hpp).
 #pragma once
-#include "kubelet-sim/servers/web_server.hpp"
+#include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/transport.hpp"
 

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/control-plane/control_plane.hpp"
+#include "kubelet-sim/runtime/control_plane.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
-#include "kubelet-sim/servers/web_server.hpp"
+#include "kubelet-sim/runtime/web_server.hpp"
 #include "kubelet-sim/traffic/gateway.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
 

@@ -1,11 +1,11 @@
 // The network that simulated processes use. It asks the model where a connection ends, and then joins the client to the
 // listener there, or to a built-in server: the Ingress controller, a Gateway, or the stand-in for the internet.
 #pragma once
-#include "kubelet-sim/kernel/sockets.hpp"
 #include "kubelet-sim/traffic/corefile.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "kubelet-sim/traffic/routing.hpp"
 #include "libs/http/message.hpp"
+#include "libs/os/kernel/sockets.hpp"
 
 namespace kubeloop::kubelet_sim {
 class Runtime;

@@ -1,10 +1,10 @@
 // Keeps a Cluster up to date. It watches the objects that direct traffic, and shares the kubelets' watches of pods and
 // nodes, which must outlive it.
 #pragma once
-#include "kubelet-sim/kernel/packed_variables.hpp"
 #include "kubelet-sim/traffic/cluster.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/on_demand_informer.hpp"
+#include "libs/os/kernel/packed_variables.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 

@@ -8,10 +8,10 @@
 #include <map>
 #include <set>
 
-#include "kubelet-sim/shell/commands/text_format.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 namespace {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kubelet-sim/shell/patterns.hpp"
 #include "libs/api/views/pod.hpp"
+#include "libs/os/shell/patterns.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 

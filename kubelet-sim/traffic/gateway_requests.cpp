@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "kubelet-sim/shell/patterns.hpp"
 #include "kubelet-sim/traffic/gateway.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
+#include "libs/os/shell/patterns.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 namespace {

@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "kubelet-sim/shell/patterns.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/ingress_rules.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/patterns.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 namespace {

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <charconv>
 
-#include "kubelet-sim/shell/patterns.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/api/ingress_rules.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/patterns.hpp"
 
 namespace kubeloop::kubelet_sim::traffic {
 namespace {

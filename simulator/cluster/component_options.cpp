@@ -8,7 +8,7 @@
 
 #include "apiserver/admission/options.hpp"
 #include "controller-manager/framework/options.hpp"
-#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
+#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election_plan.hpp"
 #include "scheduler/config/configuration.hpp"

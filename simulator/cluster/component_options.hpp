@@ -9,7 +9,7 @@
 #include "apiserver/hub/hub.hpp"
 #include "controller-manager/framework/options.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "kubelet-sim/timings.hpp"
+#include "kubelet-sim/runtime/timings.hpp"
 #include "libs/client/leader_election.hpp"
 #include "simulator/scenario/cluster_spec.hpp"
 #include "simulator/scenario/scenario.hpp"

@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "kubelet-sim/kubeadm/install.hpp"
+#include "kubelet-sim/programs/kubeadm/install.hpp"
 #include "libs/client/api_client.hpp"
 
 namespace kubeloop::simulator {

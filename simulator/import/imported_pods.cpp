@@ -6,9 +6,9 @@
 
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "controller-manager/controllers/factories.hpp"
-#include "kubelet-sim/runtime/image.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/base/rng.hpp"
+#include "libs/os/images/image.hpp"
 #include "scheduler/framework/pod_info.hpp"
 #include "simulator/import/import.hpp"
 

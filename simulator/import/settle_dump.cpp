@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
-#include "kubelet-sim/node/node_status.hpp"
+#include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "simulator/import/import.hpp"
 
 namespace kubeloop::simulator {

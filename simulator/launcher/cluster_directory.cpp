@@ -13,7 +13,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/control-plane/local_daemons.hpp"
+#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
 
 namespace kubeloop::simulator {
 namespace {

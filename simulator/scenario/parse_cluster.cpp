@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
+#include "kubelet-sim/kubelet/webhooks/rules.hpp"
 #include "kubelet-sim/runtime/behaviour.hpp"
-#include "kubelet-sim/webhooks/rules.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scheduler/config/configuration.hpp"

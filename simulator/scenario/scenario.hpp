@@ -12,9 +12,9 @@
 #include <variant>
 #include <vector>
 
-#include "kubelet-sim/runtime/image.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
+#include "libs/os/images/image.hpp"
 #include "simulator/checks/check.hpp"
 #include "simulator/faults/fault.hpp"
 #include "simulator/scenario/cluster_spec.hpp"

@@ -12,9 +12,9 @@
 
 #include <ctime>
 
-#include "kubelet-sim/requests/session.hpp"
+#include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubelet-sim/runtime/volumes.hpp"
-#include "kubelet-sim/shell/shell.hpp"
+#include "libs/os/shell/shell.hpp"
 #include "simulator/sim_loop.hpp"
 #include "tests/fuzz-shell/scripts.hpp"
 

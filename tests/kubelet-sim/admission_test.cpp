@@ -2,7 +2,7 @@
 // messages.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/node/node_pods.hpp"
+#include "kubelet-sim/kubelet/node/node_pods.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,7 +1,7 @@
 // Runs the scripts of tests/golden/clients.txt in a small cluster with nginx, its Service and an Ingress.
-#include "kubelet-sim/shell/shell.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/shell.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/support/command.hpp"
 

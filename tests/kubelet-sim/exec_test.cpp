@@ -2,8 +2,8 @@
 // and exec over a WebSocket.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/requests/session.hpp"
-#include "kubelet-sim/terminal/terminal.hpp"
+#include "kubelet-sim/kubelet/requests/session.hpp"
+#include "libs/os/terminal/terminal.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/images/catalogue.hpp"
+#include "libs/os/images/catalogue.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 
 namespace kubeloop::kubelet_sim {

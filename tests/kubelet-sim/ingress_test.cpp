@@ -1,9 +1,9 @@
 // Tests the Ingress controller as clients in a pod see it: certificates, redirects and canaries. Also the warning about
 // annotations without effect, and the network commands that need a capability.
-#include "kubelet-sim/shell/shell.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/os/shell/shell.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
 namespace kubeloop::kubelet_sim {

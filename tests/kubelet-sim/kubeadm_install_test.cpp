@@ -1,8 +1,8 @@
 // The files with which a node of a kubeadm cluster begins, and what their certificates say.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/kubeadm/pki.hpp"
-#include "kubelet-sim/kubeadm/static_pods.hpp"
+#include "kubelet-sim/programs/kubeadm/pki.hpp"
+#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/issuing.hpp"
 

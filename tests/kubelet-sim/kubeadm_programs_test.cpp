@@ -1,7 +1,7 @@
 // What kubeadm, apt, dpkg and openssl do on a node without an API server. The rest is in tests/e2e/use_kubeadm.
-#include "kubelet-sim/console/machine.hpp"
-#include "kubelet-sim/control-plane/kubeadm_cluster.hpp"
-#include "kubelet-sim/requests/session.hpp"
+#include "kubelet-sim/kubelet/requests/session.hpp"
+#include "kubelet-sim/programs/console/machine.hpp"
+#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "libs/base/crypto/issuing.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "kubelet-sim/lifecycle/lifecycle.hpp"
+#include "kubelet-sim/kubelet/lifecycle/lifecycle.hpp"
 #include "libs/api/time.hpp"
 #include "simulator/sim_loop.hpp"
 

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
 #include "tests/kubelet-sim/lifecycle_bench.hpp"
 
 namespace kubeloop::kubelet_sim {

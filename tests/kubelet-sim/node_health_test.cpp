@@ -1,9 +1,9 @@
 // Tests which pod is evicted first, who makes room for a critical pod, and which pods a node in trouble refuses.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/node/node_health.hpp"
-#include "kubelet-sim/node/node_pods.hpp"
-#include "kubelet-sim/node/node_status.hpp"
+#include "kubelet-sim/kubelet/node/node_health.hpp"
+#include "kubelet-sim/kubelet/node/node_pods.hpp"
+#include "kubelet-sim/kubelet/node/node_status.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

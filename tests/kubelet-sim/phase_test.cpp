@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "kubelet-sim/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/requests/session.hpp"
+#include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/codec/yaml.hpp"

@@ -2,8 +2,8 @@
 // that are not simulated. The programs of tests/golden/python/programs.txt really run here, each in an empty folder.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/shell/commands/guessed_code.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/commands/guessed_code.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 #include "tests/support/command.hpp"
 

@@ -2,7 +2,7 @@
 // noted.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/node/scratch_space.hpp"
+#include "kubelet-sim/kubelet/node/scratch_space.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -2,9 +2,9 @@
 // inside a container can tell.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/node/pods_by_node.hpp"
-#include "kubelet-sim/node/write_slots.hpp"
-#include "kubelet-sim/shell/commands/text_format.hpp"
+#include "kubelet-sim/kubelet/node/pods_by_node.hpp"
+#include "kubelet-sim/kubelet/node/write_slots.hpp"
+#include "libs/os/shell/text_format.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/kubelet-sim/lifecycle_bench.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"

@@ -1,5 +1,5 @@
 // CPU and memory usage: the curves of a behaviour, and what metrics.k8s.io reports about pods and nodes.
-#include "kubelet-sim/metrics/usage_curve.hpp"
+#include "kubelet-sim/runtime/usage_curve.hpp"
 #include "libs/api/quantity.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 

@@ -2,7 +2,7 @@
 // to a program.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/webhooks/rules.hpp"
+#include "kubelet-sim/kubelet/webhooks/rules.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "simulator/run/run_scenario.hpp"
 #include "tests/support/command.hpp"

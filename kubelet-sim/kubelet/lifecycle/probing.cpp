@@ -1,0 +1,181 @@
+// The parts of Stepper that run startup, liveness and readiness probes. A probe runs once per period, counted from the
+// pod's start; a readiness probe also runs at once whenever a status says that its container is not ready.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/kubelet/lifecycle/handlers.hpp"
+#include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+std::string_view name_of(ProbeKind kind) {
+  if (kind == ProbeKind::kStartup) return "startup";
+  return kind == ProbeKind::kLiveness ? "liveness" : "readiness";
+}
+
+std::string_view title_of(ProbeKind kind) {
+  if (kind == ProbeKind::kStartup) return "Startup";
+  return kind == ProbeKind::kLiveness ? "Liveness" : "Readiness";
+}
+
+Duration period_of(const api::Probe& probe) {
+  return std::chrono::seconds(std::max<std::int64_t>(probe.periodSeconds, 1));
+}
+
+// The first tick at or after `at`.
+Instant next_tick(const ProbeState& memory, const api::Probe& probe, Instant at) {
+  Duration period = period_of(probe);
+  if (at <= memory.ticks_from) return memory.ticks_from;
+  auto ticks = (at - memory.ticks_from + period - Duration(1)) / period;
+  return memory.ticks_from + ticks * period;
+}
+
+}  // namespace
+
+// Runs all probes that are due, and schedules the next ones. While the pod ends, only readiness counts.
+void Stepper::probe_all() {
+  if (!state_.probes_from || state_.stage > Stage::kTerminating) return;
+  bool is_ending = state_.stage == Stage::kTerminating;
+  bool was_requested = state_.is_sync_requested;
+  auto look = [&](const api::Container& container, const std::vector<api::ContainerStatus>& statuses) {
+    if (!container.startupProbe && !container.livenessProbe && !container.readinessProbe) return;
+    const auto* record = observed_.pod_runtime->latest(container.name);
+    if (!record || !record->is_running(observed_.now)) return;
+    // Probing begins once a status has shown that the container runs.
+    const auto* shown = find_status(statuses, container.name);
+    if (!shown || !shown->state.running || shown->containerID != record->id) return;
+    const bool has_started = shown->started.value_or(false);  // a probe may replace `statuses`
+    if (container.startupProbe && !is_ending) probe(container, ProbeKind::kStartup, *container.startupProbe, *record);
+    if (!has_started) return;
+    if (container.livenessProbe && !is_ending) {
+      probe(container, ProbeKind::kLiveness, *container.livenessProbe, *record);
+    }
+    if (container.readinessProbe) probe(container, ProbeKind::kReadiness, *container.readinessProbe, *record);
+  };
+  for (const auto& container : pod_.spec.initContainers) {
+    if (is_sidecar(container)) look(container, state_.generated->initContainerStatuses);
+  }
+  for (const auto& container : pod_.spec.containers) look(container, state_.generated->containerStatuses);
+  // What they found may make the worker look again.
+  if (state_.is_sync_requested && !was_requested) wake_at(observed_.now);
+}
+
+// Reports at once what a probe has found.
+void Stepper::refresh_status() {
+  if (state_.stage <= Stage::kTerminating) report(make_status(state_, observed_, false));
+}
+
+void Stepper::trigger_readiness_probes() {
+  auto look = [&](const std::vector<api::Container>& containers, const std::vector<api::ContainerStatus>& statuses) {
+    for (const auto& container : containers) {
+      if (!container.readinessProbe) continue;
+      const auto* status = find_status(statuses, container.name);
+      if (!status || !status->state.running || !status->started.value_or(false) || status->ready) continue;
+      state_.probes[{container.name, ProbeKind::kReadiness}].is_triggered = true;
+    }
+  };
+  look(pod_.spec.initContainers, state_.generated->initContainerStatuses);
+  look(pod_.spec.containers, state_.generated->containerStatuses);
+}
+
+void Stepper::probe(const api::Container& container, ProbeKind kind, const api::Probe& probe,
+                    const ContainerRecord& record) {
+  auto& memory = state_.probes[{container.name, kind}];
+  if (memory.container_id != record.id) {
+    ProbeResult known = probe_result(state_, record, container.name, kind);
+    ProbeState fresh;
+    fresh.ticks_from = memory.container_id.empty() ? *state_.probes_from : memory.ticks_from;
+    fresh.is_triggered = memory.is_triggered;
+    fresh.container_id = record.id;
+    fresh.result = known;
+    memory = std::move(fresh);
+    memory.next_at = next_tick(memory, probe, observed_.now);
+    // The first run announces the initial result, which makes the worker look again.
+    if (kind != ProbeKind::kLiveness) state_.is_sync_requested = true;
+  }
+  if (memory.is_on_hold || (kind == ProbeKind::kStartup && memory.result == ProbeResult::kSuccess)) return;
+  if (memory.answer_at) {
+    if (*memory.answer_at > observed_.now) {
+      wake_at(*memory.answer_at);
+      return;
+    }
+    memory.answer_at = std::nullopt;
+    take_reply(container, kind, probe, ProbeReply{ProbeReply::Kind::kHangs}, memory);
+  }
+  if (memory.is_running) {
+    const ProbeReply* reply = record.reply(kind);
+    if (!reply || has_report_) return;
+    memory.is_running = false;
+    take_reply(container, kind, probe, *reply, memory);
+    // A program that is not simulated always answers in the same way.
+    const bool is_alone = std::ranges::all_of(record.inside->network->listeners, [&](const Listener& one) {
+      return one.owner == record.inside->main().get();
+    });
+    const bool is_steady =
+        !probe.exec && is_alone && record.inside->runs_unknown_program && reply->kind == ProbeReply::Kind::kOk;
+    if (is_steady && memory.result == ProbeResult::kSuccess) memory.next_at = Instant::max();
+  }
+  if (memory.is_triggered) {
+    memory.is_triggered = false;
+    memory.ticks_from = observed_.now;
+    memory.next_at = observed_.now;
+  }
+  if (memory.next_at <= observed_.now && !memory.is_on_hold) {
+    memory.next_at = next_tick(memory, probe, observed_.now + Duration(1));
+    bool is_too_early = observed_.now - record.started_at < std::chrono::seconds(probe.initialDelaySeconds);
+    if (!is_too_early) begin_probe(container, kind, probe, record, memory);
+  }
+  if (!memory.is_on_hold && memory.next_at != Instant::max()) wake_at(memory.next_at);
+}
+
+void Stepper::begin_probe(const api::Container& container, ProbeKind kind, const api::Probe& probe,
+                          const ContainerRecord& record, ProbeState& memory) {
+  const Behaviour behaviour = observed_.runtime->behaviour(pod_, container);
+  if (!behaviour.probe(kind) && (probe.exec || behaviour.runs.empty())) {
+    emit_op(RunHandler{container.name, kind});
+    memory.is_running = true;
+    return;
+  }
+  const ProbeScript script = behaviour.probe(kind).value_or(ProbeScript());
+  const ProbeReply reply = script.reply_at(observed_.now - record.started_at);
+  if (reply.kind == ProbeReply::Kind::kHangs) {
+    memory.answer_at = observed_.now + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
+    return wake_at(*memory.answer_at);
+  }
+  take_reply(container, kind, probe, reply, memory);
+  // Probes that will always succeed would change nothing.
+  if (memory.result == ProbeResult::kSuccess && script.always_succeeds()) memory.next_at = Instant::max();
+}
+
+void Stepper::take_reply(const api::Container& container, ProbeKind kind, const api::Probe& probe,
+                         const ProbeReply& reply, ProbeState& memory) {
+  if (reply.kind == ProbeReply::Kind::kErrors) {
+    // It could not be tried, which says nothing about the container.
+    event("Warning", "Unhealthy",
+          fmt::format("{} probe errored and resulted in unknown state: {}", title_of(kind), reply.output),
+          container.name);
+    return;
+  }
+  bool is_success = reply.kind == ProbeReply::Kind::kOk;
+  memory.in_row = memory.was_success == is_success ? memory.in_row + 1 : 1;
+  memory.was_success = is_success;
+  if (!is_success) {
+    std::string ip = observed_.pod_runtime->sandbox ? observed_.pod_runtime->sandbox->ip : "";
+    event("Warning", "Unhealthy",
+          fmt::format("{} probe failed: {}", title_of(kind), probe_error(probe, container, ip, reply)), container.name);
+  }
+  auto threshold = is_success ? probe.successThreshold : probe.failureThreshold;
+  if (memory.in_row < std::max<std::int64_t>(threshold, 1)) return;
+  ProbeResult before = memory.result;
+  memory.result = is_success ? ProbeResult::kSuccess : ProbeResult::kFailure;
+  if (!is_success && kind != ProbeKind::kReadiness) memory.is_on_hold = true;
+  if (memory.result == before && !memory.is_on_hold) return;
+  state_.is_sync_requested = true;
+  note(fmt::format("the {} probe of {} {}", name_of(kind), container.name, is_success ? "succeeds" : "fails"));
+  if (!memory.is_on_hold) refresh_status();
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,124 @@
+// The parts of Stepper that change the resources of running containers. What a container was granted, what it runs with
+// and what its spec asks for may all differ for a while. Follows the kubelet's allocation manager (v1.35).
+#include <fmt/format.h>
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+#include "libs/api/time.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+using nlohmann::ordered_json;
+
+constexpr std::int64_t kLeastUsedBytes = 1 << 20;
+
+ordered_json resources_text(const api::ResourceRequirements& resources) {
+  ordered_json text = ordered_json::object();
+  if (!resources.limits.empty()) text["limits"] = resources.limits;
+  if (!resources.requests.empty()) text["requests"] = resources.requests;
+  return text;
+}
+
+// What the events about a resize say of the pod.
+std::string resize_text(const api::Pod& pod, const std::string& error) {
+  ordered_json text = ordered_json::object();
+  for (const auto& container : pod.spec.containers) {
+    ordered_json one = ordered_json::object();
+    one["name"] = container.name;
+    one["resources"] = resources_text(container.resources);
+    text["containers"].push_back(std::move(one));
+  }
+  text["generation"] = pod.metadata.generation;
+  if (!error.empty()) text["error"] = error;
+  return text.dump();
+}
+
+// Whether changing from `before` to `after` needs a restart by the container's resizePolicy.
+bool needs_restart(const api::Container& container, const api::ResourceRequirements& before,
+                   const api::ResourceRequirements& after) {
+  auto has_changed = [&](const std::string& resource) {
+    auto value = [&](const api::StringMap& map) {
+      auto it = map.find(resource);
+      return it == map.end() ? std::string() : it->second;
+    };
+    return value(before.requests) != value(after.requests) || value(before.limits) != value(after.limits);
+  };
+  return std::ranges::any_of(container.resizePolicy, [&](const api::ContainerResizePolicy& policy) {
+    return policy.restartPolicy == "RestartContainer" && has_changed(policy.resourceName);
+  });
+}
+
+}  // namespace
+
+// Grants what the spec asks for, if the node has it. Called before each status.
+void Stepper::allocate() {
+  bool is_first = state_.granted.empty();
+  bool has_changed = false;
+  for (const auto* list : {&pod_.spec.containers, &pod_.spec.initContainers}) {
+    for (const auto& container : *list) {
+      auto [it, is_new] = state_.granted.try_emplace(container.name, container.resources);
+      has_changed |= !is_new && it->second != container.resources;
+    }
+  }
+  if (is_first || !has_changed) return;
+  api::Condition condition;
+  condition.status = "True";
+  condition.observedGeneration = pod_.metadata.generation;
+  condition.lastTransitionTime = api::format_time(observed_.wall);
+  if (observed_.resize_refusal) {
+    condition.type = "PodResizePending";
+    condition.reason = observed_.resize_refusal->reason;
+    condition.message = observed_.resize_refusal->message;
+    bool is_known = state_.resize && state_.resize->reason == condition.reason &&
+                    state_.resize->observedGeneration == condition.observedGeneration;
+    if (is_known) return;
+    event("Warning", "Resize" + condition.reason,
+          "Pod resize " + condition.reason + ": " + resize_text(pod_, condition.message));
+  } else {
+    condition.type = "PodResizeInProgress";
+    for (auto& [name, granted] : state_.granted) granted = find_container(pod_, name)->resources;
+    event("Normal", "ResizeStarted", "Pod resize started: " + resize_text(pod_, ""));
+  }
+  state_.resize = std::move(condition);
+}
+
+// Gives running containers what they were granted. Returns true when the container must be restarted for it.
+bool Stepper::resize(const api::Container& container) {
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  const auto& granted = state_.granted[container.name];
+  if (record->resources == granted) return false;
+  if (needs_restart(container, record->resources, granted)) return true;
+  const std::int64_t limit = memory_limit_of(pod_, granted),
+                     used = std::max(record->inside->memory_bytes(), kLeastUsedBytes);
+  if (limit > 0 && limit < used && limit != record->inside->memory_limit && state_.resize) {
+    state_.resize->reason = "Error";
+    state_.resize->message = fmt::format(
+        "cannot decrease memory limits: attempting to set container \"{}\" memory limit ({}) below current usage ({})",
+        container.name, limit, used);
+    event("Warning", "ResizeError", "Pod resize error: " + resize_text(pod_, state_.resize->message));
+    requeue(timings_.backoff_first);
+    return false;
+  }
+  ResizeContainer op;
+  op.container = container.name;
+  op.resources = granted;
+  emit_op(std::move(op));
+  state_.is_sync_requested = true;
+  return false;
+}
+
+// Says that a resize is over once every container runs with what it was granted.
+void Stepper::notice_resized() {
+  if (!state_.resize || state_.resize->type != "PodResizeInProgress") return;
+  for (const auto& [name, granted] : state_.granted) {
+    const auto* record = observed_.pod_runtime->latest(name);
+    if (record && !record->has_exited(observed_.now) && record->resources != granted) return;
+  }
+  state_.resize = std::nullopt;
+  event("Normal", "ResizeCompleted", "Pod resize completed: " + resize_text(pod_, ""));
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,233 @@
+// The parts of Stepper that start one container: its back-off, its image, its environment, its process and its
+// postStart hook. Follows the kubelet's image_manager.go and startContainer.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/kubelet/lifecycle/handlers.hpp"
+#include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+#include "libs/api/time.hpp"
+#include "libs/base/time.hpp"
+#include "libs/os/images/image.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+// The default if the API server has not set one: Always for the tag latest, otherwise IfNotPresent.
+std::string pull_policy(const api::Container& container) {
+  if (!container.imagePullPolicy.empty()) return container.imagePullPolicy;
+  return image_tag(container.image) == "latest" ? "Always" : "IfNotPresent";
+}
+
+}  // namespace
+
+void Stepper::start(const api::Container& container) {
+  if (!is_in_crash_backoff(container)) ensure_image(container);
+}
+
+// Gives up on the container for now, and remembers why. An init container that cannot start blocks all others.
+void Stepper::fail_start(const api::Container& container, std::string reason, std::string message,
+                         std::optional<WorkStep::Wait> back_off) {
+  auto& known = state_.reasons[container.name];
+  known.reason = std::move(reason);
+  known.message = std::move(message);
+  if (!state_.requeue_after) requeue(timings_.backoff_first);
+  note(fmt::format("container {} does not start: {}", container.name, known.reason), std::move(back_off));
+  finish_piece();
+  auto is_this = [&](const api::Container& one) { return one.name == container.name; };
+  if (std::ranges::any_of(pod_.spec.initContainers, is_this)) state_.queue.clear();
+}
+
+bool Stepper::is_in_crash_backoff(const api::Container& container) {
+  // It counts from the end of the newest instance that had ended when this work began. One that was stopped since then
+  // does not count yet.
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  if (record && !record->has_exited(state_.began_at)) record = observed_.pod_runtime->previous(container.name);
+  if (!record) return false;
+  std::string key = container.name + " " + container.image;
+  auto left = remaining_backoff(state_.crashes, key, record->exits_at, observed_.now, timings_);
+  if (left == Duration(0)) {
+    raise_backoff(state_.crashes, key, record->exits_at, observed_.now, timings_);
+    return false;
+  }
+  std::string where = fmt::format("{}_{}({})", pod_.metadata.name, pod_.metadata.namespace_, pod_.metadata.uid);
+  auto delay = current_delay(state_.crashes, key);
+  event("Warning", "BackOff", fmt::format("Back-off restarting failed container {} in pod {}", container.name, where),
+        container.name);
+  requeue(left);
+  fail_start(container, "CrashLoopBackOff",
+             fmt::format("back-off {} restarting failed container={} pod={}", format_go_duration(delay), container.name,
+                         where),
+             WorkStep::Wait{container.name, delay, left});
+  return true;
+}
+
+// A real kubelet forgets its back-offs when it restarts. After a handover they go on: the status shows how far they
+// were.
+void Stepper::resume_backoffs() {
+  constexpr std::string_view kPullError = "ErrImagePull: ";
+  const Duration age = observed_.wall - api::parse_time(state_.start_time).value_or(observed_.wall);
+  for (const auto* statuses : {&pod_.status.initContainerStatuses, &pod_.status.containerStatuses}) {
+    for (const auto& status : *statuses) {
+      const auto* container = find_container(pod_, status.name);
+      const auto* record = observed_.pod_runtime->latest(status.name);
+      if (!container) continue;
+      if (record && record->attempt > 0) {
+        const Duration delay = timings_.backoff_first * (1 << std::min(record->attempt - 1, 10));
+        state_.crashes[status.name + " " + container->image] = {std::min(delay, timings_.backoff_last),
+                                                                record->started_at};
+      }
+      const auto& waiting = status.state.waiting;
+      if (!waiting || waiting->message.empty()) continue;
+      state_.reasons[status.name] = {waiting->reason, waiting->message};
+      if (const auto at = waiting->message.find(kPullError); at != std::string::npos) {
+        state_.pulls[container->image] = {std::min(age / 2, timings_.backoff_last), observed_.now};
+        state_.pull_errors[container->image] = waiting->message.substr(at + kPullError.size());
+      }
+    }
+  }
+}
+
+// Pulls the image unless it is present or in backoff.
+void Stepper::ensure_image(const api::Container& container) {
+  const auto& image = container.image;
+  if (auto error = image_name_error(image); !error.empty()) {
+    auto text =
+        fmt::format("Failed to apply default image tag \"{0}\": couldn't parse image name \"{0}\": {1}", image, error);
+    event("Warning", "InspectFailed", text, container.name);
+    event("Warning", "Failed", "Error: InvalidImageName", container.name);
+    fail_start(container, "InvalidImageName", text);
+    return;
+  }
+  auto policy = pull_policy(container);
+  bool is_present = observed_.runtime->has_image(observed_.node, image, observed_.now);
+  if (is_present && policy != "Always") {
+    event("Normal", "Pulled",
+          fmt::format("Container image \"{}\" already present on machine and can be accessed by the pod", image),
+          container.name);
+    note(fmt::format("image {} is on the node already", image));
+    create(container);
+    return;
+  }
+  if (policy == "Never") {
+    auto text = fmt::format("Container image \"{}\" is not present with pull policy of Never", image);
+    event("Warning", "ErrImageNeverPull", text, container.name);
+    event("Warning", "Failed", "Error: ErrImageNeverPull", container.name);
+    fail_start(container, "ErrImageNeverPull", text);
+    return;
+  }
+  auto last_failure = state_.pulls.find(image);
+  Instant since = last_failure == state_.pulls.end() ? observed_.now : last_failure->second.updated;
+  if (const auto left = remaining_backoff(state_.pulls, image, since, observed_.now, timings_); left > Duration(0)) {
+    auto text = fmt::format("Back-off pulling image \"{}\"", image);
+    event("Normal", "BackOff", text, container.name);
+    event("Warning", "Failed", "Error: ImagePullBackOff", container.name);
+    fail_start(container, "ImagePullBackOff", fmt::format("{}: ErrImagePull: {}", text, state_.pull_errors[image]),
+               WorkStep::Wait{container.name, current_delay(state_.pulls, image), left});
+    return;
+  }
+  event("Normal", "Pulling", fmt::format("Pulling image \"{}\"", image), container.name);
+  PullImage op;
+  op.container = container.name;
+  emit_op(op);
+  state_.activity = Activity::kPull;
+}
+
+void Stepper::finish_pull(const api::Container& container) {
+  const auto& pull = *observed_.pod_runtime->pull;
+  if (pull.error.empty()) {
+    event("Normal", "Pulled",
+          fmt::format("Successfully pulled image \"{}\" in {} ({} including waiting). Image size: {} bytes.",
+                      container.image, format_go_duration(pull.took), format_go_duration(pull.with_waiting),
+                      pull.size_bytes),
+          container.name);
+    note(fmt::format("image {} is pulled, in {}", container.image, format_go_duration(pull.with_waiting)));
+    create(container);
+    return;
+  }
+  event("Warning", "Failed", fmt::format("Failed to pull image \"{}\": {}", container.image, pull.error),
+        container.name);
+  event("Warning", "Failed", "Error: ErrImagePull", container.name);
+  if (pull.is_guessed) {
+    event("Normal", "UnknownImage",
+          fmt::format(
+              "kubeloop does not know the image \"{0}\". If its name is right, declare it: kubeloop image load {0}",
+              container.image),
+          container.name);
+  }
+  raise_backoff(state_.pulls, container.image, observed_.now, observed_.now, timings_);
+  state_.pull_errors[container.image] = pull.error;
+  fail_start(container, "ErrImagePull", pull.error);
+}
+
+// Creates the container from its configuration, and starts its process.
+void Stepper::create(const api::Container& container) {
+  std::string error;
+  if (observed_.objects) error = environment_error(pod_, container, *observed_.objects);
+  if (error.empty()) error = user_error(pod_, container, observed_.runtime->behaviour(pod_, container).user);
+  if (error.empty()) {
+    const auto& sandbox = observed_.pod_runtime->sandbox;
+    error = sub_path_error({pod_, observed_.objects, sandbox ? sandbox->ip : "", observed_.host_ip}, container);
+  }
+  if (!error.empty()) {
+    event("Warning", "Failed", "Error: " + error, container.name);
+    fail_start(container, "CreateContainerConfigError", error);
+    return;
+  }
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  StartContainer op;
+  op.container = container.name;
+  op.attempt = record ? record->attempt + 1 : 0;
+  auto granted = state_.granted.find(container.name);
+  op.resources = granted == state_.granted.end() ? container.resources : granted->second;
+  emit_op(op);
+  state_.activity = Activity::kStart;
+}
+
+void Stepper::finish_start(const api::Container& container) {
+  if (const auto& error = observed_.pod_runtime->create_error; !error.empty()) {
+    event("Warning", "Failed", "Error: " + error, container.name);
+    fail_start(container, "CreateContainerError", error);
+    return;
+  }
+  event("Normal", "Created", "Container created", container.name);
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  if (record && record->reason == "StartError") {
+    event("Warning", "Failed", "Error: " + record->message, container.name);
+    fail_start(container, "RunContainerError", record->message);
+    return;
+  }
+  event("Normal", "Started", "Container started", container.name);
+  note(fmt::format("container {} is created and started", container.name));
+  state_.reasons.erase(container.name);
+  if (!record || !container.lifecycle || !container.lifecycle->postStart) {
+    finish_piece();
+    return;
+  }
+  emit_op(RunHandler{container.name, HookKind::kPostStart});
+  state_.activity = Activity::kPostStart;
+}
+
+// A container whose postStart hook fails is stopped.
+void Stepper::finish_post_start(const api::Container& container) {
+  if (must_terminate()) return state_.queue.clear();
+  const auto& runtime = *observed_.pod_runtime;
+  const ProbeReply& reply = *runtime.latest(container.name)->reply(HookKind::kPostStart);
+  if (reply.kind == ProbeReply::Kind::kOk) {
+    note(fmt::format("the postStart hook of {} has run", container.name));
+    finish_piece();
+    return;
+  }
+  event("Warning", "FailedPostStartHook", "PostStartHook failed", container.name);
+  std::string error = post_start_error(pod_, container, runtime.network->address, reply);
+  fail_start(container, "PostStartHookError", error);
+  Work stop;
+  stop.kind = Work::Kind::kStop;
+  stop.container = container.name;
+  stop.message = "FailedPostStartHook";
+  stop.grace = grace_of(pod_.spec);
+  state_.queue.push_front(std::move(stop));
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,105 @@
+// The parts of Stepper that stop containers: the Killing event, the preStop hook, SIGTERM, and SIGKILL at the deadline.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/kubelet/lifecycle/handlers.hpp"
+#include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+#include "libs/base/time.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+Duration grace_seconds(std::int64_t seconds) {
+  return std::chrono::seconds(std::min(seconds, kLongestRun / 1s));
+}
+
+}  // namespace
+
+Duration grace_of(const api::PodSpec& spec) {
+  return grace_seconds(spec.terminationGracePeriodSeconds.value_or(30));
+}
+
+// Once the containers are being stopped, a second deletion with another grace period changes nothing.
+Duration Stepper::termination_grace() const {
+  if (observed_.is_gone) return Duration(0);
+  if (pod_.metadata.deletionGracePeriodSeconds) return grace_seconds(*pod_.metadata.deletionGracePeriodSeconds);
+  return observed_.eviction ? observed_.eviction->grace : grace_of(pod_.spec);
+}
+
+bool Stepper::is_alive(const api::Container& container) const {
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  return record && !record->has_exited(observed_.now);
+}
+
+void Stepper::begin_stop(const api::Container& container, const std::string& message, Duration grace) {
+  if (!is_alive(container) || state_.stops.contains(container.name)) return;
+  event("Normal", "Killing", message, container.name);
+  Stop stop;
+  stop.deadline = observed_.now + grace;
+  if (container.lifecycle && container.lifecycle->preStop && grace > Duration(0)) stop.hook = Stop::Hook::kDue;
+  state_.stops[container.name] = stop;
+}
+
+// Returns true when the container has ended. `is_its_turn`: it may be told to end now.
+bool Stepper::continue_stop(const api::Container& container, bool is_its_turn) {
+  auto it = state_.stops.find(container.name);
+  if (it == state_.stops.end()) return !is_alive(container);
+  if (!is_alive(container)) {
+    state_.stops.erase(it);
+    note(fmt::format("container {} has ended", container.name));
+    return true;
+  }
+  auto& stop = it->second;
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  if (stop.hook == Stop::Hook::kDue) {
+    emit_op(RunHandler{container.name, HookKind::kPreStop});
+    stop.hook = Stop::Hook::kRunning;
+    return false;
+  }
+  if (stop.hook == Stop::Hook::kRunning) {
+    const ProbeReply* reply = record->reply(HookKind::kPreStop);
+    if (!reply && stop.deadline > observed_.now) {
+      wake_at(stop.deadline);
+      return false;
+    }
+    stop.hook = Stop::Hook::kNone;
+    const bool has_failed = !reply || reply->kind != ProbeReply::Kind::kOk;
+    note(fmt::format("the preStop hook of {} {}", container.name, has_failed ? "has failed" : "has run"));
+    if (has_failed) event("Warning", "FailedPreStopHook", "PreStopHook failed", container.name);
+  }
+  if (!stop.is_told && is_its_turn) {
+    StopContainer op;
+    op.container = container.name;
+    op.grace = std::max(stop.deadline - observed_.now, timings_.minimum_grace);
+    emit_op(op);
+    stop.is_told = true;
+    note(fmt::format("container {} gets SIGTERM, and SIGKILL after {}", container.name, format_go_duration(op.grace)));
+    return false;
+  }
+  if (record->exits_at != Instant::max()) wake_at(record->exits_at);
+  return false;
+}
+
+void Stepper::begin_stopping_pod(Duration grace) {
+  for (const auto* list : {&pod_.spec.containers, &pod_.spec.initContainers, &pod_.spec.ephemeralContainers}) {
+    for (const auto& container : *list) begin_stop(container, "Stopping container " + container.name, grace);
+  }
+}
+
+// Stops regular containers together, then sidecars in reverse order, all within one grace period (KEP-753).
+bool Stepper::continue_stopping_pod() {
+  bool have_all_ended = true;
+  for (const auto* list : {&pod_.spec.containers, &pod_.spec.ephemeralContainers, &pod_.spec.initContainers}) {
+    for (const auto& container : *list) {
+      if (!is_sidecar(container) || list != &pod_.spec.initContainers) have_all_ended &= continue_stop(container, true);
+    }
+  }
+  for (auto it = pod_.spec.initContainers.rbegin(); it != pod_.spec.initContainers.rend(); ++it) {
+    if (is_sidecar(*it)) have_all_ended &= continue_stop(*it, have_all_ended);
+  }
+  return have_all_ended;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,252 @@
+// The parts of Stepper that compare a running pod with its spec: what is missing, and which containers to start, to
+// stop and to restart. Before that, they mount the pod's volumes and set up its sandbox.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+void Stepper::begin_sync() {
+  allocate();
+  notice_resized();
+  auto status = new_status(false);
+  state_.is_over = is_terminal_phase(status.phase);
+  report(std::move(status));
+  trigger_readiness_probes();
+  if (state_.is_over) return;
+  if (!pod_.spec.hostNetwork && !observed_.runtime->is_network_ready(observed_.node)) {
+    event("Warning", "NetworkNotReady",
+          "network is not ready: container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady "
+          "message:Network plugin returns error: cni plugin not initialized");
+    requeue(timings_.network_retry);
+    return;
+  }
+  continue_sync();
+}
+
+// Adds the next pieces of work: the containers come when the volumes and the sandbox are there.
+void Stepper::continue_sync() {
+  const auto& sandbox = observed_.pod_runtime->sandbox;
+  Work next;
+  if (!state_.has_volumes) {
+    next.kind = Work::Kind::kMountVolumes;
+  } else if (!sandbox || sandbox->gone_at != Instant::max()) {
+    if (!prepare_devices()) return;
+    next.kind = Work::Kind::kCreateSandbox;
+  } else {
+    if (!state_.probes_from) state_.probes_from = observed_.now;
+    plan_containers();
+    return;
+  }
+  state_.queue.push_back(std::move(next));
+}
+
+// Every driver is taken to succeed. Returns false if the pod must wait for its claims.
+bool Stepper::prepare_devices() {
+  if (pod_.spec.resourceClaims.empty() || !observed_.objects) return true;
+  const auto devices = devices_to_prepare(pod_, *observed_.objects);
+  if (!devices) {
+    event("Warning", "FailedPrepareDynamicResources", "Failed to prepare dynamic resources: " + devices.error());
+    requeue(timings_.backoff_first);
+  } else if (!devices->empty()) {
+    note(fmt::format("its devices are prepared: {}", fmt::join(*devices, ", ")));
+  }
+  return devices.has_value();
+}
+
+// Mounts what can be mounted. What is missing is tried again later, until it is there or the pod has ended.
+void Stepper::mount_volumes() {
+  constexpr Duration kFirstDelay = 500ms, kLastDelay = 122s, kLastQuietDelay = 4s;
+  if (state_.has_volumes || !state_.mount_at || state_.stage > Stage::kTerminating) return;
+  if (*state_.mount_at > observed_.now) {
+    wake_at(*state_.mount_at);
+    return;
+  }
+  std::vector<MissingVolume> missing;
+  if (observed_.objects) missing = missing_volumes(pod_, *observed_.objects);
+  if (missing.empty() && observed_.node_files)
+    missing = missing_host_paths(pod_, observed_.objects, observed_.node_files);
+  state_.has_volumes = missing.empty();
+  if (missing.empty()) {
+    std::vector<std::string> names;
+    for (const auto& volume : pod_.spec.volumes) names.push_back(volume.name);
+    if (!names.empty()) note(fmt::format("its volumes are mounted: {}", fmt::join(names, ", ")));
+    return;
+  }
+  Duration longest = kLastQuietDelay;  // only failures back off far
+  for (const auto& one : missing) {
+    if (one.is_unbound && state_.mount_delay >= kLastQuietDelay) {
+      longest = std::max(longest, timings_.backoff_first);
+      report_unbound(one.volume);
+    }
+    if (one.is_claim || one.error.empty()) continue;
+    longest = kLastDelay;
+    event("Warning", "FailedMount",
+          fmt::format("MountVolume.SetUp failed for volume \"{}\" : {}", one.volume, one.error));
+  }
+  state_.mount_delay = std::clamp(state_.mount_delay * 2, kFirstDelay, longest);
+  state_.mount_at = observed_.now + state_.mount_delay;
+  wake_at(*state_.mount_at);
+}
+
+void Stepper::report_unbound(const std::string& name) {
+  const auto& volume = *std::ranges::find(pod_.spec.volumes, name, &api::Volume::name);
+  event("Warning", "FailedMount",
+        fmt::format("Unable to attach or mount volumes: unmounted volumes=[{0}], unattached volumes=[], failed to "
+                    "process volumes=[{0}]: error processing PVC {1}/{2}: PVC is not bound",
+                    name, pod_.metadata.namespace_, api::claim_name_of(pod_, volume)));
+}
+
+// A claim that does not exist is an error at once; anything else is waited for.
+void Stepper::begin_mounting() {
+  std::vector<std::string> names, errors;
+  if (observed_.objects) {
+    for (const auto& one : missing_volumes(pod_, *observed_.objects)) {
+      if (!one.is_claim) continue;
+      names.push_back(one.volume);
+      errors.push_back(one.error);
+    }
+  }
+  if (!errors.empty()) {
+    event("Warning", "FailedMount",
+          fmt::format("Unable to attach or mount volumes: unmounted volumes=[{0}], unattached volumes=[], failed to "
+                      "process volumes=[{0}]: {1}",
+                      fmt::join(names, " "), fmt::join(errors, ", ")));
+    requeue(timings_.backoff_first);
+    finish_piece();
+    return;
+  }
+  if (!state_.mount_at) state_.mount_at = observed_.now + timings_.volume_mount;
+  wake_at(*state_.mount_at);
+  state_.activity = Activity::kVolumes;
+}
+
+void Stepper::finish_sandbox() {
+  finish_piece();
+  if (const auto& error = observed_.pod_runtime->sandbox_error; !error.empty()) {
+    note("the sandbox cannot be created: " + error);
+    event("Warning", "FailedCreatePodSandBox", "Failed to create pod sandbox: " + error);
+    requeue(timings_.backoff_first);
+    return;
+  }
+  note("its sandbox is ready, with the address " + observed_.pod_runtime->sandbox->ip);
+  continue_sync();
+}
+
+void Stepper::plan_containers() {
+  for (const auto& container : pod_.spec.ephemeralContainers) {
+    if (!observed_.pod_runtime->latest(container.name)) plan_start(container);
+  }
+  bool have_regular_started = std::ranges::any_of(
+      pod_.spec.containers, [&](const auto& one) { return observed_.pod_runtime->latest(one.name); });
+  bool is_initialized = plan_init_containers();
+  if (is_initialized || have_regular_started) plan_regular_containers();
+}
+
+// Returns true when the regular containers may start. Follows the kubelet's computeInitContainerActions.
+bool Stepper::plan_init_containers() {
+  bool have_regular_started = std::ranges::any_of(
+      pod_.spec.containers, [&](const auto& one) { return observed_.pod_runtime->latest(one.name); });
+  for (const auto& container : pod_.spec.initContainers) {
+    const auto* record = observed_.pod_runtime->latest(container.name);
+    bool is_over = record && record->has_exited(observed_.now);
+    if (is_sidecar(container)) {
+      if (!record || is_over) {
+        plan_start(container);
+        if (!record) return false;
+      } else if (resize(container)) {
+        plan_stop(container, fmt::format("Container {} resize requires restart", container.name), grace_of(pod_.spec));
+        plan_start(container);
+      } else if (!plan_unhealthy(container, true) && !is_started(state_, observed_, container)) {
+        return false;
+      }
+      continue;
+    }
+    if (have_regular_started) continue;
+    if (!record || (is_over && record->exit_code != 0)) {
+      plan_start(container);
+      return false;
+    }
+    if (!is_over) return false;
+  }
+  return true;
+}
+
+// When no container is left to run, the whole pod is stopped, with its sidecars.
+void Stepper::plan_regular_containers() {
+  bool is_any_left = false;
+  for (const auto& container : pod_.spec.containers) {
+    const auto* record = observed_.pod_runtime->latest(container.name);
+    if (!record) {
+      plan_start(container);
+      is_any_left = true;
+    } else if (record->has_exited(observed_.now)) {
+      if (!is_restarted(pod_.spec, container, record->exit_code)) continue;
+      plan_start(container);
+      is_any_left = true;
+    } else if (record->spec_image != container.image) {
+      plan_stop(container, fmt::format("Container {} definition changed, will be restarted", container.name),
+                grace_of(pod_.spec));
+      plan_start(container);
+      is_any_left = true;
+    } else if (resize(container)) {
+      plan_stop(container, fmt::format("Container {} resize requires restart", container.name), grace_of(pod_.spec));
+      plan_start(container);
+      is_any_left = true;
+    } else {
+      auto planned = state_.queue.size();
+      bool is_unhealthy = plan_unhealthy(container, false);
+      is_any_left |= !is_unhealthy || state_.queue.size() > planned + 1;
+    }
+  }
+  if (is_any_left) return;
+  state_.queue.clear();
+  Work stop;
+  stop.kind = Work::Kind::kStopPod;
+  stop.grace = grace_of(pod_.spec);
+  state_.queue.push_back(std::move(stop));
+}
+
+void Stepper::plan_stop(const api::Container& container, std::string message, Duration grace) {
+  Work work;
+  work.kind = Work::Kind::kStop;
+  work.container = container.name;
+  work.message = std::move(message);
+  work.grace = grace;
+  state_.queue.push_back(std::move(work));
+}
+
+void Stepper::plan_start(const api::Container& container) {
+  Work work;
+  work.container = container.name;
+  state_.queue.push_back(std::move(work));
+}
+
+// Plans to stop a container whose startup or liveness probe has given up on it, and to start it again if it may be.
+// Returns false when it is healthy.
+bool Stepper::plan_unhealthy(const api::Container& container, bool is_init) {
+  const auto* record = observed_.pod_runtime->latest(container.name);
+  for (auto [kind, probe, word] : {std::tuple(ProbeKind::kStartup, &container.startupProbe, "startup"),
+                                   std::tuple(ProbeKind::kLiveness, &container.livenessProbe, "liveness")}) {
+    auto memory = state_.probes.find({container.name, kind});
+    if (!*probe || memory == state_.probes.end()) continue;
+    if (memory->second.container_id != record->id || !memory->second.is_on_hold) continue;
+    Duration grace = grace_of(pod_.spec);
+    if ((*probe)->terminationGracePeriodSeconds) grace = std::chrono::seconds(*(*probe)->terminationGracePeriodSeconds);
+    // A stopped container counts as failed.
+    bool is_started_again = is_restarted(pod_.spec, container, 137);
+    std::string message = is_init ? fmt::format("Init container {} failed {} probe", container.name, word)
+                                  : fmt::format("Container {} failed {} probe{}", container.name, word,
+                                                is_started_again ? ", will be restarted" : "");
+    plan_stop(container, std::move(message), grace);
+    if (is_started_again) plan_start(container);
+    return true;
+  }
+  return false;
+}
+
+}  // namespace kubeloop::kubelet_sim

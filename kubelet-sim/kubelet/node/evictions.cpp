@@ -1,0 +1,126 @@
+// Evicts pods one after the other while there is a shortage, and ends all of them at a shutdown: the critical ones
+// last.
+#include "kubelet-sim/kubelet/node/evictions.hpp"
+
+#include <algorithm>
+
+#include "kubelet-sim/kubelet/metrics/usage.hpp"
+#include "kubelet-sim/kubelet/node/scratch_space.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr Duration kRound = 10s;                 // between two looks at the machine
+constexpr std::int64_t kDiskUsed = 20484 << 10;  // logs and the writable layer of a container
+constexpr const char* kShutdownMessage = "Pod was terminated in response to imminent node shutdown.";
+
+}  // namespace
+
+void Evictions::on_node(const api::Node& node) {
+  auto machine = machine_state(node.metadata.annotations);
+  if (machine == machine_) return;
+  bool begins_shutdown = machine.shutdown && !machine_.shutdown;
+  machine_ = std::move(machine);
+  update_health();
+  if (begins_shutdown) context_.tasks.spawn("shutdown", shut_down(*machine_.shutdown));
+  if (is_relieving_ || !find_shortage(machine_, context_.profile.capacity)) return;
+  is_relieving_ = true;
+  context_.tasks.spawn("evictions", relieve());
+}
+
+void Evictions::on_new_pod(const api::Pod& pod) {
+  if (!has_scratch_limit(pod) || std::exchange(is_measuring_, true)) return;
+  context_.tasks.spawn("scratch space", measure_scratch_space());
+}
+
+// Ends when no pod with a limit is left.
+awaitable<void> Evictions::measure_scratch_space() {
+  while (is_measuring_) {
+    co_await sleep_for(context_.env, kRound);
+    is_measuring_ = false;
+    for (const auto& worker : pods_.running()) {
+      const api::Pod& pod = *worker->pod();
+      if (!has_scratch_limit(pod) || is_critical(pod)) continue;
+      is_measuring_ = true;
+      const auto* running = context_.runtime.find(context_.profile.name, identity_of(pod));
+      const std::string excess = running && !worker->is_evicted() ? scratch_excess(pod, *running) : "";
+      if (!excess.empty()) pods_.evict(pod, {"Evicted", excess, "", Duration(0)});
+    }
+  }
+}
+
+void Evictions::update_health() {
+  Instant now = context_.env.clock.now();
+  if (auto shortage = find_shortage(machine_, context_.profile.capacity)) {
+    auto& until = shortage->resource == PressedResource::kMemory ? memory_pressure_until_ : disk_pressure_until_;
+    until = now + context_.timings.pressure_transition;
+  }
+  health_.is_network_ready = machine_.is_network_ready && has_network_plugin_;
+  health_.is_shutting_down = machine_.shutdown.has_value();
+  health_.has_memory_pressure = memory_pressure_until_ > now;
+  health_.has_disk_pressure = disk_pressure_until_ > now;
+  context_.runtime.set_network_plugin(context_.profile.name, health_.is_network_ready);
+  pods_.set_health(health_);
+}
+
+// Looks at the machine every 10 s, and at once when an evicted pod has ended, until the pressure is over.
+awaitable<void> Evictions::relieve() {
+  for (;;) {
+    auto shortage = find_shortage(machine_, context_.profile.capacity);
+    bool has_evicted = false;
+    if (shortage) {
+      bool is_memory = shortage->resource == PressedResource::kMemory;
+      api::ObjectReference about;
+      about.kind = "Node";
+      about.name = about.uid = context_.profile.name;
+      context_.events.event(about, "Warning", "EvictionThresholdMet",
+                            std::string("Attempting to reclaim ") + (is_memory ? "memory" : "ephemeral-storage"),
+                            client::Cause());
+      has_evicted = evict_one(*shortage);
+    }
+    update_health();
+    if (!health_.has_memory_pressure && !health_.has_disk_pressure) break;
+    Duration pause = has_evicted ? context_.timings.relist : kRound;
+    co_await sleep_for(context_.env, pause);
+  }
+  is_relieving_ = false;
+}
+
+bool Evictions::evict_one(const Shortage& shortage) {
+  std::vector<Candidate> candidates;
+  for (const auto& worker : pods_.running()) {
+    Candidate one;
+    one.pod = worker->pod().get();
+    for (const auto& container : one.pod->spec.containers) {
+      one.usage[container.name] =
+          shortage.resource == PressedResource::kDisk
+              ? kDiskUsed
+              : container_usage(context_.runtime, *one.pod, container, context_.env.clock.now()).bytes;
+    }
+    candidates.push_back(std::move(one));
+  }
+  const auto* victim = next_victim(candidates, shortage);
+  if (victim) pods_.evict(*victim->pod, eviction_for(*victim, shortage));
+  return victim != nullptr;
+}
+
+// Regular pods have two thirds of the time, critical ones the rest.
+awaitable<void> Evictions::shut_down(Duration total) {
+  end_pods(false, total * 2 / 3);
+  co_await sleep_for(context_.env, total * 2 / 3);
+  end_pods(true, total / 3);
+}
+
+void Evictions::end_pods(bool are_critical, Duration grace) {
+  for (const auto& worker : pods_.running()) {
+    if (is_critical(*worker->pod()) != are_critical) continue;
+    Eviction eviction;
+    eviction.reason = "Terminated";
+    eviction.message = kShutdownMessage;
+    eviction.condition_message = kShutdownMessage;
+    eviction.grace = grace;
+    pods_.evict(*worker->pod(), std::move(eviction));
+  }
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,132 @@
+// Finds out which server a client of https has reached, checks its certificate, and shows the client's.
+#include "kubelet-sim/programs/clients/certificate_check.hpp"
+
+#include <fmt/format.h>
+
+#include "kubelet-sim/runtime/control_plane.hpp"
+#include "kubelet-sim/traffic/gateway.hpp"
+#include "kubelet-sim/traffic/ingress.hpp"
+#include "libs/api/container_requests.hpp"
+#include "libs/base/crypto/key_proof.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr const char* kClusterCaFile = "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt";
+constexpr Duration kCertificateCheckCost = 10ms;
+constexpr std::int64_t kKubeadmApiPort = 6443;
+
+std::string without_spaces(std::string text) {
+  std::erase_if(text, is_space);
+  return text;
+}
+
+// " USER [GROUP]" for one of kubeadm's placeholders in virtual time, which names only the user. Else empty.
+std::string subject_of_placeholder(const std::string& certificate) {
+  constexpr std::string_view kBefore = "A placeholder for ", kAfter = ": virtual time";
+  const auto begin = certificate.find(kBefore), end = certificate.find(kAfter, begin);
+  if (end == std::string::npos) return "";
+  const std::string user = certificate.substr(begin + kBefore.size(), end - begin - kBefore.size());
+  if (std::ranges::any_of(user, is_space)) return "";
+  if (user == "kubernetes-admin") return " " + user + " kubeadm:cluster-admins";
+  if (user == "kubernetes-super-admin") return " " + user + " system:masters";
+  return " " + user + (user.starts_with("system:node:") ? " system:nodes" : "");
+}
+
+// The cluster's authority is the one in the pod's own file. A cluster in virtual time has none, so any file will do.
+CertificateCheck check_api_certificate(Shell& shell, const std::string& ca_file, const std::string& trusted) {
+  CertificateCheck check{"CN=kube-apiserver", "CN=kubernetes"};
+  auto authority = shell.text_of_file(kClusterCaFile);
+  while (!authority.empty() && is_space(authority.back())) authority.pop_back();
+  if (!ca_file.empty() && shell.has_file(ca_file) && trusted.contains(authority) &&
+      trusts_kubeadm_authority(shell, trusted)) {
+    return check;
+  }
+  check.problem = "unable to get local issuer certificate";
+  check.rule = fmt::format("the API server's certificate comes from the cluster's own authority, {}",
+                           shell.container().network->pod.empty() ? "/etc/kubernetes/pki/ca.crt" : kClusterCaFile);
+  return check;
+}
+
+CertificateCheck check_ingress_certificate(const traffic::Cluster& cluster, const std::string& host,
+                                           const std::string& trusted, WallTime now) {
+  const auto shown = traffic::ingress_certificate(cluster, to_lower(host));
+  if (!shown.chain)
+    return {traffic::kFakeCertificateName, traffic::kFakeCertificateName, "self-signed certificate", shown.reason};
+  return {shown.chain->subject(), shown.chain->issuer(), shown.chain->why_untrusted(trusted, now), shown.reason};
+}
+
+CertificateCheck check_gateway_certificate(const traffic::IngressCertificate& shown, const std::string& host,
+                                           const std::string& trusted, WallTime now) {
+  if (!shown.chain) return {"", "", "the server shows no certificate", shown.reason};
+  auto problem = shown.chain->why_untrusted(trusted, now);
+  if (problem.empty() && !shown.chain->has_name(host))
+    problem = "no alternative certificate subject name matches target hostname '" + host + "'";
+  return {shown.chain->subject(), shown.chain->issuer(), problem, shown.reason};
+}
+
+}  // namespace
+
+CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std::string& host,
+                                   const std::string& ca_file) {
+  const auto* network = cluster_network(shell);
+  if (!network || !dialed.connection) return {};
+  shell.process().work(kCertificateCheckCost);
+  const auto trusted = ca_file.empty() ? "" : shell.text_of_file(ca_file);
+  const bool is_api = is_api_server(shell, dialed);
+  const bool is_ingress = dialed.connection->peer == traffic::ingress_pod().status.podIP;
+  const auto* gateway = traffic::gateway_at(network->cluster(), dialed.connection->peer);
+  CertificateCheck check;
+  if (is_api) {
+    check = check_api_certificate(shell, ca_file, trusted);
+  } else if (is_ingress) {
+    check = check_ingress_certificate(network->cluster(), host, trusted, shell.process().wall());
+  } else if (gateway) {
+    const auto port = static_cast<int>(dialed.connection->port);
+    check = check_gateway_certificate(traffic::gateway_certificate(network->cluster(), *gateway, port, to_lower(host)),
+                                      to_lower(host), trusted, shell.process().wall());
+  }
+  // The files of the public authorities are not simulated.
+  if (ca_file.empty() || ca_file.starts_with("/etc/ssl/") || ca_file.starts_with("/etc/pki/")) return check;
+  const bool is_garbage = (is_ingress || gateway) && shell.find_file(ca_file) && !crypto::has_certificate(trusted);
+  check.is_ca_file_bad = !shell.has_file(ca_file) || is_garbage;
+  return check;
+}
+
+bool is_api_server(Shell& shell, const Dialed& dialed) {
+  const auto* network = cluster_network(shell);
+  if (!network || !dialed.connection) return false;
+  const auto* service = network->cluster().services.find("default/kubernetes");
+  if (service && service->spec.clusterIP == dialed.ip) return true;
+  const ControlPlane* plane = shell.container().kernel.control_plane;
+  if (!plane || dialed.connection->port != kKubeadmApiPort) return false;
+  const std::string ip = dialed.ip.starts_with("127.") ? shell.container().network->address : dialed.ip;
+  return ip == plane->plan.address || !network->cluster().nodes.with(ip).empty();
+}
+
+bool trusts_kubeadm_authority(Shell& shell, const std::string& trusted) {
+  const ControlPlane* plane = shell.container().kernel.control_plane;
+  if (!plane || !plane->plan.has_keys()) return true;
+  shell.scan(trusted.size());
+  return without_spaces(trusted).contains(without_spaces(plane->plan.ca.certificate_pem));
+}
+
+Result<void> show_client_certificate(Shell& shell, http::Request& request, const std::string& certificate,
+                                     const std::string& key) {
+  shell.process().work(kCertificateCheckCost);
+  if (const auto subject = subject_of_placeholder(certificate.substr(0, kMaxPathBytes)); !subject.empty()) {
+    request.headers.set(api::kContainerCertificate, concatenated({api::kPlaceholderCertificate, subject}));
+    return {};
+  }
+  auto proof = crypto::make_key_proof({certificate, key}, request.method + " " + request.target);
+  if (!proof) return failure(proof.error());
+  request.headers.set(api::kContainerCertificate, std::move(*proof));
+  return {};
+}
+
+void guess_about_certificate(Shell& shell, const CertificateCheck& check, const std::string& host) {
+  if (check.issuer.empty()) shell.container().guess("the certificate of " + host + " is taken to be trusted");
+}
+
+}  // namespace kubeloop::kubelet_sim

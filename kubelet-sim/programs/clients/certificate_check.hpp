@@ -1,0 +1,30 @@
+// What a client of https learns about its server. Nothing is encrypted, but the certificates of the Ingress controller,
+// of Gateways and of the API server are checked. That of any other server is taken to be right.
+#pragma once
+#include "kubelet-sim/programs/clients/clients.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+struct CertificateCheck {
+  std::string subject, issuer;  // "" if the certificate is not simulated
+  std::string problem;          // in OpenSSL's words; "" if the client can trust it
+  std::string rule;             // the sentence that says why
+  bool is_ca_file_bad = false;  // unreadable, or without a certificate
+};
+
+// `dialed` must have a connection. `ca_file` has the authorities to trust; "": the public ones.
+CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std::string& host,
+                                   const std::string& ca_file);
+// For a client that goes on with a certificate that is not simulated.
+void guess_about_certificate(Shell& shell, const CertificateCheck& check, const std::string& host);
+
+// Whether `dialed` leads to the API server.
+bool is_api_server(Shell& shell, const Dialed& dialed);
+// False if the cluster is made as kubeadm does it, and its authority is not among those in `trusted` (PEM).
+bool trusts_kubeadm_authority(Shell& shell, const std::string& trusted);
+// Adds a client certificate to a request for the API server, with the proof that the sender has its key. Both are PEM.
+// Fails in the words of Go if they are unreadable or do not belong together.
+Result<void> show_client_certificate(Shell& shell, http::Request& request, const std::string& certificate,
+                                     const std::string& key);
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,183 @@
+// Reads the options of network commands, connects for them, and fetches pages.
+#include "kubelet-sim/programs/clients/clients.hpp"
+
+#include <algorithm>
+
+#include "kubelet-sim/runtime/web_server.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+// Its first name, and whether it takes a value.
+std::pair<std::string, bool> find_client_option(std::string_view known, const std::string& name) {
+  for (auto option : split(known, ' ')) {
+    const auto names = split(option.substr(0, option.find('=')), ',');
+    if (std::ranges::count(names, name) > 0) return {std::string(names[0]), option.ends_with('=')};
+  }
+  return {name, false};
+}
+
+// Keeps the first bytes of a response, because clients show its head as it came.
+class HeadRecorder final : public Stream {
+ public:
+  explicit HeadRecorder(StreamPointer source) : source_(std::move(source)) {}
+  void watch(const std::shared_ptr<Waiter>& waiter) override { source_->watch(waiter); }
+  std::string head() const {
+    const auto last = std::min(bytes_.find("\n\r\n"), bytes_.find("\n\n"));
+    return bytes_.substr(0, bytes_.find('\n', last + 1) + 1);
+  }
+
+ private:
+  std::optional<std::string> next_piece() override {
+    auto piece = source_->take();
+    if (piece && bytes_.size() < kPipeBytes) bytes_ += *piece;
+    return piece;
+  }
+
+  StreamPointer source_;
+  std::string bytes_;
+};
+
+}  // namespace
+
+ClientOptions::ClientOptions(const Words& line, std::string_view known) {
+  for (std::size_t i = 1; i < line.size(); ++i) {
+    const std::string& word = line[i];
+    auto next = [&] { return ++i < line.size() ? line[i] : ""; };
+    if (word.size() < 2 || word[0] != '-') {
+      operands.push_back(word);
+    } else if (word[1] == '-') {
+      const auto equals = word.find('=');
+      const auto [name, has_value] = find_client_option(known, word.substr(0, equals).substr(2));
+      given_.emplace_back(name, equals != word.npos ? word.substr(equals + 1) : has_value ? next() : "");
+    } else {
+      constexpr std::size_t kMaxLetters = 32;
+      for (std::size_t at = 1; at < std::min(word.size(), kMaxLetters); ++at) {
+        const auto [name, has_value] = find_client_option(known, word.substr(at, 1));
+        given_.emplace_back(name, !has_value ? "" : at + 1 < word.size() ? word.substr(at + 1) : next());
+        if (has_value) break;
+      }
+    }
+  }
+}
+
+Words ClientOptions::all(std::string_view name) const {
+  Words values;
+  for (const auto& [option, value] : given_) {
+    if (option == name) values.push_back(value);
+  }
+  return values;
+}
+
+std::string ClientOptions::value(std::string_view name, std::string otherwise) const {
+  return has(name) ? all(name).back() : otherwise;
+}
+
+Duration ClientOptions::seconds(std::string_view name, Duration otherwise) const {
+  const auto time = sleep_length(value(name, "0"));
+  return time && *time > 0s ? *time : otherwise;
+}
+
+traffic::ClusterNetwork* cluster_network(const Shell& shell) {
+  return dynamic_cast<traffic::ClusterNetwork*>(shell.container().kernel.network);
+}
+
+int fail_by_rule(Shell& shell, const std::string& error, const std::string& rule, int code) {
+  if (!error.empty()) shell.fail(error);
+  const auto* network = cluster_network(shell);
+  const auto* system = network ? network->cluster().namespaces.find("kube-system") : nullptr;
+  const bool is_hidden = system && system->metadata.annotations.contains("kubeloop.dev/hide-rules");
+  return rule.empty() || is_hidden ? code : shell.fail("kubeloop: refused: " + rule, code);
+}
+
+bool is_repeated_run(const Shell& shell) {
+  return shell.process().lag > 1s || shell.process().session->ends_ago > 0s;
+}
+
+std::string_view Dialed::error_text() const {
+  if (error.kind == NetworkError::Kind::kUnreachable) return "Network is unreachable";
+  return is_timed_out() ? "Connection timed out" : "Connection refused";
+}
+
+Dialed dial(Shell& shell, const std::string& host, int port, Duration timeout,
+            const std::function<void(const std::string&)>& on_address) {
+  shell.process().work(kForkCost);
+  const auto addresses = resolve_host(shell.process(), host);
+  if (!addresses) return {"", std::nullopt, addresses.error()};
+  // CoreDNS shuffles the addresses of a name.
+  const auto& ip = (*addresses)[shell.container().rng.below(addresses->size())];
+  if (on_address) on_address(ip);
+  auto connection = connect_to(shell.process(), ip, port, std::clamp<Duration>(timeout, 0s, kTcpConnectTimeout));
+  // The kernel looks only into the pod itself, but at the address of a node there are node ports too.
+  auto* network = cluster_network(shell);
+  const auto& own = *shell.container().network;
+  if (!connection && connection.error().rule.empty() && network &&
+      !network->cluster().nodes.with(own.address).empty()) {
+    connection = network->connect(own, ip, port);
+  }
+  return connection ? Dialed{ip, std::move(*connection)} : Dialed{ip, std::nullopt, connection.error()};
+}
+
+std::optional<traffic::WebAddress> WebPage::redirect(traffic::WebAddress from) const {
+  const std::string location(headers.get("Location"));
+  if (code / 100 != 3 || location.empty()) return std::nullopt;
+  if (auto whole = traffic::WebAddress::parse(location); !whole.scheme.empty()) return whole;
+  from.target.resize(location.starts_with('/') ? 0 : from.target.rfind('/', from.target.find('?')) + 1);
+  from.target += location;
+  return from;
+}
+
+http::Request client_request(std::string method, const traffic::WebAddress& url, const Words& headers,
+                             std::string body) {
+  http::Request request(std::move(method), url.target);
+  request.headers.add("Host", url.authority());
+  if (!url.user.empty()) request.headers.add("Authorization", "Basic " + crypto::base64_encode(url.user));
+  if (!body.empty()) request.headers.add("Content-Type", "application/x-www-form-urlencoded");
+  for (const auto& header : headers) {
+    const auto name = header.substr(0, header.find(':'));
+    const auto value = header.find_first_not_of(' ', name.size() + 1);
+    request.headers.erase(name);
+    if (value != header.npos) request.headers.add(name, header.substr(value));
+  }
+  request.body = std::move(body);
+  return request;
+}
+
+std::expected<WebPage, std::string> fetch_page(Shell& shell, Connection& connection, const http::Request& request,
+                                               Instant deadline) {
+  const bool is_write = request.method != "GET" && request.method != "HEAD" && !request.target.ends_with("reviews");
+  if (is_write && request.target.starts_with("/api") && request.headers.has("Authorization") &&
+      is_repeated_run(shell)) {
+    shell.container().guess("kubelet-sim has restarted; earlier writes to the API server are taken to have succeeded");
+    return WebPage{200, "HTTP/1.1 200 OK\r\n\r\n", {}, request.body};
+  }
+  const auto recorder = std::make_shared<HeadRecorder>(connection.in);
+  connection.in = recorder;
+  auto response = exchange_http(shell.process(), connection, request, "", deadline);
+  if (!response) return std::unexpected(response.error());
+  if (traffic::is_public_address(connection.peer))
+    shell.container().guess("the page from " + std::string(request.headers.get("Host")) + " is made up");
+  return WebPage{response->code, recorder->head(), response->headers, response->text()};
+}
+
+std::string url_text(const traffic::WebAddress& url) {
+  return (url.scheme.empty() ? "http" : url.scheme) + "://" + url.authority() + url.target;
+}
+
+std::string url_file_name(const traffic::WebAddress& url) {
+  const auto path = url.target.substr(0, url.target.find('?'));
+  return path.substr(path.rfind('/') + 1);
+}
+
+std::string prefixed_lines(std::string_view text, std::string_view prefix) {
+  std::string result;
+  for (auto line : split(text, '\n')) {
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    if (!line.empty()) result.append(prefix).append(line) += '\n';
+  }
+  return result;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,76 @@
+// What the network commands of containers share: their options, and how they connect, fetch a URL and report a refusal.
+// A client that prints its usual error adds one line with the rule that decided.
+#pragma once
+#include "kubelet-sim/traffic/cluster_network.hpp"
+#include "kubelet-sim/traffic/reach.hpp"
+#include "libs/os/shell/commands.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// How long Linux tries to connect.
+inline constexpr Duration kTcpConnectTimeout = 130s;
+
+// A command line with long options. `known` lists them as "s,silent o,output= retry=": an option goes by its first
+// name, and "=" says that it takes a value. Others are taken as flags.
+class ClientOptions {
+ public:
+  ClientOptions(const Words& line, std::string_view known);
+
+  bool has(std::string_view name) const { return !all(name).empty(); }
+  Words all(std::string_view name) const;
+  std::string value(std::string_view name, std::string otherwise = "") const;  // the last one
+  Duration seconds(std::string_view name, Duration otherwise) const;           // `otherwise` for 0, too
+
+  Words operands;
+
+ private:
+  std::vector<std::pair<std::string, std::string>> given_;
+};
+
+// Null for a container outside of any cluster.
+traffic::ClusterNetwork* cluster_network(const Shell& shell);
+
+// Prints `error` and the rule, those that are not empty, on stderr. Returns `code`.
+int fail_by_rule(Shell& shell, const std::string& error, const std::string& rule, int code = 1);
+
+// Whether the command runs again after a restart of kubelet-sim (Process::lag). Its writes to the API server have been
+// made before, and must not be sent twice.
+bool is_repeated_run(const Shell& shell);
+
+// An attempt to connect.
+struct Dialed {
+  std::string ip;  // "" if the name is unknown
+  std::optional<Connection> connection;
+  NetworkError error;
+
+  bool is_timed_out() const { return error.kind == NetworkError::Kind::kTimeout; }
+  std::string_view error_text() const;  // in the words of the C library
+};
+// `on_address` is called between the lookup and the connection.
+Dialed dial(Shell& shell, const std::string& host, int port, Duration timeout,
+            const std::function<void(const std::string& ip)>& on_address = nullptr);
+
+struct WebPage {
+  int code = 0;
+  std::string head;  // as the server sent it
+  http::Headers headers;
+  std::string body;
+
+  std::string status_line() const { return head.substr(0, head.find_first_of("\r\n")); }
+  std::string rule() const { return std::string(headers.get(traffic::kRuleHeader)); }
+  // Where it sends a client that asked for `from`; nothing if it is no redirect.
+  std::optional<traffic::WebAddress> redirect(traffic::WebAddress from) const;
+};
+// Of the `headers` ("Name: value"), a later one replaces an earlier one, and one without a value removes it.
+http::Request client_request(std::string method, const traffic::WebAddress& url, const Words& headers,
+                             std::string body);
+// Errors: those of exchange_http(). Nothing is encrypted (certificate_check.hpp).
+std::expected<WebPage, std::string> fetch_page(Shell& shell, Connection& connection, const http::Request& request,
+                                               Instant deadline);
+std::string url_text(const traffic::WebAddress& url);
+// The last part of its path; "" for a folder.
+std::string url_file_name(const traffic::WebAddress& url);
+// Puts `prefix` before each line that is not empty.
+std::string prefixed_lines(std::string_view text, std::string_view prefix);
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,242 @@
+// curl, with the messages and exit codes of version 8. It shows no progress meter.
+#include <fmt/format.h>
+
+#include "kubelet-sim/programs/clients/certificate_check.hpp"
+#include "libs/base/text.hpp"
+#include "libs/http/message_encoding.hpp"
+#include "libs/os/shell/text_format.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::string_view kCurlOptions =
+    "s,silent S,show-error f,fail I,head i,include v,verbose L,location O,remote-name G,get V,version o,output= "
+    "H,header= X,request= d,data,data-binary,data-raw,data-urlencode= json= w,write-out= m,max-time= connect-timeout= "
+    "A,user-agent= u,user= b,cookie= e,referer= D,dump-header= T,upload-file= url= resolve= retry= retry-delay= "
+    "retry-max-time= max-redirs= cacert= E,cert= key= c,cookie-jar= F,form= x,proxy= noproxy= limit-rate= proto= "
+    "k,insecure capath=";
+constexpr int kMaxCurlRedirects = 50;
+
+struct CurlResult {
+  int code = 0;
+  std::string message, rule;
+};
+
+// The transfer of one URL.
+class CurlTransfer {
+ public:
+  CurlTransfer(Shell& shell, const ClientOptions& options, const std::string& url, std::string output)
+      : shell_(shell), options_(options), url_(traffic::WebAddress::parse(url)), output_(std::move(output)) {
+    url_.user = options.value("u", url_.user);
+    if (options.has("O")) output_ = url_file_name(url_);
+    for (const auto& data : options.all(options.has("json") ? "json" : "d")) {
+      body_ += body_.empty() ? "" : "&";
+      body_ += data == "@-" ? shell.read_all() : data.starts_with('@') ? shell.text_of_file(data.substr(1)) : data;
+    }
+    if (options.has("T")) body_ = shell.text_of_file(options.value("T"));
+    if (options.has("G") && !body_.empty())
+      url_.target += (url_.target.contains('?') ? "&" : "?") + std::exchange(body_, "");
+  }
+
+  int run() {
+    auto result = attempt();
+    Duration pause = 1s;
+    for (auto left = whole_number(options_.value("retry")); left > 0 && is_transient(result); --left) {
+      report(result);
+      shell_.process().sleep(options_.seconds("retry-delay", pause));
+      pause = std::min<Duration>(pause * 2, 10min);
+      result = attempt();
+    }
+    report(result);
+    shell_.print(write_out(result));
+    return result.code;
+  }
+
+ private:
+  Duration elapsed() const { return shell_.process().now() - began_; }
+  void trace(const std::string& text) {
+    if (options_.has("v")) shell_.write(2, text);
+  }
+  void report(const CurlResult& result) {
+    if (options_.has("s") && !options_.has("S") && !options_.has("v")) return;
+    fail_by_rule(shell_, result.code == 0 ? "" : fmt::format("curl: ({}) {}", result.code, result.message),
+                 result.rule);
+  }
+  bool is_transient(const CurlResult& result) const {
+    if (result.code == 6 || result.code == 28 || page_.code >= 500 || page_.code == 429) return true;
+    return (result.code == 7 && options_.has("retry-connrefused")) ||
+           (result.code != 0 && options_.has("retry-all-errors"));
+  }
+
+  CurlResult attempt() {
+    began_ = shell_.process().now();
+    std::string heads;
+    for (int redirects = 0;; ++redirects) {
+      if (auto result = exchange(); result.code != 0 || url_.scheme == "telnet") return result;
+      heads += page_.head;
+      const auto next = page_.redirect(url_);
+      if (!next || !options_.has("L")) break;
+      if (redirects == kMaxCurlRedirects) return {47, fmt::format("Maximum ({}) redirects followed", redirects)};
+      if (page_.code < 307) body_.clear();
+      url_ = *next;
+    }
+    const bool fails = page_.code >= 400 && (options_.has("f") || options_.has("fail-with-body"));
+    const auto text =
+        (options_.has("i") || options_.has("I") ? heads : "") + (fails && options_.has("f") ? "" : page_.body);
+    const bool is_saved =
+        (!options_.has("D") || save(options_.value("D"), heads)) && ((fails && text.empty()) || save(output_, text));
+    if (!is_saved) return {23, "Failure writing output to destination"};
+    return {fails ? 22 : 0, fmt::format("The requested URL returned error: {}", page_.code), page_.rule()};
+  }
+
+  bool save(const std::string& path, const std::string& text) {
+    const auto file =
+        path == "-" ? shell_.process().streams[1] : shell_.open(path, Process::Open::kTruncate).value_or(nullptr);
+    return file && shell_.process().write(*file, text) == Stream::Written::kOk;
+  }
+
+  http::Request request() const {
+    Words headers{"User-Agent: " + options_.value("A", "curl/8.14.1"), "Accept: */*", "Cookie: " + options_.value("b"),
+                  "Referer: " + options_.value("e")};
+    if (options_.has("json")) headers.push_back("Content-Type: application/json");
+    for (auto& header : options_.all("H")) headers.push_back(std::move(header));
+    const char* method = options_.has("I")                     ? "HEAD"
+                         : options_.has("T")                   ? "PUT"
+                         : body_.empty() && !options_.has("F") ? "GET"
+                                                               : "POST";
+    return client_request(options_.value("X", method), url_, headers, body_);
+  }
+
+  CurlResult connection_error(const Dialed& dialed, int port, Duration limit) const {
+    const auto& rule = dialed.error.rule;
+    if (elapsed() >= limit) {
+      return {28,
+              fmt::format("{} timed out after {} milliseconds", ip_.empty() ? "Resolving" : "Connection", limit / 1ms),
+              rule};
+    }
+    if (ip_.empty()) return {6, "Could not resolve host: " + url_.host, rule};
+    return {dialed.is_timed_out() ? 28 : 7,
+            fmt::format("Failed to connect to {} port {} after {} ms: Could not connect to server", url_.host, port,
+                        elapsed() / 1ms),
+            rule};
+  }
+
+  std::string ca_file() const {
+    const auto bundle = shell_.variable("CURL_CA_BUNDLE");
+    return options_.value("cacert", bundle.empty() ? shell_.variable("SSL_CERT_FILE") : bundle);
+  }
+
+  CurlResult shake_hands(const Dialed& dialed) {
+    const bool verifies = !options_.has("k");
+    const auto check = check_certificate(shell_, dialed, url_.host, verifies ? ca_file() : "");
+    if (check.is_ca_file_bad) return {77, "error setting certificate file: " + ca_file()};
+    if (verifies && !check.problem.empty()) {
+      return {60,
+              "SSL certificate problem: " + check.problem + "\nMore details here: https://curl.se/docs/sslcerts.html",
+              check.rule};
+    }
+    if (verifies) guess_about_certificate(shell_, check, url_.host);
+    if (check.issuer.empty()) return {};
+    trace(fmt::format("* Server certificate:\n*  subject: {}\n*  issuer: {}\n*  SSL certificate verify {}.\n",
+                      check.subject, check.issuer,
+                      check.problem.empty() ? "ok" : "result: " + check.problem + ", continuing anyway"));
+    return {};
+  }
+
+  // Only the API server asks for one.
+  CurlResult show_certificate(const Dialed& dialed, http::Request& sent) {
+    if (url_.scheme != "https" || !options_.has("E") || !is_api_server(shell_, dialed)) return {};
+    const std::string certificate = options_.value("E"), key = options_.value("key", certificate);
+    const auto shown =
+        show_client_certificate(shell_, sent, shell_.text_of_file(certificate), shell_.text_of_file(key));
+    if (shown) return {};
+    if (shown.error().message.contains("certificate"))
+      return {58, fmt::format("could not load PEM client certificate from {}", certificate)};
+    return {58, fmt::format("unable to set private key file: '{}' type PEM", key)};
+  }
+
+  CurlResult exchange() {
+    page_ = WebPage();
+    const auto port = url_.port_or_default();
+    if (url_.host.empty()) return {3, "URL rejected: No host part in the URL"};
+    if (!port) return {3, "URL rejected: Port number was not a decimal number between 0 and 65535"};
+    if (const auto& scheme = url_.scheme;
+        !scheme.empty() && scheme != "http" && scheme != "https" && scheme != "telnet") {
+      return {1, fmt::format("Protocol \"{}\" not supported", scheme)};
+    }
+    std::string host = url_.host;
+    for (const auto& entry : options_.all("resolve")) {
+      if (entry.starts_with(fmt::format("{}:{}:", url_.host, *port))) host = split(entry, ':').back();
+    }
+    const auto whole = options_.seconds("m", kLongestRun),
+               limit = std::min(whole, options_.seconds("connect-timeout", whole));
+    auto dialed =
+        dial(shell_, host, *port, limit, [&](auto& ip) { trace(fmt::format("*   Trying {}:{}...\n", ip, *port)); });
+    ip_ = dialed.ip;
+    if (!dialed.connection) return connection_error(dialed, *port, limit);
+    trace(fmt::format("* Connected to {} ({}) port {}\n", url_.host, ip_, *port));
+    if (url_.scheme == "telnet") return {};
+    if (auto result = url_.scheme == "https" ? shake_hands(dialed) : CurlResult(); result.code != 0) return result;
+    auto sent = request();
+    std::string head;
+    http::append_request_head(head, sent, "");
+    trace(prefixed_lines(head, "> ") + "> \n");
+    if (auto result = show_certificate(dialed, sent); result.code != 0) return result;
+    auto page = fetch_page(shell_, *dialed.connection, sent, began_ + whole);
+    if (!page && page.error() == "timeout") {
+      return {28, fmt::format("Operation timed out after {} milliseconds with 0 bytes received", whole / 1ms)};
+    }
+    if (!page)
+      return page.error() == "EOF" ? CurlResult{52, "Empty reply from server"}
+                                   : CurlResult{1, "Received HTTP/0.9 when not allowed"};
+    page_ = std::move(*page);
+    trace(prefixed_lines(page_.head, "< ") + "< \n");
+    return {};
+  }
+
+  std::string write_out(const CurlResult& result) const {
+    const auto code = fmt::format("{:03}", page_.code);
+    const auto time = fmt::format("{:.6f}", std::chrono::duration<double>(elapsed()).count());
+    const std::pair<std::string_view, std::string> values[] = {
+        {"\\n", "\n"},
+        {"\\t", "\t"},
+        {"%{http_code}", code},
+        {"%{response_code}", code},
+        {"%{time_total}", time},
+        {"%{time_starttransfer}", time},
+        {"%{time_connect}", "0.000000"},
+        {"%{time_namelookup}", "0.000000"},
+        {"%{remote_ip}", ip_},
+        {"%{exitcode}", std::to_string(result.code)},
+        {"%{size_download}", std::to_string(page_.body.size())},
+        {"%{url_effective}", url_text(url_)},
+        {"%{content_type}", std::string(page_.headers.get("Content-Type"))}};
+    auto text = options_.value("w");
+    for (const auto& [name, value] : values)
+      text = replace_all(text.substr(0, kPipeBytes), name, value.substr(0, kMaxPathBytes));
+    return text;
+  }
+
+  Shell& shell_;
+  const ClientOptions& options_;
+  traffic::WebAddress url_;
+  std::string output_, body_, ip_;
+  WebPage page_;
+  Instant began_{};
+};
+
+}  // namespace
+
+int play_curl(Shell& shell, const Words& line) {
+  const ClientOptions options(line, kCurlOptions);
+  if (options.has("V")) return shell.print("curl 8.14.1 (x86_64-pc-linux-gnu) libcurl/8.14.1\n"), 0;
+  Words urls = options.all("url"), outputs = options.all("o");
+  urls.insert(urls.end(), options.operands.begin(), options.operands.end());
+  if (urls.empty()) return shell.fail("curl: try 'curl --help' or 'curl --manual' for more information", 2);
+  outputs.resize(urls.size(), "-");
+  int code = 0;
+  for (std::size_t i = 0; i < urls.size(); ++i) code = CurlTransfer(shell, options, urls[i], outputs[i]).run();
+  return code;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,308 @@
+// `crictl` on a node: lists, inspects, enters and stops containers behind the back of the kubelet. It needs containerd,
+// but no kubelet.
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/programs/console/programs.hpp"
+#include "libs/api/codec/yaml.hpp"
+#include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
+#include "libs/os/shell/patterns.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::size_t kShortIdLength = 13;
+
+std::string digest_digits(const std::string& digest) {
+  return digest.substr(digest.rfind(':') + 1);
+}
+
+std::string created_ago(Duration age) {
+  if (age < 1s) return "Less than a second ago";
+  if (age < 1min) return fmt::format("{} second{} ago", age / 1s, age < 2s ? "" : "s");
+  if (age < 1h) return age < 2min ? "About a minute ago" : fmt::format("{} minutes ago", age / 1min);
+  if (age < 48h) return age < 2h ? "About an hour ago" : fmt::format("{} hours ago", age / 1h);
+  return fmt::format("{} days ago", age / 24h);
+}
+
+// Writes to a stream of crictl without keeping it open, since what `crictl exec` starts may outlive crictl.
+class BorrowedOutput final : public Stream {
+ public:
+  explicit BorrowedOutput(const StreamPointer& stream) : stream_(stream) {
+    is_terminal = stream && stream->is_terminal;
+  }
+  Written put(std::string_view bytes, WallTime now) override {
+    return stream_.expired() ? Written::kNoReader : stream_.lock()->put(bytes, now);
+  }
+  bool is_full() const override { return !stream_.expired() && stream_.lock()->is_full(); }
+  void watch(const std::shared_ptr<Waiter>& waiter) override {
+    if (const auto stream = stream_.lock()) stream->watch(waiter);
+  }
+
+ private:
+  std::weak_ptr<Stream> stream_;
+};
+
+// Ends the command of `crictl exec` when crictl is killed.
+struct GuestProcess {
+  ProcessPointer process;
+  ~GuestProcess() {
+    if (process && !process->exit_code()) process->container().signal(*process->session, SIGKILL);
+  }
+};
+
+struct Crictl {
+  Machine& machine;
+  Shell& shell;
+  CommandLine options;
+  Words command;  // of `exec`
+
+  Instant now() const { return shell.process().now(); }
+  int fatal(const std::string& text) { return shell.fail("FATA[0000] " + text); }
+  std::string state_of(const ContainerRecord& record) const {
+    return record.has_exited(now()) ? "Exited" : record.has_started(now()) ? "Running" : "Created";
+  }
+  bool is_matched(const std::string& text, char option) const {
+    if (options.value(option).empty()) return true;
+    const auto pattern = RegularExpression::parse(options.value(option), true, false);
+    return pattern && pattern->matches(text);
+  }
+  bool is_selected(const std::string& name, const std::string& namespace_, const std::string& state) const {
+    return is_matched(name, 'N') && is_matched(namespace_, 'M') &&
+           to_lower(options.value('s', state)) == to_lower(state);
+  }
+  // With -q, prints only the whole ids.
+  int print_rows(std::vector<Words> rows, std::size_t id_column) {
+    if (options.value('o', "table") != "table") return fatal("kubeloop: lists are only simulated as tables");
+    std::string ids;
+    for (std::size_t i = 1; i < rows.size(); ++i) {
+      std::string& id = rows[i][id_column];
+      ids += id + "\n";
+      id = id.substr(0, kShortIdLength);
+    }
+    shell.print(options.has('q') ? ids : aligned_rows(rows));
+    return 0;
+  }
+
+  int print_document(const nlohmann::json& whole) {
+    const auto text = whole.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+    const auto format = options.value('o', "json");
+    if (format != "json" && format != "yaml") return fatal("kubeloop: only the formats json and yaml are simulated");
+    shell.print(format == "json" ? text : api::to_yaml(nlohmann::json::parse(text)));
+    return 0;
+  }
+  void end(const NodeContainer& one, Duration grace) {
+    const auto first = one.record.inside->main();
+    if (!first) return;
+    if (grace > 0s) first->signal(SIGTERM);
+    first->exit_after(grace, 128 + SIGKILL);
+    shell.process().join(*first);
+  }
+
+  int ps() {
+    std::vector<Words> rows = {
+        {"CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE"}};
+    for (const auto& one : containers_on(machine.runtime, machine.node.name)) {
+      const std::string state = state_of(one.record);
+      if (state != "Running" && !options.has('a') && !options.has('s') && !options.has('l')) continue;
+      if (!is_selected(one.name, one.namespace_, state) || !one.sandbox_id.starts_with(options.value('p'))) continue;
+      rows.push_back({one.id(), digest_digits(one.record.image_id()).substr(0, kShortIdLength),
+                      created_ago(now() - one.record.started_at), state, one.name, std::to_string(one.record.attempt),
+                      one.sandbox_id.substr(0, kShortIdLength), one.pod, one.namespace_});
+      if (options.has('l')) break;
+    }
+    return print_rows(std::move(rows), 0);
+  }
+  int pods() {
+    std::vector<Words> rows = {{"POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"}};
+    for (const auto& identity : machine.runtime.pods_on(machine.node.name)) {
+      const PodRuntime& pod = *machine.runtime.find(machine.node.name, identity);
+      if (!pod.sandbox) continue;
+      const std::string state = pod.sandbox->is_ready(now()) ? "Ready" : "NotReady";
+      if (!is_selected(pod.name, pod.namespace_, state)) continue;
+      rows.push_back({machine.runtime.sandbox_id(pod), created_ago(now() - pod.sandbox->ready_at), state, pod.name,
+                      pod.namespace_, "0", "(default)"});
+    }
+    return print_rows(std::move(rows), 0);
+  }
+  int images() {
+    std::vector<Words> rows = {{"IMAGE", "TAG", "IMAGE ID", "SIZE"}};
+    for (const auto& [name, image] : machine.runtime.images(machine.node.name)) {
+      if (image.present_from > now()) continue;
+      rows.push_back({name.substr(0, name.find_first_of(":@", name.rfind('/'))),
+                      name.contains('@') ? "<none>" : image_tag(name), digest_digits(image.digest),
+                      fmt::format("{:.1f}MB", static_cast<double>(image.size_bytes) / 1e6)});
+    }
+    return print_rows(std::move(rows), 2);
+  }
+
+  int info() {
+    const auto condition = [](const char* type, bool holds, const char* reason, const char* message) {
+      return nlohmann::json{
+          {"type", type}, {"status", holds}, {"reason", holds ? "" : reason}, {"message", holds ? "" : message}};
+    };
+    nlohmann::json whole;
+    whole["status"]["conditions"] = {condition("RuntimeReady", true, "", ""),
+                                     condition("NetworkReady", machine.has_network_plugin(), "NetworkPluginNotReady",
+                                               "Network plugin returns error: cni plugin not initialized")};
+    whole["config"]["cni"] = {{"binDirs", Words{"/opt/cni/bin"}}, {"confDir", "/etc/cni/net.d"}};
+    whole["config"]["containerd"]["defaultRuntimeName"] = "runc";
+    whole["config"]["containerdEndpoint"] = kContainerdSocket;
+    return print_document(whole);
+  }
+  int version() {
+    shell.print(fmt::format("Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v{}\nRuntimeApiVersion:  v1\n",
+                            kContainerdVersion));
+    return 0;
+  }
+  // `stopp` and `rmp`. The kubelet starts the containers again, in the same sandbox.
+  int stop_pods(bool removes) {
+    if (options.operands.empty() && !options.has('a')) return fatal("ID cannot be empty");
+    for (const auto& id : options.has('a') ? Words{""} : options.operands) {
+      auto found = containers_on(machine.runtime, machine.node.name);
+      std::erase_if(found, [&](const NodeContainer& one) { return !one.sandbox_id.starts_with(id); });
+      if (found.empty() && !id.empty()) return fatal("getting sandbox status of pod \"" + id + "\": not found");
+      std::set<std::string> sandboxes;
+      for (const auto& one : found) {
+        end(one, 0s);
+        one.record.inside->is_removed |= removes;
+        if (sandboxes.insert(one.sandbox_id).second)
+          shell.print(fmt::format("{} sandbox {}\n", removes ? "Removed" : "Stopped", one.sandbox_id));
+      }
+    }
+    return 0;
+  }
+
+  int logs(const NodeContainer& one) {
+    Container& inside = *one.record.inside;
+    const auto lines = whole_number(options.value('T', "-1"));
+    std::size_t position = lines < 0 ? 0 : inside.log.position_of_last(static_cast<std::size_t>(lines));
+    do {
+      while (const auto piece = inside.log.next(position)) shell.write(piece->is_error ? 2 : 1, piece->text);
+    } while (options.has('f') && !inside.has_ended() && shell.process().wait(inside.log.changed));
+    return 0;
+  }
+  int inspect(const NodeContainer& one) {
+    const ContainerRecord& record = one.record;
+    const bool has_exited = record.has_exited(now());
+    nlohmann::json whole;
+    whole["status"] = {
+        {"id", one.id()},
+        {"metadata", {{"name", one.name}, {"attempt", record.attempt}}},
+        {"state", has_exited                  ? "CONTAINER_EXITED"
+                  : record.has_started(now()) ? "CONTAINER_RUNNING"
+                                              : "CONTAINER_CREATED"},
+        {"startedAt", api::format_micro_time(record.started_wall)},
+        {"finishedAt", has_exited ? api::format_micro_time(record.finished_wall()) : "0001-01-01T00:00:00Z"},
+        {"exitCode", has_exited ? record.exit_code : 0},
+        {"reason", has_exited ? record.reason : ""},
+        {"image", {{"image", record.image()}}},
+        {"imageRef", record.image_id()},
+        {"logPath", one.log_path()}};
+    whole["status"]["labels"] = {{"io.kubernetes.container.name", one.name},
+                                 {"io.kubernetes.pod.name", one.pod},
+                                 {"io.kubernetes.pod.namespace", one.namespace_},
+                                 {"io.kubernetes.pod.uid", one.pod_identity}};
+    whole["info"] = {{"sandboxID", one.sandbox_id}, {"runtimeType", "io.containerd.runc.v2"}};
+    auto& process = whole["info"]["runtimeSpec"]["process"];
+    if (record.inside->main()) process["args"] = record.inside->main()->line;
+    for (const auto& [name, value] : record.inside->variables.unpacked()) process["env"].push_back(name + "=" + value);
+    return print_document(whole);
+  }
+  // Without --timeout, the container gets no SIGTERM.
+  int stop(const NodeContainer& one) {
+    end(one, sleep_length(options.value('t', "0")).value_or(0s));
+    shell.print(one.id() + "\n");
+    return 0;
+  }
+  int remove(const NodeContainer& one) {
+    if (!one.record.has_exited(now()) && !options.has('f')) {
+      return fatal(fmt::format("container \"{}\" is running, please stop it first", one.id()));
+    }
+    one.record.inside->is_removed = true;
+    return stop(one);
+  }
+  int exec(const NodeContainer& one) {
+    Container& inside = *one.record.inside;
+    const std::string failed = "execing command in container: ";
+    if (command.empty()) return fatal(failed + "no command is given");
+    if (inside.has_ended() || !one.record.is_running(now())) return fatal(failed + "container is not running");
+    if (const auto error = exec_error(inside, command[0]); !error.empty()) return fatal(failed + exec_failure(error));
+    const GuestProcess guest{inside.spawn(command_body(command))};
+    if (!guest.process) return fatal(failed + "resource temporarily unavailable");
+    Process& self = shell.process();
+    guest.process->session->is_attended = self.session->is_attended;
+    guest.process->streams = {options.has('i') ? shell.input() : std::make_shared<Stream>(),
+                              std::make_shared<BorrowedOutput>(self.streams[1]),
+                              std::make_shared<BorrowedOutput>(self.streams[2])};
+    const int code = self.join(*guest.process).value_or(1);
+    return code == 0 ? 0 : fatal(fmt::format("{}command terminated with exit code {}", failed, code));
+  }
+
+  // Applies a command to each container whose id begins with an operand.
+  int for_each_named(int (Crictl::*run)(const NodeContainer&)) {
+    if (options.operands.empty()) return fatal("ID cannot be empty");
+    for (const auto& id : options.operands) {
+      shell.take_step();
+      auto found = containers_on(machine.runtime, machine.node.name);
+      std::erase_if(found, [&](const NodeContainer& one) { return id.empty() || !one.id().starts_with(id); });
+      if (found.size() != 1) {
+        return fatal(
+            fmt::format("rpc error: code = NotFound desc = an error occurred when try to find container \"{}\": {}", id,
+                        found.empty() ? "not found" : "multiple IDs found with provided prefix"));
+      }
+      if (const int code = (this->*run)(found[0])) return code;
+    }
+    return 0;
+  }
+};
+
+const std::map<std::string, int (Crictl::*)(const NodeContainer&)> kContainerVerbs = {{"logs", &Crictl::logs},
+                                                                                      {"inspect", &Crictl::inspect},
+                                                                                      {"stop", &Crictl::stop},
+                                                                                      {"rm", &Crictl::remove},
+                                                                                      {"exec", &Crictl::exec}};
+
+}  // namespace
+
+int run_crictl(Machine& machine, Shell& shell, const Words& line) {
+  const auto is_operand = [](const std::string& word) { return !word.starts_with('-') && !word.contains('/'); };
+  const auto verb = std::find_if(line.begin() + 1, line.end(), is_operand);  // after --runtime-endpoint unix:///...
+  const std::string usage =
+      "Usage: crictl ps|pods|images [-a] [-q] [--name TEXT], crictl info|version, crictl logs|inspect|stop|rm|exec ID, "
+      "crictl stopp|rmp POD-ID";
+  if (verb == line.end()) return shell.fail(usage);
+  auto command = *verb == "exec" ? std::find_if(verb + 1, line.end(), is_operand) : line.end();
+  if (command != line.end()) ++command;  // it follows the id
+  const auto options = read_node_options(Words(verb, command),
+                                         *verb == "stop"   ? "t"
+                                         : *verb == "exec" ? ""
+                                                           : "NMTspo",
+                                         {{"--all", 'a'},
+                                          {"--quiet", 'q'},
+                                          {"--latest", 'l'},
+                                          {"--name", 'N'},
+                                          {"--namespace", 'M'},
+                                          {"--state", 's'},
+                                          {"--pod", 'p'},
+                                          {"--output", 'o'},
+                                          {"--tail", 'T'},
+                                          {"--follow", 'f'},
+                                          {"--force", 'f'},
+                                          {"--timeout", 't'},
+                                          {"--interactive", 'i'}});
+  Crictl crictl{machine, shell, options, Words(command, line.end())};
+  if (!machine.containerd().is_active()) return crictl.fatal(runtime_dial_error(kContainerdSocket));
+  if (*verb == "ps") return crictl.ps();
+  if (*verb == "info") return crictl.info();
+  if (*verb == "version") return crictl.version();
+  if (*verb == "stopp" || *verb == "rmp") return crictl.stop_pods(*verb == "rmp");
+  if (*verb == "pods") return crictl.pods();
+  if (*verb == "images" || *verb == "image" || *verb == "img") return crictl.images();
+  if (kContainerVerbs.contains(*verb)) return crictl.for_each_named(kContainerVerbs.at(*verb));
+  return shell.fail(fmt::format("kubeloop: crictl {} is not simulated\n{}", *verb, usage));
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,93 @@
+// vi, vim and nano on a node. At the terminal of `kubeloop ssh` the user's own editor gets a copy of the text. Without
+// a terminal, vi reads ex commands from its input.
+#include <fmt/format.h>
+
+#include "kubelet-sim/programs/console/ex_commands.hpp"
+#include "kubelet-sim/programs/console/tools.hpp"
+#include "libs/os/terminal/user_terminal.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+struct EditorCall {
+  std::string program;
+  Words files, commands;  // the latter from -c and +
+  bool is_ex = false, is_read_only = false;
+};
+
+EditorCall read_editor_call(const Words& line) {
+  const CommandLine options(line, "cuUiT");
+  EditorCall call{std::string(base_name(line[0])), {}, {}};
+  for (std::size_t i = 1; i < line.size(); ++i) {
+    if (line[i].starts_with('+')) call.commands.push_back(line[i] == "+" ? "$" : line[i].substr(1));
+    if (line[i] == "-c" && i + 1 < line.size() && call.program != "nano") call.commands.push_back(line[++i]);
+  }
+  for (const auto& word : (call.program == "nano" ? CommandLine(line, "T") : options).operands) {
+    if (!word.starts_with('+')) call.files.push_back(word);
+  }
+  call.is_ex = call.program == "ex" || (call.program != "nano" && (options.has('e') || options.has('E')));
+  call.is_read_only = call.program == "view" || (call.program != "nano" && options.has('R'));
+  return call;
+}
+
+std::optional<std::string> next_ex_line(Shell& shell) {
+  auto line = shell.process().read_line(*shell.input());
+  if (!line || line->empty()) return std::nullopt;
+  if (line->ends_with('\n')) line->pop_back();
+  return line;
+}
+
+// Empty for a new file.
+FileResult<std::string> text_to_edit(Shell& shell, const std::string& path) {
+  if (path.empty() || !shell.find_file(path)) return "";
+  const auto stream = shell.open(path);
+  if (!stream) return std::unexpected(stream.error());
+  return shell.read_all(**stream);
+}
+
+int edit_at_terminal(Shell& shell, UserTerminal& terminal, const EditorCall& call, const std::string& path,
+                     const std::string& before, const std::string& shown) {
+  if (path.empty()) return shell.fail(fmt::format("kubeloop: name the file: {} FILE", call.program));
+  // The user must not find out only afterwards that their work cannot be saved.
+  const auto place = shell.process().files->writable(shell.absolute(path), shell.container().credentials);
+  if (!place && !call.is_read_only) return shell.fail(fmt::format("{}: {}: {}", call.program, path, place.error()));
+  const auto after = terminal.edit(shell.process(), {call.program, std::string(base_name(path)), shown});
+  if (!after) return shell.fail("kubeloop: " + after.error());
+  if (*after == before) return 0;
+  if (call.is_read_only) return shell.fail(fmt::format("{}: {} was opened read-only, and stays", call.program, path));
+  return shell.write_file(path, *after) ? 0 : 1;
+}
+
+int edit_file(Shell& shell, const EditorCall& call, const std::string& path) {
+  const auto text = text_to_edit(shell, path);
+  if (!text) return shell.fail(fmt::format("{}: {}: {}", call.program, path, text.error()));
+  ExBuffer buffer(shell, path, *text, call.is_ex, [&shell] { return next_ex_line(shell); });
+  bool is_right = true;
+  for (const auto& command : call.commands) is_right &= buffer.run(command);
+  if (buffer.has_quit()) return is_right ? 0 : 1;
+  const auto terminal = UserTerminal::of(shell.input());
+  if (terminal && terminal->has_editor() && !call.is_ex)
+    return edit_at_terminal(shell, *terminal, call, path, *text, call.commands.empty() ? *text : buffer.text());
+  if (call.program == "nano" || (shell.input()->is_terminal && !call.is_ex)) {
+    return shell.fail(fmt::format(
+        "kubeloop: {} needs the terminal of `kubeloop ssh NODE`; here, use `sed -i` or `vi -c COMMAND`", call.program));
+  }
+  while (!buffer.has_quit()) {
+    const auto command = next_ex_line(shell);
+    if (!command) return call.is_ex && is_right ? 0 : shell.fail("Vim: Error reading input, exiting...");
+    is_right &= buffer.run(*command);
+  }
+  return is_right ? 0 : 1;
+}
+
+}  // namespace
+
+int run_editor(Machine&, Shell& shell, const Words& line) {
+  const EditorCall call = read_editor_call(line);
+  for (const auto& path : call.files.empty() ? Words{""} : call.files) {
+    if (const int code = edit_file(shell, call, path); code != 0) return code;
+  }
+  return 0;
+}
+
+}  // namespace kubeloop::kubelet_sim

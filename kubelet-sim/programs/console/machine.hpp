@@ -1,0 +1,104 @@
+// The operating system of one simulated node: its files, the services kubelet and containerd, their journal, and the
+// processes of those who log in. It exists from the first look at the node's files on, and from then on it decides
+// whether the node's kubelet works, and which static pods it has. It sets no timer while nothing happens.
+#pragma once
+#include <array>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "kubelet-sim/programs/console/node_files.hpp"
+#include "kubelet-sim/programs/console/service_setup.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+struct SystemService {
+  enum class State { kActive, kInactive, kStarting };  // kStarting: also between two failed attempts
+
+  std::string name;
+  UnitFiles unit;  // as of the last daemon-reload
+  State state = State::kActive;
+  WallTime since{};
+  Instant starts_at{};      // of the next attempt
+  Words command;            // of the last attempt
+  int pid = 0;              // of the last attempt
+  std::string exit_status;  // of the last attempt if it has failed: "1/FAILURE"
+  ProcessPointer process;   // stands for it in `ps`; null unless it is active
+
+  bool is_active() const { return state == State::kActive; }
+  std::string title() const { return name + ".service - " + unit_setting(unit, "Description"); }
+};
+
+struct JournalEntry {
+  std::uint64_t number = 0;  // counts from 1
+  WallTime at{};
+  std::string service;
+  std::string writer;  // "systemd[1]"
+  std::string text;
+  bool is_error = false;
+};
+
+class Machine final : public Waiter, public std::enable_shared_from_this<Machine> {
+ public:
+  // `node` and `runtime` must outlive it. `on_change` is called from a timer, never from a simulated process, when
+  // does_kubelet_work() or manifests() may have changed.
+  Machine(const NodeProfile& node, Runtime& runtime, std::function<void()> on_change);
+  ~Machine() override;
+  // Adds the node's files and programs, and starts the services as if that had happened at `at`. With `install`, which
+  // changes the files first, only the enabled services start, and they may fail.
+  void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, const std::function<void()>& install = nullptr);
+  // Ends all its processes and timers for good.
+  void power_off();
+
+  // ---- For the node's kubelet.
+  bool does_kubelet_work() const;
+  bool does_kubelet_run() const;  // even if it does not reach the API server
+  const KubeletSetup& setup() const { return setup_; }
+  // The node as its kubelet presents it, by the settings and the version with which that has started.
+  NodeProfile as_set_up(NodeProfile machine) const;
+  // Whether /etc/cni/net.d has a configuration. Watches it until the next change.
+  bool has_network_plugin();
+  // The files in staticPodPath, by path. Watches them until the next change.
+  api::StringMap manifests();
+  // Writes what has changed in the node's ConfigMap (node/static_pods.hpp) to /etc/kubernetes/manifests.
+  void copy_manifests(const api::StringMap& files);
+  void log_kubelet_error(std::string_view what, std::string_view error);
+
+  // ---- For the console. Starting and stopping take effect with the next turn of the event loop.
+  void start(SystemService& service);
+  void stop(SystemService& service);
+  void log(const SystemService& service, std::string writer, std::string_view text, bool is_error = false);
+  SystemService& containerd() { return services[0]; }
+  SystemService& kubelet() { return services[1]; }
+
+  const NodeProfile& node;
+  std::function<Machine*(const std::string& name_or_address)> find_machine;  // among all nodes; null: there is none
+  Runtime& runtime;
+  const std::shared_ptr<Container> system;  // the processes and files of the node itself
+  std::array<SystemService, 2> services;
+  std::map<std::string, SystemService> other_services;  // other_units.hpp
+  std::deque<JournalEntry> journal;  // the newest entries
+  WaitList journal_changed;
+
+ private:
+  FilePointer watch(const std::string& path);  // and the folders above it
+  KubeletSurroundings surroundings() const;
+  void wake() override;  // a manifest has changed
+  void settle_at(Instant at);
+  void settle();
+  void try_start(SystemService& service);
+  void activate(SystemService& service);
+  void fail(SystemService& service, const std::string& exit_status);
+  void set_state(SystemService& service, SystemService::State state);
+
+  Clock& clock_;
+  std::function<void()> on_change_;
+  KubeletSetup setup_;
+  std::string kubelet_package_;  // its version when the kubelet started
+  api::StringMap copied_manifests_;
+  std::optional<TimerId> timer_;
+  Instant timer_at_{};
+};
+
+}  // namespace kubeloop::kubelet_sim

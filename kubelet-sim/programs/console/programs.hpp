@@ -1,0 +1,40 @@
+// The programs that a node has and containers do not. Each is a file in /usr/bin of the node that knows its Machine, so
+// it also works after `chroot /host` in the pod of `kubectl debug node/NAME`.
+#pragma once
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "kubelet-sim/programs/console/machine.hpp"
+#include "libs/os/shell/commands.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// Adds them, and usual tools such as ps and curl, to the root folder of the machine.
+void add_node_programs(File& root, Machine& machine);
+
+// `line` begins with the program's name. Returns the exit code.
+using NodeProgram = int(Machine& machine, Shell& shell, const Words& line);
+// One file each.
+NodeProgram run_systemctl, run_journalctl, run_crictl, run_apparmor_parser, run_apparmor_status;
+
+// A CommandLine for programs with long options. Each of `long_options` stands for a letter: {"--unit", 'u'}. Other long
+// options, such as --no-pager, are ignored.
+using LongOptions = std::initializer_list<std::pair<std::string_view, char>>;
+CommandLine read_node_options(const Words& line, std::string_view with_value, LongOptions long_options);
+
+// Pads each cell to the width of its column. All rows must have the same length.
+std::string aligned_rows(const std::vector<Words>& rows);
+
+// "kubelet.service" and "kubelet" -> "kubelet".
+std::string service_name(std::string unit);
+
+// Prints the last `count` entries of a service, for `systemctl status` (journalctl.cpp).
+void print_journal_of(const Machine& machine, Shell& shell, const std::string& service, std::size_t count);
+
+// In UTC. `format` is as for strftime: "%b %d %T".
+std::string node_time_text(WallTime at, const char* format);
+
+}  // namespace kubeloop::kubelet_sim

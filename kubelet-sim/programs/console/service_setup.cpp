@@ -1,0 +1,279 @@
+// Reads systemd units, and checks the kubelet's flags, its config.yaml and its kubeconfig in the order in which a
+// kubelet does at its start.
+#include "kubelet-sim/programs/console/service_setup.hpp"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "libs/api/codec/yaml.hpp"
+#include "libs/api/ip_address.hpp"
+#include "libs/api/quantity.hpp"
+#include "libs/base/crypto/certificate_facts.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+using Settings = std::map<std::string, std::string>;
+
+constexpr std::size_t kMaxUnitWords = 64;  // in a command line, and values of one setting
+constexpr std::string_view kKubeletFlags =
+    " address anonymous-auth authentication-token-webhook authorization-mode bootstrap-kubeconfig cert-dir"
+    " cgroup-driver client-ca-file cloud-provider cluster-dns cluster-domain config config-dir"
+    " container-runtime-endpoint eviction-hard fail-swap-on feature-gates hostname-override kube-reserved kubeconfig"
+    " max-pods node-ip node-labels pod-manifest-path port protect-kernel-defaults provider-id read-only-port"
+    " register-node register-with-taints resolv-conf root-dir rotate-certificates system-reserved tls-cert-file"
+    " tls-cipher-suites tls-min-version tls-private-key-file v ";
+
+// Splits at blanks outside of quotes, and removes the quotes.
+Words unit_words(std::string_view text) {
+  Words words(1);
+  bool is_quoted = false;
+  for (char c : text) {
+    if (c == '"' || c == '\'') {
+      is_quoted = !is_quoted;
+    } else if (is_quoted || !(is_space(c) || c == '\\')) {
+      words.back() += c;
+    } else if (!words.back().empty()) {
+      words.emplace_back();
+    }
+  }
+  std::erase(words, "");
+  return words;
+}
+
+// All values of a setting. An empty value removes the earlier ones, and a backslash continues a line.
+Words unit_values(const UnitFiles& unit, std::string_view name) {
+  const std::string prefix = std::string(name) + "=";
+  Words values;
+  for (const auto& [path, text] : unit) {
+    for (auto line : split(text, '\n')) {
+      if (!values.empty() && values.back().ends_with('\\')) {
+        values.back().append(" ").append(line);
+      } else if (line == prefix) {
+        values.clear();
+      } else if (line.starts_with(prefix) && values.size() < kMaxUnitWords) {
+        values.emplace_back(line.substr(prefix.size()));
+      }
+    }
+  }
+  return values;
+}
+
+void add_assignment(Settings& settings, std::string_view text) {
+  const auto equals = text.find('=');
+  if (equals != std::string_view::npos) settings[std::string(text.substr(0, equals))] = text.substr(equals + 1);
+}
+
+// The text at a JSON pointer; "" if there is none.
+std::string config_text_at(const nlohmann::json& config, const char* pointer) {
+  const nlohmann::json::json_pointer path(pointer);
+  return config.contains(path) && config[path].is_string() ? config[path].get<std::string>() : "";
+}
+
+std::expected<nlohmann::json, std::string> read_yaml_config(FileSystem& files, const std::string& path) {
+  const auto text = read_node_config(files, path);
+  if (!text) return std::unexpected(text.error());
+  auto documents = api::parse_yaml(*text, path);
+  if (!documents) return std::unexpected("failed to decode: yaml: " + documents.error().message);
+  if (documents->empty()) return std::unexpected(fmt::format("file \"{}\" was empty", path));
+  return std::move(documents->front().value);
+}
+
+// Adds the settings of the file that are not text, in the form of their flags. Returns an error, or "".
+std::string add_typed_settings(const nlohmann::json& config, Settings& flags) {
+  using Type = nlohmann::json::value_t;
+  static constexpr std::tuple<const char*, const char*, Type, const char*> kTyped[] = {
+      {"maxPods", "max-pods", Type::number_unsigned, "int32"},
+      {"readOnlyPort", "read-only-port", Type::number_unsigned, "int32"},
+      {"failSwapOn", "fail-swap-on", Type::boolean, "bool"},
+      {"clusterDNS", "cluster-dns", Type::array, "[]string"},
+      {"kubeReserved", "kube-reserved", Type::object, "map[string]string"},
+      {"systemReserved", "system-reserved", Type::object, "map[string]string"}};
+  for (const auto& [field, flag, type, go_type] : kTyped) {
+    if (!config.contains(field) || config[field].is_null()) continue;
+    const auto& value = config[field];
+    if (type == Type::number_unsigned ? !value.is_number_integer() : value.type() != type) {
+      return fmt::format("json: cannot unmarshal {} into Go struct field KubeletConfiguration.{} of type {}",
+                         value.type_name(), field, go_type);
+    }
+    std::string text;
+    for (const auto& [key, one] : value.items()) {
+      text += (text.empty() ? "" : ",") + (value.is_object() ? key + "=" : "");
+      text += one.is_string() ? one.get<std::string>() : one.dump();
+    }
+    flags.emplace(flag, text);
+  }
+  return "";
+}
+
+// The flags, and what the file behind --config says about the flags that are not given.
+std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const Words& command) {
+  Settings flags;
+  for (std::size_t i = 1; i < command.size(); ++i) {
+    if (!command[i].starts_with("--")) continue;
+    const std::string flag = command[i].substr(2), name = flag.substr(0, flag.find('='));
+    if (!kKubeletFlags.contains(" " + name + " ")) {
+      return std::unexpected("failed to parse kubelet flag: unknown flag: --" + name);
+    }
+    add_assignment(flags, flag == name && i + 1 < command.size() ? name + "=" + command[i + 1] : flag);
+  }
+  if (!flags.contains("config")) return flags;
+  const auto failed = fmt::format("failed to load kubelet config file, path: {}, error: ", flags["config"]);
+  const auto config = read_yaml_config(files, flags["config"]);
+  if (!config) return std::unexpected(failed + config.error());
+  const auto kind = config_text_at(*config, "/kind"), version = config_text_at(*config, "/apiVersion");
+  if (kind != "KubeletConfiguration" || version != "kubelet.config.k8s.io/v1beta1") {
+    return std::unexpected(
+        fmt::format(R"({}failed to decode: no kind "{}" is registered for version "{}")", failed, kind, version));
+  }
+  flags.emplace("pod-manifest-path", config_text_at(*config, "/staticPodPath"));
+  flags.emplace("client-ca-file", config_text_at(*config, "/authentication/x509/clientCAFile"));
+  flags.emplace("container-runtime-endpoint", config_text_at(*config, "/containerRuntimeEndpoint"));
+  flags.emplace("cluster-domain", config_text_at(*config, "/clusterDomain"));
+  flags.emplace("authorization-mode", config_text_at(*config, "/authorization/mode"));
+  if (const auto error = add_typed_settings(*config, flags); !error.empty())
+    return std::unexpected(failed + "failed to decode: " + error);
+  return flags;
+}
+
+// Returns KubeletSetup::cut_off_by, or why the kubeconfig cannot be used at all.
+std::expected<std::string, std::string> check_node_kubeconfig(FileSystem& files, const std::string& path,
+                                                              const KubeletSurroundings& around) {
+  if (path.empty()) return "no --kubeconfig is given: the kubelet runs in standalone mode";
+  const auto config = read_yaml_config(files, path);
+  if (!config) return std::unexpected(config.error());
+  Words texts;
+  for (const std::string field :
+       {"/clusters/0/cluster/certificate-authority", "/users/0/user/client-certificate", "/users/0/user/client-key"}) {
+    const std::string embedded = config_text_at(*config, (field + "-data").c_str());
+    const auto read = embedded.empty() ? read_node_config(files, config_text_at(*config, field.c_str()))
+                                       : crypto::base64_decode(embedded).value_or("");
+    if (!read) return std::unexpected(fmt::format("unable to read {}: {}", base_name(field), read.error()));
+    texts.push_back(*read);
+  }
+  const auto server = config_text_at(*config, "/clusters/0/cluster/server");
+  const auto failed = fmt::format("Post \"{}/api/v1/nodes\": ", server);
+  if (std::ranges::count(around.servers, server) == 0)
+    return fmt::format("{}dial tcp {}: connect: connection refused", failed, base_name(server));
+  if (around.ca_pem.empty()) return "";
+  if (const auto error = crypto::verification_error(around.ca_pem, texts[0], around.now); !error.empty())
+    return failed + "tls: failed to verify certificate: " + error;
+  if (!crypto::is_key_of(texts[1], texts[2])) return std::unexpected("tls: private key does not match public key");
+  const auto error = crypto::verification_error(texts[1], around.ca_pem, around.now);
+  return error.empty() ? "" : "Unauthorized: its client certificate: " + error;
+}
+
+// Takes the settings that change the node. Returns an error, or "".
+std::string read_node_settings(FileSystem& files, Settings& flags, KubeletSetup& setup) {
+  const std::string& mode = flags["authorization-mode"];
+  if (!mode.empty() && mode != "Webhook" && mode != "AlwaysAllow") return "unknown authorization mode " + mode;
+  const std::string swaps = read_node_config(files, "/proc/swaps").value_or("");
+  if (flags["fail-swap-on"] != "false" && std::ranges::count(swaps, '\n') > 1)
+    return "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false";
+  const std::string& pods = flags["max-pods"];
+  if (pods.size() > 9 || !std::ranges::all_of(pods, is_digit))
+    return fmt::format("invalid configuration: maxPods (--max-pods) {} must be a number that is not negative", pods);
+  if (!pods.empty()) setup.max_pods = std::stoll(pods);
+  setup.domain = flags["cluster-domain"];
+  for (const auto server : split(flags["cluster-dns"], ',')) {
+    if (api::parse_ip(server)) setup.name_servers.emplace_back(server);
+  }
+  for (const auto label : split(flags["node-labels"], ',')) add_assignment(setup.labels, label);
+  for (const char* flag : {"kube-reserved", "system-reserved"}) {
+    Settings amounts;
+    for (const auto amount : split(flags[flag], ',')) add_assignment(amounts, amount);
+    for (const auto& [resource, amount] : amounts) {
+      constexpr std::int64_t kMostReserved = std::int64_t{1} << 60;
+      if (!api::parse_quantity(amount) || amount.starts_with('-'))
+        return fmt::format("failed to parse quantity {:?} for {:?} resource", amount, resource);
+      setup.reserved[resource] += std::min(api::quantity_milli(amount), kMostReserved);
+    }
+  }
+  return "";
+}
+
+}  // namespace
+
+std::expected<std::string, std::string> read_node_config(FileSystem& files, std::string_view path) {
+  const auto file = files.find(absolute_path("/", path));
+  if (!file) return std::unexpected(fmt::format("open {}: no such file or directory", path));
+  if (file->kind != File::Kind::kRegular) return std::unexpected(fmt::format("read {}: not a regular file", path));
+  if (file->text().size() > kMaxNodeConfigBytes) return std::unexpected(fmt::format("read {}: file too large", path));
+  return file->text();
+}
+
+UnitFiles read_unit(FileSystem& files, const std::string& service) {
+  Settings paths;  // by the name of the drop-in; "" is the unit's own file. /etc takes precedence.
+  for (const char* folder : {"/usr/lib/systemd/system/", "/etc/systemd/system/"}) {
+    const std::string path = folder + service + ".service";
+    if (files.find(path)) paths[""] = path;
+    const auto drop_ins = files.find(path + ".d");
+    if (!drop_ins) continue;
+    for (const auto& [name, file] : drop_ins->entries()) {
+      if (name.ends_with(".conf") && paths.size() < kMaxNodeConfigFiles) paths[name] = path + ".d/" + name;
+    }
+  }
+  UnitFiles unit;
+  if (!paths.contains("")) return unit;
+  for (const auto& [name, path] : paths) unit.emplace_back(path, read_node_config(files, path).value_or(""));
+  return unit;
+}
+
+std::string unit_setting(const UnitFiles& unit, std::string_view name) {
+  const Words values = unit_values(unit, name);
+  return values.empty() ? "" : values.back();
+}
+
+Words unit_command(FileSystem& files, const UnitFiles& unit) {
+  Settings variables;
+  for (const auto& value : unit_values(unit, "Environment")) {
+    for (const auto& word : unit_words(value)) add_assignment(variables, word);
+  }
+  for (const auto& path : unit_values(unit, "EnvironmentFile")) {
+    auto text = read_node_config(files, path.substr(path.starts_with('-') ? 1 : 0)).value_or("");
+    std::erase_if(text, [](char c) { return c == '"' || c == '\''; });
+    for (auto line : split(text, '\n')) add_assignment(variables, line);
+  }
+  Words command;
+  for (const auto& word : unit_words(unit_setting(unit, "ExecStart"))) {
+    for (auto& part : word.starts_with('$') ? unit_words(variables[word.substr(1)]) : Words{word}) {
+      if (command.size() == kMaxUnitWords) return command;
+      command.push_back(std::move(part));
+    }
+  }
+  return command;
+}
+
+std::string runtime_dial_error(std::string_view socket) {
+  return fmt::format(
+      "validate service connection: validate CRI v1 runtime API for endpoint \"unix://{0}\": rpc error: "
+      "code = Unavailable desc = connection error: dial unix {0}: connect: no such file or directory",
+      socket);
+}
+
+std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
+                                                            const KubeletSurroundings& around) {
+  auto read = read_kubelet_flags(files, command);
+  if (!read) return std::unexpected(read.error());
+  Settings& flags = *read;
+  if (const auto ca = read_node_config(files, flags["client-ca-file"]); !ca && !flags["client-ca-file"].empty()) {
+    return std::unexpected("failed to construct kubelet dependencies: unable to load client CA file: " + ca.error());
+  }
+  const auto cut_off_by = check_node_kubeconfig(files, flags["kubeconfig"], around);
+  if (!cut_off_by) return std::unexpected("failed to run Kubelet: invalid kubeconfig: " + cut_off_by.error());
+  std::string socket = flags["container-runtime-endpoint"];
+  if (socket.starts_with("unix://")) socket.erase(0, std::string_view("unix://").size());
+  if (socket.empty() || socket == "/var" + std::string(kContainerdSocket)) socket = kContainerdSocket;
+  if (!around.does_containerd_run || socket != kContainerdSocket) {
+    return std::unexpected("failed to run Kubelet: " + runtime_dial_error(socket));
+  }
+  KubeletSetup setup{flags["pod-manifest-path"], *cut_off_by};
+  const std::string error = read_node_settings(files, flags, setup);
+  if (!error.empty()) return std::unexpected("failed to run Kubelet: " + error);
+  return setup;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,56 @@
+// Reads how a node's services are set up: their systemd units, and the flags and files of the kubelet. These functions
+// find the mistakes that troubleshooting exercises plant, and name them as the real programs do. They change nothing.
+#pragma once
+#include <expected>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "libs/os/kernel/process.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+inline constexpr std::size_t kMaxNodeConfigBytes = 256 << 10;  // of a unit, a configuration or a manifest
+inline constexpr std::size_t kMaxNodeConfigFiles = 128;        // in a folder of drop-ins or manifests
+inline constexpr std::string_view kContainerdSocket = "/run/containerd/containerd.sock";
+
+// The text of a regular file within the limit. The error is in the words of Go: "open PATH: no such file or directory".
+std::expected<std::string, std::string> read_node_config(FileSystem& files, std::string_view path);
+
+// Path and text of a unit's file, and then of its drop-ins in the order in which they apply. Empty: there is no unit.
+using UnitFiles = std::vector<std::pair<std::string, std::string>>;
+UnitFiles read_unit(FileSystem& files, const std::string& service);
+// The last value of a setting such as "Description"; "" if there is none.
+std::string unit_setting(const UnitFiles& unit, std::string_view name);
+// ExecStart, with the variables of Environment and EnvironmentFile.
+Words unit_command(FileSystem& files, const UnitFiles& unit);
+
+struct KubeletSetup {
+  std::string static_pod_path = "/etc/kubernetes/manifests";  // "": no static pods
+  std::string cut_off_by;                                     // why it cannot reach the API server; "": it can
+  std::int64_t max_pods = 0;                                  // 0: as the machine has it
+  std::map<std::string, std::int64_t> reserved;               // thousandths, by resource
+  std::map<std::string, std::string> labels;
+  Words name_servers;
+  std::string domain;
+};
+
+// What a kubelet meets outside its files.
+struct KubeletSurroundings {
+  bool does_containerd_run = true;
+  Words servers = {"https://control-plane:6443"};  // at which an API server answers; this one is in node.files
+  std::string ca_pem;                              // which it trusts; "": certificates are placeholders
+  WallTime now{};
+};
+
+// What a kubelet with this command line runs with, or the error with which it exits. Parses YAML, which needs more
+// stack than a simulated process has.
+std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
+                                                            const KubeletSurroundings& around);
+
+// What a client of the container runtime says when nobody listens on that socket.
+std::string runtime_dial_error(std::string_view socket);
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,272 @@
+// `systemctl` on a node: shows, starts and stops its services, with the output and exit codes of systemd.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "kubelet-sim/programs/console/other_units.hpp"
+#include "kubelet-sim/programs/console/tools.hpp"
+#include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
+#include "libs/os/shell/patterns.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr Duration kSystemdJob = 100ms;  // to start or stop a service
+constexpr int kUnitNotActive = 3, kUnitUnknown = 4, kUnitNotInstalled = 5;
+constexpr std::size_t kStatusJournalLines = 10;
+
+// The state, and the detail that systemd shows after it.
+std::pair<std::string, std::string> unit_state(const SystemService& service) {
+  const bool is_oneshot = unit_setting(service.unit, "Type") == "oneshot", has_failed = !service.exit_status.empty();
+  if (service.is_active()) return {"active", is_oneshot ? "exited" : "running"};
+  if (service.state == SystemService::State::kStarting)
+    return {"activating", is_oneshot && !has_failed ? "start" : "auto-restart"};
+  if (has_failed) return {"failed", "failed"};
+  return {"inactive", "dead"};
+}
+
+std::string unit_file_state(FileSystem& files, const std::string& name) {
+  if (is_masked(files, name)) return "masked";
+  return files.find(enabling_link(name), false) ? "enabled" : "disabled";
+}
+
+// One verb applied to one service.
+struct UnitCommand {
+  Machine& machine;
+  Shell& shell;
+  const CommandLine& options;
+  SystemService& service;
+
+  FileSystem& files() const { return *machine.system->files; }
+  std::string link() const { return enabling_link(service.name); }
+  std::string own_file() const { return "/etc/systemd/system/" + service.name + ".service"; }
+  bool has_link() const { return files().find(link(), false) != nullptr; }
+  int answer(const std::string& word, int code) {
+    if (!options.has('q')) shell.print(word + "\n");
+    return code;
+  }
+  void warn_of_changes() {
+    if (is_masked(files(), service.name) || read_unit(files(), service.name) == service.unit) return;
+    shell.fail(
+        fmt::format("Warning: The unit file, source configuration file or drop-ins of {}.service changed on disk. "
+                    "Run 'systemctl daemon-reload' to reload units.",
+                    service.name));
+  }
+
+  int refuse_masked(std::string_view verb) {
+    return shell.fail(fmt::format("Failed to {0} {1}.service: Unit {1}.service is masked.", verb, service.name));
+  }
+
+  // As with systemd, it succeeds even if the program exits at once, unless the unit is a oneshot.
+  int start() {
+    if (is_masked(files(), service.name)) return refuse_masked("start");
+    start_service(machine, service);
+    warn_of_changes();
+    shell.process().sleep(kSystemdJob);
+    while (unit_state(service).second == "start") shell.process().sleep(kSystemdJob);
+    if (unit_setting(service.unit, "Type") != "oneshot" || service.exit_status.empty()) return 0;
+    return shell.fail(
+        fmt::format("Job for {}.service failed because the control process exited with error code.", service.name));
+  }
+  int stop() {
+    stop_service(machine, service);
+    shell.process().sleep(kSystemdJob);
+    return 0;
+  }
+  int restart() {
+    if (is_masked(files(), service.name)) return refuse_masked("restart");
+    stop();
+    return start();
+  }
+  int mask() {
+    if (!is_masked(files(), service.name)) {
+      if (files().find(own_file(), false))
+        return shell.fail(fmt::format("Failed to mask unit: File {} already exists.", own_file()));
+      files().find("/")->add(own_file(), File::Kind::kLink, "/dev/null");
+      shell.fail(fmt::format("Created symlink {} → /dev/null.", own_file()));
+    }
+    return options.has('N') ? stop() : 0;
+  }
+  int unmask() {
+    if (!is_masked(files(), service.name) || !files().remove(own_file(), Credentials())) return 0;
+    service.unit = read_unit(files(), service.name);
+    return shell.fail(fmt::format("Removed \"{}\".", own_file()), 0);
+  }
+  int show() {
+    const auto [state, detail] = unit_state(service);
+    const std::pair<std::string_view, std::string> properties[] = {
+        {"Id", service.name + ".service"},
+        {"Description", unit_setting(service.unit, "Description")},
+        {"MainPID", std::to_string(detail == "running" ? service.pid : 0)},
+        {"ActiveState", state},
+        {"SubState", detail},
+        {"FragmentPath", service.unit[0].first},
+        {"UnitFileState", unit_file_state(files(), service.name)}};
+    std::string wanted;
+    for (const auto& [letter, value] : options.options) wanted += letter == 'p' ? value + "," : "";
+    for (const auto& [name, value] : properties) {
+      if (wanted.empty() || std::ranges::count(split(wanted, ','), name) > 0)
+        shell.print(options.has('V') ? value + "\n" : fmt::format("{}={}\n", name, value));
+    }
+    return 0;
+  }
+  int enable() {
+    if (is_masked(files(), service.name)) return refuse_masked("enable");
+    if (!has_link()) {
+      files().find("/")->add(link(), File::Kind::kLink, service.unit[0].first);
+      shell.fail(fmt::format("Created symlink {} → {}.", link(), service.unit[0].first));
+    }
+    return options.has('N') ? start() : 0;
+  }
+  int disable() {
+    if (files().remove(link(), Credentials())) shell.fail(fmt::format("Removed \"{}\".", link()));
+    return options.has('N') ? stop() : 0;
+  }
+  int is_active() { return answer(unit_state(service).first, service.is_active() ? 0 : kUnitNotActive); }
+  int is_failed() { return answer(unit_state(service).first, unit_state(service).first == "failed" ? 0 : 1); }
+  int is_enabled() {
+    const std::string state = unit_file_state(files(), service.name);
+    return answer(state, state == "enabled" ? 0 : 1);
+  }
+  int cat() {
+    Words parts;
+    for (const auto& [path, text] : read_unit(files(), service.name)) parts.push_back("# " + path + "\n" + text);
+    shell.print(fmt::format("{}", fmt::join(parts, "\n")));
+    return 0;
+  }
+  int status() {
+    const auto [state, detail] = unit_state(service);
+    const bool has_failed = !service.exit_status.empty();
+    std::string text =
+        fmt::format("{} {}\n     Loaded: loaded ({}; {}; preset: enabled)\n", state == "inactive" ? "○" : "●",
+                    service.title(), service.unit[0].first, unit_file_state(files(), service.name));
+    for (std::size_t i = 1; i < service.unit.size(); ++i) {
+      const std::string& path = service.unit[i].first;
+      text += fmt::format("    Drop-In: {}\n             └─{}\n", absolute_path(path, ".."), base_name(path));
+    }
+    text += fmt::format("     Active: {}{}{}", state, state == detail ? "" : " (" + detail + ")",
+                        has_failed ? " (Result: exit-code)" : "");
+    if (service.since != WallTime()) {
+      text += fmt::format(" since {}; {} ago", node_time_text(service.since, "%a %F %T UTC"),
+                          api::human_duration(shell.process().wall() - service.since));
+    }
+    text += "\n";
+    if (has_failed) {
+      text += fmt::format("    Process: {} ExecStart={} (code=exited, status={})\n", service.pid,
+                          unit_setting(service.unit, "ExecStart"), service.exit_status);
+    } else if (detail == "running") {
+      text += fmt::format("   Main PID: {0} ({1})\n     CGroup: /system.slice/{1}.service\n             └─{0} {2}\n",
+                          service.pid, service.name, fmt::join(service.command, " "));
+    }
+    warn_of_changes();
+    shell.print(text + "\n");
+    print_journal_of(machine, shell, service.name, kStatusJournalLines);
+    return state == "active" ? 0 : kUnitNotActive;
+  }
+};
+
+const std::map<std::string, int (UnitCommand::*)()> kUnitVerbs = {{"status", &UnitCommand::status},
+                                                                  {"start", &UnitCommand::start},
+                                                                  {"stop", &UnitCommand::stop},
+                                                                  {"restart", &UnitCommand::restart},
+                                                                  {"enable", &UnitCommand::enable},
+                                                                  {"disable", &UnitCommand::disable},
+                                                                  {"is-active", &UnitCommand::is_active},
+                                                                  {"is-enabled", &UnitCommand::is_enabled},
+                                                                  {"is-failed", &UnitCommand::is_failed},
+                                                                  {"mask", &UnitCommand::mask},
+                                                                  {"unmask", &UnitCommand::unmask},
+                                                                  {"show", &UnitCommand::show},
+                                                                  {"cat", &UnitCommand::cat}};
+
+// `patterns` are those of the command line.
+bool is_listed_unit(const Words& patterns, const std::string& name) {
+  return patterns.size() < 2 || std::any_of(
+                                    patterns.begin() + 1, patterns.end(),
+                                    [&](const auto& one) { return matches_pattern(one, name + ".service"); });
+}
+
+int list_units(Machine& machine, Shell& shell, const CommandLine& options) {
+  const bool lists_files = !options.operands.empty() && options.operands[0] == "list-unit-files";
+  const std::string states = options.has('F') ? "failed" : options.value('S');
+  std::vector<Words> rows = {lists_files ? Words{"UNIT FILE", "STATE", "PRESET"}
+                                         : Words{"UNIT", "LOAD", "ACTIVE", "SUB", "DESCRIPTION"}};
+  if (options.has('L')) rows.clear();
+  for (const auto& name : service_names(machine)) {
+    shell.take_step();
+    const SystemService* service = find_service(machine, name);
+    if (!is_listed_unit(options.operands, name) || (!service && !lists_files)) continue;
+    Words row{name + ".service", unit_file_state(*machine.system->files, name), "enabled"};
+    if (!lists_files) {
+      const auto [state, detail] = unit_state(*service);
+      if (state == "inactive" && machine.other_services.contains(name) && !options.has('a') && states.empty()) continue;
+      row = {name + ".service", "loaded", state, detail, unit_setting(service->unit, "Description")};
+    }
+    const auto is_state = [&](std::string_view state) {
+      return std::find(row.begin(), row.end() - 1, state) != row.end() - 1;
+    };
+    if (states.empty() || std::ranges::any_of(split(states, ','), is_state)) rows.push_back(std::move(row));
+  }
+  shell.print(aligned_rows(rows));
+  return 0;
+}
+
+// A masked unit keeps what was loaded, so that it can still be stopped and unmasked.
+void reload_units(Machine& machine) {
+  const auto reload = [&](SystemService& service) {
+    if (!is_masked(*machine.system->files, service.name))
+      service.unit = read_unit(*machine.system->files, service.name);
+  };
+  std::ranges::for_each(machine.services, reload);
+  for (auto& [name, service] : machine.other_services) {
+    const UnitFiles before = service.unit;
+    reload(service);
+    if (service.unit.empty() && service.state != SystemService::State::kInactive) service.unit = before;
+  }
+}
+
+int refuse_unit(Shell& shell, const std::string& verb, const std::string& name) {
+  if (verb == "status") return shell.fail(fmt::format("Unit {}.service could not be found.", name), kUnitUnknown);
+  if (verb != "is-active") {
+    return shell.fail(fmt::format("Failed to {0} {1}.service: Unit {1}.service not found.", verb, name),
+                      kUnitNotInstalled);
+  }
+  shell.print("inactive\n");
+  return kUnitNotActive;
+}
+
+}  // namespace
+
+int run_systemctl(Machine& machine, Shell& shell, const Words& line) {
+  const auto options = read_node_options(line, "ntpS",
+                                         {{"--now", 'N'},
+                                          {"--quiet", 'q'},
+                                          {"--type", 't'},
+                                          {"--all", 'a'},
+                                          {"--state", 'S'},
+                                          {"--failed", 'F'},
+                                          {"--property", 'p'},
+                                          {"--value", 'V'},
+                                          {"--no-legend", 'L'}});
+  const Words& words = options.operands;
+  if (words.empty() || words[0] == "list-units" || words[0] == "list-unit-files" || words == Words{"status"})
+    return list_units(machine, shell, options);
+  const bool only_reads =
+      words[0] == "status" || words[0] == "cat" || words[0] == "show" || words[0].starts_with("is-");
+  if (!only_reads && !is_root(shell))
+    return shell.fail("Failed to " + words[0] + ": Interactive authentication required.");
+  if (words[0] == "daemon-reload" || words[0] == "daemon-reexec") return reload_units(machine), 0;
+  const auto verb = kUnitVerbs.find(words[0]);
+  if (verb == kUnitVerbs.end()) return shell.fail(fmt::format("Unknown command verb {}.", words[0]));
+  if (words.size() == 1) return shell.fail("Too few arguments.");
+  int code = 0;
+  for (std::size_t i = 1; i < words.size() && shell.take_step(); ++i) {
+    const std::string name = service_name(words[i]);
+    SystemService* service = find_service(machine, name);
+    code = std::max(code, service ? std::invoke(verb->second, UnitCommand{machine, shell, options, *service})
+                                  : refuse_unit(shell, words[0], name));
+  }
+  return code;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,52 @@
+// The tools of a Linux machine that people type on a node. tools.cpp lists them with their names.
+#pragma once
+#include "kubelet-sim/programs/console/programs.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// Adds them to /usr/bin of the machine.
+void add_node_tools(File& programs, Machine& machine);
+
+// editors.cpp, pager.cpp
+NodeProgram run_editor, run_pager;
+// logins.cpp
+NodeProgram run_sudo, run_su, run_ssh, run_scp;
+// Runs a process in another container with the streams of `shell`, passes Ctrl-C on, and returns its exit code.
+int run_in_container(Shell& shell, const std::shared_ptr<Container>& container, Process::Body body);
+// kubelet-sim/programs/kubectl/kubectl.cpp
+NodeProgram run_node_kubectl;
+// accounts.cpp
+NodeProgram run_id, run_useradd, run_usermod, run_userdel, run_groupadd, run_groupdel;
+// network_tools.cpp
+NodeProgram run_ip, run_ss, run_lsof;
+// kernel_tools.cpp
+NodeProgram run_sysctl, run_modprobe, run_lsmod, run_swapon, run_swapoff, run_mkswap, run_free;
+// Adds /proc/sys, /proc/modules and /proc/swaps, in which those tools keep their state.
+void add_kernel_files(File& root, Machine& machine);
+
+// process_list.cpp
+NodeProgram run_ps;
+// A process as the node sees it. Those of containers have other ids there.
+struct NodeProcess {
+  int id = 0, parent = 0;
+  ProcessPointer process;
+};
+std::vector<NodeProcess> node_processes(const Machine& machine);
+
+// accounts.cpp
+struct Account {
+  std::string name, home, shell;
+  Credentials credentials;
+};
+// By /etc/passwd and /etc/group.
+std::optional<Account> find_account(FileSystem& files, std::string_view name_or_id);
+
+// The text of a file without asking who may read it; empty if there is none.
+std::string node_file_text(FileSystem& files, std::string_view path);
+// The words of each line that has any, without comments.
+std::vector<Words> rows_of_words(std::string_view text);
+inline bool is_root(const Shell& shell) {
+  return shell.container().credentials.user == 0;
+}
+
+}  // namespace kubeloop::kubelet_sim

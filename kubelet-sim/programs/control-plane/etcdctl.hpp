@@ -1,0 +1,15 @@
+// etcdctl and etcdutl in a kubeadm cluster: programs of its control-plane nodes, and of etcd's image. They reach etcd
+// only through etcd.hpp. docs/etcd.md says what they can do.
+#pragma once
+#include "libs/os/shell/commands.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// Both programs, told apart by the first word.
+Command run_etcd_client;
+// Puts them into /usr/bin below the root folder of a node.
+void add_etcd_clients(File& root);
+// The same in a container. In other images and other clusters they are clients like any that is not simulated.
+Command play_etcd_client;
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,29 @@
+// The add-ons of a kubeadm cluster as objects: kube-proxy, CoreDNS and a network plugin. Their manifests are in
+// kubelet-sim/addons/manifests/.
+#pragma once
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kubelet-sim/programs/kubeadm/install.hpp"
+
+namespace kubeloop::kubelet_sim::kubeadm {
+
+// In the order in which they can be created. `name` must be "kube-proxy", "coredns" or "network". `version` is that of
+// Kubernetes, "v1.35.0" or "1.35.0".
+std::vector<nlohmann::json> addon_objects(std::string_view name, const ClusterPlan& plan, std::string_view version);
+
+// The images of all three, as their pods name them.
+std::vector<std::string> addon_images(std::string_view version = "v1.35.0");
+
+// Writes /root/network-plugin.yaml, which is to be applied after a `kubeadm init`.
+void add_network_plugin_files(FileSystem& files);
+
+struct EmbeddedAddon {
+  std::string_view name, text;
+};
+// cmake/embed_tables.cmake generates this function.
+const std::vector<EmbeddedAddon>& embedded_addons();
+
+}  // namespace kubeloop::kubelet_sim::kubeadm

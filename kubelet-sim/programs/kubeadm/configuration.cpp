@@ -1,0 +1,106 @@
+// kubeadm's default configuration, what follows from a configuration, and access to a node's files.
+#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+#include "kubelet-sim/programs/console/node_files.hpp"
+#include "libs/api/codec/yaml.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim::kubeadm {
+namespace {
+
+// That of a plain node.
+const Json& default_kubelet_configuration() {
+  static const Json kDefault = [] {
+    std::string_view text = embedded_node_files()[0].text;
+    text.remove_prefix(text.find('\n', text.find(std::string("==> ") + kKubeletConfigFile)));
+    return api::parse_yaml(text.substr(0, text.find("==> ")), "node.files").value().at(0).value;
+  }();
+  return kDefault;
+}
+
+}  // namespace
+
+Configuration::Configuration(std::string name, std::string ip)
+    : node(std::move(name)), address(std::move(ip)), kubelet(default_kubelet_configuration()) {
+  cluster = Json::parse(R"({
+    "apiServer": {}, "caCertificateValidityPeriod": "87600h0m0s", "certificateValidityPeriod": "8760h0m0s",
+    "certificatesDir": "/etc/kubernetes/pki", "clusterName": "kubernetes", "controllerManager": {}, "dns": {},
+    "encryptionAlgorithm": "ECDSA-P256", "etcd": {"local": {"dataDir": "/var/lib/etcd"}},
+    "imageRepository": "registry.k8s.io", "kind": "ClusterConfiguration",
+    "networking": {"dnsDomain": "cluster.local", "serviceSubnet": "10.96.0.0/12"}, "proxy": {}, "scheduler": {}})");
+  cluster["apiVersion"] = kConfigApiVersion;
+  cluster["kubernetesVersion"] = kClusterVersion;
+}
+
+std::string Configuration::endpoint() const {
+  const std::string shared = text_at(cluster, "controlPlaneEndpoint");
+  if (shared.empty()) return local_endpoint();
+  return shared.contains(':') ? shared : fmt::format("{}:{}", shared, port);
+}
+
+std::string Configuration::service_address(int number) const {
+  const std::string range = text_at(cluster, "networking.serviceSubnet");
+  const auto last = range.rfind('.', range.find('/')) + 1;
+  int first = 0;
+  std::from_chars(range.data() + last, range.data() + range.size(), first);
+  return range.substr(0, last) + std::to_string(first % 256 + number);
+}
+
+std::string Configuration::image(std::string_view component) const {
+  const std::string repository = text_at(cluster, "imageRepository");
+  const bool is_older = version() < std::string("v1.35");
+  if (component == "etcd") {
+    const std::string tag = text_at(cluster, "etcd.local.imageTag");
+    return repository + "/etcd:" + (!tag.empty() ? tag : is_older ? "3.6.5-0" : "3.6.6-0");
+  }
+  if (component == "coredns") return repository + "/coredns/coredns:" + (is_older ? "v1.12.1" : "v1.13.1");
+  return fmt::format("{}/{}:{}", repository, component, component == "pause" ? "3.10.1" : version());
+}
+
+std::optional<std::string> NodeDisk::find(const std::string& path) const {
+  const auto file = files_.find(path);
+  if (!file || file->kind != File::Kind::kRegular) return std::nullopt;
+  return file->text();
+}
+
+std::string NodeDisk::read(const std::string& path) const {
+  auto text = find(path);
+  if (!text) give_up(fmt::format("open {}: no such file or directory", path));
+  return std::move(*text);
+}
+
+Words NodeDisk::names_in(const std::string& folder) const {
+  Words names;
+  if (const auto found = files_.find(folder)) {
+    for (const auto& [name, file] : found->entries()) names.push_back(name);
+  }
+  return names;
+}
+
+FilePointer NodeDisk::make_folder(const std::string& path) {
+  if (auto found = files_.find(path)) return found;
+  if (path.size() < kMaxPathBytes) make_folder(absolute_path(path, ".."));
+  const auto made = files_.create(path, File::Kind::kFolder, Credentials(), now);
+  if (!made) give_up(fmt::format("mkdir {}: {}", path, to_lower(made.error())));
+  return *made;
+}
+
+void NodeDisk::write(const std::string& path, std::string text, int mode) {
+  make_folder(absolute_path(path, ".."));
+  const auto file = files_.create(path, File::Kind::kRegular, Credentials(), now);
+  if (!file) give_up(fmt::format("open {}: {}", path, to_lower(file.error())));
+  if (!(*file)->set_text(std::move(text), now)) give_up(fmt::format("write {}: no space left on device", path));
+  (*file)->mode = mode;
+}
+
+void NodeDisk::remove(const std::string& path) {
+  if (!files_.find(path, false)) return;
+  const auto removed = files_.remove(path, Credentials());
+  if (!removed) give_up(fmt::format("remove {}: {}", path, to_lower(removed.error())));
+}
+
+}  // namespace kubeloop::kubelet_sim::kubeadm

@@ -1,0 +1,229 @@
+// `openssl x509`, `req` and `verify`: show, request, sign and check certificates.
+#include <fmt/format.h>
+
+#include "kubelet-sim/programs/kubeadm/openssl_run.hpp"
+#include "libs/api/time.hpp"
+#include "libs/base/crypto/certificate_facts.hpp"
+#include "libs/base/crypto/describing.hpp"
+#include "libs/base/text.hpp"
+#include "libs/os/shell/commands.hpp"
+
+namespace kubeloop::kubelet_sim::kubeadm {
+namespace {
+
+constexpr std::int64_t kMostValidDays = 73'000;
+
+// What `req` asks for without -subj: the field, the question and the default.
+constexpr std::array<std::array<const char*, 3>, 7> kSubjectQuestions = {{
+    {"C", "Country Name (2 letter code)", "AU"},
+    {"ST", "State or Province Name (full name)", "Some-State"},
+    {"L", "Locality Name (eg, city)", ""},
+    {"O", "Organization Name (eg, company)", "Internet Widgits Pty Ltd"},
+    {"OU", "Organizational Unit Name (eg, section)", ""},
+    {"CN", "Common Name (e.g. server FQDN or YOUR name)", ""},
+    {"emailAddress", "Email Address", ""},
+}};
+
+std::pair<std::string, std::string> split_at_equals(std::string_view text) {
+  const auto equals = text.find('=');
+  if (equals == std::string_view::npos) give_up(fmt::format("Missing '=' after {:?}", text));
+  std::string name(text.substr(0, equals));
+  std::erase(name, ' ');
+  return {name, std::string(text.substr(equals + 1))};
+}
+
+crypto::Attributes subject_in(const std::string& text) {
+  if (!text.starts_with('/'))
+    give_up("req: subject name is expected to be in the format /type0=value0/type1=value1/type2=...");
+  crypto::Attributes subject;
+  for (const auto part : split(text, '/')) {
+    if (!part.empty() && !part.ends_with('=')) subject.push_back(split_at_equals(part));
+  }
+  return subject;
+}
+
+crypto::Attributes asked_subject(Shell& shell) {
+  crypto::Attributes subject;
+  for (const auto& [field, question, usual] : kSubjectQuestions) {
+    shell.write(2, fmt::format("{} [{}]:", question, usual));
+    const auto line = shell.read_line();
+    if (!line) give_up("\nError making certificate request: the input has ended; -subj gives the subject");
+    const std::string typed = line->substr(0, line->find_first_of("\r\n")), answer = typed.empty() ? usual : typed;
+    if (!answer.empty() && answer != ".") subject.emplace_back(field, answer);
+  }
+  return subject;
+}
+
+// "20260131120000Z", also with two digits for the year, or "today".
+WallTime time_in_option(const OpensslRun& run, const char* name, WallTime otherwise) {
+  if (!run.has(name)) return otherwise;
+  std::string text = run.value(name);
+  if (text == "today") return run.shell.process().wall();
+  if (text.size() == 13) text.insert(0, "20");
+  const auto part = [&](std::size_t at) { return text.substr(at, 2); };
+  const bool is_in_range = text.size() == 15 && text >= "1970" && text < "2255";
+  const auto time = is_in_range ? api::parse_time(fmt::format("{}{}-{}-{}T{}:{}:{}", part(0), part(2), part(4), part(6),
+                                                              part(8), part(10), text.substr(12)))
+                                : std::nullopt;
+  if (!time) give_up(fmt::format("-{}: {:?} is not of the form [CC]YYMMDDHHMMSSZ", name, run.value(name)));
+  return *time;
+}
+
+// By the authority of -CA, or else with `own_key`.
+std::string signed_certificate(const OpensslRun& run, crypto::CertificateOrder order, const std::string& own_key) {
+  run.need_randomness();
+  const WallTime now = run.shell.process().wall();
+  const auto days = run.number("days", 30);
+  if (days < -1 || days > kMostValidDays) give_up(fmt::format("-days must be between -1 and {}", kMostValidDays));
+  order.not_before = time_in_option(run, "not_before", now);
+  order.not_after = time_in_option(run, "not_after", now + days * 24h);
+  order.serial = run.value("set_serial");
+  order.copies_extensions = run.value("copy_extensions").starts_with("copy");
+  crypto::Credential issuer = {"", own_key};
+  if (run.has("CA")) issuer = {run.read(run.value("CA")), run.read(run.value("CAkey", run.value("CA")))};
+  if (run.has("CA") && issuer.certificate_pem.empty()) give_up("Could not read CA certificate from " + run.value("CA"));
+  if (issuer.key_pem.empty()) give_up("We need a private key to sign with, use -key or -CAkey or -CA with private key");
+  return value_or_give_up(crypto::issue_certificate(order, issuer)).certificate_pem;
+}
+
+std::string certificate_for_request(const OpensslRun& run) {
+  crypto::CertificateOrder order;
+  order.request_pem = run.read_pem("CERTIFICATE REQUEST");
+  const std::string subject = value_or_give_up(crypto::request_part(order.request_pem, "subject"));
+  if (run.has("extfile")) {
+    const OpensslConfiguration configuration(run.read(run.value("extfile")));
+    order.extensions = configuration.entries(run.value("extensions", configuration.value("", "extensions")));
+  }
+  const std::string key_file = run.value("signkey", run.value("key"));
+  std::string pem = signed_certificate(run, order, key_file.empty() ? "" : run.read(key_file));
+  run.shell.write(2, "Certificate request self-signature ok\n" + subject);
+  return pem;
+}
+
+// In the order of the options. Returns the exit code.
+int show_certificate(OpensslRun& run, const std::string& pem) {
+  const auto put_part = [&](std::string_view part, const std::string& detail = "") {
+    run.put(value_or_give_up(crypto::certificate_part(pem, part, detail)));
+  };
+  std::string digest = "SHA1";
+  for (const auto& [name, value] : run.options) {
+    if (name.starts_with("sha") || name == "md5") digest = name;
+  }
+  for (const auto& [name, value] : run.options) {
+    if (name == "dates") put_part("startdate");
+    if (name == "dates") put_part("enddate");
+    if (name == "fingerprint") put_part(name, digest);
+    const auto plain = split("text subject issuer serial startdate enddate pubkey modulus hash ext", ' ');
+    if (std::ranges::count(plain, name) > 0) put_part(name, value);
+  }
+  bool expires = false;
+  if (run.has("checkend")) {
+    const auto left = value_or_give_up(crypto::read_certificate(pem)).not_after - run.shell.process().wall();
+    expires = left < 0s || left / 1s < run.number("checkend", 0);
+    run.put(expires ? "Certificate will expire\n" : "Certificate will not expire\n");
+  } else if (!run.has("noout")) {
+    run.put_pem(value_or_give_up(crypto::certificate_part(pem, "")));
+  }
+  run.finish();
+  return expires ? 1 : 0;
+}
+
+// That of -key, or a new one, which is then written to the file of -keyout.
+std::string key_for_request(const OpensslRun& run, const OpensslConfiguration& configuration) {
+  if (run.has("key")) return run.read(run.value("key"));
+  if (!run.has("nodes") && !run.has("noenc") && configuration.value("req", "encrypt_key") != "no")
+    give_up("kubeloop: keys with a pass phrase are not simulated; add -nodes");
+  const std::string wanted = to_lower(run.value("newkey", "rsa")), curve = run.value("pkeyopt", ":P-256");
+  const std::string kind = wanted.starts_with("rsa") ? "RSA"
+                           : wanted == "ed25519"     ? "ED25519"
+                           : wanted == "ec"          ? curve.substr(curve.find(':') + 1)
+                                                     : wanted;
+  std::string key = run.make_key(kind, wanted.contains(':') ? first_number(wanted) : 2048);
+  run.write(run.value("keyout", "privkey.pem"), key, 0600);
+  return key;
+}
+
+crypto::CertificateOrder order_of_request(const OpensslRun& run, bool is_certificate) {
+  const OpensslConfiguration configuration(run.has("config") ? run.read(run.value("config")) : "");
+  crypto::CertificateOrder order;
+  order.key_pem = key_for_request(run, configuration);
+  if (run.has("subj")) {
+    order.subject = subject_in(run.value("subj"));
+  } else if (configuration.value("req", "prompt") == "no") {
+    order.subject = configuration.entries(configuration.value("req", "distinguished_name"));
+  } else {
+    order.subject = asked_subject(run.shell);
+  }
+  for (const auto& [name, value] : run.options) {
+    if (name == "addext") order.extensions.push_back(split_at_equals(value));
+  }
+  const std::string usual = configuration.value("req", is_certificate ? "x509_extensions" : "req_extensions");
+  const std::string section = run.value("extensions", run.value("reqexts", usual));
+  if (run.has("config") && !section.empty()) {
+    for (auto& entry : configuration.entries(section)) order.extensions.push_back(std::move(entry));
+  } else if (is_certificate) {
+    order.extensions.emplace_back("basicConstraints", "critical,CA:TRUE");
+  }
+  return order;
+}
+
+}  // namespace
+
+int run_openssl_x509(OpensslRun& run) {
+  if (run.has("req")) return show_certificate(run, certificate_for_request(run));
+  if (run.has("CA") || run.has("signkey") || run.has("key"))
+    give_up("kubeloop: only a request can be signed; add -req");
+  const std::string pem = run.read_pem("CERTIFICATE");
+  if (!crypto::read_certificate(pem))
+    give_up(fmt::format("Could not read certificate from {}\nUnable to load certificate", run.value("in", "<stdin>")));
+  return show_certificate(run, pem);
+}
+
+int run_openssl_req(OpensslRun& run) {
+  if (run.has("x509") || run.has("CA")) {
+    if (run.has("in")) give_up("kubeloop: `openssl x509 -req` signs an existing request");
+    const auto order = order_of_request(run, true);
+    return show_certificate(run, signed_certificate(run, order, order.key_pem));
+  }
+  const bool is_new = run.has("new") || run.has("newkey");
+  if (is_new) run.need_randomness();
+  const std::string pem = is_new ? value_or_give_up(crypto::make_request(order_of_request(run, false)))
+                                 : run.read_pem("CERTIFICATE REQUEST");
+  const std::string plain = value_or_give_up(crypto::request_part(pem, ""));
+  if (run.has("verify")) run.shell.write(2, value_or_give_up(crypto::request_part(pem, "verify")));
+  for (const char* part : {"pubkey", "text", "subject", "modulus"}) {
+    if (run.has(part)) run.put(value_or_give_up(crypto::request_part(pem, part)));
+  }
+  if (!run.has("noout")) run.put_pem(plain);
+  run.finish();
+  return 0;
+}
+
+int run_openssl_verify(OpensslRun& run) {
+  constexpr int kNotVerified = 2;
+  const std::string authorities = run.has("CAfile") ? run.read(run.value("CAfile")) : "";
+  const std::string others = run.has("untrusted") ? run.read(run.value("untrusted")) : "";
+  const WallTime now = run.shell.process().wall();
+  int code = 0;
+  for (const auto& path : run.operands.empty() ? Words{"-"} : run.operands) {
+    const std::string pem = run.read(path), name = path == "-" ? "stdin" : path;
+    const auto facts =
+        value_or_give_up(crypto::read_certificate(pem), "Could not read certificate from " + name + ": ");
+    const std::string error = crypto::verification_error(pem + others, authorities, now);
+    if (error.empty()) {
+      run.shell.print(name + ": OK\n");
+      continue;
+    }
+    const auto [number, reason] = error.contains(" is after ")    ? std::pair(10, "certificate has expired")
+                                  : error.contains(" is before ") ? std::pair(9, "certificate is not yet valid")
+                                  : facts.subject == facts.issuer
+                                      ? std::pair(18, "self-signed certificate")
+                                      : std::pair(20, "unable to get local issuer certificate");
+    code = run.shell.fail(fmt::format("{}\nerror {} at 0 depth lookup: {}\nerror {}: verification failed",
+                                      facts.subject, number, reason, name),
+                          kNotVerified);
+  }
+  return code;
+}
+
+}  // namespace kubeloop::kubelet_sim::kubeadm

@@ -1,0 +1,182 @@
+// The kinds that kubectl create makes from flags. A dry run on the client needs no server.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
+#include "libs/os/shell/commands.hpp"
+
+namespace kubeloop::kubelet_sim::kubectl {
+namespace {
+
+std::map<std::string, std::string> data_from_flags(Invocation& run) {
+  std::map<std::string, std::string> data;
+  const auto add = [&](std::string_view key, std::string_view value) {
+    run.shell.use_memory(2 * value.size() + sizeof(Json));
+    if (!data.emplace(key, value).second)
+      give_up(fmt::format("cannot add key \"{}\", another key by that name already exists", key));
+  };
+  const auto add_pair = [&](std::string_view pair) {
+    const auto equals = pair.find('=');
+    if (equals == 0 || equals == pair.npos) give_up(fmt::format("invalid literal source {}, expected key=value", pair));
+    add(pair.substr(0, equals), pair.substr(equals + 1));
+  };
+  for (const auto& pair : run.flags.all("from-literal")) add_pair(pair);
+  for (const auto& source : run.flags.all("from-file")) {
+    const auto equals = source.find('=');
+    const std::string path = source.substr(equals + 1);
+    const auto file = run.shell.find_file(path);
+    if (!file || !file->is_folder()) {
+      add(equals == source.npos ? std::string(base_name(path)) : source.substr(0, equals), read_file(run.shell, path));
+      continue;
+    }
+    for (const auto& name : run.shell.names_in(path)) {
+      const auto entry = run.shell.find_file(path_below(path, name), false);
+      if (entry && entry->kind == File::Kind::kRegular) add(name, read_file(run.shell, path_below(path, name)));
+    }
+  }
+  for (const auto& path : run.flags.all("from-env-file")) {
+    const std::string text = read_file(run.shell, path);
+    run.shell.use_memory(static_cast<std::size_t>(std::ranges::count(text, '\n')) * sizeof(std::string_view));
+    for (auto line : split(text, '\n')) {
+      line.remove_prefix(std::min(line.find_first_not_of(" \t\r"), line.size()));
+      if (line.empty() || line[0] == '#') continue;
+      line.contains('=') ? add_pair(line) : add(line, run.shell.variable(line));
+    }
+  }
+  return data;
+}
+
+void create_secret(Invocation& run, const Words& words, const std::string& type,
+                   const std::map<std::string, std::string>& data) {
+  Target secret = new_object(run, words, "", "Secret");
+  if (!type.empty()) secret.manifest["type"] = type;
+  for (const auto& [key, value] : data) secret.manifest["data"][key] = crypto::base64_encode(value);
+  create_from_flags(run, secret, "secret");
+}
+
+void copy_job_template(Invocation& run, Json& job) {
+  const Target source = run.fetch(run.targets({run.flags.value("from")}).at(0)).at(0);
+  if (source.kind.name != "CronJob") give_up("unknown object type " + source.kind.name);
+  const Json& pattern = json_at(source.manifest, "spec.jobTemplate");
+  for (const char* part : {"labels", "annotations"}) {
+    if (json_at(pattern, "metadata").contains(part)) job["metadata"][part] = pattern["metadata"][part];
+  }
+  job["metadata"]["annotations"]["cronjob.kubernetes.io/instantiate"] = "manual";
+  const Json owner{{"apiVersion", "batch/v1"},
+                   {"kind", "CronJob"},
+                   {"name", source.name},
+                   {"uid", text_at(source.manifest, "metadata.uid")},
+                   {"controller", true}};
+  job["metadata"]["ownerReferences"] = Json::array({owner});
+  job["spec"] = json_at(pattern, "spec");
+}
+
+}  // namespace
+
+Target new_object(Invocation& run, const Words& words, const std::string& group, const std::string& name) {
+  if (words.size() != 1) give_up(fmt::format("exactly one NAME is required, got {}", words.size()));
+  Kind kind{group, "v1", to_lower(name) + (name.ends_with('s') ? "es" : "s"), to_lower(name), name};
+  kind.is_namespaced = name != "Namespace" && name != "PriorityClass" && !name.starts_with("Cluster");
+  Target target = run.target_in_namespace(kind, words[0]);
+  target.manifest = {{"apiVersion", kind.api_version()}, {"kind", name}, {"metadata", {{"name", words[0]}}}};
+  if (kind.is_namespaced && run.flags.has("namespace")) target.manifest["metadata"]["namespace"] = target.namespace_;
+  return target;
+}
+
+void create_from_flags(Invocation& run, const Target& target, const std::string& what) {
+  const auto refusal = refusal_of([&] { create_object(run, target, "kubectl-create"); });
+  if (refusal)
+    give_up(refusal->code == 0 ? refusal->message : fmt::format("failed to create {} {}", what, refusal->message));
+}
+
+Json new_container(const Invocation& run, const std::string& name, const std::string& image) {
+  Json container{{"name", name}, {"image", image}, {"resources", Json::object()}};
+  if (!run.flags.command.empty()) container["command"] = run.flags.command;
+  return container;
+}
+
+void create_config_map(Invocation& run, const Words& words) {
+  Target map = new_object(run, words, "", "ConfigMap");
+  for (const auto& [key, value] : data_from_flags(run)) {
+    const bool is_text = Json::parse(json_text(value)) == value;  // printing replaces what is not UTF-8
+    map.manifest[is_text ? "data" : "binaryData"][key] = is_text ? value : crypto::base64_encode(value);
+  }
+  create_from_flags(run, map, "configmap:");
+}
+
+void create_generic_secret(Invocation& run, const Words& words) {
+  create_secret(run, words, run.flags.value("type"), data_from_flags(run));
+}
+
+void create_tls_secret(Invocation& run, const Words& words) {
+  std::map<std::string, std::string> data;
+  for (const auto& [flag, key] : {std::pair("cert", "tls.crt"), std::pair("key", "tls.key")}) {
+    data[key] = read_file(run.shell, run.flags.required(flag));
+    if (!data[key].contains("-----BEGIN "))
+      give_up(fmt::format("tls: failed to find any PEM data in {} input", flag[0] == 'c' ? "certificate" : "key"));
+  }
+  create_secret(run, words, "kubernetes.io/tls", data);
+}
+
+void create_registry_secret(Invocation& run, const Words& words) {
+  const std::string user = run.flags.required("docker-username"), password = run.flags.required("docker-password");
+  const std::string mail =
+      run.flags.has("docker-email") ? ",\"email\":" + json_text(run.flags.value("docker-email")) : "";
+  const auto config =
+      fmt::format(R"({{"auths":{{{}:{{"username":{},"password":{}{},"auth":"{}"}}}}}})",
+                  json_text(run.flags.value("docker-server", "https://index.docker.io/v1/")), json_text(user),
+                  json_text(password), mail, crypto::base64_encode(user + ":" + password));
+  create_secret(run, words, "kubernetes.io/dockerconfigjson", {{".dockerconfigjson", config}});
+}
+
+void create_namespace(Invocation& run, const Words& words) {
+  Target made = new_object(run, words, "", "Namespace");
+  made.manifest["spec"] = made.manifest["status"] = Json::object();
+  create_object(run, made, "kubectl-create");
+}
+
+void create_account(Invocation& run, const Words& words) {
+  create_from_flags(run, new_object(run, words, "", "ServiceAccount"), "serviceaccount:");
+}
+
+void create_job(Invocation& run, const Words& words) {
+  Target job = new_object(run, words, "batch", "Job");
+  if (run.flags.has("from") == run.flags.has("image")) give_up("either --image or --from must be specified");
+  if (run.flags.has("from")) {
+    copy_job_template(run, job.manifest);
+  } else {
+    Json& pod = job.manifest["spec"]["template"];
+    pod["metadata"] = Json::object();
+    pod["spec"]["containers"].push_back(new_container(run, job.name, run.flags.value("image")));
+    pod["spec"]["restartPolicy"] = "Never";
+  }
+  job.manifest["status"] = Json::object();
+  create_from_flags(run, job, "job:");
+}
+
+void create_deployment(Invocation& run, const Words& words) {
+  Target made = new_object(run, words, "apps", "Deployment");
+  run.flags.required("image");
+  const Json labels{{"app", made.name}};
+  made.manifest["metadata"]["labels"] = labels;
+  made.manifest["status"] = Json::object();
+  Json& spec = made.manifest["spec"];
+  spec = {{"replicas", run.flags.number("replicas", 1)},
+          {"selector", {{"matchLabels", labels}}},
+          {"strategy", Json::object()}};
+  spec["template"]["metadata"]["labels"] = labels;
+  Json& containers = spec["template"]["spec"]["containers"];
+  for (const auto& image : run.flags.all("image")) {
+    std::string name(base_name(image));
+    name = name.substr(0, name.find_first_of(":@"));
+    std::ranges::replace_if(name, [](char c) { return c == '_' || c == '.'; }, '-');
+    containers.push_back(new_container(run, name, image));
+  }
+  if (run.flags.has("port")) containers[0]["ports"][0]["containerPort"] = run.flags.number("port", 0);
+  create_from_flags(run, made, "deployment:");
+}
+
+}  // namespace kubeloop::kubelet_sim::kubectl

@@ -1,0 +1,127 @@
+// kubectl drain. Source: k8s.io/kubectl/pkg/drain.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "libs/http/url.hpp"
+
+namespace kubeloop::kubelet_sim::kubectl {
+namespace {
+
+constexpr Duration kEvictionRetry = 5s, kDrainPoll = 1s;
+
+std::string controller_kind(const Json& pod) {
+  for (const Json& owner : json_at(pod, "metadata.ownerReferences")) {
+    if (json_at(owner, "controller") == true) return text_at(owner, "kind");
+  }
+  return "";
+}
+
+// "REASON: a/b, c/d"
+Words reasons_with_pods(const std::map<std::string, Words>& by_reason) {
+  Words texts;
+  for (const auto& [reason, pods] : by_reason) texts.push_back(fmt::format("{}: {}", reason, fmt::join(pods, ", ")));
+  return texts;
+}
+
+// Gives up if the flags do not allow it for all.
+std::vector<Target> pods_to_evict(Invocation& run, const std::string& node) {
+  const Target all{run.kinds_named("pods").at(0)};
+  const Json list = run.api.get(all.collection_path() + "?fieldSelector=spec.nodeName%3D" + http::url_encode(node) +
+                                "&labelSelector=" + http::url_encode(run.flags.value("pod-selector")));
+  std::map<std::string, Words> refused, warned;
+  std::vector<Target> pods;
+  for (const Json& pod : json_at(list, "items")) {
+    const Target target{all.kind, text_at(pod, "metadata.namespace"), text_at(pod, "metadata.name"), pod};
+    const std::string name = target.namespace_ + "/" + target.name, phase = text_at(pod, "status.phase");
+    const bool runs = phase != "Succeeded" && phase != "Failed";
+    const Json& volumes = json_at(pod, "spec.volumes");
+    const bool has_data =
+        std::any_of(volumes.begin(), volumes.end(), [](const Json& one) { return one.contains("emptyDir"); });
+    if (json_at(pod, "metadata.annotations").contains("kubernetes.io/config.mirror")) continue;
+    if (runs && controller_kind(pod) == "DaemonSet") {
+      auto& names = run.flags.is_on("ignore-daemonsets")
+                        ? warned["ignoring DaemonSet-managed Pods"]
+                        : refused["cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"];
+      names.push_back(name);
+    } else if (runs && has_data && !run.flags.is_on("delete-emptydir-data")) {
+      refused["cannot delete Pods with local storage (use --delete-emptydir-data to override)"].push_back(name);
+    } else if (runs && controller_kind(pod).empty() && !run.flags.is_on("force")) {
+      refused["cannot delete Pods that declare no controller (use --force to override)"].push_back(name);
+    } else {
+      if (runs && controller_kind(pod).empty()) warned["deleting Pods that declare no controller"].push_back(name);
+      pods.push_back(target);
+    }
+  }
+  if (const Words reasons = reasons_with_pods(refused); !reasons.empty()) {
+    give_up(
+        fmt::format("unable to drain node \"{0}\" due to error: {1}, continuing command...\n"
+                    "There are pending nodes to be drained:\n {0}\n{2}",
+                    node, fmt::join(reasons, ", "), fmt::join(reasons, "\n")));
+  }
+  if (!warned.empty()) run.shell.fail(fmt::format("Warning: {}", fmt::join(reasons_with_pods(warned), "; ")));
+  return pods;
+}
+
+// Returns false if a disruption budget does not allow it now.
+bool evict_pod(Invocation& run, const Target& pod) {
+  Json options = Json::object();
+  if (const auto grace = run.flags.number("grace-period", -1); grace >= 0) options["gracePeriodSeconds"] = grace;
+  const Json eviction{{"apiVersion", "policy/v1"},
+                      {"kind", "Eviction"},
+                      {"metadata", {{"name", pod.name}, {"namespace", pod.namespace_}}},
+                      {"deleteOptions", options}};
+  const bool deletes = run.flags.is_on("disable-eviction");
+  if (!deletes) run.shell.print(fmt::format("evicting pod {}/{}\n", pod.namespace_, pod.name));
+  const auto refusal = refusal_of([&] {
+    run.api.write(deletes ? "DELETE" : "POST", pod.path() + (deletes ? "" : "/eviction"), deletes ? options : eviction);
+  });
+  if (!refusal || refusal->code == 404) return true;
+  const auto what = fmt::format(R"(error when evicting pods/"{}" -n "{}")", pod.name, pod.namespace_);
+  if (refusal->code != 429) give_up(what + ": " + refusal->message);
+  run.shell.fail(fmt::format("{} (will retry after 5s): {}", what, refusal->message));
+  return false;
+}
+
+void drain_node(Invocation& run, const Target& node) {
+  Process& process = run.shell.process();
+  const Duration limit = run.flags.duration("timeout", 0s);
+  const Instant deadline = process.now() + (limit > 0s ? limit : kLongestRun);
+  std::vector<Target> refused = pods_to_evict(run, node.name), ending;
+  const auto is_evicted = [&](const Target& pod) {
+    if (!evict_pod(run, pod)) return false;
+    ending.push_back(pod);
+    return true;
+  };
+  const auto is_gone = [&](const Target& pod) {
+    if (text_at(run.api.find(pod.path()), "metadata.uid") == text_at(pod.manifest, "metadata.uid")) return false;
+    run.shell.print(pod.label() + (run.flags.is_on("disable-eviction") ? " deleted\n" : " evicted\n"));
+    return true;
+  };
+  for (Instant next_try = process.now();; process.sleep(kDrainPoll)) {
+    if (process.now() >= next_try) {
+      std::erase_if(refused, is_evicted);
+      next_try = process.now() + kEvictionRetry;
+    }
+    std::erase_if(ending, is_gone);
+    if (refused.empty() && ending.empty()) return run.shell.print(node.label() + " drained\n");
+    if (process.now() >= deadline)
+      give_up(fmt::format("unable to drain node \"{}\" due to error: global timeout reached", node.name));
+    run.shell.set_memory(0);
+  }
+}
+
+}  // namespace
+
+void drain_nodes(Invocation& run, const Words& words) {
+  if (words.empty() && !run.flags.has("selector")) give_up("USAGE: drain NODE [flags]");
+  cordon_nodes(run, words);
+  if (run.exit_code != 0) return;
+  Words named = words;
+  if (named.empty() || !named[0].contains('/')) named.insert(named.begin(), "nodes");
+  run.for_each_object(named, [&](const Target& node) { drain_node(run, node); });
+}
+
+}  // namespace kubeloop::kubelet_sim::kubectl

@@ -1,0 +1,111 @@
+// Checks the indented lines of the image tables against a container.
+#include "kubelet-sim/programs/servers/needs.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include "kubelet-sim/traffic/reach.hpp"
+#include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/text_format.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::string_view kNumberedDenial = "13: Permission denied", kNumberedReadOnly = "30: Read-only file system";
+constexpr Duration kDatabaseTimeout = 5s, kDatabasePatience = 60s;
+
+struct NeededHost {
+  std::string name;  // "": the container does not use one
+  int port = 0;
+};
+
+// `need.names` are variables and "=DEFAULT", of which the first with a value counts, and at last the usual port.
+NeededHost needed_host(const Shell& shell, const ServerNeed& need) {
+  for (const auto name : std::span(need.names).first(need.names.size() - 1)) {
+    const std::string value = name.starts_with('=') ? std::string(name.substr(1)) : shell.variable(name);
+    if (value.empty()) continue;
+    const auto address = traffic::WebAddress::parse(value.substr(0, value.find(',')));
+    return {address.host, static_cast<int>(whole_number(address.port.empty() ? need.names.back() : address.port))};
+  }
+  return {};
+}
+
+bool answers(Process& process, const NeededHost& host) {
+  return host.name.empty() || connect_to(process, host.name, host.port, kDatabaseTimeout).has_value();
+}
+
+bool wait_for_host(Process& process, const NeededHost& host) {
+  for (const Instant deadline = process.now() + kDatabasePatience; !answers(process, host); process.sleep(2s)) {
+    if (process.now() >= deadline) return false;
+  }
+  return true;
+}
+
+bool has_mount_at_or_below(const Container& container, std::string_view folder) {
+  return container.files->is_in_volume(folder) ||
+         std::ranges::any_of(container.files->mounts(), [&](const auto& one) { return one.first.starts_with(folder); });
+}
+
+bool is_need_met(const Shell& shell, const ServerNeed& need) {
+  const Container& container = shell.container();
+  switch (need.kind) {
+    case ServerNeed::Kind::kVariable:
+      return !container.uses_entrypoint ||
+             std::ranges::any_of(need.names, [&](auto name) { return !shell.variable(name).empty(); });
+    case ServerNeed::Kind::kRoot:
+      return write_obstacle(container, need.names.at(0)).empty();
+    case ServerNeed::Kind::kWrite:
+      return write_obstacle(container, need.names.at(0)) != kNumberedReadOnly;
+    case ServerNeed::Kind::kFile:
+      return has_mount_at_or_below(container, need.names.at(0));
+    case ServerNeed::Kind::kCommand:
+      return !container.uses_entrypoint || container.has_arguments;
+    case ServerNeed::Kind::kHost:
+      return wait_for_host(shell.process(), needed_host(shell, need));
+    case ServerNeed::Kind::kWantedHost:
+      break;
+  }
+  return true;
+}
+
+}  // namespace
+
+std::string_view write_obstacle(const Container& container, std::string_view path) {
+  const auto& mounts = container.files->mounts();
+  // /var/run is a link to /run.
+  const std::string same = is_within(path, "/var/run") ? std::string(path.substr(4))
+                           : is_within(path, "/run")   ? "/var" + std::string(path)
+                                                       : std::string(path);
+  const auto mount = std::find_if(mounts.rbegin(), mounts.rend(), [&](const auto& one) {
+    return is_within(path, one.first) || is_within(same, one.first);
+  });
+  if (is_within(path, "/dev")) return "";
+  if (mount->second.is_read_only) return kNumberedReadOnly;
+  const bool is_open = mount->first != "/" || is_within(path, "/tmp") || is_within(path, "/var/tmp");
+  const bool owns_files = container.credentials.user == 0 || (container.image && container.image->user != 0);
+  return is_open || owns_files ? "" : kNumberedDenial;
+}
+
+bool meet_needs(Shell& shell, const KnownImage& image) {
+  for (const auto& need : image.needs) {
+    if (is_need_met(shell, need)) continue;
+    const bool is_read_only =
+        need.kind == ServerNeed::Kind::kRoot && write_obstacle(shell.container(), need.names[0]) == kNumberedReadOnly;
+    shell.write(2, is_read_only ? replace_all(need.log, kNumberedDenial, kNumberedReadOnly) : need.log);
+    return false;
+  }
+  return true;
+}
+
+WebHandler depending_on_hosts(const Shell& shell, const KnownImage& image, WebHandler handler) {
+  for (const auto& need : image.needs) {
+    if (need.kind != ServerNeed::Kind::kWantedHost) continue;
+    handler = [inner = std::move(handler), host = needed_host(shell, need), &need](const WebRequest& web) {
+      const bool is_plain_file = web.path.contains('.') && !web.path.ends_with(".php");
+      return is_plain_file || answers(web.process, host) ? inner(web) : http::Response(500, "text/html", need.log);
+    };
+  }
+  return handler;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,9 +1,0 @@
-// The builtins that read their input into variables.
-#pragma once
-#include "kubelet-sim/shell/commands/commands.hpp"
-
-namespace kubeloop::kubelet_sim {
-
-Command play_read, play_mapfile;
-
-}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,476 @@
+// sed: reads its script into a list of commands, and runs that for each line.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "libs/base/text.hpp"
+#include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/patterns.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+struct SedAddress {
+  enum class Kind { kNone, kLine, kLast, kMatch, kStep } kind = Kind::kNone;
+  std::int64_t line = 0, step = 0;
+  std::optional<RegularExpression> expression;
+};
+
+struct SedCommand {
+  SedAddress from, to;
+  bool is_negated = false, is_active = false;  // active: between `from` and `to`
+  std::int64_t active_until = 0;
+  char name = 0;
+  std::optional<RegularExpression> expression;  // s
+  std::string text;                             // the replacement, the text of a, i and c, or a label
+  std::string signs;                            // y
+  bool is_everywhere = false, is_printed = false;
+  std::int64_t number = 1;  // which match to replace; the exit code of q
+  std::size_t end = 0;      // {: the position of its }
+};
+
+class SedParser {
+ public:
+  SedParser(Process& process, std::string_view text, bool is_extended)
+      : process_(process), text_(text), is_extended_(is_extended) {}
+
+  std::vector<SedCommand> commands;
+  std::string error;
+
+  void run() {
+    std::vector<std::size_t> open;
+    while (error.empty()) {
+      while (at_ < text_.size() && (is_space(text_[at_]) || text_[at_] == ';')) ++at_;
+      if (at_ >= text_.size()) break;
+      SedCommand command;
+      command.from = address();
+      if (take(',')) command.to = address();
+      while (next() == ' ') ++at_;
+      command.is_negated = take('!');
+      while (next() == ' ') ++at_;
+      command.name = next();
+      ++at_;
+      if (command.name == '{') open.push_back(commands.size());
+      if (command.name == '}') {
+        if (open.empty()) {
+          error = "unexpected `}'";
+          break;
+        }
+        commands[open.back()].end = commands.size();
+        open.pop_back();
+      }
+      read_arguments(command);
+      commands.push_back(std::move(command));
+    }
+    if (!open.empty() && error.empty()) error = "unmatched `{'";
+  }
+
+ private:
+  char next() const { return at_ < text_.size() ? text_[at_] : '\0'; }
+  bool take(char c) {
+    if (next() != c) return false;
+    ++at_;
+    return true;
+  }
+
+  std::int64_t number() {
+    std::int64_t value = whole_number(text_.substr(std::min(at_, text_.size())));
+    while (is_digit(next())) ++at_;
+    return value;
+  }
+
+  // The text until the next `end` without a backslash. With `\n` and `\t` as the signs that they mean.
+  std::string part(char end, bool is_expression) {
+    std::string result;
+    bool is_in_set = false;
+    for (; at_ < text_.size(); ++at_) {
+      char c = text_[at_];
+      if (c == end && !is_in_set) break;
+      if (is_expression && c == '[') is_in_set = true;
+      if (is_expression && c == ']' && !result.ends_with('[') && !result.ends_with("[^")) is_in_set = false;
+      if (c != '\\' || at_ + 1 >= text_.size()) {
+        result += c;
+        continue;
+      }
+      char escaped = text_[++at_];
+      if (escaped == 'n' || escaped == 't') {
+        result += escaped == 'n' ? '\n' : '\t';
+      } else {
+        if (escaped != end) result += '\\';
+        result += escaped;
+      }
+    }
+    if (at_ >= text_.size()) error = "unterminated `s' command";
+    ++at_;
+    return result;
+  }
+
+  std::optional<RegularExpression> compiled(const std::string& text, bool ignores_case) {
+    if (text.empty() && last_) return last_;
+    auto result = RegularExpression::parse(text, is_extended_, ignores_case, &process_);
+    if (!result && error.empty()) error = "Invalid regular expression";
+    last_ = result;
+    return result;
+  }
+
+  SedAddress address() {
+    SedAddress result;
+    while (next() == ' ') ++at_;
+    if (is_digit(next())) {
+      result.kind = SedAddress::Kind::kLine;
+      result.line = number();
+      if (take('~')) {
+        result.kind = SedAddress::Kind::kStep;
+        result.step = number();
+      }
+    } else if (take('$')) {
+      result.kind = SedAddress::Kind::kLast;
+    } else if (next() == '/' || next() == '\\') {
+      if (next() == '\\') ++at_;
+      char end = next();
+      ++at_;
+      result.kind = SedAddress::Kind::kMatch;
+      const std::string text = part(end, true);
+      result.expression = compiled(text, take('I'));
+    }
+    return result;
+  }
+
+  void read_arguments(SedCommand& command) {
+    static constexpr std::string_view kPlain = "dDpPqQnNhHgGxl={}";
+    if (command.name == 's') {
+      char end = next();
+      ++at_;
+      std::string pattern = part(end, true);
+      command.text = part(end, false);
+      bool ignores_case = false;
+      for (; at_ < text_.size() && (is_digit(next()) || std::string_view("gpIi").contains(next())); ++at_) {
+        if (is_digit(next())) command.number = next() - '0';
+        command.is_everywhere |= next() == 'g';
+        command.is_printed |= next() == 'p';
+        ignores_case |= next() == 'i' || next() == 'I';
+      }
+      command.expression = compiled(pattern, ignores_case);
+    } else if (command.name == 'y') {
+      char end = next();
+      ++at_;
+      command.signs = part(end, false);
+      command.text = part(end, false);
+      if (command.signs.size() != command.text.size()) error = "strings for `y' command are different lengths";
+    } else if (std::string_view("aic").contains(command.name)) {
+      while (next() == ' ') ++at_;
+      if (take('\\')) take('\n');  // blanks after this belong to the text
+      command.text = text_with_escapes();
+    } else if (std::string_view(":bt").contains(command.name)) {
+      while (next() == ' ') ++at_;
+      command.text = rest_of_line(command.name == ':' ? "\n;" : "\n;}");
+    } else if (!kPlain.contains(command.name) || command.name == '\0') {
+      error = fmt::format("unknown command: `{}'", command.name);
+    } else if (command.name == 'q' || command.name == 'Q') {
+      while (next() == ' ') ++at_;
+      command.number = is_digit(next()) ? number() : 0;
+    }
+  }
+
+  // A backslash at the end of a line continues it.
+  std::string text_with_escapes() {
+    std::string result;
+    for (; at_ < text_.size() && text_[at_] != '\n'; ++at_) {
+      const bool is_escaped = text_[at_] == '\\';
+      if (is_escaped && ++at_ == text_.size()) break;
+      const char c = text_[at_];
+      result += is_escaped && c == 'n' ? '\n' : is_escaped && c == 't' ? '\t' : c;
+    }
+    return result;
+  }
+
+  std::string rest_of_line(std::string_view ends) {
+    std::size_t end = std::min(text_.find_first_of(ends, at_), text_.size());
+    std::string result(text_.substr(std::min(at_, end), end - std::min(at_, end)));
+    at_ = end;
+    while (ends.contains(';') && result.ends_with(' ')) result.pop_back();
+    return result;
+  }
+
+  Process& process_;
+  std::string_view text_;
+  bool is_extended_;
+  std::size_t at_ = 0;
+  std::optional<RegularExpression> last_;
+};
+
+class SedRun {
+ public:
+  using Next = std::function<std::optional<std::string>()>;
+  using Print = std::function<void(std::string_view)>;
+  SedRun(Shell& shell, std::vector<SedCommand>& commands, bool is_quiet, Next next, Print print)
+      : shell_(shell), commands_(commands), is_quiet_(is_quiet), next_(std::move(next)), print_(std::move(print)) {}
+
+  // Returns the exit code.
+  int run() {
+    while (!is_over_ && take_line()) {
+      bool is_kept = run_commands();
+      if (is_kept && !is_quiet_) print_line(space_);
+      print_(std::exchange(appended_, ""));
+    }
+    return status_;
+  }
+
+ private:
+  bool take_line() {
+    if (restarts_) return restarts_ = false, true;
+    auto line = ahead_ ? std::exchange(ahead_, std::nullopt) : next_();
+    if (!line) return false;
+    has_end_ = line->ends_with('\n');
+    if (has_end_) line->pop_back();
+    space_ = std::move(*line);
+    ++number_;
+    return true;
+  }
+  bool is_last() {
+    if (!ahead_) ahead_ = next_();
+    return !ahead_;
+  }
+  void print_line(const std::string& text) { print_(text + (has_end_ ? "\n" : "")); }
+
+  bool matches(const SedAddress& address) {
+    switch (address.kind) {
+      case SedAddress::Kind::kNone:
+        return true;
+      case SedAddress::Kind::kLine:
+        return address.line == number_;
+      case SedAddress::Kind::kLast:
+        return is_last();
+      case SedAddress::Kind::kMatch:
+        return address.expression && address.expression->matches(space_);
+      case SedAddress::Kind::kStep:
+        return address.step > 0 ? number_ >= address.line && (number_ - address.line) % address.step == 0
+                                : number_ == address.line;
+    }
+    return false;
+  }
+
+  bool is_selected(SedCommand& command) {
+    if (command.to.kind == SedAddress::Kind::kNone) return matches(command.from);
+    if (command.is_active) {
+      bool is_end = command.to.kind == SedAddress::Kind::kLine ? number_ >= command.to.line : matches(command.to);
+      command.is_active = !is_end;
+      return command.to.kind != SedAddress::Kind::kLine || number_ <= command.to.line;
+    }
+    if (!matches(command.from)) return false;
+    command.is_active = command.to.kind != SedAddress::Kind::kLine || command.to.line > number_;
+    return true;
+  }
+
+  std::string replacement(const std::string& text, const std::vector<RegularExpression::Range>& groups) const {
+    std::string result;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+      bool is_escape = text[i] == '\\' && i + 1 < text.size();
+      if (is_escape) ++i;
+      count_memory(result.size());
+      shell_.scan(1);
+      if (text[i] == '&' && !is_escape) {
+        result += space_.substr(groups[0].from, groups[0].to - groups[0].from);
+      } else if (is_escape && is_digit(text[i])) {
+        const auto& group = groups[static_cast<std::size_t>(text[i] - '0')];
+        if (group.from != std::string::npos) result += space_.substr(group.from, group.to - group.from);
+      } else {
+        result += text[i];
+      }
+    }
+    return result;
+  }
+
+  void substitute(const SedCommand& command) {
+    std::string result;
+    std::size_t at = 0;
+    std::int64_t count = 0;
+    bool is_changed = false;
+    while (at <= space_.size()) {
+      count_memory(result.size());
+      auto groups = command.expression->find(space_, at);
+      if (groups.empty()) break;
+      auto [from, to] = groups[0];
+      result += space_.substr(at, from - at);
+      bool is_wanted = ++count >= command.number && (command.is_everywhere || !is_changed);
+      result += is_wanted ? replacement(command.text, groups) : space_.substr(from, to - from);
+      is_changed |= is_wanted;
+      at = to;
+      if (from == to) {
+        if (at < space_.size()) result += space_[at];
+        ++at;
+      }
+      if (is_changed && !command.is_everywhere) break;
+    }
+    if (at < space_.size()) result += space_.substr(at);
+    if (!is_changed) return;
+    space_ = std::move(result);
+    has_substituted_ = true;
+    if (command.is_printed) print_line(space_);
+  }
+
+  std::size_t position_of(const std::string& label) const {
+    for (std::size_t i = 0; i < commands_.size(); ++i) {
+      if (commands_[i].name == ':' && commands_[i].text == label) return i;
+    }
+    return commands_.size();
+  }
+
+  // Returns whether the line is to be printed at the end.
+  bool run_commands() {
+    for (std::size_t i = 0; i < commands_.size(); ++i) {
+      SedCommand& command = commands_[i];
+      count_memory();
+      shell_.scan(50 + commands_.size() + (space_.size() + hold_.size()) / 10);
+      if (is_selected(command) == command.is_negated) {
+        if (command.name == '{') i = command.end;
+        continue;
+      }
+      switch (command.name) {
+        case 's':
+          substitute(command);
+          break;
+        case 'd':
+          return false;
+        case 'D': {
+          auto end = space_.find('\n');
+          if (end == std::string::npos) return false;
+          space_.erase(0, end + 1);
+          restarts_ = true;
+          return false;
+        }
+        case 'b':
+        case 't':
+          if (command.name == 't' && !std::exchange(has_substituted_, false)) break;
+          i = position_of(command.text);
+          break;
+        case 'n':
+          if (!is_quiet_) print_line(space_);
+          if (is_last() || !take_line()) return is_over_ = true, false;
+          break;
+        case 'N': {
+          std::string before = space_;
+          if (is_last() || !take_line()) return true;
+          space_ = before + "\n" + space_;
+          break;
+        }
+        case 'c':
+          if (command.to.kind == SedAddress::Kind::kNone || !command.is_active) print_(command.text + "\n");
+          return false;
+        case 'q':
+        case 'Q':
+          is_over_ = true;
+          status_ = static_cast<int>(command.number & 0xff);
+          return command.name == 'q';
+        default:
+          change(command);
+      }
+    }
+    return true;
+  }
+
+  void change(const SedCommand& command) {
+    switch (command.name) {
+      case 'p':
+        return print_line(space_);
+      case 'P':
+        return print_(space_.substr(0, space_.find('\n')) + "\n");
+      case '=':
+        return print_(fmt::format("{}\n", number_));
+      case 'a':
+        appended_ += command.text + "\n";
+        break;
+      case 'i':
+        return print_(command.text + "\n");
+      case 'h':
+        hold_ = space_;
+        break;
+      case 'H':
+        hold_ += "\n" + space_;
+        break;
+      case 'g':
+        space_ = hold_;
+        break;
+      case 'G':
+        space_ += "\n" + hold_;
+        break;
+      case 'x':
+        std::swap(space_, hold_);
+        break;
+      case 'y':
+        for (char& c : space_) {
+          shell_.scan(1 + command.signs.size() / 10);
+          if (auto at = command.signs.find(c); at != std::string::npos) c = command.text[at];
+        }
+        break;
+      default:
+        break;
+    }
+  }
+
+  void count_memory(std::size_t more = 0) const {
+    shell_.set_memory(space_.size() + hold_.size() + appended_.size() + more);
+  }
+
+  Shell& shell_;
+  std::vector<SedCommand>& commands_;
+  bool is_quiet_;
+  Next next_;
+  Print print_;
+  std::optional<std::string> ahead_;
+  std::string space_, hold_;
+  std::string appended_;
+  std::int64_t number_ = 0;
+  bool has_end_ = true, is_over_ = false, restarts_ = false, has_substituted_ = false;
+  int status_ = 0;
+};
+
+}  // namespace
+
+int play_sed(Shell& shell, const Words& line) {
+  Words words = line;
+  std::string backup;  // "-i.bak"
+  for (auto& word : words) {
+    if (word.starts_with("-i.")) backup = std::exchange(word, "-i").substr(2);
+  }
+  const CommandLine options(words, "ef");
+  Words files = options.operands;
+  std::string script;
+  for (auto [one, end] = options.options.equal_range('e'); one != end; ++one) script += one->second + "\n";
+  if (options.has('f')) script += shell.text_of_file(options.value('f'));
+  if (script.empty() && !files.empty()) {
+    script = files[0];
+    files.erase(files.begin());
+  }
+  shell.use_memory(script.size() * kTreeBytes);
+  SedParser parser(shell.process(), script, options.has('E') || options.has('r'));
+  parser.run();
+  if (!parser.error.empty()) return shell.fail(fmt::format("{}: -e expression #1, char 0: {}", line[0], parser.error));
+  bool is_missing = false;
+  auto run = [&](const Words& paths, SedRun::Print print) {
+    auto path = paths.begin();
+    StreamPointer stream;
+    auto next = [&]() -> std::optional<std::string> {
+      for (;; ++path) {
+        if (auto row = stream ? shell.read_line(*stream) : std::nullopt) return row;
+        if (path == paths.end()) return stream = nullptr, std::nullopt;
+        stream = *path == "-" ? shell.input() : shell.open(*path).value_or(nullptr);
+        if (!stream) is_missing = report_missing(shell, line, *path);
+      }
+    };
+    auto commands = parser.commands;
+    const int status = SedRun(shell, commands, options.has('n'), next, std::move(print)).run();
+    return !is_missing ? status : shell.has_busybox() ? 1 : 2;
+  };
+  if (!options.has('i')) return run(files.empty() ? Words{"-"} : files, [&](auto text) { shell.print(text); });
+  for (const auto& file : files) {
+    const auto edited =
+        std::make_shared<File>(File::Kind::kRegular, shell.container().kernel.new_disk()->disk(), WallTime());
+    if (const int status = run({file}, [&](auto text) { shell.write(*file_stream(edited), text); })) return status;
+    if (!backup.empty()) play_copy(shell, {"sed", file, file + backup});
+    if (!shell.write_file(file, edited->text())) return shell.has_busybox() ? 1 : 4;
+  }
+  return 0;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,159 @@
+// The files of the known images, and what their servers print and answer.
+#include "libs/os/images/contents.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr ImageFile kImageFiles[] = {
+    {"", "/etc/passwd",
+     "root:x:0:0:root:/root:/bin/sh\ndaemon:x:1:1:daemon:/usr/sbin:/bin/false\nbin:x:2:2:bin:/bin:/bin/"
+     "false\nwww-data:x:33:33:www-data:/var/www:/bin/false\nnobody:x:65534:65534:nobody:/home:/bin/false\n"},
+    {"", "/etc/group", "root:x:0:\ndaemon:x:1:\nbin:x:2:\nwww-data:x:33:\nnobody:x:65534:\n"},
+    {"busybox", "/var/www/"},
+    {"apt", "/etc/os-release",
+     "PRETTY_NAME=\"Debian GNU/Linux 12 (bookworm)\"\nNAME=\"Debian GNU/Linux\"\nVERSION_ID=\"12\"\nID=debian\n"},
+    {"ubuntu", "/etc/os-release", "PRETTY_NAME=\"Ubuntu 24.04.3 LTS\"\nNAME=\"Ubuntu\"\nID=ubuntu\nID_LIKE=debian\n"},
+    {"apk", "/etc/os-release", "NAME=\"Alpine Linux\"\nID=alpine\nPRETTY_NAME=\"Alpine Linux v3.22\"\n"},
+    {"apk", "/etc/alpine-release", "3.22.1\n"},
+    {"microdnf", "/etc/os-release", "NAME=\"Fedora Linux\"\nID=fedora\n"},
+    {"nginx", "/etc/nginx/nginx.conf", R"(user  nginx;
+worker_processes  auto;
+
+error_log  /var/log/nginx/error.log notice;
+pid        /run/nginx.pid;
+
+events {
+    worker_connections  1024;
+}
+
+http {
+    include       /etc/nginx/mime.types;
+    access_log  /var/log/nginx/access.log;
+    keepalive_timeout  65;
+
+    include /etc/nginx/conf.d/*.conf;
+}
+)"},
+    {"nginx", "/etc/nginx/mime.types", "types {\n    text/html html;\n    text/plain txt;\n}\n"},
+    {"nginx", "/etc/nginx/conf.d/"},
+    {"nginx", "/etc/nginx/conf.d/default.conf", R"(server {
+    listen       {port};
+    server_name  localhost;
+
+    location / {
+        root   /usr/share/nginx/html;
+        index  index.html index.htm;
+    }
+}
+)"},
+    {"nginx", "/usr/share/nginx/html/index.html",
+     "<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n<h1>Welcome to "
+     "nginx!</h1>\n</body>\n</html>\n"},
+    {"nginx", "/usr/share/nginx/html/50x.html", "<html><body><h1>An error occurred.</h1></body></html>\n"},
+    {"nginx", "/var/log/nginx/access.log", "->/dev/stdout"},
+    {"nginx", "/var/log/nginx/error.log", "->/dev/stderr"},
+    {"nginx", "/var/cache/nginx/"},
+    {"httpd-foreground", "/usr/local/apache2/htdocs/index.html", "<html><body><h1>It works!</h1></body></html>\n"},
+    {"agnhost", "/localhost.crt", "-----BEGIN CERTIFICATE-----\nc2ltdWxhdGVk\n-----END CERTIFICATE-----\n"},
+    {"agnhost", "/localhost.key", "kubeloop does not simulate this key\n"},
+    {"registry.k8s.io/e2e-test-images/nautilus", "/data.json", "{\n  \"image\": \"nautilus.jpg\"\n}\n"},
+    {"registry.k8s.io/e2e-test-images/kitten", "/data.json", "{\n  \"image\": \"kitten.jpg\"\n}\n"},
+    {"redis", "/data/"},
+    {"mongo", "/data/db/"},
+    {"postgres", "/var/lib/postgresql/data/"},
+    {"mysql", "/var/lib/mysql/"},
+    {"apache2-foreground", "/var/www/html/"},
+};
+
+constexpr std::string_view kCommonLogLine = "{client} - - [{log-date}] \"{method} {path} HTTP/1.1\" {code} {bytes}\n";
+
+constexpr ServerTexts kServerTexts[] = {
+    {.name = "nginxdemos", .page = "Server address: {ip}:{port}\nServer name: {host}\nURI: {path}\n"},
+    {.name = "nginx",
+     .greeting = "{date} [notice] 1#1: using the \"epoll\" event method\n{date} [notice] 1#1: nginx/{tag}\n{date} "
+                 "[notice] 1#1: start worker processes\n",
+     .access_line = "{client} - - [{log-date}] \"{method} {path} HTTP/1.1\" {code} {bytes} \"-\" \"{agent}\" \"-\"\n",
+     .farewell = "{date} [notice] 1#1: signal 3 (SIGQUIT) received, shutting down\n{date} [notice] 1#1: exit\n"},
+    {.name = "httpd",
+     .greeting =
+         "AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using {ip}.\n[{date}] "
+         "[mpm_event:notice] [pid 1:tid 1] AH00489: Apache/2.4 (Unix) configured -- resuming normal operations\n",
+     .access_line = kCommonLogLine,
+     .farewell = "[{date}] [mpm_event:notice] [pid 1:tid 1] AH00492: caught SIGWINCH, shutting down gracefully\n",
+     .root = "/usr/local/apache2/htdocs"},
+    {.name = "http.server",
+     .greeting = "Serving HTTP on 0.0.0.0 port {port} (http://0.0.0.0:{port}/) ...\n",
+     .access_line = kCommonLogLine},
+    {.name = "hello-app",
+     .greeting = "{date} Server listening on port {port}\n",
+     .page = "Hello, world!\nVersion: {tag}.0\nHostname: {host}\n",
+     .access_line = "{date} Serving request: {path}\n"},
+    {.name = "kubernetes-bootcamp",
+     .greeting = "Kubernetes Bootcamp App Started At: {date} | Running On:  {host}\n",
+     .page = "Hello Kubernetes bootcamp! | Running on: {host} | {tag}\n"},
+    {.name = "http-echo", .greeting = "{date} [INFO] server is listening on :{port}\n", .page = "{text}\n"},
+    {.name = "whoami",
+     .greeting = "{date} Starting up on port {port}\n",
+     .page = "Hostname: {host}\nIP: {ip}\nRemoteAddr: {client}\n{request}"},
+    {.name = "echo", .page = "Hostname: {host}\n\n{request}"},
+    {.name = "hostname", .page = "{host}"},
+    {.name = "agnhost", .greeting = "{date} Started HTTP server on port {port}\n", .page = "{host}"},
+    {.name = "hpa-example", .page = "OK!", .access_line = kCommonLogLine},
+    {.name = "redis-server",
+     .greeting = "1:C {date} * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n1:M {date} * Running mode=standalone, "
+                 "port={port}.\n1:M {date} * Server initialized\n1:M {date} * Ready to accept connections tcp\n",
+     .farewell = "1:M {date} # Redis is now ready to exit, bye bye...\n"},
+    {.name = "postgres",
+     .greeting =
+         "PostgreSQL init process complete; ready for start up.\n{date} UTC [1] LOG:  listening on IPv4 address "
+         "\"0.0.0.0\", port {port}\n{date} UTC [1] LOG:  database system is ready to accept connections\n",
+     .farewell = "{date} UTC [1] LOG:  database system is shut down\n"},
+    {.name = "mysqld",
+     .greeting = "{date} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. port: {port}\n"},
+    {.name = "mariadb", .greeting = "{date} 0 [Note] mariadbd: ready for connections.\n"},
+    {.name = "mongod",
+     .greeting = R"({"s":"I","c":"NETWORK","msg":"Waiting for connections","attr":{"port":{port}}})"
+                 "\n"},
+    {.name = "rabbitmq",
+     .greeting = "{date} [info] started TCP listener on [::]:{port}\n{date} [info] Server startup complete\n"},
+    {.name = "catalina",
+     .greeting =
+         "{date} INFO [main] org.apache.catalina.startup.Catalina.start Server startup in [2000] milliseconds\n"},
+    {.name = "hello-world", .greeting = "\nHello from Docker!\n"},
+    {.name = "pause"},
+    {.name = "memcached"},
+};
+constexpr ServerTexts kPlainServer = {.greeting = "{date} {image} has started (simulated)\n"};
+
+}  // namespace
+
+std::vector<ImageFile> files_of(const KnownImage* image) {
+  std::vector<ImageFile> files;
+  std::ranges::copy_if(kImageFiles, std::back_inserter(files), [&](const ImageFile& file) {
+    return file.in.empty() ||
+           (image && (image->name == file.in || image->programs.contains(file.in) || image->servers.contains(file.in)));
+  });
+  return files;
+}
+
+bool may_contain(const KnownImage* image, std::string_view path) {
+  auto begins_with = [&](std::initializer_list<std::string_view> folders) {
+    return std::ranges::any_of(folders, [&](std::string_view folder) { return path.starts_with(folder); });
+  };
+  if (begins_with({"/proc/sys/", "/proc/self/", "/sys/", "/etc/ssl/", "/usr/share/zoneinfo/"})) return true;
+  if (image && image->name.starts_with("bitnami/") && path.starts_with("/opt/bitnami/")) return true;
+  if (!image || image->has_every_program) return !begins_with({"/tmp/", "/dev/", "/proc/"});
+  const bool is_described = (image->ports.empty() && !image->listens_as_declared) || image->name == "nginx";
+  return !is_described && begins_with({"/etc/", "/usr/", "/opt/", "/lib/", "/var/lib/", "/var/run/"});
+}
+
+const ServerTexts& server_texts(std::string_view program, std::string_view image) {
+  const auto* found = std::ranges::find_if(
+      kServerTexts, [&](const ServerTexts& one) { return program.contains(one.name) || image.contains(one.name); });
+  return found == std::end(kServerTexts) ? kPlainServer : *found;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,300 @@
+// The table of the usual commands, and how they read their options and files.
+#include "libs/os/shell/commands.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+#include <unordered_map>
+
+#include "kubelet-sim/programs/control-plane/etcdctl.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+// Each command with its names.
+constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
+    {play_cat, "cat less more"},
+    {play_head, "head"},
+    {play_tail, "tail"},
+    {play_tee, "tee"},
+    {play_wc, "wc"},
+    {play_tac, "tac"},
+    {play_rev, "rev"},
+    {play_nl, "nl"},
+    {play_cut, "cut"},
+    {play_tr, "tr"},
+    {play_paste, "paste"},
+    {play_sort, "sort"},
+    {play_uniq, "uniq"},
+    {play_grep, "grep egrep fgrep"},
+    {play_sed, "sed"},
+    {play_awk, "awk gawk mawk"},
+    {play_jq, "jq"},
+    {play_echo, "echo"},
+    {play_printf, "printf"},
+    {play_seq, "seq"},
+    {play_yes, "yes"},
+    {play_basename, "basename"},
+    {play_dirname, "dirname"},
+    {play_base64, "base64"},
+    {play_checksum, "md5sum sha1sum sha224sum sha256sum sha384sum sha512sum"},
+    {play_test, "test ["},
+    {play_expr, "expr"},
+    {play_ls, "ls"},
+    {play_touch, "touch"},
+    {play_rm, "rm unlink"},
+    {play_rmdir, "rmdir"},
+    {play_mkdir, "mkdir mkfifo"},
+    {play_copy, "cp mv"},
+    {play_ln, "ln"},
+    {play_chmod, "chmod"},
+    {play_chown, "chown chgrp"},
+    {play_mktemp, "mktemp"},
+    {play_readlink, "readlink realpath"},
+    {play_stat, "stat"},
+    {play_find, "find"},
+    {play_true, "true : sync usleep"},
+    {play_dd, "dd"},
+    {play_truncate, "truncate fallocate"},
+    {play_gzip, "gzip gunzip zcat"},
+    {play_editor, "vi vim nano"},
+    {play_od, "od"},
+    {play_xxd, "xxd"},
+    {play_hexdump, "hexdump hd"},
+    {play_sysctl, "sysctl"},
+    {play_shuf, "shuf"},
+    {play_envsubst, "envsubst"},
+    {play_du, "du"},
+    {play_df, "df"},
+    {play_mount, "mount"},
+    {play_bc, "bc"},
+    {play_free, "free"},
+    {play_dmesg, "dmesg"},
+    {play_uptime, "uptime"},
+    {play_clear, "clear"},
+    {play_watch, "watch"},
+    {play_tar, "tar"},
+    {play_fold, "fold"},
+    {play_diff, "cmp diff"},
+    {play_false, "false"},
+    {play_sleep, "sleep"},
+    {play_date, "date"},
+    {play_hostname, "hostname"},
+    {play_id, "id"},
+    {play_whoami, "whoami"},
+    {play_nproc, "nproc"},
+    {play_uname, "uname"},
+    {play_install, "apt-get apt apk yum dnf microdnf"},
+    {play_find_process, "killall pkill pgrep pidof"},
+    {play_top, "top"},
+    {play_which, "which"},
+    {play_shell, "sh bash ash dash zsh"},
+    {play_env, "env printenv"},
+    {play_wrapper, "nohup sudo tini dumb-init setsid catatonit time stdbuf busybox gosu nice"},
+    {play_timeout, "timeout"},
+    {play_xargs, "xargs"},
+    {play_ps, "ps"},
+    {play_kill, "kill"},
+    {play_chroot, "chroot"},
+    {play_kubectl, "kubectl"},
+    {play_argocd, "argocd"},
+    {play_webhook_certgen, "kube-webhook-certgen"},
+    {play_cluster_installer, "helm kubeadm"},
+    {play_curl, "curl"},
+    {play_wget, "wget"},
+    {play_netcat, "nc ncat netcat"},
+    {play_telnet, "telnet"},
+    {play_nslookup, "nslookup"},
+    {play_dig, "dig"},
+    {play_host, "host"},
+    {play_getent, "getent"},
+    {play_ping, "ping"},
+    {play_netstat, "netstat ss"},
+    {play_ip, "ip"},
+    {play_ifconfig, "ifconfig"},
+    {play_database_client,
+     "pg_isready psql redis-cli valkey-cli mysqladmin mysql mariadb-admin mariadb mongo mongosh rabbitmq-diagnostics "
+     "rabbitmqctl cqlsh nodetool healthcheck.sh zkCli.sh zookeeper-ready influx cypher-shell"},
+    {play_etcd_client, "etcdctl etcdutl"},
+};
+
+// A long option counts as its first letter, except these. '-' is a letter without a meaning.
+char letter_of_long_option(std::string_view name) {
+  static const std::map<std::string_view, char> kLetters = {{"lines", 'n'},
+                                                            {"bytes", 'c'},
+                                                            {"invert-match", 'v'},
+                                                            {"line-number", 'n'},
+                                                            {"extended-regexp", 'E'},
+                                                            {"fixed-strings", 'F'},
+                                                            {"iso-8601", 'I'},
+                                                            {"rfc-3339", '3'},
+                                                            {"retry", 'F'},
+                                                            {"color", '-'},
+                                                            {"line-buffered", '-'},
+                                                            {"no-run-if-empty", 'r'},
+                                                            {"strip-components", 'S'},
+                                                            {"no-same-owner", 'o'},
+                                                            {"no-same-permissions", '-'},
+                                                            {"exclude", 'X'},
+                                                            {"extract", 'x'},
+                                                            {"gzip", 'z'}};
+  const auto found = kLetters.find(name);
+  return found != kLetters.end() ? found->second : name.empty() ? '-' : name[0];
+}
+
+}  // namespace
+
+CommandFunction find_command(std::string_view name) {
+  static const auto kCommands = [] {
+    std::unordered_map<std::string_view, CommandFunction> all;
+    for (const auto& [command, names] : kCommandNames) {
+      for (auto one : split(names, ' ')) all[one] = command;
+    }
+    return all;
+  }();
+  auto it = kCommands.find(name);
+  if (it != kCommands.end()) return it->second;
+  return name.ends_with("entrypoint.sh") ? play_wrapper : nullptr;
+}
+
+CommandLine::CommandLine(const Words& line, std::string_view with_value) {
+  bool is_over = false;
+  for (std::size_t i = 1; i < line.size(); ++i) {
+    const std::string& word = line[i];
+    if (is_over || word.size() < 2 || word[0] != '-') {
+      operands.push_back(word);
+    } else if (word == "--") {
+      is_over = true;
+    } else if (word[1] == '-') {
+      auto equals = word.find('=');
+      options.emplace(letter_of_long_option(word.substr(2, equals - 2)),
+                      equals == std::string::npos ? "" : word.substr(equals + 1));
+    } else {
+      for (std::size_t at = 1; at < word.size(); ++at) {
+        if (!with_value.contains(word[at])) {
+          options.emplace(word[at], "");
+          continue;
+        }
+        bool is_next = at + 1 == word.size();
+        options.emplace(word[at], !is_next ? word.substr(at + 1) : i + 1 < line.size() ? line[i + 1] : "");
+        if (is_next) ++i;
+        break;
+      }
+    }
+  }
+}
+
+std::string CommandLine::value(char letter, std::string otherwise) const {
+  auto end = options.upper_bound(letter);
+  return end == options.begin() || std::prev(end)->first != letter ? std::move(otherwise) : std::prev(end)->second;
+}
+
+int report_missing(Shell& shell, const Words& line, const std::string& file) {
+  std::string_view problem = shell.has_folder(file) ? kIsFolder : shell.find_file(file) ? kDenied : kNoSuchFile;
+  bool is_cat = base_name(line[0]) == "cat" || base_name(line[0]) == "head" || base_name(line[0]) == "tail";
+  if (shell.has_busybox())
+    return shell.fail(
+        fmt::format("{}: {}{}", line[0], is_cat ? "can't open '" + file + "'" : file, fmt::format(": {}", problem)));
+  return shell.fail(fmt::format("{}: {}: {}", line[0], file, problem));
+}
+
+int report_problem(Shell& shell, const Words& line, std::string_view what, const std::string& file,
+                   std::string_view problem, int code) {
+  return shell.fail(
+      fmt::format("{}: {} {} '{}': {}", line[0], shell.has_busybox() ? "can't" : "cannot", what, file, problem), code);
+}
+
+std::string path_below(const std::string& folder, std::string_view name) {
+  return folder + (folder.ends_with('/') ? "" : "/") + std::string(name);
+}
+
+void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after, int depth) {
+  const auto file =
+      path.size() > kMaxPathBytes ? nullptr : shell.find_file(path, path.ends_with('/') || path.ends_with("/."));
+  if (!file) return;
+  shell.take_step();
+  if ((!before || before(path, *file, depth)) && file->is_folder()) {
+    for (const auto& name : shell.names_in(path)) walk_files(shell, path_below(path, name), before, after, depth + 1);
+  }
+  if (after) after(path, *file, depth);
+}
+
+std::size_t byte_count(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of("+-"), text.size()));
+  auto count = std::min(static_cast<std::size_t>(whole_number(text)), kMaxByteCount);
+  const auto unit = to_lower(text.substr(std::min(text.find_first_not_of("0123456789"), text.size())));
+  const std::size_t power = unit.empty() ? 0 : std::string_view("kmgt").find(unit[0]) + 1;
+  for (std::size_t i = 0; i < power; ++i) count = std::min(count * (unit[1] == 'b' ? 1000 : 1024), kMaxByteCount);
+  return count;
+}
+
+int for_each_input(Shell& shell, const Words& line, const Words& files, const std::function<void(Stream&)>& use) {
+  int status = 0;
+  for (const auto& file : files.empty() ? Words{"-"} : files) {
+    if (const auto stream = file == "-" ? shell.input() : shell.open(file).value_or(nullptr)) {
+      use(*stream);
+    } else {
+      status = report_missing(shell, line, file);
+    }
+  }
+  return status;
+}
+
+int for_each_line(Shell& shell, const Words& line, const Words& files,
+                  const std::function<void(std::string&& text, bool has_end)>& use) {
+  return for_each_input(shell, line, files, [&](Stream& stream) {
+    for (auto text = shell.process().read_line(stream); text && !text->empty();
+         text = shell.process().read_line(stream)) {
+      const bool has_end = text->ends_with('\n');
+      if (has_end) text->pop_back();
+      use(std::move(*text), has_end);
+    }
+  });
+}
+
+std::size_t print_stream(Shell& shell, Stream& stream, std::size_t limit) {
+  std::size_t copied = 0;
+  while (copied < limit) {
+    const auto piece = shell.process().read(stream, std::min(limit - copied, kPipeBytes));
+    if (!piece || piece->empty()) break;
+    shell.print(*piece);
+    copied += piece->size();
+  }
+  if (const auto& output = shell.process().streams[1]; output && stream.is_unknown()) output->mark_unknown();
+  return copied;
+}
+
+int not_simulated(Shell& shell) {
+  if (const auto& output = shell.process().streams[1]) output->mark_unknown();
+  shell.container().guess(fmt::format("{} is not simulated; it is taken to succeed", shell.process().line.at(0)));
+  return shell.fail(fmt::format("kubeloop: {} is not simulated; it is taken to succeed", shell.process().line.at(0)),
+                    0);
+}
+
+bool has_word(const Words& line, std::string_view part) {
+  return std::any_of(line.begin() + 1, line.end(), [&](const std::string& word) { return word.contains(part); });
+}
+
+std::string_view option_value(const Words& line, std::initializer_list<std::string_view> options,
+                              std::string_view otherwise) {
+  for (std::size_t i = 1; i < line.size(); ++i) {
+    for (auto option : options) {
+      if (!line[i].starts_with(option)) continue;
+      const auto rest = std::string_view(line[i]).substr(option.size());
+      if (rest.empty()) return i + 1 < line.size() ? std::string_view(line[i + 1]) : otherwise;
+      if (rest[0] == '=') return rest.substr(1);
+      if (option.size() == 2 && is_digit(rest[0])) return rest;
+    }
+  }
+  return otherwise;
+}
+
+std::int64_t whole_number(std::string_view text) {
+  std::int64_t value = 0;
+  if (text.starts_with('+')) text.remove_prefix(1);
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  return value;
+}
+
+}  // namespace kubeloop::kubelet_sim

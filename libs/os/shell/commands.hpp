@@ -1,0 +1,130 @@
+// The commands that the simulated shell knows. Each prints to the shell, reads from it, and returns its exit code.
+// A command that is no builtin is the last thing that its process does, so it may linger or exec another one.
+#pragma once
+#include <string_view>
+
+#include "libs/os/shell/shell.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+using Command = int(Shell& shell, const Words& line);
+using CommandFunction = Command*;
+
+// Programs that work with text, files and time (commands.cpp lists them). Null for others.
+CommandFunction find_command(std::string_view name);
+
+// Parts of the shell itself (builtins.cpp). The special ones come before functions, the others after them.
+CommandFunction find_special_builtin(std::string_view name, ShellKind kind);
+CommandFunction find_builtin(std::string_view name, ShellKind kind);
+
+// The options and operands of a command line: "-n 5 -rk2 file". `with_value` lists the letters that take a value.
+struct CommandLine {
+  CommandLine(const Words& line, std::string_view with_value);
+  bool has(char letter) const { return options.contains(letter); }
+  // The last value of that option, or `otherwise`.
+  std::string value(char letter, std::string otherwise = "") const;
+
+  std::multimap<char, std::string> options;
+  Words operands;
+};
+
+// For programs with long options. The value in "--port 80", "--port=80" or "-p80".
+std::string_view option_value(const Words& line, std::initializer_list<std::string_view> options,
+                              std::string_view otherwise = "");
+// Whether an argument contains that text.
+bool has_word(const Words& line, std::string_view part);
+
+// Calls `use` for each of the files, else for the input. Returns 1 if a file cannot be read.
+int for_each_input(Shell& shell, const Words& line, const Words& files, const std::function<void(Stream&)>& use);
+// Prints the stream piece by piece, at most `limit` bytes. Returns their number.
+std::size_t print_stream(Shell& shell, Stream& stream, std::size_t limit = SIZE_MAX);
+// Calls `use` for each line of the files, else of the input, without its line break. Returns 1 if a file is missing.
+int for_each_line(Shell& shell, const Words& line, const Words& files,
+                  const std::function<void(std::string&& text, bool has_end)>& use);
+
+// "NAME: FILE: No such file or directory", in the words of the system. Returns 1.
+int report_missing(Shell& shell, const Words& line, const std::string& file);
+
+// For a program that exists but whose work is not simulated: says so on stderr, and returns 0.
+int not_simulated(Shell& shell);
+
+// "5", "1.5", "5s", "2m", "1h" or "1d", at most kLongestRun. Nothing for "infinity" and invalid text.
+std::optional<Duration> sleep_length(std::string text);
+std::int64_t whole_number(std::string_view text);  // at its beginning; 0 if there is none
+
+// "512", "4k", "1G" or "1MB", at most kMaxByteCount. A sign is ignored.
+std::size_t byte_count(std::string_view text);
+inline constexpr std::size_t kMaxByteCount = std::size_t{1} << 50;
+
+// "NAME: cannot WHAT 'FILE': PROBLEM", in the words of the system. Returns `code`.
+int report_problem(Shell& shell, const Words& line, std::string_view what, const std::string& file,
+                   std::string_view problem, int code = 1);
+std::string path_below(const std::string& folder, std::string_view name);
+// Visits a file and, if `before` returns true, all that is below it. Follows no link, unless `path` ends with a slash.
+using FileVisit = std::function<bool(const std::string& path, File& file, int depth)>;
+void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after = nullptr,
+                int depth = 0);
+
+// permissions.cpp. `table` is "/etc/passwd" or "/etc/group". An id without a name is returned as a number.
+std::string account_name(Shell& shell, std::string_view table, std::int64_t id);
+// Applies "644" or "u+x,go-w". Nothing if the text is invalid.
+std::optional<int> changed_mode(int mode, std::string_view change, bool is_folder, int umask = 0);
+// dates.cpp: "@1700000000", "2026-01-31 12:00" or "2 days ago". Nothing if the text is invalid.
+std::optional<WallTime> parse_date(const std::string& text, WallTime now);
+
+// text_commands.cpp
+Command play_cat, play_tee, play_wc, play_tac, play_rev, play_nl, play_cut, play_tr, play_paste, play_fold;
+// head_and_tail.cpp
+Command play_head, play_tail;
+// bytes.cpp
+Command play_dd, play_truncate, play_base64, play_od, play_xxd, play_hexdump, play_gzip;
+// sorting.cpp
+Command play_sort, play_uniq, play_shuf;
+// grep.cpp, sed.cpp, awk.cpp
+Command play_grep, play_sed, play_awk;
+// printing.cpp
+Command play_echo, play_printf, play_seq, play_yes, play_basename, play_dirname, play_envsubst;
+// comparing.cpp
+Command play_checksum, play_diff;
+// test_command.cpp
+Command play_test, play_expr;
+// file_commands.cpp
+Command play_touch, play_rm, play_rmdir, play_mkdir, play_copy, play_ln, play_mktemp, play_readlink;
+// listing.cpp
+Command play_ls, play_stat, play_du, play_df, play_mount;
+// permissions.cpp
+Command play_chmod, play_chown, play_umask;
+// find.cpp, dates.cpp, bc.cpp
+Command play_find, play_date, play_bc;
+// bc.cpp: pi, rounded to so many digits
+std::string digits_of_pi(Shell& shell, std::size_t digits);
+// plain_code.cpp: runs a program in Python, JavaScript, Perl or Ruby that only prints literals, sleeps and exits.
+// Returns its exit code; nothing, without any effect, for other programs.
+std::optional<int> run_plain_code(Shell& shell, std::string_view code, bool print_ends_line);
+// languages.cpp. Returns nothing, without any effect, if the command is no interpreter.
+std::optional<int> run_as_language(Shell& shell, const Words& line);
+std::int64_t first_number(std::string_view text);  // anywhere in it; 0 if there is none
+// jq.cpp
+Command play_jq;
+// tar.cpp
+Command play_tar;
+// system_commands.cpp
+Command play_true, play_false, play_sleep, play_hostname, play_id, play_whoami, play_nproc, play_uname, play_sysctl,
+    play_top, play_free, play_uptime, play_clear, play_editor, play_which, play_dmesg;
+// What `id` prints about that user.
+int print_ids(Shell& shell, const Words& line, const Credentials& who);
+// packages.cpp
+Command play_install;
+// wrappers.cpp: programs that run another command
+Command play_shell, play_env, play_wrapper, play_timeout, play_xargs, play_watch, play_chroot;
+// process_commands.cpp
+Command play_ps, play_kill, play_find_process;
+// kubelet-sim/clients/
+Command play_curl, play_wget, play_netcat, play_telnet, play_nslookup, play_dig, play_host, play_getent, play_ping,
+    play_netstat, play_ip, play_ifconfig, play_database_client;
+// kubelet-sim/kubectl/, kubelet-sim/addons/
+Command play_kubectl, play_argocd, play_webhook_certgen, play_cluster_installer;
+// programs.cpp: any program that find_command() does not know
+Command play_program;
+
+}  // namespace kubeloop::kubelet_sim

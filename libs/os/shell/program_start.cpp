@@ -1,0 +1,145 @@
+// Finds a program by its name, and lets a process become it: a script, a usual command, or any other program.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "libs/base/text.hpp"
+#include "libs/os/shell/commands.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+bool is_too_long_for_linux(const Words& line) {
+  constexpr std::size_t kMaxArgumentBytes = 128 << 10, kMaxLineBytes = 2 << 20;
+  std::size_t bytes = 0;
+  return std::ranges::any_of(line, [&](const auto& word) {
+    return word.size() > kMaxArgumentBytes || (bytes += word.size() + 1 + sizeof(char*)) > kMaxLineBytes;
+  });
+}
+
+// Each child gets a copy of it, which no limit counts.
+Words shortened_for_ps(const Words& line) {
+  constexpr std::size_t kMaxShownBytes = 4096;
+  Words shown;
+  for (std::size_t bytes = 0; shown.size() < line.size() && bytes < kMaxShownBytes; bytes += sizeof(std::string)) {
+    bytes += shown.emplace_back(line[shown.size()].substr(0, kMaxShownBytes - bytes)).size();
+  }
+  return shown;
+}
+
+// Where a program is: one of the image, or a file. `search` is $PATH. Empty if there is none.
+std::string locate_program(const Container& container, FileSystem& files, std::string_view name,
+                           std::string_view folder, std::string_view search) {
+  const KnownImage* image = container.image;
+  const bool is_listed = image && !image->has_every_program && image->has_program(name);
+  if (name.contains('/')) {
+    const std::string path = absolute_path(folder, name);
+    const bool is_possible = container.has_every_program || (image && image->may_have_program(path));
+    return is_listed || (is_possible && !files.is_in_volume(path)) || files.find(path) ? path : "";
+  }
+  std::string usual = (image && image->programs.contains("busybox") ? "/bin/" : "/usr/bin/") + std::string(name);
+  if (is_listed) return usual;
+  for (auto one : split(search.substr(0, kMaxPathBytes), ':')) {
+    const std::string path = absolute_path(absolute_path(folder, one), name);
+    if (const auto file = files.find(path); file && !file->is_folder()) return path;
+  }
+  return !name.empty() && (container.has_every_program || (image && image->may_have_program(name))) ? usual : "";
+}
+
+// The file, unless it is a binary of the image. Most containers never need their files, so it does not look at them if
+// it knows the answer.
+FilePointer find_script(FileSystem& files, const std::string& path) {
+  const auto file = files.is_used() || files.is_in_volume(path) ? files.find(path) : nullptr;
+  return file && file->kind != File::Kind::kProgram ? file : nullptr;
+}
+
+// After a script has read a file that nobody knows, a name that is no known program may come from there.
+bool may_be_function(Shell& shell, const std::string& name, const std::string& path) {
+  const Container& container = shell.container();
+  if (name.contains('/') || is_usual_program(name) || find_command(name)) return false;
+  if (path.empty()) return true;
+  const bool is_listed = container.image && container.image->programs.contains(name);
+  const bool is_server = &shell.process() == container.main().get() && !container.is_meant_to_end;
+  return !is_listed && !is_server && !shell.find_file(path);
+}
+
+}  // namespace
+
+Process::Body command_body(Words line) {
+  return [line = std::move(line)](Process& self) { return line.empty() ? 0 : Shell(self, "sh").exec(line); };
+}
+
+std::string exec_error(Container& container, const std::string& program) {
+  const auto search = container.variables.find("PATH").value_or("");
+  const auto path = locate_program(container, *container.files, program, container.folder, search);
+  if (path.empty() && !program.contains('/'))
+    return fmt::format("exec: \"{}\": executable file not found in $PATH", program);
+  if (path.empty()) return fmt::format("exec: \"{0}\": stat {0}: no such file or directory", program);
+  const auto script = find_script(*container.files, path);
+  const bool is_denied = script && (script->is_folder() || !script->allows(container.credentials, File::kExecute));
+  return is_denied ? fmt::format("exec: \"{}\": permission denied", program) : "";
+}
+
+std::string Shell::program_path(std::string_view name) const {
+  scan(100 + name.size());
+  return locate_program(container(), *process_->files, name, scope_.folder, variable("PATH"));
+}
+
+int Shell::exec(const Words& line) {
+  descend();
+  const std::string& name = line.at(0);
+  const std::string path = program_path(name);
+  if (container().has_unknown_functions && may_be_function(*this, name, path)) {
+    if (const auto& output = process_->streams[1]) output->mark_unknown();
+    container().guess(name + " is taken for a function that succeeds");
+    return 0;
+  }
+  if (path.empty()) {
+    const char* problem = kind_ != ShellKind::kBash ? "not found"
+                          : name.contains('/')      ? kNoSuchFile.data()
+                                                    : "command not found";
+    return fail(fmt::format("{}{}: {}", error_prefix(), name, problem), 127);
+  }
+  const auto script = find_script(*process_->files, path);
+  if (script && (script->is_folder() || !is_executable(path))) {
+    return fail(fmt::format("{}{}: {}", error_prefix(), name, kDenied), 126);
+  }
+  if (is_too_long_for_linux(line)) return fail(fmt::format("{}{}: Argument list too long", error_prefix(), name), 126);
+  process_->line = shortened_for_ps(line);
+  process_->handled.reset();
+  process_->pending.reset();
+  scope_.traps.clear();
+  is_program_ = true;
+  is_interactive_ = false;
+  if (script) return exec_script(path, line);
+  name_ = base_name(name);
+  const auto binary = process_->files->is_used() ? process_->files->find(path) : nullptr;
+  if (binary && binary->run) return binary->run(*this, line);
+  // A copy does what its original does. That of busybox, like busybox itself, goes by its name.
+  const bool is_copy = binary && !binary->text().empty() && binary->text() != name_;
+  Words renamed;
+  if (is_copy && (binary->text() != "busybox" || !find_command(name_)) && find_command(binary->text())) {
+    renamed = line;
+    renamed[0] = name_ = binary->text();
+  }
+  const auto* image = container().image;
+  const bool is_server = image && (image->servers.contains(name) || image->servers.contains(name_));
+  const auto command = is_server ? nullptr : find_command(name_);
+  return command ? command(*this, renamed.empty() ? line : renamed) : play_program(*this, line);
+}
+
+// Runs a file with the program that its first line names, or else with a shell.
+int Shell::exec_script(const std::string& path, Words line) {
+  std::string text = text_of_file(path);
+  if (!text.starts_with("#!")) return exec_shell("sh", std::move(text), std::move(line));
+  Words interpreter = split_command(text.substr(2, std::min(text.find('\n') - 2, kMaxPathBytes)));
+  if (interpreter.empty() || !has_program(interpreter[0])) {
+    if (shell_id_ == 0) return fail(fmt::format("exec {}: no such file or directory", line[0]), 255);
+    return fail(fmt::format("{}{}: not found", error_prefix(), line[0]), 127);
+  }
+  if (!line[0].contains('/')) line[0] = path;
+  interpreter.insert(interpreter.end(), line.begin(), line.end());
+  return exec(interpreter);
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,265 @@
+// Finds the matches of regular expressions for commands such as grep, sed and awk, by the method of Thompson and Pike.
+// The C library's matcher cannot pause, and needs exponential time or memory for some expressions.
+#include <algorithm>
+#include <array>
+#include <bitset>
+
+#include "libs/base/text.hpp"
+#include "libs/os/kernel/container.hpp"
+#include "libs/os/shell/patterns.hpp"
+#include "libs/os/shell/syntax.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::size_t kMaxRegexSteps = 4000, kMaxRegexWays = 10'000, kMaxUnpaidMoves = 1'000'000, kRegexGroups = 10;
+
+struct RegexStep {
+  enum Kind { kCharacter, kFork, kJump, kMark, kAnchor, kReference } kind;
+  // kFork and kJump: the distance; kMark: which end of which group; kAnchor: one of ^$bB<>; kReference: the group.
+  std::ptrdiff_t value = 0;
+  std::bitset<256> characters;
+};
+using RegexSteps = std::vector<RegexStep>;
+
+struct RegexCompiler {
+  bool take(std::string_view sign) { return rest.starts_with(sign) && (rest.remove_prefix(sign.size()), true); }
+  // In a basic expression, these operators need a backslash.
+  std::string spelled(char sign) const { return is_extended ? std::string{sign} : std::string{'\\', sign}; }
+  bool is_at_end() const {
+    return rest.empty() || rest.starts_with(spelled('|')) || (depth > 0 && rest.starts_with(spelled(')')));
+  }
+
+  void append(RegexSteps& steps, const RegexSteps& more) {
+    if (payer) payer->work(kScanCost * (10 + std::ssize(more)));
+    is_valid &= steps.size() + more.size() <= kMaxRegexSteps;
+    if (is_valid) steps.insert(steps.end(), more.begin(), more.end());
+  }
+
+  RegexSteps alternatives() {
+    RegexSteps steps = sequence();
+    while (is_valid && take(spelled('|'))) {
+      const RegexSteps other = sequence();
+      steps.insert(steps.begin(), RegexStep{RegexStep::kFork, std::ssize(steps) + 2});
+      steps.push_back({RegexStep::kJump, std::ssize(other) + 1});
+      append(steps, other);
+    }
+    return steps;
+  }
+
+  RegexSteps sequence() {
+    RegexSteps steps;
+    if (take("^")) steps.push_back({RegexStep::kAnchor, '^'});
+    while (is_valid && !is_at_end()) {
+      RegexSteps part = atom();
+      while (const auto bounds = repetition()) part = repeated(part, bounds->first, bounds->second);
+      append(steps, part);
+    }
+    return steps;
+  }
+
+  std::size_t number(std::size_t otherwise) {
+    if (rest.empty() || !is_digit(rest[0])) return otherwise;
+    std::size_t value = 0;
+    for (; !rest.empty() && is_digit(rest[0]); rest.remove_prefix(1))
+      value = std::min(value * 10 + static_cast<std::size_t>(rest[0] - '0'), kMaxRegexSteps + 1);
+    return value;
+  }
+
+  std::optional<std::pair<std::size_t, std::size_t>> repetition() {
+    if (take("*")) return {{0, SIZE_MAX}};
+    if (take(spelled('+'))) return {{1, SIZE_MAX}};
+    if (take(spelled('?'))) return {{0, 1}};
+    if ((is_extended && rest.substr(0, 2).find_first_of(",0123456789") != 1) || !take(spelled('{')))
+      return std::nullopt;
+    const std::size_t least = number(0), most = take(",") ? number(SIZE_MAX) : least;
+    is_valid &= take(spelled('}')) && least <= most;
+    return {{least, most}};
+  }
+
+  RegexSteps repeated(RegexSteps part, std::size_t least, std::size_t most) {
+    RegexSteps steps;
+    for (std::size_t i = 0; i < least && is_valid; ++i) append(steps, part);
+    if (most == SIZE_MAX) part.push_back({RegexStep::kJump, -std::ssize(part) - 1});
+    part.insert(part.begin(), RegexStep{RegexStep::kFork, std::ssize(part) + 1});
+    for (std::size_t i = least; i < (most == SIZE_MAX ? least + 1 : most) && is_valid; ++i) append(steps, part);
+    return steps;
+  }
+
+  RegexSteps group() {
+    const std::ptrdiff_t number = ++groups;
+    RegexSteps steps = {{RegexStep::kMark, 2 * number}};
+    is_valid &= ++depth < kMaxNesting;
+    append(steps, alternatives());
+    --depth;
+    is_valid &= take(spelled(')'));
+    steps.push_back({RegexStep::kMark, 2 * number + 1});
+    return steps;
+  }
+
+  // Removes a set such as "a-z]" from `text`.
+  RegexSteps set(std::string_view& text) {
+    RegexStep step{RegexStep::kCharacter};
+    const bool is_negated = text.starts_with('^');
+    std::size_t end = 0;
+    auto is_listed = [&](int c) { return is_in_set(text, end = 0, static_cast<char>(c), true) != is_negated; };
+    for (int c = 0; c < 256 && end != text.npos; ++c) {
+      step.characters[static_cast<std::size_t>(c)] =
+          is_negated != (ignores_case ? is_listed(std::tolower(c)) || is_listed(std::toupper(c)) : is_listed(c));
+      if (payer) payer->work(kScanCost * std::ssize(text.substr(0, end)));
+    }
+    is_valid &= end != text.npos;
+    text.remove_prefix(std::min(end, text.size()));
+    return {step};
+  }
+
+  RegexSteps atom() {
+    if (take(spelled('('))) return group();
+    if (take("[")) return set(rest);
+    if (take(".")) return {{RegexStep::kCharacter, 0, std::bitset<256>().set()}};
+    const bool is_escaped = rest.size() > 1 && take("\\");
+    const char c = rest[0];
+    rest.remove_prefix(1);
+    if (is_escaped ? std::string_view("bB<>").contains(c)
+                   : (c == '^' && is_extended) || (c == '$' && (is_extended || is_at_end())))
+      return {{RegexStep::kAnchor, c}};
+    if (is_escaped && is_digit(c)) return is_valid &= c - '0' <= groups, RegexSteps{{RegexStep::kReference, c - '0'}};
+    if (const auto known = std::string_view("wWsSdtn").find(c); is_escaped && known != rest.npos) {
+      std::string_view text =
+          std::array{"[:alnum:]_]", "^[:alnum:]_]", "[:space:]]", "^[:space:]]", "0-9]", "\t]", "\n]"}[known];
+      return set(text);
+    }
+    RegexStep step{RegexStep::kCharacter};
+    const int code = static_cast<unsigned char>(c);
+    for (int one : {std::tolower(code), std::toupper(code)})
+      step.characters.set(static_cast<std::size_t>(ignores_case ? one : code));
+    return {step};
+  }
+
+  std::string_view rest;
+  bool is_extended, ignores_case;
+  Process* payer;
+  bool is_valid = true;
+  int depth = 0, groups = 0;
+};
+
+struct RegexSearch {
+  using Marks = std::array<std::size_t, 2 * kRegexGroups>;  // where each group begins and ends
+  struct Way {
+    std::size_t step;
+    Marks marks;
+    std::size_t repeated = 0;  // how much of a kReference has matched
+    auto operator<=>(const Way&) const = default;
+  };
+
+  bool is_at_anchor(std::ptrdiff_t sign, std::size_t at) const {
+    if (sign == '^' || sign == '$') return at == (sign == '^' ? 0 : text.size());
+    const bool before = at > 0 && is_name_character(text[at - 1]),
+               after = at < text.size() && is_name_character(text[at]);
+    return sign == 'B' ? before == after : before != after && (sign == 'b' || after == (sign == '<'));
+  }
+
+  std::string_view referenced(const Way& way) const {
+    const auto* ends = &way.marks[static_cast<std::size_t>(2 * steps[way.step].value)];
+    return ends[1] == text.npos || ends[0] > ends[1] ? "" : text.substr(ends[0], ends[1] - ends[0]);
+  }
+
+  // Follows a way up to the steps that need the character at `at`. Of two ways that meet, the earlier one goes on.
+  void follow(const Way& first, std::size_t at) {
+    for (forks.push_back(first); !forks.empty(); ++moves) {
+      Way way = forks.back();
+      forks.pop_back();
+      if (has_references ? seen.size() > kMaxRegexWays || !seen.insert(way).second
+                         : std::exchange(seen_at[way.step], at) == at)
+        continue;
+      if (way.step == steps.size()) {
+        way.marks[1] = at;
+        if (!best || way.marks[0] < (*best)[0] || (way.marks[0] == (*best)[0] && at > (*best)[1])) best = way.marks;
+        continue;
+      }
+      const RegexStep& step = steps[way.step];
+      const auto value = static_cast<std::size_t>(step.value);
+      if (step.kind == RegexStep::kCharacter ||
+          (step.kind == RegexStep::kReference && way.repeated < referenced(way).size())) {
+        waiting.push_back(way);
+        continue;
+      }
+      if (step.kind == RegexStep::kAnchor && !is_at_anchor(step.value, at)) continue;
+      if (const auto mark = value - 2 * skipped; step.kind == RegexStep::kMark && mark >= 2 && mark < way.marks.size())
+        way.marks[mark] = at;
+      if (step.kind == RegexStep::kFork || step.kind == RegexStep::kJump)
+        forks.push_back({way.step + value, way.marks});
+      if (step.kind != RegexStep::kJump) forks.push_back({way.step + 1, way.marks});
+    }
+  }
+
+  // Returns false if the search must be given up.
+  bool pay(Process* payer) {
+    if (!payer) return moves < kMaxUnpaidMoves;
+    if (seen.size() > kMaxRegexWays) payer->run_out_of_memory();  // rather than give a wrong result
+    payer->work(kScanCost * (has_references ? 100 : 8) * static_cast<std::int64_t>(std::exchange(moves, 1)));
+    return true;
+  }
+
+  std::optional<Marks> run(std::size_t at, Process* payer) {
+    Way start{};
+    start.marks.fill(text.npos);
+    const bool can_skip = !steps.empty() && steps[0].kind == RegexStep::kCharacter;
+    for (std::vector<Way> ways; at <= text.size() && (!best || !waiting.empty()); ++at) {
+      const char c = at < text.size() ? text[at] : '\0';
+      start.marks[0] = at;
+      if (!best && (!can_skip || steps[0].characters[static_cast<unsigned char>(c)])) follow(start, at);
+      if (!pay(payer)) return std::nullopt;
+      if (at == text.size()) break;
+      seen.clear();
+      ways.swap(waiting);
+      for (const Way& way : ways) {
+        if (best && way.marks[0] > (*best)[0]) continue;
+        if (steps[way.step].characters[static_cast<unsigned char>(c)]) follow({way.step + 1, way.marks}, at + 1);
+        if (steps[way.step].kind == RegexStep::kReference && referenced(way)[way.repeated] == c)
+          follow({way.step, way.marks, way.repeated + 1}, at + 1);
+      }
+      ways.clear();
+    }
+    return best;
+  }
+
+  const RegexSteps& steps;
+  std::string_view text;
+  std::size_t skipped;  // groups
+  bool has_references = std::ranges::count(steps, RegexStep::kReference, &RegexStep::kind) > 0;
+  std::vector<std::size_t> seen_at = std::vector(steps.size() + 1, text.npos);
+  std::set<Way> seen;  // in place of seen_at, if the future of a way depends on its groups
+  std::vector<Way> waiting, forks;
+  std::optional<Marks> best;
+  std::size_t moves = 5 + steps.size() / 10;
+};
+
+}  // namespace
+
+struct RegularExpression::Program {
+  RegexSteps steps;
+  Process* payer;
+  Allocation memory{payer ? payer->container().memory() : nullptr};
+};
+
+std::optional<RegularExpression> RegularExpression::parse(const std::string& text, bool is_extended, bool ignores_case,
+                                                          Process* payer) {
+  if (text.size() > kMaxRegexSteps) return std::nullopt;
+  RegexCompiler compiler{text, is_extended, ignores_case, payer};
+  const std::shared_ptr<Program> program(new Program{compiler.alternatives(), payer});
+  if (!compiler.is_valid || !program->memory.resize(program->steps.size() * sizeof(RegexStep))) return std::nullopt;
+  RegularExpression expression;
+  expression.program_ = program;
+  return expression;
+}
+
+std::vector<RegularExpression::Range> RegularExpression::find(const std::string& text, std::size_t from,
+                                                              std::size_t skipped) const {
+  const auto marks = RegexSearch{program_->steps, text, skipped}.run(from, program_->payer);
+  std::vector<Range> ranges(marks ? kRegexGroups : 0);
+  for (std::size_t i = 0; i < ranges.size(); ++i) ranges[i] = {(*marks)[2 * i], (*marks)[2 * i + 1]};
+  return ranges;
+}
+
+}  // namespace kubeloop::kubelet_sim
