@@ -53,9 +53,9 @@ if(KUBELOOP_OPTIMISE)
   kubeloop_precompile(client libs/client/precompiled.hpp ${KUBELOOP_OPTIMISE})
 endif()
 
-# These two files are separate libraries, because tests of other libraries use them without the rest of the simulator.
-set(virtual_time simulator/sim_loop.cpp)
-set(power_loss simulator/faults/sqlite_power_loss_vfs.cpp)
+# These two files are separate libraries, because tests of other libraries use them without the rest of clusters/.
+set(virtual_time clusters/sim_loop.cpp)
+set(power_loss clusters/faults/sqlite_power_loss_vfs.cpp)
 
 # kubeloop_library(name folder [dependencies...]): every .cpp file in the folder except main.cpp and the two above.
 function(kubeloop_library name folder)
@@ -96,7 +96,7 @@ function(kubeloop_objects name sources)
   add_library(${name} STATIC ${sources})
   target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC ${ARGN})
-  if("${ARGN}" MATCHES "kubeloop_(client|scheduler|simulator|lab_runner)")
+  if("${ARGN}" MATCHES "kubeloop_(client|scheduler|clusters|scenario_runner|lab_runner)")
     kubeloop_compile_optimised(${name} client)
   else()
     kubeloop_compile_optimised(${name} base)
@@ -135,9 +135,10 @@ kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQ
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client kubeloop_cel)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client kubeloop_admission)
 kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel kubeloop_os)
-kubeloop_library(kubeloop_simulator simulator kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager
+kubeloop_library(kubeloop_clusters clusters kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager
                  kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
-kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_simulator)
+kubeloop_library(kubeloop_scenario_runner scenario-runner kubeloop_clusters)
+kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_scenario_runner)
 kubeloop_library(kubeloop_cli kubeloop kubeloop_lab_runner)
 
 # Embeds the tables of the schema and of the known images in the binary.

@@ -4,7 +4,8 @@ set(cold_paths
     "kubelet-sim/programs/(addons|console|control-plane|kubeadm|kubectl|test-images)/"
     kubeloop/
     lab-runner/
-    simulator/envtest/ simulator/launcher/ simulator/scenario/lint/ simulator/scenario/parse simulator/sweep/)
+    clusters/envtest/ clusters/launcher/
+    scenario-runner/language/parse scenario-runner/lint/ scenario-runner/sweep/)
 list(JOIN cold_paths "|" cold_paths)
 string(REGEX REPLACE "[^A-Za-z0-9/]" "." source_folder ${CMAKE_SOURCE_DIR})
 set(KUBELOOP_COLD "^${source_folder}/(${cold_paths})")

@@ -3,8 +3,8 @@
 
 #include <sys/resource.h>
 
+#include "clusters/balancer/balancer.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "simulator/balancer/balancer.hpp"
 
 namespace kubeloop::cli {
 namespace {

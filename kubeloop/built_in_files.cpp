@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "clusters/launcher/cluster_directory.hpp"
 #include "lab-runner/attempt.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -7,13 +7,13 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "clusters/launcher/cluster_directory.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/run.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/word_wrap.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
-#include "simulator/scenario/did_you_mean.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
 
 namespace kubeloop::cli {
 namespace {

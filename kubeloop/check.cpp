@@ -4,13 +4,13 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
+#include "clusters/launcher/credentials.hpp"
+#include "clusters/launcher/several_hubs.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "simulator/checks/check_runner.hpp"
-#include "simulator/checks/parse_check.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/launcher/several_hubs.hpp"
-#include "simulator/scenario/engine.hpp"
+#include "scenario-runner/checks/check_runner.hpp"
+#include "scenario-runner/language/parse_check.hpp"
+#include "scenario-runner/steps/engine.hpp"
 
 namespace kubeloop::cli {
 namespace {

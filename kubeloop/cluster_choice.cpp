@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
+#include "clusters/launcher/user_kubeconfig.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "lab-runner/attempt.hpp"
-#include "simulator/launcher/user_kubeconfig.hpp"
 
 namespace kubeloop::cli {
 

@@ -3,14 +3,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/credentials.hpp"
+#include "clusters/launcher/user_kubeconfig.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "lab-runner/results.hpp"
 #include "libs/api/codec/yaml.hpp"
-#include "simulator/launcher/cluster_up.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/launcher/user_kubeconfig.hpp"
 
 namespace kubeloop::cli {
 

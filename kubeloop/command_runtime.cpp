@@ -12,12 +12,12 @@
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 
+#include "clusters/launcher/cluster_directory.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
-#include "simulator/scenario/engine.hpp"
+#include "scenario-runner/steps/engine.hpp"
 
 namespace kubeloop::cli {
 namespace {

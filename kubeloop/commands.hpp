@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "clusters/launcher/store_options.hpp"
 #include "scheduler/explain/question.hpp"
-#include "simulator/launcher/store_options.hpp"
 
 namespace kubeloop::cli {
 

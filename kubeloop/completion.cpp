@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
+#include "clusters/launcher/cluster_directory.hpp"
 #include "kubeloop/built_in_files.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
-#include "simulator/scenario/lint/lint.hpp"
+#include "scenario-runner/language/lint.hpp"
 
 namespace kubeloop::cli {
 namespace {

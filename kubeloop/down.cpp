@@ -1,11 +1,11 @@
 // `kubeloop stop` ends the daemons of a cluster; `kubeloop down` also removes what `up` has created.
 #include <fmt/format.h>
 
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/user_kubeconfig.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "lab-runner/attempt.hpp"
-#include "simulator/launcher/cluster_up.hpp"
-#include "simulator/launcher/user_kubeconfig.hpp"
 
 namespace kubeloop::cli {
 namespace {

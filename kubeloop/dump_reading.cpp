@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "clusters/import/watch_history.hpp"
 #include "kubeloop/long_work.hpp"
-#include "simulator/import/watch_history.hpp"
 
 namespace kubeloop::cli {
 namespace {

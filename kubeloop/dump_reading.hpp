@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "clusters/import/import.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "simulator/import/import.hpp"
 
 namespace kubeloop::cli {
 

@@ -9,12 +9,12 @@
 #include <cstring>
 #include <filesystem>
 
+#include "clusters/envtest/plan.hpp"
+#include "clusters/envtest/supervisor.hpp"
+#include "clusters/launcher/cluster_up.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/base/version.hpp"
-#include "simulator/envtest/plan.hpp"
-#include "simulator/envtest/supervisor.hpp"
-#include "simulator/launcher/cluster_up.hpp"
 
 namespace kubeloop::cli {
 namespace {

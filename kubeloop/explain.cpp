@@ -2,16 +2,16 @@
 // that runs, `explain` adds what its kubelet guesses.
 #include <fmt/format.h>
 
+#include "clusters/launcher/credentials.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/client/api_client.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/scenario/input_files.hpp"
-#include "simulator/scenario/manifest_file.hpp"
-#include "simulator/ui/answers.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/views/ui/answers.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -3,11 +3,11 @@
 
 #include <cstdio>
 
+#include "clusters/flow/flow_merge.hpp"
+#include "clusters/launcher/several_hubs.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/time.hpp"
-#include "simulator/launcher/several_hubs.hpp"
-#include "simulator/story/flow_merge.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -6,13 +6,13 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "clusters/launcher/credentials.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
-#include "simulator/launcher/credentials.hpp"
 
 namespace kubeloop::cli {
 

@@ -1,5 +1,5 @@
 // `kubeloop import`: writes the start state of a cluster from dumps of a real one, with two small files that use it.
-#include "simulator/import/import.hpp"
+#include "clusters/import/import.hpp"
 #include "kubeloop/dump_reading.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/user_file.hpp"
@@ -8,9 +8,9 @@
 
 #include <filesystem>
 
+#include "clusters/launcher/cluster_directory.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/run.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
 
 namespace kubeloop::cli {
 namespace {

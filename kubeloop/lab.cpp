@@ -14,8 +14,8 @@
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
-#include "simulator/report/formats.hpp"
-#include "simulator/scenario/did_you_mean.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -8,8 +8,8 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/base/printable.hpp"
-#include "simulator/scenario/input_files.hpp"
-#include "simulator/scenario/lint/lint.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/lint.hpp"
 
 namespace kubeloop::cli {
 namespace {

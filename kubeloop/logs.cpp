@@ -2,9 +2,9 @@
 #include <cstdio>
 #include <fstream>
 
+#include "clusters/launcher/cluster_up.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "simulator/launcher/cluster_up.hpp"
 
 namespace kubeloop::cli {
 namespace {

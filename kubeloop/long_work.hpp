@@ -6,7 +6,7 @@
 #include <string>
 
 #include "kubeloop/command_runtime.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::cli {
 

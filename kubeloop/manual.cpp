@@ -9,7 +9,7 @@
 #include "kubeloop/options.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/version.hpp"
-#include "simulator/scenario/did_you_mean.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -1,12 +1,12 @@
 // Defines the options of every command, with the checks of their values.
 #include "kubeloop/options.hpp"
 
+#include "clusters/faults/fault.hpp"
+#include "clusters/launcher/cluster_up.hpp"
 #include "kubeloop/play.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/version.hpp"
-#include "simulator/faults/fault.hpp"
-#include "simulator/launcher/cluster_up.hpp"
-#include "simulator/scenario/did_you_mean.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
 
 namespace kubeloop::cli {
 namespace {

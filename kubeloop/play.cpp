@@ -11,9 +11,9 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "clusters/flow/flow_text.hpp"
 #include "kubeloop/long_work.hpp"
 #include "libs/base/printable.hpp"
-#include "simulator/story/flow_text.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::cli {
 

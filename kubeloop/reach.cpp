@@ -3,10 +3,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "clusters/launcher/credentials.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/ui/answers.hpp"
+#include "scenario-runner/views/ui/answers.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -3,9 +3,9 @@
 #include <nlohmann/json.hpp>
 
 #include "apiserver/storage/sqlite_repair.hpp"
+#include "clusters/launcher/cluster_up.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "simulator/launcher/cluster_up.hpp"
 
 namespace kubeloop::cli {
 

@@ -13,8 +13,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "simulator/launcher/cluster_directory.hpp"
-#include "simulator/report/formats.hpp"
+#include "clusters/launcher/cluster_directory.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 namespace {

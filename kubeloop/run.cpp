@@ -12,9 +12,9 @@
 #include "kubeloop/run.hpp"
 #include "kubeloop/ui.hpp"
 #include "libs/base/real_clock.hpp"
-#include "simulator/perf/workload.hpp"
-#include "simulator/report/formats.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/language/workload.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -10,8 +10,8 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/base/result.hpp"
-#include "simulator/run/run_scenario.hpp"
-#include "simulator/scenario/scenario.hpp"
+#include "scenario-runner/language/scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::cli {
 

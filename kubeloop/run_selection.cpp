@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <optional>
 
+#include "clusters/spec/component_options.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "libs/api/selectors/label_selector.hpp"
-#include "simulator/cluster/component_options.hpp"
-#include "simulator/scenario/engine.hpp"
-#include "simulator/scenario/input_files.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/steps/engine.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -9,11 +9,11 @@
 #include <fstream>
 #include <system_error>
 
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/spec/component_options.hpp"
+#include "clusters/spec/program_launch.hpp"
 #include "kubeloop/long_work.hpp"
 #include "libs/base/real_clock.hpp"
-#include "simulator/cluster/component_options.hpp"
-#include "simulator/launcher/cluster_up.hpp"
-#include "simulator/schedulers/program_launch.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "kubeloop/run.hpp"
-#include "simulator/regression/recording.hpp"
+#include "scenario-runner/scheduling/regression/recording.hpp"
 
 namespace kubeloop::cli {
 

@@ -3,8 +3,8 @@
 #include <array>
 
 #include "kubeloop/options.hpp"
-#include "simulator/regression/outcome.hpp"
-#include "simulator/whatif/whatif.hpp"
+#include "scenario-runner/scheduling/regression/outcome.hpp"
+#include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::cli {
 namespace {

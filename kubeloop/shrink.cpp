@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "simulator/launcher/cluster_directory.hpp"
-#include "simulator/scenario/input_files.hpp"
-#include "simulator/scenario/matrix.hpp"
-#include "simulator/scenario/source.hpp"
-#include "simulator/sweep/shrink.hpp"
+#include "clusters/launcher/cluster_directory.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/matrix.hpp"
+#include "scenario-runner/language/source.hpp"
+#include "scenario-runner/sweep/shrink.hpp"
 
 namespace kubeloop::cli {
 namespace {

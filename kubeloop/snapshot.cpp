@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "clusters/launcher/cluster_snapshot.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/options.hpp"
-#include "simulator/launcher/cluster_snapshot.hpp"
 
 namespace kubeloop::cli {
 namespace {

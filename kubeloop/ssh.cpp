@@ -9,12 +9,12 @@
 
 #include <cstdio>
 
+#include "clusters/launcher/credentials.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/host_editor.hpp"
 #include "libs/http/url.hpp"
-#include "simulator/checks/exec_client.hpp"
-#include "simulator/launcher/credentials.hpp"
+#include "scenario-runner/checks/exec_client.hpp"
 
 namespace kubeloop::cli {
 namespace {

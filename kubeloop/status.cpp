@@ -7,13 +7,13 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+#include "clusters/launcher/cluster_health.hpp"
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/etcd_members.hpp"
+#include "clusters/launcher/kubeadm_up.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/base/printable.hpp"
-#include "simulator/launcher/cluster_health.hpp"
-#include "simulator/launcher/cluster_up.hpp"
-#include "simulator/launcher/etcd_members.hpp"
-#include "simulator/launcher/kubeadm_up.hpp"
 
 namespace kubeloop::cli {
 

@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubeloop/long_work.hpp"
-#include "simulator/sweep/sweep.hpp"
+#include "scenario-runner/sweep/sweep.hpp"
 
 namespace kubeloop::cli {
 namespace {

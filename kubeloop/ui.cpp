@@ -9,9 +9,9 @@
 
 #include "kubeloop/command_runtime.hpp"
 #include "lab-runner/lab_panel.hpp"
-#include "simulator/report/formats.hpp"
-#include "simulator/ui/live_cluster.hpp"
-#include "simulator/ui/page_server.hpp"
+#include "scenario-runner/views/report/formats.hpp"
+#include "scenario-runner/views/ui/live_cluster.hpp"
+#include "scenario-runner/views/ui/page_server.hpp"
 
 namespace kubeloop::cli {
 namespace {

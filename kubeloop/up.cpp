@@ -9,14 +9,14 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/credentials.hpp"
+#include "clusters/launcher/port_check.hpp"
+#include "clusters/launcher/user_kubeconfig.hpp"
+#include "clusters/spec/component_options.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run.hpp"
-#include "simulator/cluster/component_options.hpp"
-#include "simulator/launcher/cluster_up.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/launcher/port_check.hpp"
-#include "simulator/launcher/user_kubeconfig.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -1,14 +1,14 @@
 // `kubeloop whatif`: reads a dump and the question, and prints the answer.
-#include "simulator/whatif/whatif.hpp"
+#include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 #include <filesystem>
 
+#include "clusters/spec/component_options.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/dump_reading.hpp"
 #include "kubeloop/long_work.hpp"
 #include "libs/base/user_file.hpp"
-#include "simulator/cluster/component_options.hpp"
-#include "simulator/scenario/manifest_file.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
 
 namespace kubeloop::cli {
 namespace {

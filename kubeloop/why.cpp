@@ -3,14 +3,14 @@
 
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/request/request_context.hpp"
+#include "clusters/launcher/credentials.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/scenario/served_kinds.hpp"
+#include "scenario-runner/language/served_kinds.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -6,13 +6,13 @@
 #include <csignal>
 #include <filesystem>
 
+#include "clusters/import/import.hpp"
+#include "clusters/launcher/cluster_health.hpp"
+#include "clusters/launcher/credentials.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/node_console.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/client/api_client.hpp"
-#include "simulator/import/import.hpp"
-#include "simulator/launcher/cluster_health.hpp"
-#include "simulator/launcher/credentials.hpp"
 
 namespace kubeloop::lab {
 

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
+#include "clusters/launcher/cluster_directory.hpp"
 #include "lab-runner/lab.hpp"
 #include "lab-runner/results.hpp"
 #include "libs/base/env.hpp"
-#include "simulator/launcher/cluster_directory.hpp"
 
 namespace kubeloop::lab {
 

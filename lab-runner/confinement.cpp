@@ -7,12 +7,12 @@
 #include <filesystem>
 #include <set>
 
+#include "clusters/spec/cluster_view.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
-#include "simulator/checks/cluster_view.hpp"
-#include "simulator/scenario/input_files.hpp"
-#include "simulator/scenario/lint/document_parts.hpp"
-#include "simulator/scenario/matrix.hpp"
+#include "scenario-runner/language/document_parts.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/matrix.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -3,6 +3,8 @@
 
 #include <boost/asio/this_coro.hpp>
 
+#include "clusters/launcher/cluster_health.hpp"
+#include "clusters/launcher/credentials.hpp"
 #include "lab-runner/attempt.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/judge.hpp"
@@ -12,11 +14,9 @@
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/http/url.hpp"
-#include "simulator/checks/check_runner.hpp"
-#include "simulator/checks/track.hpp"
-#include "simulator/launcher/cluster_health.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/scenario/input_files.hpp"
+#include "scenario-runner/checks/check_runner.hpp"
+#include "scenario-runner/checks/track.hpp"
+#include "scenario-runner/language/input_files.hpp"
 
 namespace kubeloop::lab {
 namespace {

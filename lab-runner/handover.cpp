@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "clusters/spec/component_options.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/schema/custom_groups.hpp"
-#include "simulator/checks/object_state.hpp"
-#include "simulator/cluster/component_options.hpp"
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/language/object_state.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "apiserver/storage/store.hpp"
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/spec/cluster_view.hpp"
 #include "lab-runner/lab.hpp"
-#include "simulator/checks/cluster_view.hpp"
-#include "simulator/launcher/cluster_up.hpp"
-#include "simulator/report/run_report.hpp"
+#include "scenario-runner/views/report/run_report.hpp"
 
 namespace kubeloop::lab {
 

@@ -9,9 +9,9 @@
 
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
-#include "simulator/checks/object_state.hpp"
-#include "simulator/checks/pattern.hpp"
-#include "simulator/checks/track.hpp"
+#include "scenario-runner/checks/track.hpp"
+#include "scenario-runner/language/object_state.hpp"
+#include "scenario-runner/language/pattern.hpp"
 
 namespace kubeloop::lab {
 namespace {

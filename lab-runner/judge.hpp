@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "clusters/spec/cluster_view.hpp"
 #include "lab-runner/lab.hpp"
 #include "lab-runner/results.hpp"
-#include "simulator/checks/cluster_view.hpp"
 
 namespace kubeloop::lab {
 

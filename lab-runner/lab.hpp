@@ -9,8 +9,8 @@
 
 #include "libs/base/result.hpp"
 #include "libs/base/rng.hpp"
-#include "simulator/checks/check.hpp"
-#include "simulator/scenario/fields.hpp"
+#include "scenario-runner/language/check.hpp"
+#include "scenario-runner/language/fields.hpp"
 
 namespace kubeloop::lab {
 

@@ -10,8 +10,8 @@
 #include "libs/base/invisible_characters.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
-#include "simulator/scenario/input_files.hpp"
-#include "simulator/scenario/parse.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/parse.hpp"
 
 namespace kubeloop::lab {
 namespace {

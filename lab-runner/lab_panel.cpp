@@ -5,9 +5,9 @@
 
 #include "lab-runner/handover.hpp"
 #include "libs/http/url.hpp"
-#include "simulator/report/ascii_json.hpp"
-#include "simulator/report/formats.hpp"
-#include "simulator/ui/page_server.hpp"
+#include "scenario-runner/views/report/formats.hpp"
+#include "scenario-runner/views/story/ascii_json.hpp"
+#include "scenario-runner/views/ui/page_server.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
+#include "clusters/launcher/credentials.hpp"
 #include "libs/base/cancellable.hpp"
-#include "simulator/checks/exec_client.hpp"
-#include "simulator/checks/text_check.hpp"
-#include "simulator/launcher/credentials.hpp"
-#include "simulator/scenario/scenario.hpp"
+#include "scenario-runner/checks/exec_client.hpp"
+#include "scenario-runner/language/scenario.hpp"
+#include "scenario-runner/language/text_check.hpp"
 
 namespace kubeloop::lab {
 namespace {

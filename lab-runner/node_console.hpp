@@ -4,7 +4,7 @@
 #include <string>
 
 #include "lab-runner/attempt.hpp"
-#include "simulator/checks/ask_containers.hpp"
+#include "scenario-runner/checks/ask_containers.hpp"
 
 namespace kubeloop::lab {
 

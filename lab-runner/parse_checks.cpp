@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
+#include "clusters/spec/cluster_view.hpp"
 #include "lab-runner/lab.hpp"
 #include "libs/os/shell/patterns.hpp"
-#include "simulator/checks/cluster_view.hpp"
-#include "simulator/checks/parse_check.hpp"
-#include "simulator/checks/track.hpp"
+#include "scenario-runner/checks/track.hpp"
+#include "scenario-runner/language/parse_check.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -13,7 +13,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/syntax.hpp"
-#include "simulator/scenario/lint/lint.hpp"
+#include "scenario-runner/language/lint.hpp"
 
 namespace kubeloop::lab {
 namespace {

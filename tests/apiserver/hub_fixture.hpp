@@ -11,8 +11,8 @@
 
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
+#include "clusters/sim_loop.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::apiserver {
 

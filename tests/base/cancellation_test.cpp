@@ -2,11 +2,11 @@
 // touch freed memory. Run it with AddressSanitizer, which finds such errors.
 #include <doctest/doctest.h>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop {
 namespace {

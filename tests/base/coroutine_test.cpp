@@ -4,10 +4,10 @@
 #include <stdexcept>
 #include <vector>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/sim_loop.hpp"
 
 using namespace kubeloop;
 using simulator::SimLoop;

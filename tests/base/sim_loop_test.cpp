@@ -1,5 +1,5 @@
 // Tests SimLoop, the event loop in virtual time: the order of timers and tasks, and that a seed repeats the same order.
-#include "simulator/sim_loop.hpp"
+#include "clusters/sim_loop.hpp"
 
 #include <doctest/doctest.h>
 

@@ -8,7 +8,7 @@
 #include <stdexcept>
 #include <vector>
 
-#include "simulator/sim_loop.hpp"
+#include "clusters/sim_loop.hpp"
 
 using namespace kubeloop;
 

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
+#include "clusters/launcher/process.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
 #include "libs/http/http_transport.hpp"
-#include "simulator/launcher/process.hpp"
 
 namespace {
 

@@ -9,11 +9,11 @@
 #include <map>
 #include <optional>
 
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "clusters/flow/flow_record.hpp"
+#include "clusters/sim_loop.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/sim_loop.hpp"
-#include "simulator/story/flow_record.hpp"
 
 namespace {
 

@@ -7,8 +7,8 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 
 namespace {
 

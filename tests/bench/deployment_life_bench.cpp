@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 
 namespace {
 

@@ -9,9 +9,9 @@
 #include "apiserver/authentication/options.hpp"
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
+#include "clusters/sim_loop.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace {
 

@@ -4,10 +4,10 @@
 
 #include <doctest/doctest.h>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/json_slices.hpp"
 #include "libs/http/url.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/client/scripted_server.hpp"
 
 using namespace kubeloop;

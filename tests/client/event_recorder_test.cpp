@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/client/event_correlator.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/client/scripted_server.hpp"
 
 using namespace kubeloop;

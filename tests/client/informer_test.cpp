@@ -6,10 +6,10 @@
 #include <doctest/doctest.h>
 #include <fmt/core.h>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/url.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/client/scripted_server.hpp"
 
 using namespace kubeloop;

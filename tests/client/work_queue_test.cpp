@@ -8,8 +8,8 @@
 #include <map>
 #include <vector>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/sim_loop.hpp"
 
 using namespace kubeloop;
 using namespace kubeloop::client;

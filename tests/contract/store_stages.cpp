@@ -10,8 +10,8 @@
 #include "apiserver/storage/etcd/etcd_store.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
+#include "clusters/faults/sqlite_power_loss_vfs.hpp"
 #include "libs/base/real_clock.hpp"
-#include "simulator/faults/sqlite_power_loss_vfs.hpp"
 #include "tests/storage/sim_world.hpp"
 #include "tests/support/etcd_process.hpp"
 

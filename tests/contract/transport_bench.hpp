@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/signal.hpp"
@@ -17,7 +18,6 @@
 #include "libs/http/server.hpp"
 #include "libs/http/transport.hpp"
 #include "libs/http/wire_transport.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::http {
 

@@ -14,11 +14,11 @@
 
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
+#include "clusters/sim_loop.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::controller_manager {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "simulator/launcher/process.hpp"
+#include "clusters/launcher/process.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::tests {

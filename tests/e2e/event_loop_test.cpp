@@ -5,10 +5,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "clusters/launcher/process.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/http_transport.hpp"
-#include "simulator/launcher/process.hpp"
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/support/effort.hpp"
 

@@ -1,7 +1,7 @@
 // Tests the balancer and the merged flow log of a cluster with three API servers; the cases are in failover.py.
 #include <doctest/doctest.h>
 
-#include "simulator/launcher/etcd_members.hpp"
+#include "clusters/launcher/etcd_members.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/skip.hpp"
 

@@ -12,10 +12,10 @@
 
 #include <ctime>
 
+#include "clusters/sim_loop.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubelet-sim/runtime/volumes.hpp"
 #include "libs/os/shell/shell.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/fuzz-shell/scripts.hpp"
 
 namespace kubeloop::kubelet_sim {

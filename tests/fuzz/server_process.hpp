@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
+#include "clusters/launcher/process.hpp"
 #include "libs/http/socket_stream.hpp"
-#include "simulator/launcher/process.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::fuzz {

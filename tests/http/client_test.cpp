@@ -6,9 +6,9 @@
 
 #include <deque>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/byte_stream.hpp"
-#include "simulator/sim_loop.hpp"
 
 using namespace kubeloop;
 using namespace kubeloop::http;

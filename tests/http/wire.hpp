@@ -4,11 +4,11 @@
 #include <memory>
 #include <string>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/byte_stream.hpp"
 #include "libs/http/session.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::http {
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "clusters/sim_loop.hpp"
 #include "kubelet-sim/kubelet/lifecycle/lifecycle.hpp"
 #include "libs/api/time.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::kubelet_sim {
 

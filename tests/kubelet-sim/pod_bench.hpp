@@ -5,11 +5,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "clusters/sim_loop.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/codec/yaml.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -1,5 +1,5 @@
 // Tests how `kubeloop up` judges the state of a process, a response of /readyz and a lease.
-#include "simulator/launcher/cluster_health.hpp"
+#include "clusters/launcher/cluster_health.hpp"
 
 #include <doctest/doctest.h>
 #include <signal.h>

@@ -1,8 +1,8 @@
 // Tests what the scenarios in tests/simulation/explain cannot: large clusters, the limits of the log, and capacity.
 #include "scheduler/explain/explainer.hpp"
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/scheduler/cluster_builder.hpp"
 
 namespace kubeloop::scheduler {

@@ -1,6 +1,6 @@
 // Tests the whole scheduler with an extender in virtual time: each verb, and extenders that hang or talk nonsense.
+#include "clusters/sim_loop.hpp"
 #include "scheduler/scheduler.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/scheduler/cluster_builder.hpp"
 #include "tests/scheduler/fake_hub.hpp"
 

@@ -3,8 +3,8 @@
 #pragma once
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
+#include "clusters/sim_loop.hpp"
 #include "scheduler/scheduler.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/scheduler/cluster_builder.hpp"
 
 namespace kubeloop::scheduler {

@@ -4,8 +4,8 @@
 
 #include <fmt/core.h>
 
-#include "simulator/cluster/component_gate.hpp"
-#include "simulator/sim_loop.hpp"
+#include "clusters/cluster/component_gate.hpp"
+#include "clusters/sim_loop.hpp"
 #include "tests/scheduler/cluster_builder.hpp"
 #include "tests/scheduler/fake_hub.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::simulator {
 namespace {

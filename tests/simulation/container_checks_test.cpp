@@ -2,7 +2,7 @@
 // a kubelet that dies or freezes in the middle of a request harms nobody.
 #include <doctest/doctest.h>
 
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/effort.hpp"
 
 namespace kubeloop::simulator {

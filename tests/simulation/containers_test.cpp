@@ -6,11 +6,11 @@
 
 #include <map>
 
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "clusters/spec/cluster_view.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "simulator/checks/cluster_view.hpp"
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
-#include "simulator/scenario/input_files.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
 

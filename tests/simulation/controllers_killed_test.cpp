@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "clusters/cluster/virtual_cluster.hpp"
 #include "libs/base/rng.hpp"
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
-#include "simulator/scenario/input_files.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
 

@@ -14,12 +14,12 @@
 
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
+#include "clusters/sim_loop.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
 #include "scheduler/scheduler.hpp"
-#include "simulator/sim_loop.hpp"
 
 namespace kubeloop::simulator {
 

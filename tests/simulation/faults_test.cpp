@@ -6,10 +6,10 @@
 #include <functional>
 #include <set>
 
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "tests/scenario-runner/samples.hpp"
 #include "tests/simulation/mistakes.hpp"
-#include "tests/simulator/samples.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
 #include "tests/support/planted.hpp"

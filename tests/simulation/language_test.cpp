@@ -4,10 +4,10 @@
 
 #include <string>
 
+#include "clusters/cluster/virtual_cluster.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
-#include "tests/simulator/samples.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "tests/scenario-runner/samples.hpp"
 #include "tests/support/effort.hpp"
 
 namespace kubeloop::simulator {

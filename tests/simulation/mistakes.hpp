@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "simulator/sweep/sweep.hpp"
+#include "scenario-runner/sweep/sweep.hpp"
 
 namespace kubeloop::simulator {
 

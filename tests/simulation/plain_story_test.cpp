@@ -1,12 +1,12 @@
 // Tests the plain story of real runs: its steps and their order, its size, and that it says only what happened.
-#include "simulator/story/plain_story.hpp"
+#include "scenario-runner/views/story/plain_story.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
 #include "libs/base/text.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::simulator {

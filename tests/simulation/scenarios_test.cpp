@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "simulator/run/run_scenario.hpp"
-#include "simulator/scenario/input_files.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
 

@@ -6,10 +6,10 @@
 #include <set>
 #include <string>
 
+#include "clusters/cluster/virtual_cluster.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "scheduler/scheduler.hpp"
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
 #include "tests/support/effort.hpp"
 #include "tests/support/planted.hpp"
 

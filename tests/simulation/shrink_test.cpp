@@ -1,6 +1,6 @@
 // Tests the shrinking of failing scenarios: the smaller scenario still fails in the same way, also after it was written
 // to a file and read again.
-#include "simulator/sweep/shrink.hpp"
+#include "scenario-runner/sweep/shrink.hpp"
 
 #include <doctest/doctest.h>
 

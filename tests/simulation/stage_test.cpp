@@ -3,10 +3,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
-#include "simulator/scenario/input_files.hpp"
-#include "simulator/stage/printed_row.hpp"
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/views/stage/printed_row.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::simulator {

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "simulator/report/formats.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 #include "tests/support/effort.hpp"
 
 namespace kubeloop::simulator {

@@ -1,6 +1,6 @@
 // Tests all scenarios with random faults in virtual time: each must still reach its goal once the faults are over. A
 // failure prints the command that repeats it.
-#include "simulator/sweep/sweep.hpp"
+#include "scenario-runner/sweep/sweep.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "simulator/cluster/virtual_cluster.hpp"
-#include "simulator/run/run_scenario.hpp"
-#include "simulator/scenario/input_files.hpp"
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
 

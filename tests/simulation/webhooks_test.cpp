@@ -4,7 +4,7 @@
 
 #include "kubelet-sim/kubelet/webhooks/rules.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "simulator/run/run_scenario.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::simulator {

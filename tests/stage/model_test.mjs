@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
-import {layOut, treeOf} from '../../simulator/stage/page/model/layout.js';
-import {pictureAfter} from '../../simulator/stage/page/model/picture.js';
-import {Player} from '../../simulator/stage/page/model/player.js';
-import {backOffLeft, lifeOf, verdictsOf} from '../../simulator/stage/page/model/pod_life.js';
-import {routeOf} from '../../simulator/stage/page/model/route.js';
-import {stopsOf} from '../../simulator/stage/page/model/stops.js';
-import {Timeline} from '../../simulator/stage/page/model/timeline.js';
-import {printable, shortened} from '../../simulator/stage/page/model/words.js';
+import {layOut, treeOf} from '../../scenario-runner/views/stage/page/model/layout.js';
+import {pictureAfter} from '../../scenario-runner/views/stage/page/model/picture.js';
+import {Player} from '../../scenario-runner/views/stage/page/model/player.js';
+import {backOffLeft, lifeOf, verdictsOf} from '../../scenario-runner/views/stage/page/model/pod_life.js';
+import {routeOf} from '../../scenario-runner/views/stage/page/model/route.js';
+import {stopsOf} from '../../scenario-runner/views/stage/page/model/stops.js';
+import {Timeline} from '../../scenario-runner/views/stage/page/model/timeline.js';
+import {printable, shortened} from '../../scenario-runner/views/stage/page/model/words.js';
 
 const card = (uid, more) => ({kind: 'X', uid, columns: ['STATUS'], cells: ['Ready'], ...more});
 const write = (actor, about, rev, cause, more) => ({

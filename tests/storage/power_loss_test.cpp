@@ -5,7 +5,7 @@
 #include "apiserver/storage/disk_runners.hpp"
 #include "apiserver/storage/log_store.hpp"
 #include "apiserver/storage/sqlite_disk.hpp"
-#include "simulator/faults/sqlite_power_loss_vfs.hpp"
+#include "clusters/faults/sqlite_power_loss_vfs.hpp"
 #include "tests/storage/sim_world.hpp"
 #include "tests/storage/store_ledger.hpp"
 #include "tests/support/effort.hpp"

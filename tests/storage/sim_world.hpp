@@ -5,9 +5,9 @@
 #include <memory>
 #include <optional>
 
+#include "clusters/sim_loop.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/task_group.hpp"
-#include "simulator/sim_loop.hpp"
 #include "tests/storage/sample_pods.hpp"
 
 namespace kubeloop::apiserver {

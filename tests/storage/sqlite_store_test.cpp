@@ -10,7 +10,7 @@
 #include <fstream>
 
 #include "apiserver/storage/disk_runners.hpp"
-#include "simulator/faults/sqlite_power_loss_vfs.hpp"
+#include "clusters/faults/sqlite_power_loss_vfs.hpp"
 #include "tests/storage/sim_world.hpp"
 
 namespace kubeloop::apiserver {

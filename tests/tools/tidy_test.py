@@ -37,7 +37,7 @@ class TidyTest(unittest.TestCase):
     def test_forbidden_includes(self):
         for path, include in [("scheduler/a.cpp", '"apiserver/hub/hub.hpp"'), ("scheduler/a.cpp", '"kubelet-sim/node.hpp"'),
                               ("apiserver/a.cpp", '"libs/client/api_client.hpp"'), ("libs/base/a.cpp", '"libs/api/time.hpp"'),
-                              ("libs/http/a.cpp", '"libs/api/time.hpp"'), ("libs/api/a.cpp", '"simulator/sim_loop.hpp"'),
+                              ("libs/http/a.cpp", '"libs/api/time.hpp"'), ("libs/api/a.cpp", '"clusters/sim_loop.hpp"'),
                               ("apiserver/a.cpp", '"tests/support/x.hpp"'), ("apiserver/a.cpp", '"hub.hpp"'),
                               ("apiserver/a.cpp", "<sqlite3.h>"), ("scheduler/a.cpp", "<boost/beast/http.hpp>"),
                               ("scheduler/a.cpp", "<boost/asio/ip/tcp.hpp>"), ("libs/api/a.cpp", "<yaml-cpp/yaml.h>"),

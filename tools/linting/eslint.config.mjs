@@ -20,7 +20,7 @@ export default [
     },
   },
   {
-    files: ['simulator/**'],
+    files: ['scenario-runner/**'],
     rules: {
       'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML'].map((property) =>
         ({property, message: 'text from the cluster must never become markup'}))],

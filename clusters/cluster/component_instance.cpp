@@ -1,0 +1,70 @@
+// Creates the scheduler, the controller manager or kubelet-sim with the options of the virtual cluster, and ends it.
+#include "clusters/cluster/component_instance.hpp"
+
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "clusters/spec/component_options.hpp"
+#include "controller-manager/controller_manager.hpp"
+#include "kubelet-sim/kubelet_sim.hpp"
+#include "scheduler/config/configuration.hpp"
+#include "scheduler/scheduler.hpp"
+
+namespace kubeloop::simulator {
+
+ComponentInstance::ComponentInstance(const Env& base, InstanceLinks r, std::function<void()> on_reach)
+    : links(std::move(r)), faults(std::move(on_reach)), tasks(base) {}
+
+ComponentInstance::~ComponentInstance() = default;
+
+awaitable<void> ComponentInstance::create(const std::string& name, const Env& base,
+                                          const VirtualClusterOptions& options, const std::vector<std::string>& added,
+                                          const std::set<std::string>& silent) {
+  Env component_env(base.executor, base.clock, base.rng, base.log, faults);
+  http::Transport& hub = *links.transport;
+  if (name == "scheduler") {
+    scheduler::SchedulerOptions chosen;
+    chosen.election = scheduler::default_election();
+    if (auto setup = options.components.find(name);
+        setup != options.components.end() && !setup->second.config.empty()) {
+      chosen = scheduler::options_of(scheduler::parse_configuration(setup->second.config).value());
+    }
+    chosen.steering = options.steering;
+    chosen.queue.orders_by_creation = options.orders_by_creation;
+    chosen.connect_extender = connect_real_extender;
+    if (chosen.election) chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
+    apply_scheduler_flags(options.flags_of(name), chosen.election);
+    scheduler = std::make_unique<scheduler::Scheduler>(std::move(component_env), hub, std::move(chosen));
+    return scheduler->run();
+  }
+  if (name == "controller-manager") {
+    controller_manager::Options chosen;
+    chosen.uses_service_accounts = true;
+    chosen.creates_service_accounts = false;
+    chosen.election = controller_manager::default_election();
+    chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
+    apply_flags(options.flags_of(name), chosen);
+    controller_manager =
+        std::make_unique<controller_manager::ControllerManager>(std::move(component_env), hub, std::move(chosen));
+    return controller_manager->run();
+  }
+  auto chosen = options.machines ? *options.machines : kubelet_sim::Options::with_nodes(options.nodes);
+  apply_flags(options.flags_of(name), chosen.timings);
+  for (auto& node : kubelet_sim::Options::with_names(added).nodes) {
+    node.address.clear();  // gets the next free address, as when it was added
+    chosen.nodes.push_back(std::move(node));
+  }
+  chosen.silent = silent;
+  kubelet_sim = std::make_unique<kubelet_sim::KubeletSim>(std::move(component_env), hub, std::move(chosen));
+  return kubelet_sim->run();
+}
+
+awaitable<void> ComponentInstance::end() {
+  if (scheduler) co_await scheduler->stop();
+  if (controller_manager) co_await controller_manager->stop();
+  if (kubelet_port) co_await kubelet_port->stop();
+  if (kubelet_sim) co_await kubelet_sim->stop();
+  tasks.stop();
+  co_await tasks.join();
+  links.transport->cut();
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,94 @@
+// Reads a dump from where users have it: a file, a pipe, a file packed with gzip, or a folder. Declared in import.hpp.
+#include <fmt/format.h>
+#include <zlib.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <vector>
+
+#include "clusters/import/import.hpp"
+#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+constexpr std::size_t kMaxDumpFiles = 200'000;
+
+Result<std::string> unpack_gzip(std::string& packed, const std::string& path) {
+  constexpr int kGzipWindow = 16 + MAX_WBITS;
+  constexpr std::size_t kStep = 1U << 20U;
+  z_stream stream{};
+  int state = inflateInit2(&stream, kGzipWindow);
+  stream.next_in = reinterpret_cast<Bytef*>(packed.data());
+  stream.avail_in = static_cast<uInt>(packed.size());
+  std::string text;
+  while (state == Z_OK && text.size() <= kMaxDumpBytes) {
+    text.resize(text.size() + kStep);
+    stream.next_out = reinterpret_cast<Bytef*>(&text[text.size() - kStep]);
+    stream.avail_out = kStep;
+    state = inflate(&stream, Z_NO_FLUSH);
+    text.resize(text.size() - stream.avail_out);
+    if (state == Z_STREAM_END && stream.avail_in > 0) state = inflateReset(&stream);  // as after `cat a.gz b.gz`
+  }
+  inflateEnd(&stream);
+  if (text.size() > kMaxDumpBytes) {
+    return failure(413, "RequestEntityTooLarge",
+                   fmt::format("{}: unpacked, it has more than {} bytes", path, kMaxDumpBytes));
+  }
+  if (state == Z_STREAM_END) return text;
+  return failure(400, "BadRequest", path + ": the gzip file is damaged or cut off");
+}
+
+bool is_dump_file(const std::filesystem::path& path) {
+  std::string name = to_lower(path.filename().string());
+  if (name.ends_with(".gz")) name.resize(name.size() - 3);
+  return name.ends_with(".json") || name.ends_with(".yaml") || name.ends_with(".yml");
+}
+
+Result<std::vector<std::string>> dump_files_below(const std::string& folder) {
+  std::vector<std::string> files;
+  std::error_code error;
+  std::filesystem::recursive_directory_iterator entry(folder, error);
+  for (; !error && entry != std::filesystem::end(entry) && files.size() <= kMaxDumpFiles; entry.increment(error)) {
+    if (is_folder_clutter(entry->path().filename().string())) {
+      entry.disable_recursion_pending();
+    } else if (std::error_code ignored; is_dump_file(entry->path()) && entry->is_regular_file(ignored)) {
+      files.push_back(entry->path());
+    }
+  }
+  if (error) return failure(404, "NotFound", folder + ": " + error.message());
+  if (files.empty()) return failure(400, "BadRequest", folder + ": the folder has no YAML or JSON files");
+  if (files.size() > kMaxDumpFiles) {
+    return failure(400, "BadRequest", fmt::format("{}: more than {} files", folder, kMaxDumpFiles));
+  }
+  std::ranges::sort(files);
+  return files;
+}
+
+Result<void> read_dump_file(const std::string& path, Dump& dump) {
+  const auto text = read_dump_text(path);
+  if (!text) return failure(text.error());
+  if (std::ranges::all_of(*text, is_space)) ++dump.left_out["empty file " + path];  // as a failed kubectl leaves it
+  return parse_dump(*text, path, dump);
+}
+
+}  // namespace
+
+Result<std::string> read_dump_text(const std::string& path) {
+  auto bytes = read_user_bytes(path, {.max_bytes = kMaxDumpBytes, .pipes = Pipes::kReadOnce});
+  if (bytes && bytes->starts_with("\x1f\x8b")) bytes = unpack_gzip(*bytes, path);
+  return bytes ? decode_user_text(std::move(*bytes), path) : bytes;
+}
+
+Result<void> read_dump(const std::string& path, Dump& dump) {
+  if (std::error_code ignored; !std::filesystem::is_directory(path, ignored)) return read_dump_file(path, dump);
+  const auto files = dump_files_below(path);
+  if (!files) return failure(files.error());
+  for (const auto& file : *files) {
+    if (auto read = read_dump_file(file, dump); !read) return read;
+  }
+  return {};
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,145 @@
+// Makes the start state of a simulated cluster from a dump of a real one (`kubectl get ... -o yaml` or `-o json`).
+// The steps, one file each: read what matters for scheduling, make it consistent, redact it on request, and turn it
+// into the first contents of the store. docs/regression-testing.md says what is kept.
+#pragma once
+#include <functional>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "apiserver/storage/store.hpp"
+#include "clusters/spec/cluster_spec.hpp"
+#include "clusters/spec/definitions.hpp"
+#include "libs/base/result.hpp"
+
+namespace kubeloop::simulator {
+
+inline constexpr std::size_t kMaxDumpBytes = 1u << 30;
+inline constexpr std::size_t kMaxDumpObjects = 500'000;
+// Of state.json, which `kubeloop import` writes. From format 2 on, pods are scheduled in the order of their creation,
+// and victims end at once where no kubelets run. Older states keep their ways, so that their recordings stay valid.
+inline constexpr int kStateFormat = 2;
+
+// Marks the pods of DaemonSets and static pods, which are never scheduled again.
+inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";
+// "Job/backup": the pod's controller, if that does not run here. The stand-in controller replaces such a pod.
+inline constexpr const char* kStandInAnnotation = "kubeloop.dev/stand-in-for";
+// The node from which `reschedule` has taken the pod.
+inline constexpr const char* kWasOnAnnotation = "kubeloop.dev/was-on";
+// From a watch: when this version of the object appears, and when it is deleted.
+inline constexpr const char* kArrivesAnnotation = "kubeloop.dev/arrives";
+inline constexpr const char* kLeavesAnnotation = "kubeloop.dev/leaves";
+
+// What state.json says besides its objects.
+struct StateHeader {
+  int format = 0;  // 0: a dump as kubectl has written it
+  bool is_redacted = false;
+  std::set<std::string> kept_annotations;  // besides those that are always kept
+  std::vector<std::string> gaps;           // what the dump has lacked, as "not tested" says it
+
+  bool is_by_arrival() const { return format >= 2; }
+};
+
+// An event of `kubectl get --watch --output-watch-events`.
+struct DumpEvent {
+  std::string type;
+  WallTime time{};  // of the change, as far as the object tells it
+  bool is_time_sure = false;
+};
+
+class WatchHistory;  // watch_history.hpp
+
+struct Dump {
+  StateHeader header;
+  WatchHistory* history = nullptr;              // takes the objects of watch events; null: they are refused
+  std::vector<nlohmann::json> objects;          // their fields have the types that the schema wants
+  std::map<std::string, std::size_t> left_out;  // how many, by kind or reason
+  // Called before each object with the bytes of the text that are read, and by make_start_state() with the number of
+  // objects that are checked. When it returns false, they fail. May be null.
+  std::function<bool(std::size_t done, std::size_t all)> goes_on;
+};
+
+// read_dump.cpp. Adds the objects of a text to `dump`. The error is one line that begins with the path.
+Result<void> parse_dump(std::string_view text, const std::string& path, Dump& dump);
+// dump_files.cpp. The same for a file, which may be packed with gzip, or for all YAML and JSON below a folder.
+Result<void> read_dump(const std::string& path, Dump& dump);
+Result<std::string> read_dump_text(const std::string& path);
+
+// settle_dump.cpp. Removes and adds what is needed so that no controller begins by undoing the dump, and sorts it.
+// A second call changes nothing. 400 when there is no node.
+Result<void> settle_dump(Dump& dump);
+// "Pod", or for a custom object "Widget.example.com". Also takes an owner reference.
+std::string dump_kind(const nlohmann::json& object);
+// "Pod/shop/web", "Node//big-1"
+std::string dump_key(const nlohmann::json& object);
+std::string owner_key(const nlohmann::json& object, const nlohmann::json& reference, const Definitions& definitions);
+
+// "" when it has none.
+const std::string& annotation_of(const nlohmann::json& object, const char* name);
+using DumpIndex = std::map<std::string, nlohmann::json>;  // by dump_key(), with "@TIME" for what arrives later
+// Does nothing if the index has such an object, or `name` is empty.
+void add_missing(DumpIndex& index, const char* version, const char* kind, const std::string& name,
+                 nlohmann::json object);
+
+// settle_pods.cpp. Adds to the pod and to the index what its owner, classes and claims need.
+void settle_pod(nlohmann::json& pod, DumpIndex& index);
+// What decides about the pods but is not in the settled dump.
+std::vector<std::string> find_gaps(const Dump& dump);
+
+// custom_objects.cpp.
+bool is_custom_object(const nlohmann::json& object);
+// Of a custom object or a reference to one. Null when the dump has no definition that serves it.
+CustomKindPtr kind_in_dump(const nlohmann::json& object, const Definitions& definitions);
+// Removes the conversion webhook, which nobody runs here, and with it all versions but the preferred one.
+void settle_definition(nlohmann::json& definition);
+std::string storage_version_of(const nlohmann::json& definition);
+// Nobody knows which parts of a custom object or its schema are secret. So this leaves of the objects only their
+// metadata and replicas, and of the definitions only their names, versions and subresources.
+void strip_custom_objects(Dump& dump);
+
+// redact.cpp. Replaces the words in all names, labels and selectors, so that the same things match as before.
+// Also strips the custom objects.
+// `configurations` are KubeSchedulerConfigurations, whose names get the same codes.
+void redact(Dump& dump, std::span<nlohmann::json> configurations = {});
+// A name in the configuration that redaction would have replaced; "" if there is none.
+std::string find_unredacted_name(nlohmann::json configuration);
+
+// start_state.cpp.
+struct TimedChange {
+  Duration after;  // since the beginning
+  apiserver::Change change;
+};
+struct StartState {
+  StateHeader header;
+  std::vector<apiserver::Change> objects;
+  WallTime taken_at{};                // no time in the objects is later
+  std::vector<TimedChange> timeline;  // in order
+};
+struct StateOptions {
+  std::set<std::string> rescheduled;  // the pods of these schedulers begin without a node
+  // If set, it gets the objects in the place of StartState::objects, and without what only kubelets and controllers
+  // need. `key` is that of the store.
+  std::function<void(const api::KindInfo& kind, std::string key, nlohmann::json object)> take;
+};
+// `dump` must be settled. 400 for an object that the API server would refuse.
+Result<StartState> make_start_state(Dump dump, const StateOptions& options);
+apiserver::Change make_change(const api::KindInfo& kind, std::string key, nlohmann::json object,
+                              apiserver::Revision revision = 1);
+
+// state_file.cpp. `dump` must be settled.
+std::string state_text(const Dump& dump);
+// Reads only the first line; a header without a format if that is not as state_text() writes it.
+StateHeader peek_state_header(const StateFile& file);
+// All steps but redaction.
+Result<StartState> load_start_state(const StateFile& file, const StateOptions& options);
+// The same, several times faster and without holding all objects at once, for a file that is as state_text() wrote it.
+// It checks only the types of the fields. Nothing for any other file; `options.take` may have been called then.
+std::optional<StartState> load_written_state(const StateFile& file, const StateOptions& options);
+// Writes the database with which a new API server starts. 409 when the folder has data already.
+Result<void> write_database(const std::vector<apiserver::Change>& objects, const std::string& folder);
+
+}  // namespace kubeloop::simulator

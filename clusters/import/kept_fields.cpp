@@ -1,0 +1,126 @@
+// Lists what is imported: what the scheduler reads, and what controllers need to replace a pod. Whatever is not listed
+// is dropped, so that Secrets, variables, commands and foreign annotations cannot get through. Of a custom object, only
+// the metadata is filtered.
+#include "clusters/import/kept_fields.hpp"
+
+#include <sstream>
+
+namespace kubeloop::simulator {
+namespace {
+
+// NAME { MEMBERS }. A name with a dollar sign stands for the members of its own entry above.
+constexpr const char* kKeptFields = R"(
+$object { apiVersion kind metadata {
+  name namespace labels creationTimestamp deletionTimestamp ownerReferences { apiVersion kind name controller }
+  annotations {
+    kubeloop.dev/kubelet kubeloop.dev/pinned deployment.kubernetes.io/revision pv.kubernetes.io/bind-completed
+    volume.kubernetes.io/selected-node storageclass.kubernetes.io/is-default-class
+    storage.alpha.kubernetes.io/migrated-plugins api-approved.kubernetes.io
+    volume.beta.kubernetes.io/storage-class resource.kubernetes.io/pod-claim-name scheduling.k8s.io/group-name
+    kubeloop.dev/stand-in-for kubeloop.dev/arrives kubeloop.dev/leaves } } }
+$container { name image resources restartPolicy ports { containerPort hostPort hostIP protocol } }
+$claim { accessModes resources selector storageClassName volumeAttributesClassName volumeMode volumeName }
+$disk {
+  awsElasticBlockStore { volumeID readOnly } gcePersistentDisk { pdName readOnly } cinder { volumeID readOnly }
+  azureDisk { diskName diskURI kind readOnly } portworxVolume { volumeID readOnly } }
+$held { name allocatedResources resources { requests } }
+$choice { name deviceClassName selectors allocationMode count adminAccess }
+$devices { devices {
+  requests { name exactly { $choice } firstAvailable { $choice } } constraints { requests matchAttribute } } }
+$pod {
+  nodeName nodeSelector affinity tolerations topologySpreadConstraints priority priorityClassName preemptionPolicy
+  schedulerName schedulingGates overhead resources resourceClaims runtimeClassName hostNetwork restartPolicy
+  terminationGracePeriodSeconds containers { $container } initContainers { $container }
+  volumes {
+    name persistentVolumeClaim $disk iscsi { iqn lun readOnly } rbd { monitors pool image readOnly }
+    ephemeral { volumeClaimTemplate { spec { $claim } } } } }
+$workload { replicas selector minReadySeconds template { metadata { labels } spec { $pod } } }
+
+Namespace { $object }
+Node { $object metadata { resourceVersion } spec { taints unschedulable } status {
+  capacity allocatable images conditions { type status } } }
+Pod { $object spec { $pod } status {
+  phase startTime nominatedNodeName resourceClaimStatuses conditions { type status reason }
+  containerStatuses { $held } initContainerStatuses { $held } } }
+LimitRange { $object spec }
+ResourceQuota { $object spec status }
+Deployment { $object spec { $workload strategy paused } }
+ReplicaSet { $object spec { $workload } }
+ReplicationController { $object spec { $workload } }
+DaemonSet { $object spec { $workload } }
+StatefulSet { $object spec {
+  $workload serviceName podManagementPolicy ordinals volumeClaimTemplates { metadata { name } spec { $claim } } } }
+Service { $object spec { selector } }
+PriorityClass { $object value globalDefault preemptionPolicy }
+RuntimeClass { $object handler overhead scheduling }
+PodDisruptionBudget { $object spec status {
+  currentHealthy desiredHealthy disruptionsAllowed expectedPods disruptedPods } }
+PersistentVolumeClaim { $object spec { $claim } status { phase accessModes capacity } }
+PersistentVolume { $object status { phase } spec {
+  accessModes capacity nodeAffinity storageClassName volumeAttributesClassName volumeMode
+  claimRef { apiVersion kind namespace name } csi { driver volumeHandle } $disk } }
+StorageClass { $object provisioner volumeBindingMode allowedTopologies }
+CSINode { $object spec }
+CSIDriver { $object spec { attachRequired storageCapacity } }
+CSIStorageCapacity { $object storageClassName nodeTopology capacity maximumVolumeSize }
+VolumeAttachment { $object spec { attacher nodeName source { persistentVolumeName } } status { attached } }
+DeviceClass { $object spec { selectors } }
+ResourceSlice { $object spec { driver pool nodeName nodeSelector allNodes devices { name attributes capacity } } }
+ResourceClaimTemplate { $object spec { spec { $devices } } }
+ResourceClaim { $object spec { $devices } status {
+  reservedFor { apiGroup resource name }
+  allocation { nodeSelector devices { results { request driver pool device adminAccess } } } } }
+CustomResourceDefinition { $object spec { group names scope versions conversion { strategy } } }
+)";
+
+void read_kept_fields(std::istream& words, const KeptFields& table, KeptFields& fields) {
+  for (std::string word, name; words >> word && word != "}"; name = word) {
+    if (word == "{") {
+      read_kept_fields(words, table, fields.members[name]);
+    } else if (word.starts_with('$') && &fields != &table) {
+      const auto& shared = table.members.at(word).members;
+      fields.members.insert(shared.begin(), shared.end());
+    } else {
+      fields.members[word];
+    }
+  }
+}
+
+}  // namespace
+
+const KeptFields* KeptFields::find(std::string_view name) const {
+  if (members.empty()) return this;
+  const auto found = members.find(name);
+  return found == members.end() ? nullptr : &found->second;
+}
+
+void KeptFields::prune(nlohmann::json& value) const {
+  if (members.empty() || !value.is_structured()) return;
+  for (auto part = value.begin(); part != value.end();) {
+    if (const KeptFields* inner = value.is_array() ? this : find(part.key())) {
+      inner->prune(*part++);
+    } else {
+      part = value.erase(part);
+    }
+  }
+}
+
+KeptFields kept_fields_with(const std::set<std::string>& annotations) {
+  KeptFields table;
+  std::istringstream words(kKeptFields);
+  read_kept_fields(words, table, table);
+  const auto add_to = [&annotations](KeptFields& owner) {
+    for (const auto& name : annotations) owner.members["metadata"].members["annotations"].members[name];
+  };
+  for (auto& [kind, fields] : table.members) {
+    if (kind.starts_with('$')) continue;
+    add_to(fields);
+    const auto spec = fields.members.find("spec");
+    if (spec != fields.members.end() && spec->second.members.contains("template") && !annotations.empty()) {
+      add_to(spec->second.members["template"]);
+    }
+  }
+  return table;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,43 @@
+// Turns a settled dump into the first contents of the store, and writes them into a database. Declared in import.hpp.
+#include "apiserver/storage/object_header.hpp"
+#include "apiserver/storage/sqlite_disk.hpp"
+#include "clusters/import/import.hpp"
+#include "clusters/import/state_maker.hpp"
+
+namespace kubeloop::simulator {
+
+Result<StartState> make_start_state(Dump dump, const StateOptions& options) {
+  StateMaker maker(options, true);
+  for (const nlohmann::json& object : dump.objects) maker.learn_kinds(object);
+  std::size_t done = 0;
+  for (nlohmann::json& object : dump.objects) {
+    if (dump.goes_on && !dump.goes_on(done++, dump.objects.size())) return failure(500, "InternalError", "interrupted");
+    if (auto added = maker.add(std::move(object)); !added) return failure(added.error());
+  }
+  return maker.finish(std::move(dump.header));
+}
+
+apiserver::Change make_change(const api::KindInfo& kind, std::string key, nlohmann::json object,
+                              apiserver::Revision revision) {
+  apiserver::Change change;
+  change.revision = change.create_revision = revision;
+  change.key = std::move(key);
+  change.header = apiserver::make_header(kind, object);
+  object["metadata"].erase("resourceVersion");
+  auto stored = std::make_shared<api::Object>(std::move(object));
+  stored->set_revision(revision);
+  stored->forget();
+  change.object = std::move(stored);
+  return change;
+}
+
+Result<void> write_database(const std::vector<apiserver::Change>& objects, const std::string& folder) {
+  apiserver::DiskContents contents;
+  const auto disk = apiserver::SqliteDisk::open(folder, apiserver::SqliteDiskOptions(), contents);
+  if (!disk) return failure(disk.error());
+  if (contents.current > 0) return failure(409, "Conflict", folder + " has the data of another cluster");
+  if (auto written = (*disk)->append(objects); !written) return failure(written.error());
+  return {};
+}
+
+}  // namespace kubeloop::simulator

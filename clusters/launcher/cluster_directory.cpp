@@ -1,0 +1,236 @@
+// Reads, writes and locks the directory of a cluster. cluster.json is replaced atomically.
+#include "clusters/launcher/cluster_directory.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+
+constexpr int kFormat = 1;
+// A kubeloop that knows only the first format would leave etcd and further API servers running.
+constexpr int kFormatWithEtcd = 2;
+constexpr int kFormatWithKubeadm = 3;
+
+bool is_dns_label(const std::string& name) {
+  auto is_plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
+  if (name.empty() || name.size() > 63 || !is_plain(name.front()) || !is_plain(name.back())) return false;
+  return std::ranges::all_of(name, [&](char c) { return is_plain(c) || c == '-'; });
+}
+
+std::unexpected<Status> system_failure(const std::string& what) {
+  return failure(500, "InternalError", what + ": " + std::strerror(errno));
+}
+
+json record_json(const ClusterRecord& record) {
+  json daemons = json::object();
+  for (const auto& [name, daemon] : record.daemons) {
+    daemons[name] = {{"pid", daemon.process.pid},
+                     {"startTime", daemon.process.start_time},
+                     {"identity", daemon.identity},
+                     {"argv", daemon.argv},
+                     {"port", daemon.port}};
+  }
+  json value = {{"format", record.plane.has_etcd ? kFormatWithEtcd : kFormat},
+                {"name", record.name},
+                {"version", record.version},
+                {"store", record.store},
+                {"data", record.data_dir},
+                {"dataIsOurs", record.is_data_ours},
+                {"insecure", record.is_insecure},
+                {"port", record.port},
+                {"nodes", record.nodes},
+                {"hasMachines", record.has_machines},
+                {"flags", record.flags},
+                {"off", record.off},
+                {"kubeconfigFiles", record.kubeconfig_files},
+                {"previousContext", record.previous_contexts.empty() ? "" : record.previous_contexts.front()},
+                {"previousContexts", record.previous_contexts},
+                {"daemons", daemons}};
+  if (record.is_kubeadm) value["format"] = kFormatWithKubeadm;
+  if (!record.plane.has_etcd) return value;
+  value["apiservers"] = record.plane.apiservers;
+  value["etcd"] = {{"members", record.plane.etcd_members}, {"servers", record.etcd.servers},
+                   {"caFile", record.etcd.ca_file},        {"certFile", record.etcd.certificate_file},
+                   {"keyFile", record.etcd.key_file},      {"prefix", record.etcd.prefix}};
+  return value;
+}
+
+void add_daemons(const json& daemons, ClusterRecord& record) {
+  for (const auto& [name, entry] : daemons.items()) {
+    Daemon daemon;
+    daemon.process.pid = entry.at("pid");
+    daemon.process.start_time = entry.at("startTime");
+    daemon.identity = entry.value("identity", "");
+    daemon.argv = entry.at("argv").get<std::vector<std::string>>();
+    daemon.port = entry.at("port");
+    record.daemons.emplace(name, std::move(daemon));
+  }
+}
+
+ClusterRecord record_from(const json& value) {
+  ClusterRecord record;
+  record.name = value.at("name");
+  record.version = value.at("version");
+  record.store = value.at("store");
+  if (record.store == "etcd") {
+    const json& etcd = value.at("etcd");
+    record.plane.has_etcd = true;
+    record.plane.apiservers = std::clamp(value.at("apiservers").get<int>(), 1, kMaxApiservers);
+    record.plane.etcd_members = std::clamp(etcd.at("members").get<int>(), 0, kMaxEtcdMembers);
+    etcd.at("servers").get_to(record.etcd.servers);
+    record.etcd.ca_file = etcd.at("caFile");
+    record.etcd.certificate_file = etcd.at("certFile");
+    record.etcd.key_file = etcd.at("keyFile");
+    record.etcd.prefix = etcd.at("prefix");
+  }
+  record.data_dir = value.at("data");
+  record.is_data_ours = value.at("dataIsOurs");
+  record.is_insecure = value.at("insecure");
+  record.port = value.at("port");
+  record.nodes = value.at("nodes");
+  record.has_machines = value.value("hasMachines", false);
+  record.flags = value.value("flags", std::map<std::string, std::vector<std::string>>());
+  record.off = value.value("off", std::set<std::string>());
+  record.kubeconfig_files = value.value("kubeconfigFiles", std::vector<std::string>());
+  const std::string latest_context = value.value("previousContext", "");
+  if (!latest_context.empty()) record.previous_contexts = {latest_context};
+  record.previous_contexts = value.value("previousContexts", record.previous_contexts);
+  record.is_kubeadm = value.at("format") == kFormatWithKubeadm;
+  add_daemons(value.at("daemons"), record);
+  return record;
+}
+
+}  // namespace
+
+Result<ClusterDirectory> ClusterDirectory::of(const std::string& name) {
+  if (!is_dns_label(name)) {
+    return failure(400, "BadRequest",
+                   "\"" + name + "\" is not a cluster name: use lower case letters, digits and '-', at most 63");
+  }
+  return at(name, clusters_root() + "/" + name);
+}
+
+ClusterDirectory ClusterDirectory::at(std::string name, std::string path) {
+  ClusterDirectory directory;
+  directory.name_ = std::move(name);
+  directory.path_ = std::move(path);
+  return directory;
+}
+
+bool ClusterDirectory::exists() const {
+  return fs::exists(file("cluster.json"));
+}
+
+Result<void> ClusterDirectory::create() const {
+  std::error_code ec;
+  fs::create_directories(path_, ec);
+  if (ec) return failure(500, "InternalError", path_ + ": " + ec.message());
+  chmod(path_.c_str(), 0700);
+  for (const char* part : {"pki", "credentials", "logs"}) {
+    fs::create_directories(file(part), ec);
+    if (ec) return failure(500, "InternalError", file(part) + ": " + ec.message());
+  }
+  return {};
+}
+
+Result<ClusterRecord> ClusterDirectory::read() const {
+  auto text = read_file(file("cluster.json"));
+  if (!text) {
+    std::string message = "there is no cluster \"" + name_ + "\" (kubeloop up --name " + name_ + " creates one)";
+    if (!cluster_names().empty()) message += "; `kubeloop list` shows those that exist";
+    return failure(404, "NotFound", message);
+  }
+  auto value = json::parse(*text, nullptr, false);
+  std::string path = file("cluster.json");
+  if (!value.is_object()) return failure(500, "InternalError", path + ": is damaged; remove the folder to start again");
+  if (const int format = value.value("format", 0); format < kFormat || format > kFormatWithKubeadm) {
+    return failure(500, "InternalError",
+                   path + " has format " + value.value("format", json()).dump() + "; this kubeloop reads " +
+                       std::to_string(kFormat) + " to " + std::to_string(kFormatWithKubeadm));
+  }
+  try {
+    ClusterRecord record = record_from(value);
+    if (!record.is_kubeadm) return record;
+    std::erase_if(record.daemons, [](const auto& one) { return one.first != "kubelet-sim"; });
+    const auto running = json::parse(read_file(file(kubelet_sim::kRunningDaemonsFile)).value_or(""), nullptr, false);
+    if (running.is_object()) add_daemons(running, record);
+    return record;
+  } catch (const json::exception& e) {
+    return failure(500, "InternalError", path + ": is damaged: " + e.what());
+  }
+}
+
+Result<void> ClusterDirectory::write(const ClusterRecord& record) const {
+  return write_file(file("cluster.json"), record_json(record).dump(2) + "\n");
+}
+
+Result<void> ClusterDirectory::remove(const ClusterRecord& record) const {
+  std::error_code ec;
+  for (const char* part : {"pki", "credentials", "logs"}) fs::remove_all(file(part), ec);
+  if (record.is_data_ours) fs::remove_all(file("data"), ec);
+  fs::remove(file("scheduler-config.yaml"), ec);
+  fs::remove(file("machines.json"), ec);
+  fs::remove(file(kubelet_sim::kRunningDaemonsFile), ec);
+  fs::remove(file("cluster.json"), ec);
+  fs::remove(file("lock"), ec);
+  fs::remove(path_, ec);  // fails if the user has put other files there, and then the directory stays
+  return {};
+}
+
+Result<ClusterRecord> read_cluster(const std::string& name) {
+  const auto directory = ClusterDirectory::of(name);
+  return directory ? directory->read() : failure(directory.error());
+}
+
+std::string clusters_root() {
+  if (const char* dir = std::getenv("KUBELOOP_HOME"); dir && *dir) return dir;
+  if (const char* dir = std::getenv("XDG_STATE_HOME"); dir && *dir) return std::string(dir) + "/kubeloop";
+  const char* dir = std::getenv("HOME");
+  return std::string(dir && *dir ? dir : "/tmp") + "/.local/state/kubeloop";
+}
+
+std::vector<std::string> cluster_names() {
+  std::vector<std::string> names;
+  std::error_code ec;
+  for (const auto& entry : fs::directory_iterator(clusters_root(), ec)) {
+    auto name = entry.path().filename().string();
+    if (is_dns_label(name) && ClusterDirectory::at(name, entry.path().string()).exists()) names.push_back(name);
+  }
+  std::ranges::sort(names);
+  return names;
+}
+
+Result<DirectoryLock> DirectoryLock::acquire(const ClusterDirectory& directory) {
+  std::string path = directory.file("lock");
+  int fd = open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+  if (fd < 0) return system_failure(path);
+  DirectoryLock lock(fd);
+  // `down` removes the file while it holds the lock: a lock on a file that is no longer there would exclude nobody.
+  struct stat ours{}, present{};
+  bool is_ours = flock(fd, LOCK_EX | LOCK_NB) == 0 && fstat(fd, &ours) == 0 && stat(path.c_str(), &present) == 0 &&
+                 ours.st_ino == present.st_ino;
+  if (is_ours) return lock;
+  return failure(409, "AddressInUse",
+                 "another kubeloop command is working on cluster \"" + directory.name() + "\" (" + path + ")");
+}
+
+DirectoryLock::~DirectoryLock() {
+  if (fd_ >= 0) ::close(fd_);
+}
+
+}  // namespace kubeloop::simulator

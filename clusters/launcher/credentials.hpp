@@ -1,0 +1,49 @@
+// Creates the certificates and kubeconfigs of one cluster, and connects to its daemons with them. Each cluster has its
+// own CA, a server certificate, and one client certificate per component with the user names of Kubernetes. They are
+// created once, and later starts use them again.
+#pragma once
+#include <boost/asio/io_context.hpp>
+
+#include <memory>
+#include <string>
+
+#include "clusters/launcher/cluster_directory.hpp"
+#include "libs/base/env.hpp"
+#include "libs/base/result.hpp"
+#include "libs/base/time.hpp"
+#include "libs/http/transport.hpp"
+
+namespace kubeloop::simulator {
+
+// Creates pki/*.{crt,key} for the CA, the API server and each client, and pki/sa.key, unless they exist.
+Result<void> make_credentials(const ClusterDirectory& directory, WallTime now);
+
+// Writes credentials/NAME.conf for the scheduler, controller-manager, kubelet-sim and admin, with `server` as the URL.
+Result<void> write_component_configs(const ClusterDirectory& directory, const std::string& server, bool is_insecure);
+
+// A kubeconfig for users, with the context kubeloop-NAME.
+Result<std::string> admin_kubeconfig(const ClusterDirectory& directory, const std::string& server, bool is_insecure);
+
+// Connects to the hub that the kubeconfig names, with its identity.
+Result<std::unique_ptr<http::Transport>> connect_to_hub(const Env& env, boost::asio::io_context& context,
+                                                        const std::string& kubeconfig_path);
+
+// Connects to the API server at this URL, and to no other, as the cluster's administrator.
+Result<std::unique_ptr<http::Transport>> connect_to_apiserver(const Env& env, boost::asio::io_context& context,
+                                                              const ClusterDirectory& directory, std::string url);
+
+// Connects to the hub of the named cluster as its administrator. 404 when there is no such cluster.
+Result<std::unique_ptr<http::Transport>> connect_to_cluster(const Env& env, boost::asio::io_context& context,
+                                                            const std::string& name);
+
+// Connects to a daemon's own health and control server, by plain HTTP on 127.0.0.1:`port`.
+Result<std::unique_ptr<http::Transport>> connect_to_daemon(const Env& env, boost::asio::io_context& context, int port);
+
+// The path at which the cluster's kubelet-sim controls that node, with the key that it wants.
+std::string node_control_path(const ClusterDirectory& directory, int port, const std::string& node);
+
+// Sends a request of scheduler/explain/question.hpp to the cluster's scheduler. 503 when it does not run.
+awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_context& context,
+                                                const ClusterDirectory& directory, http::Request request);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,148 @@
+// Chooses the port, starts kubelet-sim, creates the objects of a new cluster, and waits until all of it is ready.
+#include "clusters/launcher/kubeadm_up.hpp"
+
+#include <fmt/format.h>
+
+#include "clusters/launcher/cluster_health.hpp"
+#include "clusters/launcher/credentials.hpp"
+#include "clusters/launcher/port_check.hpp"
+#include "clusters/launcher/running_cluster.hpp"
+#include "clusters/spec/kubeadm_objects.hpp"
+#include "kubelet-sim/kubelet_sim.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+constexpr const char* kKubelets = "kubelet-sim";
+constexpr Duration kNewClusterPatience = 60s, kOldClusterPatience = 20s;  // without progress
+constexpr Duration kKubeadmPoll = 15ms;
+
+class KubeadmStarter {
+ public:
+  KubeadmStarter(const KubeadmStart& start, ClusterRecord& record) : start_(start), record_(record) {}
+
+  awaitable<Result<void>> start_kubelets() {
+    const auto& [env, context, directory, options, progress, is_new] = start_;
+    co_await stop_daemons(env, record_);
+    const int known_port = record_.port;
+    const auto port = co_await choose_port();
+    if (!port) co_return failure(port.error());
+    record_.port = *port;
+    auto done = write_component_configs(directory, server_url(record_), false);
+    if (done && known_port > 0 && known_port != *port) done = publish_address(directory, record_);
+    if (!done) co_return done;
+    progress("Starting the nodes and the control plane");
+    Daemon& daemon = record_.daemons[kKubelets] = Daemon();
+    daemon.port = find_free_port();
+    daemon.argv = component_argv(directory, kKubelets, record_, options, daemon.port);
+    daemon.argv.push_back("--kubeadm=" + directory.path());
+    daemon.argv.push_back(fmt::format("--kubeadm-port={}", *port));
+    const auto process = restart_daemon(directory, record_, kKubelets, options.dies_with_parent);
+    co_return process ? Result<void>() : failure(process.error());
+  }
+
+  awaitable<Result<void>> wait_until_ready() {
+    const Env& env = start_.env;
+    auto hub = connect_to_apiserver(env, start_.context, start_.directory, server_url(record_));
+    if (!hub) co_return failure(hub.error());
+    const Duration patience = start_.is_new ? kNewClusterPatience : kOldClusterPatience;
+    std::set<std::string> seen;
+    for (Instant deadline;;) {
+      const std::string obstacle = co_await next_obstacle(**hub);
+      auto running = co_await check_running(env, start_.directory, record_.daemons[kKubelets].process, kKubelets);
+      if (!running || obstacle.empty()) co_return running;
+      if (seen.insert(obstacle).second) deadline = env.clock.now() + patience;
+      if (env.clock.now() >= deadline) co_return failure(504, "Timeout", obstacle + advice());
+      co_await sleep_for(env, kKubeadmPoll);
+    }
+  }
+
+ private:
+  awaitable<Result<int>> choose_port() {
+    const UpOptions& options = start_.options;
+    if (options.port <= 0 && record_.port <= 0 && options.dies_with_parent) co_return find_free_port();
+    const int wanted = options.port > 0 ? options.port : record_.port > 0 ? record_.port : options.preferred_port;
+    const auto is_free = co_await check_port_is_free(start_.env, start_.context, wanted);
+    if (is_free) co_return wanted;
+    co_return options.port > 0 ? Result<int>(failure(is_free.error())) : find_free_port();
+  }
+
+  awaitable<std::string> next_obstacle(http::Transport& hub) {
+    const std::string silence = co_await ask_server(start_.env, hub);
+    if (!silence.empty()) co_return "the API server is not ready: " + silence;
+    const client::ApiClient client(hub, client::ClientIdentity{"kubeadm"});
+    if (start_.is_new && !has_objects_) {
+      const auto added = co_await add_objects(client);
+      if (!added) co_return added.error().message;
+      has_objects_ = true;
+      start_.progress(fmt::format("Waiting for {} nodes and their add-ons to be Ready", all_nodes(record_)));
+    }
+    if (auto read = start_.directory.read()) record_.daemons = std::move(read->daemons);
+    for (const char* name : kDaemons) {
+      if (!is_daemon_alive(record_, name)) co_return fmt::format("the {} does not run", name);
+    }
+    std::string obstacle = co_await find_obstacle(start_.env, start_.context, start_.directory, record_, hub, began_);
+    if (obstacle.empty() && start_.is_new && !start_.options.has_objects)
+      obstacle = co_await find_missing_addon(client);
+    co_return obstacle;
+  }
+
+  awaitable<Result<void>> add_objects(client::ApiClient client) {
+    kubelet_sim::kubeadm::ClusterPlan plan;
+    plan.ca.certificate_pem = read_file(start_.directory.file("pki/ca.crt")).value_or("");
+    plan.ca.key_pem = read_file(start_.directory.file("pki/ca.key")).value_or("");
+    if (start_.options.has_objects) co_return co_await renew_cluster_info(client, plan);
+    co_return co_await create_kubeadm_objects(client, plan);
+  }
+
+  std::string advice() const {
+    if (start_.is_new) return "\n  apiserver: " + last_log_line(start_.directory, "apiserver");
+    return "\nThe nodes run. " + kubeadm_advice(record_);
+  }
+
+  const KubeadmStart& start_;
+  ClusterRecord& record_;
+  WallTime began_ = start_.env.clock.wall();
+  bool has_objects_ = false;
+};
+
+}  // namespace
+
+std::string kubeadm_advice(const ClusterRecord& record) {
+  return fmt::format("The control plane runs in static pods: see `kubeloop ssh --name {} controlplane -- crictl ps -a`",
+                     record.name);
+}
+
+Result<void> check_kubeadm_options(const UpOptions& options, const ClusterRecord& record) {
+  const auto refuse = [](const char* option) {
+    return failure(400, "BadRequest",
+                   fmt::format("{} does not go with --kubeadm, where the manifests in /etc/kubernetes/manifests of "
+                               "the node controlplane decide",
+                               option));
+  };
+  if (record.store != "sqlite") return refuse("another --store");
+  if (record.is_insecure) return refuse("--insecure");
+  if (!record.is_data_ours) return refuse("--data");
+  if (!options.apiserver_flags.empty()) return refuse("--apiserver-flag");
+  for (const auto& [name, setup] : options.components) {
+    if (setup.is_off) return refuse("--without");
+    if (!setup.config.empty()) return refuse("--scheduler-config");
+  }
+  if (options.nodes.value_or(0) <= kubelet_sim::kMaxKubeadmWorkers) return {};
+  return failure(400, "BadRequest",
+                 fmt::format("a cluster with --kubeadm has at most {} workers", kubelet_sim::kMaxKubeadmWorkers));
+}
+
+awaitable<Result<void>> start_kubeadm_cluster(KubeadmStart start, ClusterRecord& record,
+                                              std::set<std::string>& started) {
+  KubeadmStarter starter(start, record);
+  Result<void> up;
+  if (start.options.nodes.value_or(0) > record.nodes)
+    up = co_await grow_cluster(start.env, start.context, start.directory, record, *start.options.nodes);
+  if (start.is_new) started.insert(std::begin(kDaemons), std::end(kDaemons));
+  if (up && !is_daemon_alive(record, kKubelets)) up = co_await starter.start_kubelets();
+  if (up) up = co_await starter.wait_until_ready();
+  co_return up;
+}
+
+}  // namespace kubeloop::simulator

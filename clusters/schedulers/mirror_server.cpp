@@ -1,0 +1,202 @@
+// Runs a hub on a store in memory behind HTTPS, and follows that store.
+#include "clusters/schedulers/mirror_server.hpp"
+
+#include <fmt/format.h>
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/io_context.hpp>
+#include <nlohmann/json.hpp>
+
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "apiserver/hub/hub.hpp"
+#include "apiserver/storage/memory_store.hpp"
+#include "libs/api/codec/yaml.hpp"
+#include "libs/base/crypto/certificates.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/real_clock.hpp"
+#include "libs/base/task_group.hpp"
+#include "libs/http/server.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+apiserver::HubOptions mirror_hub_options() {
+  apiserver::HubOptions options;
+  options.tracks_managers = false;
+  options.store_name = "memory";
+  return options;
+}
+
+std::string mirror_kubeconfig(int port, const std::string& ca_pem, const std::string& token) {
+  nlohmann::json config = {{"apiVersion", "v1"}, {"kind", "Config"}, {"current-context", "kubeloop"}};
+  config["clusters"][0]["name"] = config["users"][0]["name"] = config["contexts"][0]["name"] = "kubeloop";
+  config["clusters"][0]["cluster"] = {{"server", fmt::format("https://127.0.0.1:{}", port)},
+                                      {"certificate-authority-data", crypto::base64_encode(ca_pem)}};
+  config["users"][0]["user"]["token"] = token;
+  config["contexts"][0]["context"] = {{"cluster", "kubeloop"}, {"user", "kubeloop"}};
+  return api::to_yaml(config);
+}
+
+template <class T>
+awaitable<void> keep_result(awaitable<T> task, std::optional<T>* result) {
+  *result = co_await std::move(task);
+}
+
+}  // namespace
+
+struct MirrorServer::State {
+  template <class T>
+  Result<T> finish(awaitable<Result<T>> task) {
+    std::optional<Result<T>> result;
+    const std::size_t failures = tasks.failures();
+    tasks.spawn("call", keep_result(std::move(task), &result));
+    while (!result && tasks.failures() == failures) context.run_one();
+    return std::move(result).value_or(failure(500, "InternalError", "the scheduler's API server has failed"));
+  }
+
+  awaitable<void> follow_store() {
+    constexpr std::size_t kBatch = 1000;
+    for (;;) {
+      auto changes = co_await store.changes_after(seen, kBatch);
+      if (!changes) co_return;
+      for (auto& change : *changes) {
+        seen = change.revision;
+        if (change.kind == apiserver::Change::Kind::kPut) {
+          objects[change.key] = change;
+        } else {
+          objects.erase(change.key);
+        }
+        unread.push_back(std::move(change));
+      }
+    }
+  }
+
+  void catch_up() {
+    while (seen < store.current() && tasks.live() > 0) context.run_one();
+  }
+
+  awaitable<http::Response> handle(http::Request request) {
+    if (request.headers.get("Authorization") != "Bearer " + token)
+      co_return http::Response(401, "text/plain", "Unauthorized");
+    request.headers.erase("Authorization");
+    request.peer.common_name = "system:kube-scheduler";
+    request.peer.organizations.assign(1, "system:masters");
+    was_asked_for_pods = was_asked_for_pods || request.target.substr(0, request.target.find('?')).ends_with("/pods");
+    co_return co_await hub.handle(std::move(request));
+  }
+
+  Result<void> listen() {
+    constexpr std::size_t kTokenWords = 4;
+    for (std::size_t i = 0; i < kTokenWords; ++i) token += fmt::format("{:016x}", random_seed());
+    const crypto::Validity validity(clock.wall() - std::chrono::hours(1));
+    const auto ca = crypto::make_ca("kubeloop", validity);
+    if (!ca) return failure(ca.error());
+    const auto own = crypto::make_server_certificate(*ca, "kube-apiserver", {"localhost"}, {"127.0.0.1"}, validity);
+    if (!own) return failure(own.error());
+    http::ServerOptions options;
+    options.limits.gathers_chunks = false;  // a server that has nothing to do must have sent all
+    options.tls = http::ServerTls{own->certificate_pem, own->key_pem};
+    const auto handler = [this](http::Request request) { return handle(std::move(request)); };
+    auto listening = http::HttpServer::listen(context, env.child("http"), handler, std::move(options));
+    if (!listening) return failure(listening.error());
+    server = std::move(*listening);
+    kubeconfig = mirror_kubeconfig(server->port(), ca->certificate_pem, token);
+    return {};
+  }
+
+  // The program may write the same key at the same time.
+  Result<void> write(const std::string& key, const apiserver::Change* wanted) {
+    constexpr int kMaxTries = 100;
+    for (int tries = 1;; ++tries) {
+      const auto present = objects.find(key);
+      if (present == objects.end() && wanted == nullptr) return {};
+      const apiserver::Change& source = wanted != nullptr ? *wanted : present->second;
+      const auto kind = wanted != nullptr ? apiserver::Change::Kind::kPut : apiserver::Change::Kind::kDelete;
+      apiserver::Write one{key, kind, present == objects.end() ? 0 : present->second.revision, source.header};
+      one.object = std::make_shared<api::Object>(source.object->stored(), 0);
+      const auto written = finish(store.commit(std::move(one)));
+      catch_up();
+      if (written) {
+        std::erase_if(unread, [&written](const auto& change) { return change.revision == *written; });
+        return {};
+      }
+      if (tries == kMaxTries) return failure(written.error());
+    }
+  }
+
+  awaitable<Result<bool>> stop() {
+    co_await hub.stop();
+    if (server) co_await server->stop();
+    co_return true;
+  }
+
+  asio::io_context context{1};
+  asio::executor_work_guard<asio::io_context::executor_type> work = asio::make_work_guard(context);
+  RealClock clock{context};
+  NoFaults no_faults;
+  Env env{context.get_executor(), clock, Rng(1), Log(), no_faults};
+  apiserver::MemoryStore store{env, {Duration::zero(), Duration::zero(), Duration::zero()}};
+  apiserver::Hub hub{env.child("hub"), store, mirror_hub_options()};
+  std::unique_ptr<http::HttpServer> server;
+  TaskGroup tasks{env};
+  std::string token, kubeconfig;
+  bool was_asked_for_pods = false;
+  apiserver::Revision seen = 0;
+  std::map<std::string, apiserver::Change> objects;
+  std::vector<apiserver::Change> unread;
+};
+
+MirrorServer::MirrorServer(std::unique_ptr<State> state) : state_(std::move(state)) {}
+
+Result<std::unique_ptr<MirrorServer>> MirrorServer::open() {
+  std::unique_ptr<MirrorServer> mirror(new MirrorServer(std::make_unique<State>()));
+  State& state = *mirror->state_;
+  state.tasks.spawn("store", state.follow_store());
+  auto started = state.finish(state.hub.start());
+  if (started) started = state.listen();
+  if (!started) return failure(started.error());
+  state.catch_up();
+  state.unread.clear();
+  return mirror;
+}
+
+MirrorServer::~MirrorServer() {
+  [[maybe_unused]] const auto stopped = state_->finish(state_->stop());
+  state_->tasks.stop();
+  while (state_->tasks.live() > 0) state_->context.run_one();
+  state_->context.poll();
+}
+
+const std::string& MirrorServer::kubeconfig() const {
+  return state_->kubeconfig;
+}
+
+bool MirrorServer::was_asked_for_pods() const {
+  return state_->was_asked_for_pods;
+}
+
+bool MirrorServer::serve(Duration longest) {
+  return state_->context.run_one_for(longest) + state_->context.poll() > 0;
+}
+
+const apiserver::Change* MirrorServer::find(const std::string& key) const {
+  const auto found = state_->objects.find(key);
+  return found == state_->objects.end() ? nullptr : &found->second;
+}
+
+Result<void> MirrorServer::put(const apiserver::Change& change) {
+  return state_->write(change.key, &change);
+}
+
+Result<void> MirrorServer::erase(const std::string& key) {
+  return state_->write(key, nullptr);
+}
+
+std::vector<apiserver::Change> MirrorServer::take_foreign_changes() {
+  state_->catch_up();
+  return std::exchange(state_->unread, {});
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,112 @@
+// Starts, observes and ends the program of a scheduler.
+#include "clusters/schedulers/program_process.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+#include <thread>
+
+#include "clusters/launcher/cluster_directory.hpp"
+#include "clusters/schedulers/score_log.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool is_working_task(const fs::path& task) {
+  std::string line;
+  std::getline(std::ifstream(task / "stat"), line);
+  const auto end_of_name = line.rfind(") ");  // the name may contain anything
+  return end_of_name != std::string::npos && (line[end_of_name + 2] == 'R' || line[end_of_name + 2] == 'D');
+}
+
+// Processes come and go meanwhile, so errors only end the search.
+bool has_task(const fs::path& folder, const auto& is_wanted) {
+  std::error_code error;
+  for (fs::directory_iterator entry(folder, error); !error && entry != fs::end(entry); entry.increment(error)) {
+    if (is_digit(entry->path().filename().string().front()) && is_wanted(entry->path())) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+ProgramProcess::~ProgramProcess() {
+  if (process_.pid > 0) {
+    kill(-process_.pid, SIGKILL);  // its process group is its own
+    constexpr int kMaxWaits = 1000;
+    for (int i = 0; i < kMaxWaits && how_it_ended().empty(); ++i)
+      std::this_thread::sleep_for(std::chrono::milliseconds(2));
+  }
+  std::error_code ignored;
+  if (!folder_.empty()) fs::remove_all(folder_, ignored);
+}
+
+Result<void> ProgramProcess::start(const ProgramLaunch& launch, const std::string& kubeconfig) {
+  std::error_code error;
+  std::string folder = fs::temp_directory_path(error) / "kubeloop-scheduler-XXXXXX";
+  if (mkdtemp(folder.data()) == nullptr) {
+    return failure(500, "InternalError", folder + ": " + std::generic_category().message(errno));
+  }
+  folder_ = folder;
+  const std::string access = folder_ + "/kubeconfig", configuration = folder_ + "/config.yaml";
+  auto written = write_file(access, kubeconfig);
+  if (written) written = write_file(configuration, configuration_text(launch, access));
+  if (!written) return written;
+  DaemonStart start;
+  // Inside a pod, the two variables would lead it to that pod's cluster.
+  start.argv = {"/usr/bin/env", "--chdir=" + launch.command.folder, "--unset=KUBERNETES_SERVICE_HOST",
+                "--unset=KUBERNETES_SERVICE_PORT", "--"};
+  std::ranges::move(launch_words(launch, access, configuration), std::back_inserter(start.argv));
+  start.environment = {{"KUBECONFIG", access}};
+  start.log_path = folder_ + "/log";
+  start.dies_with_parent = true;
+  const auto process = spawn_daemon(start);
+  if (!process) return failure(process.error());
+  process_ = *process;
+  return {};
+}
+
+std::string ProgramProcess::how_it_ended() {
+  constexpr int kBySignal = 128;
+  if (ending_.empty() && state_of(process_) == ProcessState::kGone) {
+    const int code = exit_code_of(process_);
+    ending_ = code > kBySignal ? fmt::format("was killed by signal {}", code - kBySignal)
+                               : fmt::format("ended with exit code {}", code);
+  }
+  return ending_;
+}
+
+bool ProgramProcess::is_busy() const {
+  return has_task("/proc", [&](const fs::path& process) {
+    const auto pid = static_cast<pid_t>(std::strtol(process.filename().c_str(), nullptr, 10));
+    return getsid(pid) == process_.pid && has_task(process / "task", is_working_task);
+  });
+}
+
+std::string ProgramProcess::take_log() {
+  constexpr std::size_t kKeptBytes = 16U << 10U;
+  const std::string path = folder_ + "/log";
+  std::error_code error;
+  const std::size_t size = fs::file_size(path, error);
+  if (error || size == 0) return "";
+  std::string text(std::min(size, kMaxLogBytes), '\n');
+  std::ifstream(path).seekg(static_cast<std::streamoff>(size - text.size())).read(text.data(), std::ssize(text));
+  fs::resize_file(path, 0, error);
+  for (const auto line : split(text, '\n')) {
+    if (!line.empty() && !is_score_line(line)) log_end_.append(line).append("\n");
+  }
+  if (log_end_.size() > kKeptBytes) log_end_.erase(0, log_end_.size() - kKeptBytes);
+  return text;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,62 @@
+// Creates the objects of kubelet-sim/kubeadm/, and asks whether their pods are ready.
+#include "clusters/spec/kubeadm_objects.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "libs/api/schema/schema.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+api::Resource kubeadm_resource_of(const nlohmann::json& object) {
+  const auto api_version = object.value("apiVersion", "");
+  const auto slash = api_version.find('/');
+  const api::KindInfo& kind =
+      *api::Schema::builtin().find_kind(slash == std::string::npos ? "" : api_version.substr(0, slash),
+                                        api_version.substr(slash + 1), object.value("kind", ""));
+  return {kind.group, kind.version, kind.plural, kind.kind, kind.is_namespaced};
+}
+
+}  // namespace
+
+awaitable<Result<void>> create_kubeadm_objects(client::ApiClient client, kubelet_sim::kubeadm::ClusterPlan plan) {
+  const auto objects = kubelet_sim::kubeadm::cluster_objects(plan);
+  for (const auto& object : objects) {
+    const std::string namespace_ = object.at("metadata").value("namespace", "");
+    const auto made = co_await client.create(kubeadm_resource_of(object), namespace_, object.dump(), client::Cause());
+    if (!made && made.error().code != 409) co_return failure(made.error());
+  }
+  co_return Result<void>();
+}
+
+awaitable<Result<void>> renew_cluster_info(client::ApiClient client, kubelet_sim::kubeadm::ClusterPlan plan) {
+  const auto objects = kubelet_sim::kubeadm::cluster_objects(plan);
+  for (const auto& object : objects) {
+    if (object.value("kind", "") != "ConfigMap" || object.at("metadata").value("name", "") != "cluster-info") continue;
+    const auto patched = co_await client.patch(kubeadm_resource_of(object), "kube-public", "cluster-info",
+                                               client::PatchType::kMerge, object.dump(), client::Cause());
+    if (!patched && patched.error().code != 404) co_return failure(patched.error());
+  }
+  co_return Result<void>();
+}
+
+awaitable<std::string> find_missing_addon(client::ApiClient client) {
+  using Pointer = nlohmann::json::json_pointer;
+  const std::vector<std::string> kinds = {"daemonsets", "deployments"};
+  for (const auto& kind : kinds) {
+    const std::string path = "/apis/apps/v1/namespaces/kube-system/" + kind;
+    const auto text = co_await client.raw("GET", path, "", "", client::Cause());
+    if (!text) co_return text.error().message;
+    const auto list = nlohmann::json::parse(*text, nullptr, false);
+    if (!list.is_object()) co_return "the list of " + kind + " cannot be read";
+    const bool is_set = kind == "daemonsets";
+    for (const auto& one : list.value("items", nlohmann::json::array())) {
+      const int wanted = one.value(Pointer(is_set ? "/status/desiredNumberScheduled" : "/spec/replicas"), 0);
+      const int ready = one.value(Pointer(is_set ? "/status/numberReady" : "/status/readyReplicas"), 0);
+      if (ready == 0 || ready < wanted) co_return one.value(Pointer("/metadata/name"), "") + " is not ready";
+    }
+  }
+  co_return "";
+}
+
+}  // namespace kubeloop::simulator

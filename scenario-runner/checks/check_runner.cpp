@@ -1,0 +1,251 @@
+// Runs checks against a live cluster. To wait for a check it polls the hub; checks over a span of time and checks about
+// the past use watches instead. What no watch shows, such as a log, is sampled.
+#include "scenario-runner/checks/check_runner.hpp"
+
+#include "clusters/spec/object_reference.hpp"
+#include "libs/api/schema/custom_groups.hpp"
+#include "scenario-runner/checks/ask_containers.hpp"
+#include "scenario-runner/language/scenario.hpp"
+#include "scenario-runner/language/served_kinds.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+// Polling intervals: the hub is read again after every commit, and after kPollInterval without one, but not more often
+// than every kMinInterval, or kIntervalPerObject for each object read, so that polling a large cluster stays cheap.
+constexpr Duration kPollInterval = std::chrono::seconds(5);
+constexpr Duration kMinInterval = std::chrono::milliseconds(20);
+constexpr Duration kIntervalPerObject = std::chrono::milliseconds(1);
+constexpr Duration kSampleInterval = std::chrono::seconds(1);
+
+}  // namespace
+
+CheckRunner::CheckRunner(const Env& env, http::Transport& hub, client::ApiClient client, FlowRecord& flow,
+                         TaskGroup& tasks, bool replays_history)
+    : env_(env), hub_(hub), client_(std::move(client)), flow_(flow), tasks_(tasks), replays_history_(replays_history) {}
+
+ClusterWatch& CheckRunner::watch() {
+  if (!watch_) {
+    watch_ = std::make_unique<ClusterWatch>(env_, hub_, flow_, replays_history_);
+    watch_->start(tasks_);
+  }
+  return *watch_;
+}
+
+awaitable<void> CheckRunner::catch_up() {
+  if (watch_) co_await watch_->catch_up();
+  std::vector<std::weak_ptr<SpanCheck>> sampled;
+  for (const auto& span : spans_) {
+    if (span->check().is_sampled()) sampled.push_back(span);
+  }
+  for (const auto& span : sampled) co_await sample(span);
+}
+
+awaitable<Result<std::string>> CheckRunner::ask(const Check& check) {
+  HubAccess hub{env_, hub_, client_};
+  if (auto* access = std::get_if<AccessCheck>(&check.what)) co_return co_await ask_authorizer(hub, *access);
+  co_return co_await ask_containers(hub, std::get<ContainerCheck>(check.what));
+}
+
+awaitable<bool> CheckRunner::sample(std::weak_ptr<SpanCheck> span) {
+  if (span.expired() || span.lock()->has_ended()) co_return false;
+  const Check& check = span.lock()->check();
+  auto answer = co_await ask(check);
+  if (auto running = span.lock()) running->add_sample(answer);
+  co_return true;
+}
+
+awaitable<void> CheckRunner::keep_sampling(std::weak_ptr<SpanCheck> span) {
+  for (bool is_running = true; is_running;) {
+    co_await sleep_for(env_, kSampleInterval);
+    is_running = co_await sample(span);
+  }
+}
+
+awaitable<Result<std::optional<Check>>> CheckRunner::with_served_kinds(const Check& check) {
+  std::optional<Check> copy(check);
+  bool has_custom_kind = false;
+  for (ObjectPath* object : objects_named_by(*copy)) {
+    if (find_served_kind(object->kind)) continue;
+    auto served = co_await with_served_kind(client_, *object);
+    if (!served) co_return failure(served.error());
+    *object = std::move(*served);
+    has_custom_kind = true;
+  }
+  if (!has_custom_kind) copy.reset();
+  co_return copy;
+}
+
+awaitable<Result<const Check*>> CheckRunner::to_follow(const Check& check) {
+  auto served = co_await with_served_kinds(check);
+  if (!served) co_return failure(served.error());
+  if (!*served) co_return &check;
+  for (const ObjectPath* object : objects_named_by(**served)) {
+    if (!find_served_kind(*object)) co_return failure(400, "BadRequest", no_such_kind(object->kind));
+  }
+  co_return &followed_.emplace_back(std::move(**served));
+}
+
+awaitable<Result<void>> CheckRunner::follow_history(std::vector<const Check*> checks) {
+  std::vector<const Check*> added;
+  for (const auto* check : checks) {
+    if (!needs_history(*check) || history_.contains(check)) continue;
+    const auto served = co_await to_follow(*check);
+    if (!served) co_return failure(served.error());
+    auto span = std::make_unique<SpanCheck>(**served, SpanCheck::Mode::kFollow, env_.clock);
+    span->begin(watch().view());
+    for (const auto& event : flow_.events()) {
+      if (event.kind == FlowKind::kCommit) span->on_commit(event);
+    }
+    watch().add(*span);
+    history_[check] = std::move(span);
+    added.push_back(*served);
+  }
+  // Only now, because the history of a kind is delivered once, to those that listen by then.
+  for (const auto* check : added) {
+    auto followed = co_await watch().follow(kinds_of(*check));
+    if (!followed) co_return followed;
+  }
+  co_return Result<void>();
+}
+
+awaitable<Result<CheckResult>> CheckRunner::check_now(const Check& check) {
+  ReadView read;
+  co_return co_await check_with(read, check);
+}
+
+awaitable<Result<CheckResult>> CheckRunner::check_with(ReadView& read, const Check& check) {
+  if (check.is_sampled()) {
+    auto problem = co_await ask(check);
+    if (!problem) co_return failure(problem.error());
+    co_return CheckResult(with_say(check, *problem));
+  }
+  auto past = history_.find(&check);
+  if (past != history_.end()) {
+    co_await watch_->catch_up();
+    co_return CheckResult(with_say(check, past->second->problem()));
+  }
+  auto served = co_await with_served_kinds(check);
+  if (!served) co_return failure(served.error());
+  if (*served) {
+    // With its group, an unknown name is no mistake: somebody may still apply the definition.
+    for (const ObjectPath* object : objects_named_by(**served)) {
+      if (!object->custom && api::is_custom_resource(object->kind))
+        co_return CheckResult(with_say(check, no_such_kind(object->kind)));
+    }
+  }
+  const Check& current = *served ? **served : check;
+  auto done = co_await read.read(client_, current);
+  if (!done) co_return std::unexpected(done.error());
+  co_return CheckResult(with_say(check, evaluate(read.view(), current)), read.objects());
+}
+
+awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duration within, Instant deadline) {
+  ReadView read;
+  for (;;) {
+    auto found = co_await check_with(read, check);
+    if (found && found->problem.empty()) co_return Result<void>();
+    if (!found && found.error().code == 400) co_return failure(found.error());
+    std::string message = found ? found->problem : found.error().message;
+    Instant now = env_.clock.now();
+    if (now >= deadline) {
+      co_return failure(504, "Timeout", "not within " + format_duration(within) + ": " + message);
+    }
+    Duration pause = kMinInterval;
+    if (found) pause = std::max(pause, kIntervalPerObject * static_cast<std::int64_t>(found->objects_read));
+    if (check.is_sampled()) {
+      pause = kSampleInterval;
+    } else {
+      co_await flow_.changed().wait_until(env_, std::min(deadline, now + kPollInterval));
+    }
+    co_await sleep_until(env_, std::min(deadline, now + pause));
+  }
+}
+
+awaitable<Result<SpanCheck*>> CheckRunner::start_span(const Check& written, SpanCheck::Mode mode,
+                                                      std::function<void()> on_update) {
+  const auto served = co_await to_follow(written);
+  if (!served) co_return failure(served.error());
+  const Check& check = **served;
+  auto span = std::make_shared<SpanCheck>(check, mode, env_.clock);
+  if (check.is_sampled()) {
+    auto first = co_await ask(check);
+    if (!first && mode != SpanCheck::Mode::kFollow) co_return failure(first.error());
+    span->add_sample(first);
+    tasks_.spawn("sample a check", keep_sampling(span));
+  } else {
+    auto followed = co_await watch().follow(kinds_of(check));
+    if (!followed) co_return std::unexpected(followed.error());
+    co_await watch_->catch_up();
+    span->begin(watch_->view());
+    watch_->add(*span);
+  }
+  span->on_update(std::move(on_update));
+  spans_.push_back(span);
+  co_return span.get();
+}
+
+void CheckRunner::stop_span(SpanCheck* span) {
+  if (watch_) watch_->remove(*span);
+  spans_.remove_if([span](const auto& held) { return held.get() == span; });
+}
+
+awaitable<Result<void>> CheckRunner::wait_until_sustained(const Check& check, Duration span, Duration within,
+                                                          Instant deadline) {
+  Signal updated;
+  std::function<void()> notify = [&updated] { updated.notify(); };
+  auto started = co_await start_span(check, SpanCheck::Mode::kFollow, notify);
+  if (!started) co_return failure(started.error());
+  SpanCheck* followed = *started;
+  // Starting to follow takes time that must not count against the check.
+  deadline = std::max(deadline, env_.clock.now() + span);
+  // A guard, because this coroutine may be cancelled: the span must not call `notify` afterwards.
+  auto guard = std::unique_ptr<SpanCheck, std::function<void(SpanCheck*)>>(
+      followed, [this](SpanCheck* held) { stop_span(held); });
+  for (;;) {
+    Instant now = env_.clock.now();
+    auto since = followed->holds_since();
+    if (since && now >= *since + span) {
+      // Changes written in the meantime may not have arrived yet.
+      co_await catch_up();
+      if (followed->holds_since() == since) co_return Result<void>();
+      continue;
+    }
+    if (now >= deadline) break;
+    Instant next = since ? std::min(deadline, *since + span) : deadline;
+    co_await updated.wait_until(env_, next);
+  }
+  std::string why = followed->problem();
+  if (why.empty()) {
+    why = followed->last_failure().empty() ? "it became true too late" : "it last failed " + followed->last_failure();
+  }
+  co_return failure(504, "Timeout",
+                    "not for " + format_duration(span) + " without interruption within " + format_duration(within) +
+                        ": " + with_say(check, why));
+}
+
+awaitable<Result<void>> CheckRunner::judge_in_time(const NamedCheck& named, Duration at_least) {
+  Duration within = named.within.value_or(named.sustained.value_or(Duration::zero()));
+  Instant deadline = env_.clock.now() + std::max(within, at_least);
+  if (named.sustained) co_return co_await wait_until_sustained(named.check, *named.sustained, within, deadline);
+  if (within + at_least > Duration::zero()) co_return co_await wait_until_true(named.check, within, deadline);
+  auto found = co_await check_now(named.check);
+  if (!found) co_return failure(found.error());
+  if (!found->problem.empty()) co_return failure(500, "", found->problem);
+  co_return Result<void>();
+}
+
+awaitable<CheckOutcome> CheckRunner::judge(const NamedCheck& named, Duration at_least) {
+  CheckOutcome outcome;
+  outcome.name = named.name;
+  outcome.text = named.check.text;
+  outcome.line = named.line;
+  outcome.points = named.points;
+  outcome.started = env_.clock.wall();
+  auto judged = co_await judge_in_time(named, at_least);
+  outcome.ended = env_.clock.wall();
+  if (!judged) outcome.problem = judged.error().message;
+  co_return outcome;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,68 @@
+// Finds the CustomResourceDefinitions that the steps of a scenario apply, before the steps are parsed: a check may name
+// a kind that a later step defines. Declared in parse.hpp. Mistakes are left to the parsers.
+#include "clusters/spec/cluster_view.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/base/user_file.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/language/parse.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using api::member_of;
+using nlohmann::json;
+
+void add_definitions_of_file(const std::string& path, std::size_t step, Definitions& definitions) {
+  const auto text = read_referenced_file(path);
+  if (!text || !text->contains(kCustomResourceDefinitions.kind)) return;
+  const auto documents = parse_manifests(*text, path);
+  if (!documents) return;
+  for (const auto& document : *documents) definitions.add(document.value, step);
+}
+
+// The YAML reader bounds the depth.
+void add_applied_definitions(const std::string& scenario_path, const json& value, std::size_t step,
+                             Definitions& definitions) {
+  if (value.is_array()) {
+    for (const json& entry : value) add_applied_definitions(scenario_path, entry, step, definitions);
+  } else if (is_manifest_list(value)) {
+    add_applied_definitions(scenario_path, value["items"], step, definitions);
+  } else if (value.contains("kind")) {
+    definitions.add(value, step);
+  } else if (value.contains("inline")) {
+    add_applied_definitions(scenario_path, value["inline"], step, definitions);
+  } else if (const std::string file = text_at(value, {"file"}); !file.empty()) {
+    add_definitions_of_file(path_beside(scenario_path, file), step, definitions);
+  }
+}
+
+// Whether a create or load step makes definitions, whose names only the run will tell.
+bool makes_definitions(const json& spec, const json& step) {
+  return is_definition(member_of(step, "object")) ||
+         is_definition(member_of(member_of(spec, "templates"), text_at(step, {"template"})));
+}
+
+}  // namespace
+
+Definitions applied_definitions(const std::string& path, const json& scenario) {
+  const json& spec = member_of(scenario, "spec");
+  Definitions definitions;
+  definitions.is_open = member_of(spec, "cluster").contains("state");
+  const json& steps = member_of(spec, "steps");
+  for (std::size_t i = 0; steps.is_array() && i < steps.size(); ++i) {
+    const json& step = steps[i];
+    if (step.contains("refused")) continue;
+    add_applied_definitions(path, member_of(step, "apply"), i, definitions);
+    if (step.contains("exec") || makes_definitions(spec, member_of(step, "create")) ||
+        makes_definitions(spec, member_of(step, "load"))) {
+      definitions.is_open = true;
+    }
+    const auto patched = parse_object_path(text_at(step, {"patch", "object"}));
+    const bool is_of_definition = patched && find_served_kind(patched->kind) == find_served_kind("crd");
+    if (is_of_definition && at(step, {"patch", "with", "spec"})) definitions.note_patch(patched->name, i);
+  }
+  return definitions;
+}
+
+}  // namespace kubeloop::simulator

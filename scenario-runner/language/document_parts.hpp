@@ -1,0 +1,48 @@
+// Finds the steps and the members of spec in the YAML document of a scenario. For the lint passes, which read the
+// document itself instead of the parsed Scenario. Pointers into the document stay valid as long as the document.
+#pragma once
+#include <nlohmann/json.hpp>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenario-runner/language/source.hpp"
+
+namespace kubeloop::simulator {
+
+struct ListedStep {
+  std::string name;     // "wait"
+  std::string pointer;  // of the value: "/spec/steps/3/wait"
+  const nlohmann::json* value = nullptr;
+  int line = 0;
+
+  // The string at a key of the value; "" when there is none.
+  std::string text(const std::string& key) const;
+  // The integer at a key of the value; `otherwise` when there is none.
+  std::int64_t number(const std::string& key, std::int64_t otherwise) const;
+};
+
+std::vector<ListedStep> list_steps(const Source& source);
+
+// Whether the key is an option that every step may have: at, name, underFaults.
+bool is_step_option(const std::string& key);
+
+// The value of a key of spec; null when there is none.
+const nlohmann::json* find_in_spec(const Source& source, const std::string& key);
+
+// Calls see(pointer, value) for a value and, if that returns true, for all values inside it. Skips the contents of
+// "matches" and "with", which are patterns and patches, not part of the language. The YAML reader bounds the depth.
+template <class See>
+void visit(const nlohmann::json& value, const std::string& pointer, const See& see) {
+  if (!see(pointer, value)) return;
+  if (value.is_array()) {
+    for (std::size_t i = 0; i < value.size(); ++i) visit(value[i], pointer + "/" + std::to_string(i), see);
+  } else if (value.is_object()) {
+    for (const auto& [key, inner] : value.items()) {
+      if (key != "matches" && key != "with") visit(inner, pointer + "/" + escape_pointer(key), see);
+    }
+  }
+}
+
+}  // namespace kubeloop::simulator

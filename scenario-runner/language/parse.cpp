@@ -1,0 +1,214 @@
+// Parses a whole scenario file: metadata, labels, seed, times and horizon here, everything else with the other parsers
+// in parse.hpp. Also parses and formats durations.
+#include "scenario-runner/language/parse.hpp"
+
+#include <fmt/format.h>
+
+#include "libs/api/names.hpp"
+#include "libs/base/time.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/matrix.hpp"
+#include "scenario-runner/language/parse_check.hpp"
+#include "scenario-runner/language/run_size.hpp"
+#include "scenario-runner/language/workload.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+std::optional<Duration> parse_horizon(Source& source, Fields& spec) {
+  auto horizon = spec.duration("horizon");
+  if (horizon == Duration::zero()) {
+    source.fail("KL105", spec.pointer("horizon"), "\"horizon\" must be longer than zero");
+  }
+  return horizon;
+}
+
+void parse_times(Source& source, Fields& spec, Scenario& scenario) {
+  const json* times = spec.get("times");
+  if (!times) return;
+  scenario.runs_in_real_time = scenario.runs_in_virtual_time = false;
+  bool is_list = times->is_array() && !times->empty();
+  for (std::size_t i = 0; is_list && i < times->size(); ++i) {
+    if ((*times)[i] == "real") {
+      scenario.runs_in_real_time = true;
+    } else if ((*times)[i] == "virtual") {
+      scenario.runs_in_virtual_time = true;
+    } else {
+      is_list = false;
+    }
+  }
+  if (!is_list) {
+    std::string suggestion = times->is_string() ? "[" + times->get<std::string>() + "]" : "[real, virtual]";
+    source.fail("KL106", spec.pointer("times"), "\"times\" is a list of real and virtual, it is " + short_json(*times),
+                suggestion);
+  }
+}
+
+}  // namespace
+
+Scenario read_scenario(Source& source) {
+  Scenario scenario;
+  source.definitions = applied_definitions(source.path, source.document.value);
+  Fields root(source, source.document.value, "", "a scenario");
+  if (root.required_text("apiVersion") != "kubeloop.dev/v1")
+    source.fail("KL106", "/apiVersion", "apiVersion must be kubeloop.dev/v1", "kubeloop.dev/v1");
+  if (root.required_text("kind") != "Scenario") source.fail("KL106", "/kind", "kind must be Scenario", "Scenario");
+  static const json kEmpty = json::object();
+  root.require("metadata");
+  root.require("spec");
+  const json* metadata = root.get("metadata");
+  Fields meta(source, metadata ? *metadata : kEmpty, "/metadata", "metadata");
+  scenario.name = meta.required_text("name");
+  scenario.description = meta.text("description");
+  scenario.labels = parse_labels(source, meta, "labels");
+  meta.finish();
+  const json* body = root.get("spec");
+  Fields spec(source, body ? *body : kEmpty, "/spec", "spec");
+  auto seed = spec.integer("seed", 0, INT64_MAX);
+  scenario.seed = static_cast<std::uint64_t>(seed.value_or(1));
+  if (auto shuffle = spec.integer("shuffle", 0, INT64_MAX)) {
+    scenario.shuffle_seed = static_cast<std::uint64_t>(*shuffle);
+  }
+  parse_times(source, spec, scenario);
+  scenario.horizon = parse_horizon(source, spec);
+  spec.get("matrix");  // marks the key as known; expand_matrix has already read it
+  parse_templates(source, spec);
+  if (const json* cluster = spec.get("cluster")) parse_cluster(source, *cluster, "/spec/cluster", scenario);
+  const json* steps = spec.get("steps");
+  spec.require("steps");
+  if (steps) parse_steps(source, *steps, "/spec/steps", scenario);
+  if (const json* checks = spec.get("checks")) scenario.checks = parse_named_checks(source, *checks, "/spec/checks");
+  if (const json* faults = spec.get("faults")) {
+    scenario.faults = parse_planned_faults(source, *faults, "/spec/faults");
+  }
+  scenario.comes_to_rest = !spec.boolean("restless");
+  spec.finish();
+  root.finish();
+  if (const auto oversize = source.has_error() ? std::nullopt : find_oversize(scenario)) {
+    source.fail("KL105", fmt::format("/spec/steps/{}", oversize->step), oversize->message);
+  }
+  return scenario;
+}
+
+Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::string_view text,
+                                              const Settings& settings) {
+  auto document = read_scenario_document(path, text);
+  if (!document) return failure(400, "BadRequest", to_line(document.error()));
+  Source as_written(path, *document);
+  if (is_workload_file(document->value)) {
+    auto workloads = parse_workloads(as_written, settings);
+    if (auto error = as_written.first_error()) return failure(*error);
+    for (const auto& workload : workloads) {
+      const auto oversize = find_oversize(workload);
+      if (!oversize) continue;
+      return failure(
+          400, "BadRequest",
+          fmt::format("{}:{}: {}: {}", path, workload.steps[oversize->step].line, workload.name, oversize->message));
+    }
+    return workloads;
+  }
+  auto combinations = expand_matrix(as_written, settings);
+  if (auto error = as_written.first_error()) return failure(*error);
+  std::vector<Scenario> scenarios;
+  for (const auto& combination : combinations) {
+    Source source(path, combination.document);
+    Scenario scenario = read_scenario(source);
+    if (auto error = source.first_error()) return failure(*error);
+    scenario.parameters = combination.parameters;
+    scenario.name = name_with_parameters(scenario.name, scenario.parameters);
+    scenarios.push_back(std::move(scenario));
+  }
+  return scenarios;
+}
+
+Result<Scenario> parse_scenario(const std::string& path, std::string_view text) {
+  auto scenarios = parse_scenarios(path, text, {});
+  if (!scenarios) return std::unexpected(scenarios.error());
+  if (scenarios->size() != 1) {
+    return failure(
+        400, "BadRequest",
+        fmt::format("{}: its matrix has {} combinations, but only one is allowed here", path, scenarios->size()));
+  }
+  return std::move(scenarios->front());
+}
+
+Result<Scenario> load_scenario(const std::string& path) {
+  auto text = read_input_file(path);
+  if (!text) return std::unexpected(text.error());
+  return parse_scenario(path, *text);
+}
+
+Result<std::vector<Scenario>> load_scenarios(const std::string& path, const Settings& settings) {
+  auto text = read_input_file(path);
+  if (!text) return std::unexpected(text.error());
+  return parse_scenarios(path, *text, settings);
+}
+
+Result<Scenario> load_cluster_file(const std::string& path) {
+  const auto text = read_input_file(path);
+  if (!text) return failure(text.error());
+  const auto document = read_scenario_document(path, *text);
+  if (!document) return failure(400, "BadRequest", to_line(document.error()));
+  const json& value = document->value;
+  // A whole scenario is accepted too, and so is its key `cluster` alone.
+  std::string pointer = value.contains("cluster") && value.size() == 1 ? "/cluster" : "";
+  if (value.contains(json::json_pointer("/spec/cluster"))) pointer = "/spec/cluster";
+  Source source(path, *document);
+  Scenario scenario;
+  const json& given = value[json::json_pointer(pointer)];
+  const bool has_pod_ports = pointer != "/spec/cluster" && given.contains("podPorts");  // a scenario cannot have them
+  json cluster = given;
+  if (has_pod_ports) cluster.erase("podPorts");
+  parse_cluster(source, cluster, pointer, scenario);
+  if (has_pod_ports) parse_pod_ports(source, given["podPorts"], pointer + "/podPorts", scenario);
+  if (auto error = source.first_error()) return failure(*error);
+  return scenario;
+}
+
+std::map<std::string, std::string> parse_labels(Source& source, Fields& fields, const std::string& key) {
+  std::map<std::string, std::string> labels;
+  const auto* value = fields.get(key);
+  if (!value) return labels;
+  std::string pointer = fields.pointer(key);
+  if (!value->is_object() || value->size() > kMaxLabels) {
+    source.fail("KL103", pointer, fmt::format("\"{}\" is a mapping of at most {} strings", key, kMaxLabels));
+    return labels;
+  }
+  for (const auto& [name, text] : value->items()) {
+    std::string at = pointer + "/" + escape_pointer(name);
+    if (auto wrong = api::check_qualified_name(name); !wrong.empty()) {
+      source.fail_key(at, "\"" + name + "\" is not a valid label key: " + wrong.front());
+    } else if (!text.is_string()) {
+      source.fail("KL103", at, "the value of a label must be a string, it is " + short_json(text),
+                  text.is_structured() ? "" : "\"" + text.dump() + "\"");
+    } else if (auto bad = api::check_label_value(text.get<std::string>()); !bad.empty()) {
+      source.fail(at, "\"" + text.get<std::string>() + "\" is not a valid label value: " + bad.front());
+    } else {
+      labels[name] = text.get<std::string>();
+    }
+  }
+  return labels;
+}
+
+std::optional<Duration> parse_duration(std::string_view text) {
+  return parse_go_duration(text);
+}
+
+std::string format_duration(Duration duration) {
+  auto ns = duration.count();
+  if (ns % 1'000'000'000 != 0) {
+    if (ns % 1'000'000 == 0) return fmt::format("{}ms", ns / 1'000'000);
+    return fmt::format("{}us", ns / 1'000);
+  }
+  auto s = ns / 1'000'000'000;
+  if (s < 60) return fmt::format("{}s", s);
+  std::string out;
+  if (s >= 3600) out += fmt::format("{}h", s / 3600);
+  if (s % 3600 >= 60) out += fmt::format("{}m", s % 3600 / 60);
+  if (s % 60 != 0) out += fmt::format("{}s", s % 60);
+  return out;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,215 @@
+// A scenario file as plain data: the cluster, the steps, the checks and the faults. load_scenarios() reads a file and
+// validates all of it before anything runs. engine.hpp runs the steps; docs/scenarios.md describes the language.
+#pragma once
+#include <nlohmann/json.hpp>
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "clusters/faults/fault.hpp"
+#include "clusters/spec/cluster_spec.hpp"
+#include "clusters/spec/control_plane.hpp"
+#include "libs/base/result.hpp"
+#include "libs/base/time.hpp"
+#include "libs/os/images/image.hpp"
+#include "scenario-runner/language/check.hpp"
+#include "scenario-runner/language/object_template.hpp"
+
+namespace kubeloop::simulator {
+
+struct ApplyStep {
+  std::vector<nlohmann::json> objects;  // the manifests, in order
+  std::string from;                     // the file's name, or "inline"
+};
+struct WaitStep {
+  Check expected;
+  Duration within{};
+  std::optional<Duration> not_before;  // fails if the check holds earlier
+};
+struct AssertStep {
+  Check expected;
+};
+// always and never: checked in the background while the following steps run.
+struct InvariantStep {
+  Check check;
+  bool is_never = false;
+  std::optional<Duration> span;  // unset = until the end of the run
+};
+// The check must hold at some moment between this step and the end of the run.
+struct EventuallyStep {
+  Check check;
+};
+// Waits until the check has held for `span` without interruption.
+struct SustainedStep {
+  Check check;
+  Duration span{};
+  Duration within{};
+};
+struct NodeStep {
+  bool is_start = false;
+  std::string name;
+};
+struct ComponentStep {
+  bool is_start = false;
+  std::string name;   // see processes_of() in control_plane.hpp
+  std::string place;  // kill only: the named place at which it dies ("before-bind"); "" = immediately
+};
+struct SleepStep {
+  Duration duration{};
+};
+struct DeleteStep {
+  ObjectPath object;     // has no name when `is_bulk`
+  bool is_bulk = false;  // deletes all objects of the kind that `selector` matches
+  std::string selector;
+  bool is_eviction = false;  // asks for an eviction, which PodDisruptionBudgets may refuse
+  std::optional<std::int64_t> grace_period_seconds;
+  std::string propagation_policy;  // Background, Foreground or Orphan
+};
+struct PatchStep {
+  ObjectPath object;
+  nlohmann::json with;      // a strategic merge patch
+  std::string subresource;  // "" = the object itself
+};
+struct ScaleStep {
+  ObjectPath object;
+  std::int64_t replicas = 0;
+};
+// See undo_rollout in step_actions.hpp.
+struct UndoStep {
+  ObjectPath object;
+  std::int64_t to_revision = 0;  // 0 = the previous one
+};
+// See drain_node in step_actions.hpp.
+struct DrainStep {
+  std::string node;
+  Duration within{};
+  bool expects_blocked = false;  // passes only if PodDisruptionBudgets keep pods on the node
+};
+// Waits until the cluster has written nothing but background updates for `quiet`.
+struct BarrierStep {
+  Duration quiet{};
+  Duration within{};
+};
+// Creates the objects with the numbers 1 to `count`.
+struct CreateStep {
+  ObjectTemplate what;
+  std::int64_t count = 1;
+};
+// Creates objects one after the other for a while, and may delete them again.
+struct LoadStep {
+  enum class Distribution { kConstant, kPoisson, kUniform };
+  ObjectTemplate what;
+  std::int64_t arrivals = 1;  // average number in each `per`
+  Duration per = std::chrono::seconds(1);
+  Distribution distribution = Distribution::kConstant;
+  Duration length{};
+  std::optional<Duration> lifetime;  // unset = objects are not deleted
+  Duration lifetime_spread{};        // the lifetime varies by up to this much in both directions
+  bool is_in_background = false;
+  std::string user;  // who creates the objects; "" = the administrator
+};
+// Runs a program outside the cluster. Real time only.
+struct ExecStep : CommandCheck {};
+// Asks the scheduler about a pod, like `kubeloop explain`. The report shows the answer.
+struct ExplainStep {
+  std::string target;  // of the request to the scheduler
+  TextCheck expected;
+};
+// Injects a fault.
+struct FaultStep {
+  Fault fault;
+};
+// Ends all faults, then waits until the cluster has become quiet.
+struct HealStep {
+  Duration within{};
+};
+
+// An operation of a workload of scheduler_perf (simulator/perf/).
+struct PerfOperation;
+struct PerfStep {
+  std::shared_ptr<const PerfOperation> operation;
+};
+
+// Whether a step works in real time, in virtual time or in both.
+enum class StepTime { kBoth, kReal, kVirtual };
+
+// The answer of a server that refuses a request.
+struct Refusal {
+  int code = 0;         // the HTTP status
+  std::string message;  // a part of it
+};
+
+struct Step {
+  std::string text;  // generated description: "wait until pod/default/web is Ready, within 30s"
+  int line = 0;
+  std::string name;            // given by the author, for reports; may be empty
+  std::optional<Duration> at;  // earliest start, counted from the start of the first step
+  StepTime time = StepTime::kBoth;
+  bool is_skipped_under_faults = false;  // underFaults: false
+  std::optional<Refusal> refusal;        // passes only if the server refuses the request in this way
+  std::variant<ApplyStep, WaitStep, AssertStep, InvariantStep, EventuallyStep, SustainedStep, NodeStep, ComponentStep,
+               SleepStep, DeleteStep, BarrierStep, PatchStep, ScaleStep, UndoStep, DrainStep, CreateStep, LoadStep,
+               ExecStep, ExplainStep, FaultStep, PerfStep, HealStep>
+      action;
+};
+
+// A timeout or period of Kubernetes that the scenario shortens.
+struct Timing {
+  std::string name;  // node-monitor-grace-period, ...
+  Duration value{};
+};
+
+struct Scenario {
+  std::string name;
+  std::string description;
+  std::map<std::string, std::string> labels;
+  // The values of the matrix's parameters in this combination; `name` contains them too: "web[replicas=3]".
+  std::vector<std::pair<std::string, std::string>> parameters;
+  std::uint64_t seed = 1;
+  std::optional<std::uint64_t> shuffle_seed;  // virtual time: runs ready tasks in an order drawn from this seed
+  bool runs_in_real_time = true;
+  bool runs_in_virtual_time = true;
+  std::optional<Duration> horizon;  // virtual time: the run fails when it takes longer
+  int nodes = 3;                    // without those in pools; named node-1 to node-N
+  std::vector<NodePool> node_pools;
+  std::map<std::string, ComponentSetup> components;  // by name; components with default setup are missing
+  ControlPlane control_plane;
+  bool is_kubeadm = false;  // it has the node `controlplane` too, with static pods and add-ons
+  kubelet_sim::ImageRules behaviours;
+  StateFile state;
+  bool starts_cold = false;  // the first step does not wait until the cluster is ready
+  // Faults that are injected while the steps run.
+  std::vector<PlannedFault> faults;
+  // Whether the cluster must become and stay quiet after the last step.
+  bool comes_to_rest = true;
+  std::vector<Timing> real_timings;  // used in real time only
+  std::vector<Step> steps;
+  std::vector<NamedCheck> checks;  // judged after the last step
+};
+
+// The values that --set gives to parameters of the matrix: name -> value as typed.
+using Settings = std::map<std::string, std::string>;
+
+// Parse a scenario file and return one scenario for each combination of its matrix. Manifest files that it names are
+// read relative to `path`. Errors are 400 with path:line:column; the load functions also return those of
+// read_input_file.
+Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::string_view text, const Settings& settings);
+Result<std::vector<Scenario>> load_scenarios(const std::string& path, const Settings& settings);
+// The same for a file with only one combination; 400 when there are several.
+Result<Scenario> parse_scenario(const std::string& path, std::string_view text);
+Result<Scenario> load_scenario(const std::string& path);
+
+// Reads a cluster file, which contains what spec.cluster of a scenario contains. The result has no steps.
+Result<Scenario> load_cluster_file(const std::string& path);
+
+// Durations in Go's notation: "10s", "1m30s", "500ms". nullopt when malformed or negative.
+std::optional<Duration> parse_duration(std::string_view text);
+std::string format_duration(Duration duration);
+
+}  // namespace kubeloop::simulator

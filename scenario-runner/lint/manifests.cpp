@@ -1,0 +1,230 @@
+// Lint pass for manifests: checks them against the schema of their kind and with the API server's own validation.
+#include "scenario-runner/lint/lint_passes.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "apiserver/kinds/metadata.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
+#include "libs/api/codec/json.hpp"
+#include "libs/api/schema/custom_groups.hpp"
+#include "libs/base/user_file.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/language/object_template.hpp"
+#include "scenario-runner/lint/custom_schemas.hpp"
+#include "scenario-runner/lint/schema_walk.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+// Returns null for kinds that are not served, since nobody can create their objects.
+const api::KindInfo* find_kind(const std::string& api_version, const std::string& kind) {
+  auto slash = api_version.find('/');
+  std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
+  std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
+  const auto* info = api::Schema::builtin().find_kind(group, version, kind);
+  return info && info->is_served ? info : nullptr;
+}
+
+void report_unknown_kind(Source& source, const std::string& pointer, const std::string& api_version,
+                         const std::string& kind) {
+  std::vector<std::string> kinds;
+  for (const auto& info : api::Schema::builtin().kinds()) {
+    if (!info->is_served) continue;
+    if (info->kind == kind) {
+      return source.fail("KL202", pointer + "/apiVersion", kind + " is not a kind of " + api_version,
+                         info->api_version());
+    }
+    kinds.push_back(info->kind);
+  }
+  for (const auto& custom : source.definitions.all()) {
+    if (custom->info.kind == kind) {
+      return source.fail("KL202", pointer + "/apiVersion", kind + " is not a kind of " + api_version,
+                         custom->info.api_version());
+    }
+    kinds.push_back(custom->info.kind);
+  }
+  source.fail("KL202", pointer + "/kind", "no kind \"" + kind + "\" in " + api_version, did_you_mean(kind, kinds));
+}
+
+// The manifest of the first object that the template creates.
+json first_object(json value) {
+  if (value.is_string()) return numbered(value.get_ref<const std::string&>(), 1);
+  if (value.is_structured()) {
+    for (auto& inner : value) inner = first_object(std::move(inner));
+  }
+  return value;
+}
+
+// Fields to which the API server allocates free addresses and ports, which lint does not know.
+bool is_allocated(const std::string& field) {
+  return field.starts_with("spec.clusterIP") || field.starts_with("spec.ipFamil") ||
+         field.starts_with("spec.healthCheckNodePort") || field.ends_with(".nodePort");
+}
+
+// "spec.containers[0].name" or "data[a.b]", as the server names fields, as a JSON pointer.
+std::string pointer_of_field(const std::string& field) {
+  std::string pointer, step;
+  auto end_step = [&] {
+    if (!step.empty()) pointer += "/" + escape_pointer(step);
+    step.clear();
+  };
+  for (std::size_t i = 0; i < field.size(); ++i) {
+    if (field[i] == '.') {
+      end_step();
+    } else if (field[i] == '[') {
+      end_step();
+      auto end = field.find(']', i);
+      if (end == std::string::npos) break;
+      step = field.substr(i + 1, end - i - 1);
+      end_step();
+      i = end;
+    } else {
+      step += field[i];
+    }
+  }
+  end_step();
+  return pointer;
+}
+
+struct FieldRefusal {
+  std::string pointer;  // in the manifest
+  std::string field;    // as the server names it: "spec.containers[0].name"
+  std::string message;
+};
+
+// Why the API server would refuse to create the object: runs the server's own defaulting and validation. Ignores rules
+// that depend on other objects, such as quotas.
+std::vector<FieldRefusal> find_refusals(const api::KindInfo& kind, const json& manifest) {
+  std::vector<FieldRefusal> refusals;
+  auto decoded = api::decode_document(api::Schema::builtin(), kind, manifest);
+  if (!decoded) {
+    refusals.push_back({"", "", decoded.error().message});
+    return refusals;
+  }
+  json object = std::move(decoded->object);
+  if (kind.type) api::apply_defaults(*kind.type, object);
+  const auto& strategy = apiserver::find_strategy(kind);
+  json& metadata = object["metadata"];
+  if (!metadata.is_object()) metadata = json::object();
+  if (kind.is_namespaced && !metadata.contains("namespace")) metadata["namespace"] = "default";
+  if (strategy.set_defaults) strategy.set_defaults(object);
+  apiserver::wipe_system_fields(object);
+  Rng uids(1);
+  apiserver::fill_system_fields(object, strategy, WallTime(), uids);
+  apiserver::prepare_create(kind, strategy, object);
+  for (const auto& error : apiserver::validate_write({kind, kind, strategy, object}).errors) {
+    if (strategy.allocate && is_allocated(error.field)) continue;
+    refusals.push_back({pointer_of_field(error.field), error.field, error.message});
+  }
+  return refusals;
+}
+
+// The manifest as the server gets it.
+json as_sent(json manifest, bool is_template) {
+  if (!is_template) return manifest;
+  manifest = first_object(std::move(manifest));
+  if (!manifest["metadata"].is_object()) manifest["metadata"] = json::object();
+  if (!manifest["metadata"].contains("name")) manifest["metadata"]["name"] = "x";
+  return manifest;
+}
+
+void report_refusal(Source& source, const std::string& pointer, const std::string& kind, const FieldRefusal& refusal) {
+  std::string field = refusal.field.empty() ? kind : refusal.field + " of a " + kind;
+  source.fail("KL217", pointer + refusal.pointer, "the server refuses " + field + ": " + refusal.message);
+}
+
+void check_server_rules(Source& source, const std::string& pointer, const api::KindInfo& kind, const json& manifest,
+                        bool is_template) {
+  for (const auto& refusal : find_refusals(kind, as_sent(manifest, is_template)))
+    report_refusal(source, pointer, kind.kind, refusal);
+}
+
+// Where a manifest stands in the scenario.
+struct ManifestPlace {
+  bool is_template = false;  // it may contain "{i}" in its strings and needs no name
+  std::size_t step = Definitions::kLastStep;
+  CustomSchemas* schemas = nullptr;
+};
+
+void check_custom_manifest(Source& source, const std::string& pointer, const CustomKindPtr& kind, const json& manifest,
+                           const ManifestPlace& place) {
+  const std::string& name = kind->info.kind;
+  if (kind->step > place.step && !source.definitions.is_open) {
+    return source.fail("KL202", pointer + "/kind", "the definition of " + name + " is applied only by a later step");
+  }
+  if (!source.definitions.is_schema_known(*kind, place.step)) return;
+  SchemaWalk(source, Document::kManifest, name).check(pointer, place.schemas->type_of(kind), manifest);
+  if (source.has_error_at(pointer)) return;
+  for (const auto& cause : place.schemas->find_refusals(kind, as_sent(manifest, place.is_template))) {
+    const std::string field = cause.field == "<nil>" ? "" : cause.field;
+    if (cause.reason == "FieldValueUnknown") {
+      source.fail_key("KL203", pointer + pointer_of_field(field), name + " has no field " + field);
+    } else {
+      report_refusal(source, pointer, name, {pointer_of_field(field), field, cause.message});
+    }
+  }
+}
+
+void check_manifest(Source& source, const std::string& pointer, const json& manifest, const ManifestPlace& place) {
+  if (!manifest.is_object()) return;
+  for (const char* key : {"apiVersion", "kind"}) {
+    if (!manifest.contains(key)) return;  // already reported by the parser
+    if (manifest[key].is_string()) continue;
+    return source.fail("KL204", pointer + "/" + key, std::string(key) + " of a manifest must be a string");
+  }
+  std::string api_version = manifest["apiVersion"].get<std::string>();
+  std::string name = manifest["kind"].get<std::string>();
+  const auto custom = source.definitions.find(api_version, name, place.step);
+  const auto* kind = custom ? &custom->info : find_kind(api_version, name);
+  if (!kind && source.definitions.is_open && api::is_custom_group(api::group_of(api_version))) return;
+  if (!kind) return report_unknown_kind(source, pointer, api_version, name);
+  auto metadata = manifest.value("metadata", json::object());
+  if (!kind->is_namespaced && metadata.is_object() && metadata.contains("namespace")) {
+    source.fail_key("KL210", pointer + "/metadata/namespace", "a " + name + " belongs to no namespace");
+  }
+  if (custom) return check_custom_manifest(source, pointer, custom, manifest, place);
+  if (kind->type) SchemaWalk(source, Document::kManifest, name).check(pointer, *kind->type, manifest);
+  if (!source.has_error_at(pointer)) check_own_template(source, pointer, name, manifest);
+  if (!source.has_error_at(pointer)) check_server_rules(source, pointer, *kind, manifest, place.is_template);
+}
+
+void check_file(Source& source, const std::string& name, const ManifestPlace& place) {
+  std::string path = path_beside(source.path, name);
+  auto text = read_referenced_file(path);
+  auto documents =
+      text ? parse_manifests(*text, path) : Result<std::vector<api::YamlDocument>>(std::unexpected(Status()));
+  if (!documents) return;  // already reported by the parser
+  for (const auto& document : *documents) {
+    Source inner(path, document);
+    inner.definitions = source.definitions;
+    check_manifest(inner, "", document.value, place);
+    for (auto& finding : inner.findings()) source.add(std::move(finding));
+  }
+}
+
+}  // namespace
+
+void check_manifests(Source& source) {
+  CustomSchemas schemas;
+  visit(source.document.value, "", [&source, &schemas](const std::string& pointer, const json& value) {
+    if (!value.is_object() || !pointer.starts_with("/spec/")) return true;
+    if (pointer == "/spec/cluster") return false;  // the scheduler's configuration only looks like a manifest
+    if (pointer.starts_with("/spec/steps/") && value.contains("refused")) return false;  // it may be wrong
+    bool is_template = !pointer.starts_with("/spec/steps/") || pointer.ends_with("/object");
+    if (!is_template && is_manifest_list(value)) return true;
+    const ManifestPlace place{is_template, step_at(pointer), &schemas};
+    if (value.contains("apiVersion") && value.contains("kind")) {
+      check_manifest(source, pointer, value, place);
+      return false;
+    }
+    auto file = value.find("file");
+    if (file != value.end() && file->is_string()) check_file(source, file->get<std::string>(), place);
+    return true;
+  });
+}
+
+}  // namespace kubeloop::simulator

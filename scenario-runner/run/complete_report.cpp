@@ -1,0 +1,121 @@
+// Fills in the parts of a report that are the same for runs in virtual and in real time. Declared in run_scenario.hpp.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+
+#include "clusters/flow/flow_record.hpp"
+#include "clusters/flow/object_record.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+template <class... Kinds>
+bool is_step_of_kind(const Step& step) {
+  return (std::holds_alternative<Kinds>(step.action) || ...);
+}
+
+// Without a name from its author, a step needs one only if its writes do not speak for it.
+std::optional<Sentence> sentence_about(const Step& step, const StepOutcome& outcome) {
+  // The flow log has whole microseconds.
+  const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
+  if (is_step_of_kind<WaitStep, AssertStep, SustainedStep>(step)) {
+    if (step.name.empty() || outcome.verdict != Verdict::kPassed) return std::nullopt;
+    return Sentence{outcome.ended, "the scenario", "confirms: " + step.name};
+  }
+  if (!step.name.empty()) return Sentence{started, "the scenario", "says: " + step.name, outcome.next_event};
+  if (!is_step_of_kind<NodeStep, ComponentStep, FaultStep, HealStep, ExecStep, DrainStep, UndoStep>(step))
+    return std::nullopt;
+  return Sentence{started, "the scenario", "says: " + step.text, outcome.next_event};
+}
+
+std::optional<ToldSwitch> switch_by(const Step& step, const StepOutcome& outcome) {
+  if (outcome.verdict != Verdict::kPassed) return std::nullopt;
+  const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
+  const std::string said = step.name.empty() ? "says: " + step.text : "";
+  if (const auto* node = std::get_if<NodeStep>(&step.action))
+    return ToldSwitch{started, "nodes/" + node->name, node->is_start, outcome.next_event, said};
+  const auto* component = std::get_if<ComponentStep>(&step.action);
+  if (!component || !component->place.empty()) return std::nullopt;
+  return ToldSwitch{started, component->name, component->is_start, outcome.next_event, said};
+}
+
+}  // namespace
+
+StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scenario, const std::string& store) {
+  StoryFrame frame{.store = store, .first_step = WallTime::max()};
+  auto next = scenario.steps.begin();
+  for (const auto& outcome : steps) {
+    frame.first_step =
+        std::min<WallTime>(frame.first_step, std::chrono::floor<std::chrono::microseconds>(outcome.started));
+    const auto step = std::ranges::find(next, scenario.steps.end(), outcome.text, &Step::text);
+    if (step == scenario.steps.end()) continue;
+    next = step + 1;
+    if (outcome.is_skipped) continue;
+    if (auto sentence = sentence_about(*step, outcome)) frame.outside.push_back(std::move(*sentence));
+    if (auto switched = switch_by(*step, outcome)) frame.switches.push_back(std::move(*switched));
+    if (step->refusal && outcome.verdict == Verdict::kPassed) {
+      const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
+      frame.refusals.push_back({started, outcome.ended, step->refusal->code, outcome.refusal});
+    }
+  }
+  return frame;
+}
+
+void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecord& flow, const ObjectRecord& objects,
+                     Detail detail, WallTime since) {
+  // The log is ordered by time.
+  std::span<const FlowEvent> events(flow.events());
+  auto first = std::ranges::find_if(events, [since](const FlowEvent& event) { return event.time >= since; });
+  events = events.subspan(static_cast<std::size_t>(first - events.begin()));
+  if (detail != Detail::kSteps) {
+    report.story = build_story(events, objects, frame.store);
+    report.plain_story = tell_story(events, objects, frame);
+    report.pods = pod_phases(events, objects);
+  }
+  if (detail == Detail::kObjects) {
+    report.objects = object_histories(events, objects);
+    std::vector<Sentence> faults;
+    for (const auto& fault : report.faults) faults.push_back({fault.time, "a fault", "begins: " + fault.text, 0});
+    report.stage = record_stage(events, objects, frame, faults);
+  }
+  report.flow_events = events.size();
+  report.is_truncated = flow.is_full() || objects.is_full();
+  if (!events.empty()) report.began = events.front().time;
+  for (const auto& step : report.steps) {
+    if (step.verdict != Verdict::kPassed)
+      report.message = fmt::format("line {}: {}: {}", step.line, step.text, step.message);
+  }
+  for (const auto& check : report.checks) {
+    if (!check.is_passed() && report.message.empty()) report.message = "check " + check.name + ": " + check.problem;
+  }
+}
+
+void note_begun_step(std::vector<StepOutcome>& steps, const Step& step, WallTime now) {
+  if (!steps.empty()) {
+    steps.back().verdict = Verdict::kPassed;
+    steps.back().message.clear();
+    steps.back().ended = now;
+  }
+  steps.push_back({step.text, step.line, Verdict::kError, kInterruptedMessage, now, now});
+}
+
+void note_outcome(RunReport& report, ScenarioOutcome outcome) {
+  report.verdict = outcome.verdict;
+  report.steps = std::move(outcome.steps);
+  report.checks = std::move(outcome.checks);
+  report.skipped_checks = std::move(outcome.skipped_checks);
+}
+
+void note_unrun_steps(RunReport& report, const Scenario& scenario) {
+  // The steps of an interrupted run lack those that were skipped, so their number does not say where it ended.
+  auto next = scenario.steps.begin();
+  for (const auto& outcome : report.steps) {
+    const auto step = std::ranges::find(next, scenario.steps.end(), outcome.text, &Step::text);
+    if (step != scenario.steps.end()) next = step + 1;
+  }
+  for (; next != scenario.steps.end(); ++next) report.unrun.push_back({next->text, next->line});
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,157 @@
+// Runs a scenario against real daemons and reports the result. Declared in run_scenario.hpp.
+#include "scenario-runner/run/run_scenario.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <boost/asio/cancellation_state.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <exception>
+
+#include "clusters/cluster/process_cluster.hpp"
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/credentials.hpp"
+#include "clusters/launcher/several_hubs.hpp"
+#include "libs/base/cancellable.hpp"
+#include "libs/base/task_group.hpp"
+#include "scenario-runner/language/workload.hpp"
+#include "scenario-runner/views/story/object_recorder.hpp"
+#include "scenario-runner/views/ui/answers.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+// After the last step, waits this long for the events that it has caused to reach the flow log.
+constexpr Duration kRealSettle = std::chrono::milliseconds(300);
+
+Verdict verdict_of(const Status& status) {
+  if (status.reason == "AddressInUse") return Verdict::kInUse;
+  return status.code == 504 ? Verdict::kTimeout : Verdict::kError;
+}
+
+void report_step(const RealRunOptions& options, const std::string& text) {
+  if (options.progress) options.progress(text);
+}
+
+struct Started {
+  ClusterDirectory directory;
+  ClusterRecord record;
+};
+
+awaitable<Result<Started>> find_or_start_cluster(const Env& env, boost::asio::io_context& context,
+                                                 const Scenario& scenario, const RealRunOptions& options) {
+  std::string name = options.on.empty() ? fmt::format("run-{}", getpid()) : options.on;
+  auto directory = ClusterDirectory::of(name);
+  if (!directory) co_return failure(directory.error());
+  Started started{*directory, {}};
+  if (!options.on.empty()) {
+    auto record = directory->read();
+    if (!record) co_return failure(record.error());
+    started.record = std::move(*record);
+    co_return started;
+  }
+  UpOptions up = up_options_of(scenario);
+  up.components["apiserver"].flags.push_back({"call-webhook-urls", "false"});  // as in virtual time
+  up.store.etcd = options.etcd;
+  if (!options.etcd.servers.empty()) {
+    up.store.etcd_members.reset();
+    up.store.etcd.prefix = fmt::format("/kubeloop/{}-{}", name, env.clock.wall().time_since_epoch().count());
+  }
+  up.dies_with_parent = !options.keeps_cluster;
+  up.rejoins_elections = false;
+  up.seed = options.seed;
+  up.bin_dir = options.bin_dir;
+  Progress progress = options.progress;
+  if (!progress) progress = [](const std::string&) {};
+  auto record = co_await start_cluster(env, context, *directory, up, progress);
+  if (!record) {
+    ClusterRecord nothing;
+    auto removed = directory->remove(nothing);
+    co_return failure(record.error());
+  }
+  started.record = std::move(*record);
+  co_return started;
+}
+
+// A log that does not come at once is left out, with all that follow.
+awaitable<void> fetch_logs(const Env& env, http::Transport& hub, std::vector<RecordedLog>& logs) {
+  for (auto& log : logs) {
+    auto fetching = fetch_shown_log(hub, log.namespace_, log.pod, log.container);
+    const auto text = co_await with_deadline(env, 1s, std::move(fetching));
+    if (!text) co_return;
+    log.text = text->value_or("");
+  }
+}
+
+}  // namespace
+
+awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_context& context, Scenario scenario,
+                                          RealRunOptions options) {
+  RealRunResult result;
+  RunReport& report = result.report;
+  report.scenario = scenario.name;
+  report.description = scenario.description;
+  report.seed = options.seed;
+  report.began = env.clock.wall();
+  if (options.on.empty()) report.shortened = scenario.real_timings;
+  note_unrun_steps(report, scenario);  // corrected once steps have run
+  auto started = co_await find_or_start_cluster(env, context, scenario, options);
+  if (!started) {
+    report.verdict = verdict_of(started.error());
+    report.message = started.error().message;
+    co_return result;
+  }
+  auto admin = connect_to_hub(env, context, started->directory.file("credentials/admin.conf"));
+  if (!admin) {
+    report.verdict = verdict_of(admin.error());
+    report.message = admin.error().message;
+    co_return result;
+  }
+  bool owns = options.on.empty() && !options.keeps_cluster;
+  ProcessCluster cluster(env, context, started->directory, started->record, std::move(*admin), owns);
+  WallTime since = options.on.empty() ? WallTime{} : report.began;  // a running cluster has a history before this run
+  TaskGroup readers(env);
+  FlowRecord flow(env, is_perf_workload(scenario) ? FlowInterest::kCommits : FlowInterest::kEverything);
+  ObjectRecord objects;
+  ObjectRecorder recorder(env, cluster.admin(), objects);
+  FaultDriver faults(env, cluster);
+  std::exception_ptr error;
+  try {
+    auto hubs = connect_to_apiservers(env, context, started->directory, started->record);
+    if (!hubs) throw std::runtime_error(hubs.error().message);
+    readers.spawn("flow log", record_flow_of(env, std::move(*hubs), flow));
+    if (options.detail != Detail::kSteps) co_await recorder.start(readers, options.on.empty());
+    std::function<void(const Step&)> on_step = [&](const Step& step) {
+      note_begun_step(report.steps, step, env.clock.wall());
+      report_step(options, step.text);
+    };
+    StepContext context{env, cluster, flow, faults, WaitPolicy()};
+    context.progress = options.step_progress;
+    if (options.on.empty() && !scenario.starts_cold) {
+      auto ready = co_await wait_until_ready(env, cluster.admin(), scenario);
+      if (!ready) throw std::runtime_error(ready.error().message);
+    }
+    auto outcome = co_await run_steps(context, scenario, on_step);
+    co_await sleep_for(env, kRealSettle);
+    note_outcome(report, std::move(outcome));
+  } catch (...) {
+    error = std::current_exception();
+    report.verdict = Verdict::kError;
+  }
+  report.unrun.clear();
+  note_unrun_steps(report, scenario);
+  complete_report(report, frame_of(report.steps, scenario, cluster.store_name()), flow, objects, options.detail, since);
+  if (error && options.on_interruption) options.on_interruption(report);
+  // Cleans up even when the run is interrupted, so that no process or file of a private cluster remains.
+  co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());
+  if (!error) co_await fetch_logs(env, cluster.admin(), report.stage.logs);
+  readers.stop();
+  co_await readers.join();
+  co_await faults.stop();
+  co_await cluster.stop();
+  if (error) std::rethrow_exception(error);
+  if (options.keeps_cluster && options.on.empty()) result.kept_cluster = started->directory.name();
+  co_return result;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,210 @@
+// Sets up a cluster in virtual time, runs a scenario on it and reports the result. virtual_run.cpp has the phases of
+// the run. Declared in run_scenario.hpp.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "clusters/import/import.hpp"
+#include "clusters/observe/observer.hpp"
+#include "clusters/schedulers/scheduler_program.hpp"
+#include "clusters/schedulers/verdicts.hpp"
+#include "clusters/sim_loop.hpp"
+#include "clusters/spec/component_options.hpp"
+#include "libs/base/invariant.hpp"
+#include "libs/base/printable.hpp"
+#include "scenario-runner/language/run_size.hpp"
+#include "scenario-runner/run/size_guard.hpp"
+#include "scenario-runner/run/virtual_run.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+// The virtual time that an aborted run has for stopping its components.
+constexpr Duration kStopTime = std::chrono::minutes(10);
+
+// Records the states of the objects when the report needs them.
+struct Recording final : Observer {
+  void committed(const apiserver::Change& change, Instant) override { objects.take_change(change); }
+  ObjectRecord objects;
+};
+
+VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRunOptions& options) {
+  VirtualClusterOptions out;
+  out.machines = machines_of(scenario);
+  out.components = scenario.components;
+  out.plane = scenario.control_plane;
+  out.steering = options.steering;
+  out.kill = options.kill;
+  out.hold_first_binding = options.hold_first_binding;
+  out.throws_at = options.throws_at;
+  out.fidelity = options.fidelity;
+  out.medium = options.medium;
+  bool has_plan = options.draws_faults || !options.faults.value_or(scenario.faults).empty();
+  bool has_steps = std::ranges::any_of(scenario.steps,
+                                       [](const Step& step) { return std::holds_alternative<FaultStep>(step.action); });
+  out.has_faults = has_plan || has_steps;
+  out.restarts_dead = has_plan;
+  return out;
+}
+
+// The run of an imported cluster is mostly the scheduling of its Pending pods, so these are its progress. Only for a
+// run that hears the decisions anyway: doing so takes them out of the flow log.
+void count_decisions(VirtualClusterOptions& cluster, const StepProgress& progress) {
+  const std::int64_t pending = std::ranges::count_if(cluster.objects, [](const apiserver::Change& change) {
+    return change.key.starts_with("/registry/pods/") && !change.object->text().contains(R"("nodeName":)");
+  });
+  cluster.steering.review = [inner = cluster.steering.review, progress, pending, done = std::int64_t{0}](
+                                const auto& attempt, auto& verdict) mutable {
+    inner(attempt, verdict);
+    if (done < pending) progress(++done, pending);
+  };
+}
+
+// A safety violation outweighs any other verdict.
+void add_violations(const Checkers& checkers, const SimLoop& loop, RunReport& report) {
+  const Violation* first = checkers.first();
+  if (!first) return;
+  report.verdict = Verdict::kSafety;
+  WallTime zero = loop.wall() - (loop.now() - Instant{});  // the report may start later, with its first event
+  WallTime when = zero + (first->at - Instant{});
+  report.violation = ReportedViolation{first->checker, first->text, first->revision, when};
+  report.message = first->checker + ": " + first->text;
+  if (checkers.count() > 1) report.message += fmt::format(" (and {} more)", checkers.count() - 1);
+}
+
+Result<StartState> start_state_of(const Scenario& scenario) {
+  if (scenario.state.path.empty()) return StartState();
+  const auto rescheduled = rescheduled_names(scenario.state, scheduler_setup(scenario.components));
+  auto start = rescheduled ? load_start_state(scenario.state, {*rescheduled}) : failure(rescheduled.error());
+  if (start && rescheduled->empty()) start->timeline.clear();
+  return start;
+}
+
+void start_from(StartState& start, const Spectator& spectator, VirtualClusterOptions& cluster) {
+  cluster.objects = std::move(start.objects);
+  cluster.orders_by_creation = start.header.is_by_arrival();
+  cluster.steering.ends_victims = start.header.is_by_arrival() && cluster.is_off("kubelet-sim");
+  if (spectator.on_progress && cluster.steering.review) count_decisions(cluster, spectator.on_progress);
+}
+
+RunReport empty_report(const Scenario& scenario, const VirtualRunOptions& options) {
+  RunReport report;
+  report.scenario = scenario.name;
+  report.description = scenario.description;
+  report.is_virtual = true;
+  report.seed = options.seed;
+  report.shuffle_seed = options.shuffle_seed;
+  return report;
+}
+
+RunReport with_error(RunReport report, const Status& error) {
+  report.verdict = Verdict::kError;
+  report.message = error.message;
+  return report;
+}
+
+RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
+  RunReport report = empty_report(scenario, options);
+  const bool is_imported = !scenario.state.path.empty();
+  auto start = start_state_of(scenario);
+  if (!start) return with_error(std::move(report), start.error());
+  Timeline timeline(std::move(start->timeline));
+  SimLoop loop(options.shuffle_seed);
+  if (start->taken_at > loop.wall() || timeline.length() > Duration::zero()) loop.begin_at(start->taken_at);
+  if (options.begins_at) loop.begin_at(*options.begins_at);
+  NoFaults no_faults;
+  note_seed(options.seed);
+  Rng rng(options.seed);
+  Env env(loop.executor(), loop, rng, Log(), no_faults);
+  report.began = loop.wall();
+  Checkers checkers(loop.wall(), scenario.control_plane.has_etcd);
+  Recording recording;
+  SizeGuard size(kMaxRunPods, kMaxRunObjects);
+  Observers observers;
+  observers.add(size);
+  // The checkers judge a history from its beginning, and a real cluster may well break their rules.
+  if (options.has_checkers && !is_imported) observers.add(checkers);
+  if (options.detail != Detail::kSteps) observers.add(recording);
+  for (Observer* observer : std::initializer_list<Observer*>{options.observer, options.commit_observer, &timeline}) {
+    if (observer) observers.add(*observer);
+  }
+  {
+    auto chosen = cluster_options(scenario, options);
+    start_from(*start, options.spectator, chosen);
+    chosen.observer = &observers;
+    chosen.observes_requests = options.observer || options.has_checkers || options.detail != Detail::kSteps;
+    VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));
+    TaskGroup driver(env);
+    VirtualRun run(loop, env, cluster, checkers, recording.objects, scenario, options, report, std::move(at_end));
+    run.set_timeline(timeline);
+    driver.spawn("scenario", run.drive());
+    Instant horizon = Instant{} + scenario.horizon.value_or(options.horizon) * options.patience + options.lasts;
+    horizon += timeline.length();
+    if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
+    auto is_over = [&] {
+      if (options.spectator.has_quit && options.spectator.has_quit()) return true;
+      if (size.is_exceeded()) return true;
+      return run.is_done() || driver.live() == 0 || !cluster.defect().empty() || checkers.count() > 0;
+    };
+    bool is_done = loop.run_until(horizon, is_over);
+    report.virtual_time = loop.now() - Instant{};
+    if (!run.is_done()) {
+      report.verdict = is_done ? Verdict::kError : Verdict::kTimeout;
+      report.message = is_done ? "the scenario's driver failed" : "the virtual clock reached its horizon";
+      if (!cluster.defect().empty()) report.message = cluster.defect();
+      if (size.is_exceeded()) report.message = size.message();
+      if (options.spectator.has_quit && options.spectator.has_quit()) report.message = kInterruptedMessage;
+      loop.on_jump(nullptr);
+      driver.stop();
+      loop.run_until(horizon + kStopTime, [&] { return driver.live() == 0; });
+    }
+    loop.run_ready();
+    report.loop_steps = loop.steps();
+  }
+  add_violations(checkers, loop, report);
+  note_unrun_steps(report, scenario);
+  return report;
+}
+
+}  // namespace
+
+RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
+  const ComponentSetup setup = scheduler_setup(scenario.components);
+  if (setup.program.line.empty()) return run_with_own_scheduler(scenario, options, std::move(at_end));
+  const auto launch = read_launch(setup);
+  if (!launch) return with_error(empty_report(scenario, options), launch.error());
+  // A scenario may come from somebody else.
+  fmt::print(stderr, "note: the scenario runs a program on this machine: {}\n", printable_line(setup.program.line));
+  SchedulerProgram program(*launch, options.spectator.has_quit);
+  Scenario driven = scenario;
+  driven.components["scheduler"] = driver_setup(setup, launch->names);
+  VirtualRunOptions steered = options;
+  steered.commit_observer = &program;
+  steered.steering.pause_after_plans = kPauseAfterPlans;
+  steered.steering.review = [&program](const scheduler::Attempt& attempt, scheduler::Verdict& verdict) {
+    adopt_verdict(verdict, program.decide(attempt, true));
+    program.note_outcome(attempt.pod, verdict);
+  };
+  const auto has_quit = options.spectator.has_quit;
+  steered.spectator.has_quit = [&] { return program.error() || (has_quit && has_quit()); };
+  RunReport report = run_with_own_scheduler(driven, steered, std::move(at_end));
+  const auto& error = program.error();
+  return error ? with_error(std::move(report), *error) : report;
+}
+
+RunReport run_and_compare(const Scenario& scenario, VirtualRunOptions options, bool is_twice) {
+  RunReport report = run_in_virtual_time(scenario, options);
+  auto has_quit = options.spectator.has_quit;
+  if (!is_twice || (has_quit && has_quit())) return report;
+  options.spectator = Spectator();
+  options.spectator.has_quit = has_quit;
+  RunReport again = run_in_virtual_time(scenario, options);
+  if (has_quit && has_quit()) return again;
+  if (to_json_text({report}) != to_json_text({again})) {
+    report.verdict = Verdict::kDiverged;
+    report.message = fmt::format("the same seed gave another history: {} and {}", report.history, again.history);
+  }
+  return report;
+}
+
+}  // namespace kubeloop::simulator

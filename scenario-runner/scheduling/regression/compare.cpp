@@ -1,0 +1,215 @@
+// Finds the pods that two recordings place differently, and for each the plugin that turned the decision: a filter that
+// refuses the other run's node, else the score plugin that has moved most towards the new node. Declared in
+// recording.hpp.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "scenario-runner/scheduling/regression/recording.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+std::optional<std::int64_t> find_plugin(const PluginNumbers& numbers, std::string_view plugin) {
+  const auto found = std::ranges::find(numbers, plugin, &PluginNumbers::value_type::first);
+  return found == numbers.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::int64_t of_plugin(const PluginNumbers& numbers, std::string_view plugin) {
+  return find_plugin(numbers, plugin).value_or(0);
+}
+
+// The weighted score that `own` gives to the node. If it has not rated the node, the score of `other` is the best
+// guess.
+std::int64_t points_for(const PodDecision& own, const PodDecision& other, const std::string& node,
+                        std::string_view plugin) {
+  const PodDecision& rater = rating_of(own, node) ? own : other;
+  const NodeRating* rating = rating_of(rater, node);
+  const auto weight = find_plugin(own.weights, plugin);
+  if (!rating || !weight) return 0;
+  // A program's scores include their weights.
+  const std::int64_t raters_weight = of_plugin(rater.weights, plugin);
+  return of_plugin(rating->scores, plugin) * (raters_weight == 0 ? 1 : *weight == 0 ? raters_weight : *weight);
+}
+
+// Returns false when both runs have let both nodes through.
+bool blame_filter(PodDifference& change) {
+  for (const bool is_skipped : {false, true}) {
+    for (const auto& [side, own, other] : {std::tuple("B", change.b, change.a), std::tuple("A", change.a, change.b)}) {
+      const NodeRating* rating = rating_of(*own, other->node);
+      if (!rating || rating->filter.empty() || (rating->filter == kNotExamined) != is_skipped) continue;
+      change.plugin = rating->filter;
+      change.why = fmt::format("{} {} {}: {}", side, is_skipped ? "skips" : "refuses", other->node, rating->reason);
+      return true;
+    }
+  }
+  return false;
+}
+
+void blame_score(PodDifference& change) {
+  const PodDecision &a = *change.a, &b = *change.b;
+  std::map<std::string_view, std::int64_t> plugins(a.weights.begin(), a.weights.end());
+  plugins.insert(b.weights.begin(), b.weights.end());
+  std::int64_t most = 0;
+  for (const auto& [plugin, weight] : plugins) {
+    const auto before = points_for(a, b, b.node, plugin) - points_for(a, b, a.node, plugin);
+    const auto after = points_for(b, a, b.node, plugin) - points_for(b, a, a.node, plugin);
+    if (after - before <= most) continue;
+    most = after - before;
+    change.plugin = plugin;
+    change.why = fmt::format("it gives {} {:+} against {} in A, {:+} in B", b.node, before, a.node, after);
+    const auto old_weight = of_plugin(a.weights, plugin), new_weight = of_plugin(b.weights, plugin);
+    const bool are_known = find_plugin(a.weights, plugin) != 0 && find_plugin(b.weights, plugin) != 0;
+    if (are_known && old_weight != new_weight) change.why += fmt::format(" (weight {} -> {})", old_weight, new_weight);
+  }
+  if (most > 0) return;
+  if (!change.is_estimated) {
+    const bool is_tie = rating_of(b, a.node)->total == rating_of(b, b.node)->total;
+    change.why =
+        is_tie ? "a tie, which the order of the nodes decides" : "the totals differ, but no plugin's scores do";
+    return;
+  }
+  change.why = "one run has not rated the other's node";
+  if (a.weights.empty() || b.weights.empty()) return;
+  for (const auto& [plugin, weight] : plugins) {
+    const auto before = points_for(a, b, a.node, plugin), after = points_for(b, a, b.node, plugin);
+    if (std::abs(after - before) <= most) continue;
+    most = std::abs(after - before);
+    change.plugin = plugin;
+    change.why = fmt::format("it gives the winner {} in A, {} in B", before, after);
+  }
+}
+
+PodDifference explain_difference(const PodDecision* a, const PodDecision* b) {
+  PodDifference change{a, b};
+  if (!a || !b) {
+    change.why = fmt::format("the scheduler of {} has not seen this pod", a ? "B" : "A");
+  } else if (a->victims != b->victims) {
+    change.plugin = "DefaultPreemption";
+    change.why =
+        fmt::format("it evicts [{}] in A, [{}] in B", fmt::join(a->victims, ", "), fmt::join(b->victims, ", "));
+  } else if (a->node == b->node) {
+    change.plugin = "DynamicResources";
+    change.why = fmt::format("it gets [{}] in A, [{}] in B", fmt::join(a->devices, ", "), fmt::join(b->devices, ", "));
+  } else if (!blame_filter(change)) {
+    change.is_estimated = !rating_of(*a, b->node) || !rating_of(*b, a->node) || !rating_of(*b, b->node);
+    change.why = a->message + b->message;
+    const bool are_placed = !a->node.empty() && !b->node.empty();
+    const bool is_silent = a->weights.empty() || b->weights.empty();
+    if (are_placed && is_silent && change.is_estimated) {
+      change.why = fmt::format("{} has not told its scores for these nodes", b->weights.empty() ? "B" : "A");
+    } else if (are_placed) {
+      blame_score(change);
+    }
+  }
+  return change;
+}
+
+// What only one side says is marked with it.
+std::vector<std::string> untested_in(const RecordedRun& a, const RecordedRun& b) {
+  std::vector<std::string> lines;
+  for (const auto& line : a.untested)
+    lines.push_back((std::ranges::count(b.untested, line) > 0 ? "" : "in A, ") + line);
+  for (const auto& line : b.untested) {
+    if (std::ranges::count(a.untested, line) == 0) lines.push_back((a.outcome ? "in B, " : "") + line);
+  }
+  if (!a.outcome && !b.outcome) lines.emplace_back("unknown: these recordings do not say it");
+  return lines;
+}
+
+RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
+  RunDifference difference{.scenario = a.scenario, .a = &a, .b = &b, .untested = untested_in(a, b)};
+  if (!a.failure.empty()) difference.problem = "the scenario fails in A: " + a.failure;
+  if (!b.failure.empty()) {
+    difference.problem = fmt::format("the scenario fails in {}: {}", a.failure.empty() ? "B" : "both", b.failure);
+  }
+  std::map<std::string_view, const PodDecision*> unmatched;
+  for (const auto& decision : b.pods) unmatched[decision.pod] = &decision;
+  for (const auto& before : a.pods) {
+    const auto match = unmatched.extract(before.pod);
+    const PodDecision* after = match ? match.mapped() : nullptr;
+    if (after && after->node == before.node && after->victims == before.victims && after->devices == before.devices)
+      continue;
+    difference.changed.push_back(explain_difference(&before, after));
+  }
+  for (const auto& [pod, after] : unmatched) difference.changed.push_back(explain_difference(nullptr, after));
+  difference.pods = a.pods.size() + unmatched.size();
+  return difference;
+}
+
+}  // namespace
+
+const NodeRating* rating_of(const PodDecision& decision, const std::string& node) {
+  const auto found = decision.nodes.find(node);
+  return found == decision.nodes.end() ? nullptr : &found->second;
+}
+
+bool tests_nothing(const RecordedRun& run, const SchedRecording& all) {
+  const auto is_empty = [](const RecordedRun& one) { return one.pods.empty(); };
+  return is_empty(run) && (run.is_imported || std::ranges::all_of(all, is_empty));
+}
+
+std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs) {
+  std::vector<RunDifference> differences;
+  for (const auto& run : runs) {
+    RunDifference difference{.scenario = run.scenario, .pods = run.pods.size(), .a = &run, .ties = 0};
+    difference.untested = run.untested;
+    if (tests_nothing(run, runs)) difference.problem = kNothingTested;
+    if (!run.failure.empty()) difference.problem = "the scenario fails: " + run.failure;
+    for (const auto& [a, b, is_tie] : run.divergences) {
+      if (is_tie) ++*difference.ties;
+      if (!is_tie) difference.changed.push_back(explain_difference(a ? &*a : nullptr, b ? &*b : nullptr));
+      if (!is_tie && !b) ++difference.pods;
+    }
+    differences.push_back(std::move(difference));
+  }
+  return differences;
+}
+
+Result<void> apply_limits(std::vector<RunDifference>& runs, const std::vector<OutcomeLimit>& limits) {
+  for (auto& run : runs) {
+    if (limits.empty() || !run.a || !run.b) continue;
+    run.broken_limits.emplace();
+    for (const auto& limit : limits) {
+      const auto a = figure_in(*run.a, *limit.figure), b = figure_in(*run.b, *limit.figure);
+      if (!b || (!a && limit.is_change)) {
+        if (!run.problem.empty()) continue;
+        return failure(400, "BadRequest",
+                       fmt::format("{}: {} has no figure for {}; record it again with this kubeloop", run.scenario,
+                                   b ? "A" : "B", limit.text));
+      }
+      if (!limit.is_broken(a.value_or(0), *b)) continue;
+      run.broken_limits->push_back(fmt::format("{} ({} -> {})", limit.text, a ? figure_text(*limit.figure, *a) : "?",
+                                               figure_text(*limit.figure, *b)));
+    }
+  }
+  return {};
+}
+
+std::optional<double> figure_in(const RecordedRun& run, const OutcomeFigure& figure) {
+  if (run.outcome && run.outcome->figures.contains(figure.name)) return run.outcome->figures.at(figure.name);
+  // These two can be counted in any recording.
+  const std::string_view name = figure.name;
+  if (name != "pending" && name != "evictions") return std::nullopt;
+  return figures_of_decisions(run.pods).at(figure.name);
+}
+
+std::vector<RunDifference> compare_recordings(const SchedRecording& a, const SchedRecording& b) {
+  std::vector<RunDifference> runs;
+  for (const auto& run : a) {
+    const auto other = std::ranges::find(b, run.scenario, &RecordedRun::scenario);
+    runs.push_back(other == b.end() ? RunDifference{run.scenario, "only A has this scenario"}
+                                    : compare_runs(run, *other));
+    const bool is_empty = other != b.end() && run.pods.empty() && other->pods.empty();
+    if (is_empty && runs.back().problem.empty() && (tests_nothing(run, a) || tests_nothing(*other, b)))
+      runs.back().problem = kNothingTested;
+  }
+  for (const auto& run : b) {
+    if (std::ranges::count(a, run.scenario, &RecordedRun::scenario) == 0)
+      runs.push_back({run.scenario, "only B has this scenario"});
+  }
+  return runs;
+}
+
+}  // namespace kubeloop::simulator

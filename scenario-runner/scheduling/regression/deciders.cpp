@@ -1,0 +1,55 @@
+// Asks our own plugins, or a program, about one attempt.
+#include "scenario-runner/scheduling/regression/deciders.hpp"
+
+#include <utility>
+
+#include "scheduler/config/configuration.hpp"
+#include "scheduler/scheduler.hpp"
+
+namespace kubeloop::simulator {
+
+Result<Decider> Decider::make(const ComponentSetup& setup, std::function<bool()> has_quit) {
+  Decider decider;
+  if (!setup.program.line.empty()) {
+    auto launch = read_launch(setup);
+    if (!launch) return failure(launch.error());
+    decider.program_ = std::make_unique<SchedulerProgram>(std::move(*launch), std::move(has_quit));
+    return decider;
+  }
+  const auto configuration =
+      setup.config.empty() ? scheduler::Configuration() : scheduler::parse_configuration(setup.config);
+  if (!configuration) return failure(configuration.error());
+  decider.profiles_ = scheduler::options_of(*configuration).profiles;
+  return decider;
+}
+
+Choice Decider::choose(const scheduler::Attempt& attempt, bool leads) {
+  const std::string& name = attempt.pod.pod->spec.schedulerName;
+  if (program_) {
+    last_ = program_->decide(attempt, leads);
+  } else if (const auto* profile = scheduler::find_profile(profiles_, name)) {
+    Rng rng = attempt.rng;
+    last_ = scheduler::schedule_pod(*profile, attempt.snapshot, attempt.pod, rng, attempt.start);
+  } else {
+    last_ = refusing_verdict("the scheduler has no profile \"" + name + "\"");
+  }
+  Choice choice = choice_of(last_);
+  choice.is_foreign = program_ != nullptr;
+  choice.tells_scores = !program_ || program_->tells_scores();
+  return choice;
+}
+
+// If it takes any of N nodes by chance, it misses one of them in 12 N answers about once in 160,000 pods.
+bool Decider::takes_by_chance(const scheduler::Attempt& attempt, const std::string& node) {
+  constexpr std::size_t kAnswersPerNode = 12, kMostAnswers = 2000;
+  std::set<std::string> seen = {last_.node};
+  for (std::size_t asked = 0; asked < std::min(kAnswersPerNode * (seen.size() + 1), kMostAnswers); ++asked) {
+    const std::string answer = program_->decide(attempt, false).node;
+    if (answer == node) return true;
+    if (answer.empty()) break;
+    seen.insert(answer);
+  }
+  return false;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,34 @@
+// A scheduler that is asked beside the one that drives a run: ours with another configuration, or a program.
+#pragma once
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "clusters/schedulers/scheduler_program.hpp"
+#include "scenario-runner/scheduling/regression/agreement.hpp"
+
+namespace kubeloop::simulator {
+
+class Decider {
+ public:
+  // `has_quit` may be null.
+  static Result<Decider> make(const ComponentSetup& setup, std::function<bool()> has_quit);
+
+  // Valid until the next call, and while the snapshot is. `leads`: see SchedulerProgram::decide().
+  Choice choose(const scheduler::Attempt& attempt, bool leads);
+  // For a program that does not tell its scores: whether it takes that node too, if it is asked often enough.
+  bool takes_by_chance(const scheduler::Attempt& attempt, const std::string& node);
+
+  // Null for our own scheduler.
+  SchedulerProgram* program() const { return program_.get(); }
+
+ private:
+  std::vector<scheduler::Profile> profiles_;
+  std::unique_ptr<SchedulerProgram> program_;
+  scheduler::Verdict last_;
+};
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,155 @@
+// Writes the differences between two recordings as text, JSON or JUnit XML. Declared in recording.hpp.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "scenario-runner/views/report/formats.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::ordered_json;
+
+constexpr std::size_t kMaxJunitPods = 100;  // of a scenario
+
+// The totals that one run gives to the nodes that the two runs have chosen.
+ordered_json totals_in(const PodDecision* side, const PodDifference& change) {
+  ordered_json totals = ordered_json::object();
+  for (const auto* chooser : {change.a, change.b}) {
+    const NodeRating* rating = side && chooser ? rating_of(*side, chooser->node) : nullptr;
+    if (rating && rating->total) totals[chooser->node] = *rating->total;
+  }
+  return totals;
+}
+
+std::string pod_difference_text(const PodDifference& change) {
+  std::string text = fmt::format("  {}: {} -> {}\n    ", change.pod(), place_of(change.a), place_of(change.b));
+  if (!change.plugin.empty()) text += (change.is_estimated ? "probably " : "") + change.plugin + ": ";
+  text += change.why + "\n";
+  for (const auto& [name, side] : {std::pair("A", change.a), std::pair("B", change.b)}) {
+    const ordered_json totals = totals_in(side, change);
+    std::string list;
+    for (const auto& [node, total] : totals.items()) list += (list.empty() ? "" : ", ") + node + " " + total.dump();
+    if (!list.empty()) text += fmt::format("    totals in {}: {}\n", name, list);
+  }
+  return text;
+}
+
+// A table of the figures that both sides have, or "" if they are all equal.
+std::string outcomes_text(const RunDifference& run) {
+  if (!run.a || !run.b) return "";
+  std::string text = fmt::format("  {:<42}{:>9}{:>9}\n", "outcome", "A", "B");
+  bool differs = run.broken_limits.has_value();
+  for (const auto& figure : outcome_figures()) {
+    const auto a = figure_in(*run.a, figure), b = figure_in(*run.b, figure);
+    if (!a || !b) continue;
+    differs = differs || *a != *b;
+    text += fmt::format("    {:<40}{:>9}{:>9}{}\n", fmt::format("{} ({})", figure.title, figure.name),
+                        figure_text(figure, *a), figure_text(figure, *b),
+                        *a == *b ? "" : "  " + figure_text(figure, *b - *a, true));
+  }
+  return differs || !run.changed.empty() ? text : "";
+}
+
+std::string untested_text(const RunDifference& run) {
+  if (!run.a) return "";
+  if (run.untested.empty()) return "  not tested: nothing that kubeloop knows of\n";
+  return fmt::format("  not tested:\n    {}\n", fmt::join(run.untested, "\n    "));
+}
+
+ordered_json outcome_json(const RecordedRun* run) {
+  ordered_json figures = ordered_json::object();
+  for (const auto& figure : outcome_figures()) {
+    if (const auto value = run ? figure_in(*run, figure) : std::nullopt) figures[figure.name] = *value;
+  }
+  return figures;
+}
+
+std::string run_difference_text(const RunDifference& run, std::size_t limit) {
+  std::string text = run.scenario + ": " + run_headline(run) + "\n";
+  for (std::size_t i = 0; i < std::min(limit, run.changed.size()); ++i) text += pod_difference_text(run.changed[i]);
+  if (run.changed.size() > limit) text += fmt::format("  and {} more; --all lists them\n", run.changed.size() - limit);
+  return text + outcomes_text(run) + untested_text(run);
+}
+
+ordered_json side_json(const PodDecision* side, const PodDifference& change) {
+  if (!side) return nullptr;
+  if (side->node.empty()) return {{"node", nullptr}, {"message", side->message}};
+  ordered_json entry = {{"node", side->node}, {"totals", totals_in(side, change)}};
+  if (!side->devices.empty()) entry["devices"] = side->devices;
+  return entry;
+}
+
+}  // namespace
+
+std::string place_of(const PodDecision* decision) {
+  return !decision ? "absent" : decision->node.empty() ? "Pending" : decision->node;
+}
+
+std::string run_headline(const RunDifference& run) {
+  if (run.changed.empty() && !run.problem.empty()) return run.problem;
+  std::map<std::string, int> counts;
+  for (const auto& change : run.changed) ++counts[change.plugin.empty() ? "no plugin" : change.plugin];
+  std::string causes;
+  for (const auto& [plugin, count] : counts)
+    causes += fmt::format("{}{} {}", causes.empty() ? "" : ", ", plugin, count);
+  std::string text = run.changed.empty()
+                         ? fmt::format("the same decisions for {} pod{}", run.pods, run.pods == 1 ? "" : "s")
+                         : fmt::format("{} of {} pods changed ({})", run.changed.size(), run.pods, causes);
+  if (run.ties > 0) text += fmt::format("; {} {}", *run.ties, run.ties == 1 ? "is a tie" : "are ties");
+  if (!run.problem.empty()) text += "; " + run.problem;
+  if (!run.broken_limits) return text;
+  if (run.broken_limits->empty()) return text + "; within the limits";
+  return fmt::format("{}; fails {}", text, fmt::join(*run.broken_limits, " and "));
+}
+
+std::string differences_text(const std::vector<RunDifference>& runs, std::size_t limit) {
+  std::string text;
+  for (const auto& run : runs) text += run_difference_text(run, limit);
+  return text;
+}
+
+std::string differences_json(const std::vector<RunDifference>& runs) {
+  ordered_json all = {
+      {"format", 1}, {"differs", std::ranges::any_of(runs, &RunDifference::differs)}, {"runs", ordered_json::array()}};
+  for (const auto& run : runs) {
+    ordered_json entry = {{"scenario", run.scenario}, {"pods", run.pods}, {"changed", ordered_json::array()}};
+    if (!run.problem.empty()) entry["problem"] = run.problem;
+    for (const auto& change : run.changed) {
+      entry["changed"].push_back({{"pod", change.pod()},
+                                  {"plugin", change.plugin},
+                                  {"estimated", change.is_estimated},
+                                  {"why", change.why},
+                                  {"a", side_json(change.a, change)},
+                                  {"b", side_json(change.b, change)}});
+    }
+    if (run.ties) entry["ties"] = *run.ties;
+    if (run.b) entry["outcomes"] = {{"a", outcome_json(run.a)}, {"b", outcome_json(run.b)}};
+    if (run.broken_limits) entry["brokenLimits"] = *run.broken_limits;
+    entry["notTested"] = run.untested;
+    all["runs"].push_back(std::move(entry));
+  }
+  return all.dump(1, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+}
+
+std::string differences_junit(const std::vector<RunDifference>& runs) {
+  const std::string counts = fmt::format(R"(name="kubeloop sched diff" tests="{}" failures="{}" errors="0")",
+                                         runs.size(), std::ranges::count_if(runs, &RunDifference::differs));
+  std::string text =
+      fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites {0}>\n  <testsuite {0}>\n", counts);
+  for (const auto& run : runs) {
+    text += fmt::format(R"(    <testcase name="{}" classname="scheduling">)", escape_markup(run.scenario));
+    if (run.differs()) {
+      text += fmt::format(R"(<failure type="changed" message="{}">{}</failure>)", escape_markup(run_headline(run)),
+                          escape_markup(run_difference_text(run, kMaxJunitPods)));
+    } else {
+      text += "<system-out>" + escape_markup(untested_text(run)) + "</system-out>";
+    }
+    text += "</testcase>\n";
+  }
+  return text + "  </testsuite>\n</testsuites>\n";
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,156 @@
+// Records where the scheduler puts the pods of a scenario and why, and compares two such recordings: the work behind
+// `kubeloop sched record` and `kubeloop sched diff`. Pure, except for record_run() and what reads files.
+#pragma once
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "clusters/spec/cluster_spec.hpp"
+#include "libs/base/result.hpp"
+#include "scenario-runner/scheduling/regression/outcome.hpp"
+
+namespace kubeloop::scheduler {
+class Cache;
+}
+
+namespace kubeloop::simulator {
+
+struct Scenario;
+struct Spectator;
+
+// Stands in for a filter when the search had found enough nodes before it came to this one.
+inline constexpr const char* kNotExamined = "percentageOfNodesToScore";
+
+// A number for each of some plugins, sorted by their names. A large recording has a million of them.
+using PluginNumbers = std::vector<std::pair<std::string_view, std::int64_t>>;
+// The same text, in storage that lasts as long as the thread.
+std::string_view plugin_name(std::string_view name);
+
+// What the scheduler thought of one node.
+struct NodeRating {
+  std::string filter, reason;                  // "" = the pod fits
+  std::optional<std::int64_t> total;           // nothing: refused, or the only node that fits
+  PluginNumbers scores;                        // by plugin, from 0 to 100; zeros are left out
+};
+
+// The last decision about one pod.
+struct PodDecision {
+  // NAMESPACE/NAME. Random names differ between runs, so these pods are numbered: "shop/web-5974c5bb9c-#2". So is a
+  // later pod with the same name.
+  std::string pod;
+  std::string node, message;      // one of them
+  std::set<std::string> victims;  // of all its attempts
+  PluginNumbers weights;          // 0: unknown, and the scores include it
+  std::map<std::string, NodeRating> nodes;  // of a large cluster only the best, and the choice of the other run
+  std::vector<std::string> devices;         // that its claims have got: "REQUEST=DRIVER/POOL/DEVICE"
+  int attempts = 1;
+  Duration waited{};  // from its first attempt to its last
+};
+
+// In lockstep: the first attempt about a pod at which B has not agreed with A.
+struct Divergence {
+  std::optional<PodDecision> a, b;  // nothing: that side has no such pod
+  bool is_tie = false;
+};
+
+struct RecordedRun {
+  std::string scenario;
+  std::uint64_t seed = 0;
+  std::string failure;            // why the scenario did not pass; "" = it did
+  std::vector<PodDecision> pods;  // in the order of their first attempts
+  std::optional<RunOutcome> outcome;  // older recordings have none
+  std::vector<std::string> untested;
+  // These are not in the file.
+  bool is_imported = false;
+  std::vector<std::string> homeless;  // the pods that have a node in the dump, but have found none
+  std::vector<Divergence> divergences;
+};
+using SchedRecording = std::vector<RecordedRun>;
+
+// --- record.cpp
+
+struct RecordOptions {
+  const RecordedRun* other = nullptr;  // for each pod, the node that it has there is rated too
+  // For lockstep, one of the two. The scenario's scheduler is then B, which follows this recording; or it is A, and
+  // `follower` is B.
+  const RecordedRun* leader = nullptr;
+  std::optional<ComponentSetup> follower;
+  const Spectator* spectator = nullptr;
+  bool replaces_victims = false;                  // see ReplayHooks
+  std::function<void(scheduler::Cache&)> at_end;  // may be null
+};
+
+// Runs the scenario in virtual time. Fails when the cluster does not start, or a scheduler's program fails; a step that
+// fails is only noted.
+Result<RecordedRun> record_run(const Scenario& scenario, const RecordOptions& options);
+// Null if there is none.
+const RecordedRun* find_run(const SchedRecording& recording, const std::string& scenario);
+
+// --- recording_file.cpp
+
+// JSON with one line for each pod, so that a change is easy to review.
+std::string recording_text(const SchedRecording& recording);
+Result<SchedRecording> parse_recording(std::string_view text);
+// The same for a file or a pipe; errors begin with the path.
+Result<SchedRecording> load_recording(const std::string& path);
+// Whether the file is meant to be a recording, by its content or else by its name.
+bool is_recording_file(const std::string& path);
+
+// --- compare.cpp
+
+struct PodDifference {
+  const PodDecision *a = nullptr, *b = nullptr;  // null: that run has no such pod
+  std::string plugin;                            // that turned the decision; "" = none did
+  std::string why;
+  bool is_estimated = false;  // a recording has no rating of the other one's node
+
+  const std::string& pod() const { return (a ? a : b)->pod; }
+};
+
+struct RunDifference {
+  std::string scenario;
+  std::string problem;  // with the run as a whole; "" = none
+  std::size_t pods = 0;
+  std::vector<PodDifference> changed;
+
+  const RecordedRun *a = nullptr, *b = nullptr;  // null: that side has no such scenario. In lockstep there is no B
+  std::optional<std::size_t> ties;               // in lockstep
+  std::vector<std::string> untested;
+  std::optional<std::vector<std::string>> broken_limits;  // if there are limits, they alone decide, not `changed`
+
+  bool differs() const { return !problem.empty() || (broken_limits ? !broken_limits->empty() : !changed.empty()); }
+};
+
+// One entry for each scenario. The result points into the recordings.
+std::vector<RunDifference> compare_recordings(const SchedRecording& a, const SchedRecording& b);
+// The same from the divergences of runs in lockstep.
+std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs);
+std::optional<double> figure_in(const RecordedRun& run, const OutcomeFigure& figure);
+// Fails if a limit needs a figure that a recording lacks.
+Result<void> apply_limits(std::vector<RunDifference>& runs, const std::vector<OutcomeLimit>& limits);
+// Whether this run, among these, must fail because it has scheduled no pod. A suite may have such scenarios, but an
+// imported cluster is there to be scheduled.
+bool tests_nothing(const RecordedRun& run, const SchedRecording& all);
+inline constexpr const char* kNothingTested = "the scheduler has decided about no pod, so nothing is tested";
+// Null when the decision has no rating of that node.
+const NodeRating* rating_of(const PodDecision& decision, const std::string& node);
+
+// --- difference_formats.cpp
+
+// Lists at most `limit` pods of each scenario.
+std::string differences_text(const std::vector<RunDifference>& runs, std::size_t limit);
+std::string differences_json(const std::vector<RunDifference>& runs);
+std::string differences_junit(const std::vector<RunDifference>& runs);
+std::string run_headline(const RunDifference& run);
+// The node, "Pending" or "absent".
+std::string place_of(const PodDecision* decision);
+
+// --- difference_page.cpp
+
+// One page that needs nothing else. `a` and `b` name the sides.
+std::string differences_html(const std::vector<RunDifference>& runs, const std::string& a, const std::string& b);
+
+}  // namespace kubeloop::simulator

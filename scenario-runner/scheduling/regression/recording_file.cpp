@@ -1,0 +1,164 @@
+// Writes and reads the file of a recording. Declared in recording.hpp.
+#include <fmt/format.h>
+
+#include <iterator>
+
+#include "libs/api/codec/format_mark.hpp"
+#include "libs/api/codec/json_file.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
+#include "scenario-runner/scheduling/regression/recording.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+constexpr int kRecordingFormat = 1;
+constexpr std::size_t kMaxRecordingBytes = 1U << 30U;
+
+// Appends `"name":`, after a comma unless it is the first member.
+void begin_member(std::string& out, std::string_view name) {
+  if (!out.ends_with('{')) out += ',';
+  api::append_name(out, name);
+}
+
+void append_recorded_member(std::string& out, std::string_view name, const json& value) {
+  begin_member(out, name);
+  api::append_document(out, value);
+}
+
+void append_numbers(std::string& out, std::string_view name, const PluginNumbers& numbers) {
+  begin_member(out, name);
+  out += '{';
+  for (const auto& [plugin, number] : numbers) append_recorded_member(out, plugin, number);
+  out += '}';
+}
+
+// Without a document, because a recording may have 100,000 of these.
+void append_decision(std::string& out, const PodDecision& decision) {
+  out += '{';
+  append_recorded_member(out, "pod", decision.pod);
+  append_recorded_member(out, decision.node.empty() ? "message" : "node",
+                         decision.node.empty() ? decision.message : decision.node);
+  if (!decision.victims.empty()) append_recorded_member(out, "victims", decision.victims);
+  if (!decision.devices.empty()) append_recorded_member(out, "devices", decision.devices);
+  if (decision.attempts > 1) append_recorded_member(out, "attempts", decision.attempts);
+  if (!decision.nodes.empty()) out += R"(,"nodes":{)";
+  for (const auto& [node, rating] : decision.nodes) {
+    begin_member(out, node);
+    out += '{';
+    if (!rating.filter.empty()) {
+      append_recorded_member(out, "filter", rating.filter);
+      append_recorded_member(out, "reason", rating.reason);
+    } else if (rating.total) {
+      append_recorded_member(out, "total", *rating.total);
+      append_numbers(out, "scores", rating.scores);
+    }
+    out += '}';
+  }
+  if (!decision.nodes.empty()) out += '}';
+  if (!decision.weights.empty()) append_numbers(out, "weights", decision.weights);
+  out += '}';
+}
+
+void append_outcome(std::string& out, const RunOutcome& outcome) {
+  out += ",\n\"outcome\":" + json(outcome.figures).dump() + ",\"load\":[";
+  for (const auto& node : outcome.nodes) {
+    out += &node == outcome.nodes.data() ? "\n" : ",\n";
+    api::append_document(out, json::array({node.name, node.zone, node.pods, node.cpu, node.memory}));
+  }
+  out += "\n]";
+}
+
+PluginNumbers read_numbers(const json& numbers) {
+  PluginNumbers out;
+  for (const auto& [plugin, number] : numbers.items()) out.emplace_back(plugin_name(plugin), number);
+  return out;
+}
+
+PodDecision read_decision(const json& line) {
+  PodDecision decision{line.at("pod"), line.value("node", ""), line.value("message", "")};
+  decision.victims = line.value("victims", decision.victims);
+  decision.devices = line.value("devices", decision.devices);
+  decision.attempts = line.value("attempts", 1);
+  decision.weights = read_numbers(api::member_of(line, "weights"));
+  for (const auto& [node, entry] : api::member_of(line, "nodes").items()) {
+    NodeRating& rating = decision.nodes[node] = {entry.value("filter", ""), entry.value("reason", "")};
+    if (entry.contains("total")) rating.total = entry["total"].get<std::int64_t>();
+    rating.scores = read_numbers(api::member_of(entry, "scores"));
+  }
+  return decision;
+}
+
+RecordedRun read_run(const json& entry) {
+  RecordedRun run{entry.at("scenario"), entry.at("seed"), entry.value("failure", "")};
+  for (const json& line : entry.at("pods")) run.pods.push_back(read_decision(line));
+  run.untested = entry.value("notTested", run.untested);
+  if (!entry.contains("outcome")) return run;
+  RunOutcome outcome;
+  entry["outcome"].get_to(outcome.figures);
+  for (const json& node : entry.at("load")) {
+    outcome.nodes.push_back({node.at(0), node.at(1), node.at(2), node.at(3), node.at(4)});
+  }
+  run.outcome = std::move(outcome);
+  return run;
+}
+
+}  // namespace
+
+std::string recording_text(const SchedRecording& recording) {
+  std::string text = fmt::format(R"({{"kind":"SchedulingRecording","format":{},"runs":[)", kRecordingFormat);
+  for (const auto& run : recording) {
+    text += &run == recording.data() ? "\n{" : ",\n{";
+    append_recorded_member(text, "scenario", run.scenario);
+    append_recorded_member(text, "seed", run.seed);
+    if (!run.failure.empty()) append_recorded_member(text, "failure", run.failure);
+    text += R"(,"pods":[)";
+    for (const auto& decision : run.pods) {
+      text += &decision == run.pods.data() ? "\n" : ",\n";
+      append_decision(text, decision);
+    }
+    text += "\n]";
+    if (run.outcome) append_outcome(text, *run.outcome);
+    if (!run.untested.empty()) append_recorded_member(text, "notTested", run.untested);
+    text += '}';
+  }
+  text += "\n]}\n";
+  return text;
+}
+
+Result<SchedRecording> parse_recording(std::string_view text) {
+  const std::string refusal = "not a recording of `kubeloop sched record`, or a damaged one";
+  const auto parsed = api::parse_json_file(text);
+  if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message);
+  SchedRecording recording;
+  try {
+    const json& file = *parsed;
+    const auto known = api::check_format_mark(file, "the recording", kRecordingFormat);
+    if (!known) return failure(known.error());
+    for (const json& run : file.at("runs")) recording.push_back(read_run(run));
+  } catch (const json::exception&) {
+    return failure(400, "BadRequest", refusal);
+  }
+  return recording;
+}
+
+Result<SchedRecording> load_recording(const std::string& path) {
+  const auto text = read_user_file(path, {.max_bytes = kMaxRecordingBytes});
+  if (!text) return failure(text.error());
+  if (auto valid = check_utf8(*text, path); !valid) return failure(valid.error());
+  auto recording = parse_recording(*text);
+  if (!recording) recording.error().message.insert(0, path + ": ");
+  return recording;
+}
+
+bool is_recording_file(const std::string& path) {
+  const std::string text = read_user_file(path, {.max_bytes = kMaxRecordingBytes}).value_or("");
+  if (text.contains("\"SchedulingRecording\"")) return true;
+  return to_lower(path).ends_with(".json") && !text.contains("\"Scenario\"");
+}
+
+}  // namespace kubeloop::simulator

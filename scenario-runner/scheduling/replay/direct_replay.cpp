@@ -1,0 +1,128 @@
+// Loads an imported state into a ReplayedCluster, and schedules until its queue and its timeline are at an end.
+#include "scenario-runner/scheduling/replay/direct_replay.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "clusters/import/import.hpp"
+#include "clusters/spec/program_launch.hpp"
+#include "scenario-runner/scheduling/replay/replayed_cluster.hpp"
+#include "scheduler/config/configuration.hpp"
+#include "scheduler/scheduler.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+scheduler::SchedulerOptions scheduler_options_in(const Scenario& scenario) {
+  const std::string config = scheduler_setup(scenario.components).config;
+  return config.empty() ? scheduler::SchedulerOptions()
+                        : scheduler::options_of(scheduler::parse_configuration(config).value());
+}
+
+class DirectReplay {
+ public:
+  DirectReplay(const Scenario& scenario, const ReplayHooks& hooks)
+      : scenario_(scenario), hooks_(hooks), options_(scheduler_options_in(scenario)), rng_(scenario.seed) {}
+
+  Result<bool> run() {
+    is_by_arrival_ = options_.queue.orders_by_creation = peek_state_header(scenario_.state).is_by_arrival();
+    if (!is_by_arrival_ && hooks_.observer != nullptr) return false;
+    if (hooks_.spectator.on_step) hooks_.spectator.on_step("replay");
+    const auto timeline = load();
+    if (!timeline) return failure(timeline.error());
+    cluster_->begin();
+    all_ = static_cast<std::int64_t>(cluster_->queue().active_count() + timeline->size());
+    bool goes_on = schedule_all();
+    for (auto next = timeline->begin(); goes_on && next != timeline->end(); ++next) {
+      cluster_->apply(next->change, Instant() + next->after);
+      if (next + 1 == timeline->end() || (next + 1)->after != next->after) goes_on = schedule_all();
+    }
+    if (has_quit()) return failure(500, "Interrupted", kInterruptedMessage);
+    if (goes_on) hooks_.at_end(cluster_->cache());
+    return goes_on;
+  }
+
+ private:
+  bool has_quit() const { return hooks_.spectator.has_quit && hooks_.spectator.has_quit(); }
+
+  // Returns the timeline.
+  Result<std::vector<TimedChange>> load() {
+    auto rescheduled = rescheduled_names(scenario_.state, scheduler_setup(scenario_.components));
+    if (!rescheduled) return failure(rescheduled.error());
+    const StateOptions options{std::move(*rescheduled),
+                               [this](const auto& kind, std::string key, nlohmann::json object) {
+                                 cluster_->put(kind, std::move(key), std::move(object));
+                               }};
+    cluster_ = std::make_unique<ReplayedCluster>(options_.profiles, options_.queue, hooks_);
+    auto start = load_written_state(scenario_.state, options);
+    if (!start) {
+      cluster_ = std::make_unique<ReplayedCluster>(options_.profiles, options_.queue, hooks_);
+      auto checked = load_start_state(scenario_.state, options);
+      if (!checked) return failure(checked.error());
+      start = std::move(*checked);
+    }
+    if (options.rescheduled.empty()) start->timeline.clear();
+    return std::move(start->timeline);
+  }
+
+  // False if the replay must end.
+  bool schedule_all() {
+    auto& queue = cluster_->queue();
+    queue.flush(cluster_->now());
+    while (const auto queued = queue.pop()) {
+      if (has_quit() || !attempt(queued)) return false;
+      if (hooks_.spectator.on_progress && done_ < all_) hooks_.spectator.on_progress(++done_, all_);
+    }
+    return true;
+  }
+
+  bool attempt(const scheduler::SchedulingQueue::PodPtr& queued) {
+    const scheduler::PodInfo& pod = *queued->pod;
+    const auto& snapshot = cluster_->cache().snapshot(&cluster_->queue().nominator());
+    const Rng stream(rng_.next());
+    Rng rng = stream;
+    auto verdict = scheduler::schedule_pod(*queued->profile, snapshot, pod, rng, next_start_);
+    hooks_.review({*queued->profile, cluster_->cache(), snapshot, pod, stream, next_start_, cluster_->now()}, verdict);
+    next_start_ = verdict.next_start;
+    const bool depends_on_timing = queued->attempts > 1 || verdict.preemption.chosen() != nullptr ||
+                                   verdict.outcome == scheduler::Verdict::Outcome::kError;
+    if (verdict.node.empty() || !cluster_->bind(*queued, verdict)) {
+      cluster_->refuse(*queued, verdict);
+      queued->unschedulable_plugins = std::move(verdict.diagnosis.unschedulable_plugins);
+      queued->pending_plugins = std::move(verdict.diagnosis.pending_plugins);
+      // Time alone changes nothing here, so after an error the pod waits for any change.
+      if (!queued->has_rejectors()) queued->unschedulable_plugins.emplace(scheduler::kExtenderName);
+      cluster_->queue().put_back(queued, cluster_->now());
+    }
+    return is_by_arrival_ || (!depends_on_timing && cluster_->writes() == 0);
+  }
+
+  const Scenario& scenario_;
+  const ReplayHooks& hooks_;
+  scheduler::SchedulerOptions options_;
+  Rng rng_;
+  std::unique_ptr<ReplayedCluster> cluster_;
+  bool is_by_arrival_ = false;
+  std::size_t next_start_ = 0;
+  std::int64_t done_ = 0, all_ = 0;
+};
+
+}  // namespace
+
+bool is_direct_replay(const Scenario& scenario) {
+  const auto is_off = [&scenario](const char* name) {
+    const auto found = scenario.components.find(name);
+    return found != scenario.components.end() && found->second.is_off;
+  };
+  const auto is_barrier = [](const Step& step) { return std::holds_alternative<BarrierStep>(step.action); };
+  return !scenario.state.path.empty() && is_off("controller-manager") && is_off("kubelet-sim") &&
+         !is_off("scheduler") && scenario.faults.empty() && scenario.checks.empty() && !scenario.shuffle_seed &&
+         std::ranges::all_of(scenario.steps, is_barrier) && scheduler_options_in(scenario).extenders.empty();
+}
+
+Result<bool> replay_directly(const Scenario& scenario, const ReplayHooks& hooks) {
+  return DirectReplay(scenario, hooks).run();
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,29 @@
+// Replays an imported cluster without an API server: the scheduler's cache, queue and plugins work on the objects
+// directly, and each decision takes effect at once. That is several times faster than a cluster in virtual time, and
+// needs less memory. It suits the scenarios in which nothing but the scheduler acts.
+#pragma once
+#include <functional>
+
+#include "clusters/observe/observer.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "scheduler/review.hpp"
+
+namespace kubeloop::simulator {
+
+struct ReplayHooks {
+  std::function<void(const scheduler::Attempt&, scheduler::Verdict&)> review;
+  std::function<void(const api::Pod&)> on_new_pod;
+  std::function<void(scheduler::Cache&)> at_end;
+  Observer* observer = nullptr;  // gets what a hub would commit; may be null
+  Spectator spectator;
+  bool replaces_victims = false;  // a victim that has a controller waits for a node again
+};
+
+// Whether the scenario has an imported state, only barriers for steps, and only our scheduler, without extenders.
+bool is_direct_replay(const Scenario& scenario);
+
+// Returns false, perhaps half way, if the scenario needs a cluster after all: the recordings of a state of format 1
+// depend on the timing of a cluster wherever a pod is tried twice, evicts another or gets a volume.
+Result<bool> replay_directly(const Scenario& scenario, const ReplayHooks& hooks);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,209 @@
+// Applies the objects and the decisions of a direct replay.
+#include "scenario-runner/scheduling/replay/replayed_cluster.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "clusters/import/import.hpp"
+#include "clusters/schedulers/mirror.hpp"
+#include "clusters/spec/object_reference.hpp"
+#include "libs/api/device_rules.hpp"
+#include "libs/api/patch/apply_patch.hpp"
+#include "scheduler/run_plugins.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using apiserver::Change;
+using nlohmann::json;
+
+std::string key_of_names(const std::string& namespace_, const std::string& name) {
+  return namespace_.empty() ? name : namespace_ + "/" + name;
+}
+
+std::string key_of_metadata(const api::ObjectMeta& metadata) {
+  return key_of_names(metadata.namespace_, metadata.name);
+}
+
+bool is_written_by_plugins(std::string_view plural) {
+  return plural.starts_with("persistentvolume") || plural == api::kResourceClaims.plural;
+}
+
+}  // namespace
+
+ReplayedCluster::ReplayedCluster(std::span<const scheduler::Profile> profiles, scheduler::QueueOptions options,
+                                 const ReplayHooks& hooks)
+    : hooks_(hooks), queue_(profiles, options, Instant(), &cache_.objects()) {}
+
+void ReplayedCluster::put(const api::KindInfo& kind, std::string key, json object) {
+  if (hooks_.observer != nullptr) report(make_change(kind, key, object));
+  if (is_custom_object(object)) return;
+  if (kind.plural == api::kPods.plural) {
+    add_pod(std::make_shared<api::Pod>(api::view_of<api::Pod>(object)));
+    return;
+  }
+  const json& metadata = object["metadata"];
+  const std::string names = key_of_names(metadata.value("namespace", ""), metadata.value("name", ""));
+  set_other(kind.plural, names, &object);
+  if (is_written_by_plugins(kind.plural))
+    writable_[kind.plural + "/" + names] = {&kind, std::move(key), std::move(object)};
+}
+
+void ReplayedCluster::begin() {
+  has_begun_ = true;
+  for (auto& change : std::exchange(first_changes_, {})) report(std::move(change));
+  pods_.reserve(first_pods_.size());
+  for (auto& pod : std::exchange(first_pods_, {})) add_pod(std::move(pod));
+}
+
+void ReplayedCluster::apply(const Change& change, Instant now) {
+  now_ = now;
+  const apiserver::Header& header = *change.header;
+  const std::string plural = header.resource.substr(0, header.resource.find('.'));
+  const std::string names = key_of_names(header.namespace_, header.name);
+  json object = change.object->copy_document();
+  if (is_custom_object(object)) {
+    report(change);
+    return;
+  }
+  if (plural == api::kPods.plural) remove_pod(names);
+  if (change.kind == Change::Kind::kPut) {
+    put(*find_served_kind(header.resource), change.key, std::move(object));
+  } else if (plural != api::kPods.plural) {
+    report(change);
+    set_other(plural, names, nullptr);
+    writable_.erase(plural + "/" + names);
+  }
+}
+
+void ReplayedCluster::add_pod(PodPtr pod) {
+  if (!has_begun_) {
+    first_pods_.push_back(std::move(pod));
+    return;
+  }
+  hooks_.on_new_pod(*pod);
+  changes_.on_pod(nullptr, pod, now_, 0);
+  std::string key = key_of_metadata(pod->metadata);
+  pods_[std::move(key)] = std::move(pod);
+}
+
+void ReplayedCluster::remove_pod(const std::string& key) {
+  const auto gone = pods_.extract(key);
+  if (!gone) return;
+  report_pod(*gone.mapped(), Change::Kind::kDelete);
+  changes_.on_pod(gone.mapped(), nullptr, now_, 0);
+  release_devices(*gone.mapped());
+}
+
+void ReplayedCluster::set_other(std::string_view plural, const std::string& key, const json* object) {
+  const auto view_as = [object]<class T>(std::type_identity<T>) {
+    return object == nullptr ? nullptr : std::make_shared<const T>(api::view_of<T>(*object));
+  };
+  if (plural == api::kNodes.plural) {
+    const auto after = view_as(std::type_identity<api::Node>());
+    const auto before = std::exchange(nodes_[key], after);
+    if (before || after) changes_.on_node(before, after, now_, 0);
+  }
+  cache_.objects().for_each_kind(
+      [&]<class T>(scheduler::ObjectTable<T>& table, const api::Resource& resource, scheduler::EventSource source) {
+        if (resource.plural != plural) return;
+        const auto actions = cache_.objects().set(table, key, view_as(std::type_identity<T>()));
+        queue_.move_all({.source = source, .actions = actions, .kind = resource.kind, .key = key}, now_);
+      });
+}
+
+void ReplayedCluster::write(const scheduler::ApiWrite& write) {
+  const auto found =
+      writable_.find(std::string(write.resource.plural) + "/" + key_of_names(write.namespace_, write.name));
+  if (found == writable_.end()) return;
+  const Document& document = found->second;
+  auto patched = api::apply_strategic_merge(document.object, json::parse(write.body), *document.kind->type);
+  ++writes_;
+  if (patched) put(*document.kind, document.key, std::move(*patched));
+}
+
+void ReplayedCluster::release_devices(const api::Pod& pod) {
+  for (const auto& key : api::device_claim_keys(pod)) {
+    const auto found = writable_.find(std::string(api::kResourceClaims.plural) + "/" + key);
+    if (found == writable_.end() || !found->second.object["status"].contains("reservedFor")) continue;
+    json claim = found->second.object;
+    auto& users = claim["status"]["reservedFor"].get_ref<json::array_t&>();
+    std::erase_if(users, [&pod](const json& user) { return user.value("uid", "") == pod.metadata.uid; });
+    if (users.empty()) claim["status"] = json::object();
+    put(*found->second.kind, found->second.key, std::move(claim));
+  }
+}
+
+bool ReplayedCluster::bind(const scheduler::QueuedPod& queued, scheduler::Verdict& verdict) {
+  const scheduler::PodInfoPtr& info = queued.pod;
+  if (!scheduler::run_reserve_and_permit(*queued.profile, verdict.state, *info, verdict.node).is_success())
+    return false;
+  // The view is ours, and what the scheduler has computed from it does not depend on its node.
+  api::Pod& pod = *pods_.at(info->key);
+  pod.spec.nodeName = verdict.node;
+  pod.status.nominatedNodeName.clear();
+  cache_.add_pod(info);
+  queue_.note_placed(info, verdict.node, now_);
+  queue_.done(info->uid());
+  for (const auto& entry : queued.profile->pre_bind) {
+    for (const auto& one : entry.point->pre_bind(verdict.state, *info, verdict.node)) write(one);
+  }
+  queue_.move_all(
+      {.source = scheduler::EventSource::kAssignedPod, .actions = scheduler::action::kAdd, .pod_after = info}, now_);
+  report_pod(pod, Change::Kind::kPut);
+  return true;
+}
+
+void ReplayedCluster::refuse(const scheduler::QueuedPod& queued, const scheduler::Verdict& verdict) {
+  const auto* chosen = verdict.preemption.chosen();
+  const std::string node = chosen != nullptr ? chosen->node->name : "";
+  if (chosen != nullptr || verdict.is_nomination_cleared) {
+    pods_.at(queued.pod->key)->status.nominatedNodeName = node;
+    queue_.nominate(queued.pod, node, now_);
+  }
+  for (const auto& one : verdict.writes) write(one);
+  if (chosen == nullptr) return;
+  // Less important pods that wait for this node must look again.
+  for (const auto& other : std::vector(*queue_.nominator().pods_of(node))) {
+    if (other->priority >= queued.pod->priority) continue;
+    const auto after = std::make_shared<api::Pod>(*other->pod);
+    after->status.nominatedNodeName.clear();
+    changes_.on_pod(std::exchange(pods_.at(other->key), after), after, now_, 0);
+  }
+  for (const auto& victim : chosen->victims) {
+    remove_pod(victim->key);
+    const auto& metadata = victim->pod->metadata;
+    const bool has_owner = api::controller_of(metadata) != nullptr || metadata.annotations.contains(kStandInAnnotation);
+    if (!hooks_.replaces_victims || !has_owner || metadata.annotations.contains(kPinnedAnnotation)) continue;
+    // It keeps its uid, and so its claims.
+    auto next = std::make_shared<api::Pod>(*victim->pod);
+    next->spec.nodeName.clear();
+    next->status.startTime.clear();
+    add_pod(std::move(next));
+  }
+}
+
+void ReplayedCluster::report(Change change) {
+  if (hooks_.observer == nullptr) return;
+  if (!has_begun_) {
+    first_changes_.push_back(std::move(change));
+    return;
+  }
+  hooks_.observer->committed(change, now_);
+  if (change.header->resource != api::kPods.plural) return;
+  const std::string key = change.key;
+  change.kind == Change::Kind::kPut ? void(reported_pods_[key] = std::move(change)) : void(reported_pods_.erase(key));
+}
+
+void ReplayedCluster::report_pod(const api::Pod& pod, Change::Kind kind) {
+  if (reported_pods_.empty()) return;
+  const auto known = reported_pods_.find(pod_store_key(key_of_metadata(pod.metadata)));
+  if (known == reported_pods_.end()) return;
+  json object = known->second.object->copy_document();
+  if (!pod.spec.nodeName.empty()) object["spec"]["nodeName"] = pod.spec.nodeName;
+  Change change = pod_change(std::move(object));
+  change.kind = kind;
+  report(std::move(change));
+}
+
+}  // namespace kubeloop::simulator

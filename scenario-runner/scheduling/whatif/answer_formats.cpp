@@ -1,0 +1,117 @@
+// Writes the answer of `kubeloop whatif` as text or JSON. Declared in whatif.hpp.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <span>
+
+#include "scenario-runner/scheduling/whatif/whatif.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using Origin = PodFate::Origin;
+
+std::string number_of(std::size_t count, std::string_view thing) {
+  return fmt::format("{} {}{}", count, thing, count == 1 ? "" : "s");
+}
+
+const char* origin_word(Origin origin) {
+  switch (origin) {
+    case Origin::kRemovedNode:
+      return "displaced";
+    case Origin::kNew:
+      return "new";
+    case Origin::kEvicted:
+      return "evicted";
+    case Origin::kPending:
+      break;
+  }
+  return "pending";
+}
+
+std::string fate_text(const std::string& key, const PodFate& fate) {
+  const std::string from = fate.origin == Origin::kNew ? "new" : fate.from;
+  std::string text =
+      fmt::format("{}: {} -> {}", key, from.empty() ? "Pending" : from, fate.to.empty() ? "Pending" : fate.to);
+  if (fate.origin == Origin::kEvicted) text += " (evicted)";
+  if (!fate.victims.empty()) text += fmt::format(", evicts {}", fmt::join(fate.victims, ", "));
+  if (!fate.has_controller && fate.origin == Origin::kRemovedNode)
+    text += " (it has no controller that would make it again)";
+  return fate.to.empty() ? text + "\n    " + fate.why : text;
+}
+
+std::string objection_text(const BudgetObjection& one) {
+  const std::string facts = fmt::format("{} of its pods must go, and it allows {}", one.leaving, one.allowed);
+  if (!one.blocks()) return fmt::format("{} slows the change: {} at a time", one.budget, facts);
+  return fmt::format("{} blocks the change: {}{}", one.budget, facts,
+                     one.allowed > 0 ? fmt::format("; {} would find no node", one.homeless) : "");
+}
+
+std::string section_text(const std::string& heading, std::span<const std::string> lines, std::size_t limit) {
+  if (lines.empty()) return "";
+  const std::size_t shown = std::min(lines.size(), limit);
+  const std::string rest =
+      shown < lines.size() ? fmt::format("  and {} more; --all lists them\n", lines.size() - shown) : "";
+  return fmt::format("{}:\n  {}\n{}", heading, fmt::join(lines.first(shown), "\n  "), rest);
+}
+
+std::string nodes_line(const char* what, std::span<const std::string> nodes, std::size_t limit) {
+  if (nodes.empty()) return "";
+  return fmt::format("  {}: {}{}\n", what, fmt::join(nodes.first(std::min(nodes.size(), limit)), ", "),
+                     nodes.size() > limit ? fmt::format(" and {} more", nodes.size() - limit) : "");
+}
+
+}  // namespace
+
+std::string what_if_text(const WhatIfAnswer& answer, std::size_t limit) {
+  std::vector<std::string> placed, lost, as_before, objections;
+  for (const auto& [key, fate] : answer.pods) {
+    auto& without_node = fate.origin == Origin::kPending ? as_before : lost;
+    (fate.to.empty() ? without_node : placed).push_back(fate_text(key, fate));
+  }
+  objections.reserve(answer.budgets.size());
+  for (const auto& one : answer.budgets) objections.push_back(objection_text(one));
+  std::string text = fmt::format("nodes: {} -> {}\n", answer.nodes_before, answer.nodes_after());
+  text += nodes_line("added", answer.added, limit) + nodes_line("removed", answer.removed, limit) +
+          nodes_line("not needed", answer.spare, limit);
+  text += section_text("with a node, " + number_of(placed.size(), "pod"), placed, limit);
+  text += section_text("Pending, " + number_of(lost.size(), "pod"), lost, limit);
+  text += section_text("Pending as before, " + number_of(as_before.size(), "pod"), as_before, limit);
+  text += section_text("not even created", answer.refusals, limit);
+  text += section_text("budgets that object", objections, limit);
+  text += section_text("not tested", answer.notes, SIZE_MAX);
+  if (answer.is_fine()) return text + (answer.pods.empty() ? "It works: no pod has to move.\n" : "It works.\n");
+  return text + "It does not work.\n";
+}
+
+nlohmann::ordered_json what_if_json(const WhatIfAnswer& answer) {
+  using nlohmann::ordered_json;
+  ordered_json all = {{"format", 1}, {"works", answer.is_fine()}};
+  all["nodes"] = {{"before", answer.nodes_before},
+                  {"after", answer.nodes_after()},
+                  {"added", answer.added},
+                  {"removed", answer.removed},
+                  {"notNeeded", answer.spare}};
+  const auto node_or_null = [](const std::string& node) { return node.empty() ? ordered_json() : ordered_json(node); };
+  all["pods"] = all["budgets"] = ordered_json::array();
+  for (const auto& [key, fate] : answer.pods) {
+    ordered_json pod = {{"pod", key},
+                        {"origin", origin_word(fate.origin)},
+                        {"from", node_or_null(fate.from)},
+                        {"to", node_or_null(fate.to)},
+                        {"hasController", fate.has_controller}};
+    if (fate.to.empty()) pod["why"] = fate.why;
+    if (!fate.victims.empty()) pod["victims"] = fate.victims;
+    all["pods"].push_back(std::move(pod));
+  }
+  for (const auto& one : answer.budgets) {
+    all["budgets"].push_back(
+        {{"budget", one.budget}, {"leaving", one.leaving}, {"allowed", one.allowed}, {"blocks", one.blocks()}});
+  }
+  all["refused"] = answer.refusals;
+  all["notTested"] = answer.notes;
+  return all;
+}
+
+}  // namespace kubeloop::simulator

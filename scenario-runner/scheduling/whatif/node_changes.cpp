@@ -1,0 +1,201 @@
+// Adds nodes to a dump and removes them, with what belongs to each: its pods, its CSINode and its slices of devices.
+// Declared in whatif.hpp.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "apiserver/kinds/strategies/strategy.hpp"
+#include "libs/api/quantity.hpp"
+#include "libs/base/text.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
+#include "scenario-runner/scheduling/whatif/whatif.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using apiserver::member;
+using nlohmann::json;
+
+constexpr const char* kNodeZoneLabel = "topology.kubernetes.io/zone";
+
+const std::string& zone_in_dump(const json& node) {
+  return apiserver::text_at(member(node["metadata"], "labels"), kNodeZoneLabel);
+}
+
+// The node to which the object belongs, or that it is; "" if none.
+const std::string& node_in_dump(const json& object) {
+  static const std::string kNone;
+  const std::string kind = dump_kind(object);
+  if (kind == "Node" || kind == "CSINode") return apiserver::text_at(object["metadata"], "name");
+  const bool has_one = kind == "Pod" || kind == "ResourceSlice" || kind == "VolumeAttachment";
+  return has_one ? apiserver::text_at(member(object, "spec"), "nodeName") : kNone;
+}
+
+std::map<std::string, const json*> nodes_in_dump(const Dump& dump) {
+  std::map<std::string, const json*> nodes;
+  for (const json& object : dump.objects) {
+    if (dump_kind(object) == "Node") nodes[node_in_dump(object)] = &object;
+  }
+  return nodes;
+}
+
+std::unexpected<Status> not_in_dump(const char* what, const std::string& name, const std::set<std::string>& known) {
+  const std::string guess = did_you_mean(name, known);
+  return failure(
+      400, "BadRequest",
+      fmt::format("the dump has no {} \"{}\"{}", what, name, guess.empty() ? "" : "; did you mean " + guess + "?"));
+}
+
+std::set<std::string> names_of_nodes(const std::map<std::string, const json*>& nodes) {
+  std::set<std::string> names;
+  for (const auto& [name, node] : nodes) names.insert(name);
+  return names;
+}
+
+// The nodes to copy, in turn: of the largest group with the same CPUs and taints, the first of each zone.
+std::vector<const json*> usual_nodes(const std::map<std::string, const json*>& nodes, const WhatIfQuestion& question) {
+  std::map<json, std::vector<const json*>> sorts;
+  for (const auto& [name, node] : nodes) {
+    const json& taints = member(member(*node, "spec"), "taints");
+    sorts[{taints, member(member(member(*node, "status"), "allocatable"), "cpu")}].push_back(node);
+  }
+  const auto rank = [](const auto& sort) { return std::pair(sort.first[0].empty(), sort.second.size()); };
+  std::map<std::string, const json*> by_zone;
+  for (const json* node : std::ranges::max_element(sorts, {}, rank)->second) by_zone.emplace(zone_in_dump(*node), node);
+  std::vector<const json*> models;
+  for (const auto& [zone, node] : by_zone) {
+    if (!question.removed_zones.contains(zone)) models.push_back(node);
+  }
+  if (models.empty()) models.push_back(by_zone.begin()->second);
+  return models;
+}
+
+// A new node is healthy, and has no images.
+void make_new_node(json& node, const std::string& name, const NodeAddition& addition) {
+  json& metadata = node["metadata"];
+  metadata.erase("annotations");
+  metadata["labels"]["kubernetes.io/hostname"] = name;
+  if (!addition.zone.empty()) metadata["labels"][kNodeZoneLabel] = addition.zone;
+  json taints = json::array();
+  for (const json& taint : member(member(node, "spec"), "taints")) {
+    if (!apiserver::text_at(taint, "key").starts_with("node.kubernetes.io/")) taints.push_back(taint);
+  }
+  node["spec"] = taints.empty() ? json::object() : json{{"taints", taints}};
+  json& status = node["status"];
+  for (const char* part : {"images", "conditions"}) status.erase(part);
+  if (!status.contains("allocatable")) status["allocatable"] = status.value("capacity", json::object());
+  for (const auto& [resource, amount] : addition.allocatable) status["allocatable"][resource] = amount;
+  status["capacity"] = status["allocatable"];
+}
+
+// Nothing for what a new node would not have.
+std::optional<json> copy_for_node(json object, const std::string& name, const NodeAddition& addition) {
+  const std::string kind = dump_kind(object);
+  json& metadata = object["metadata"];
+  if (kind == "Node" || kind == "CSINode") {
+    metadata["name"] = name;
+    if (kind == "Node") make_new_node(object, name, addition);
+    return object;
+  }
+  if (kind != "ResourceSlice" && annotation_of(object, kPinnedAnnotation).empty()) return std::nullopt;
+  metadata["name"] = apiserver::text_at(metadata, "name") + "-" + name;
+  object["spec"]["nodeName"] = name;
+  if (kind == "Pod") {
+    object["spec"].erase("resourceClaims");
+  } else {
+    metadata.erase("ownerReferences");
+    object["spec"]["pool"]["name"] = apiserver::text_at(object["spec"]["pool"], "name") + "-" + name;
+  }
+  return object;
+}
+
+bool read_node_setting(std::string_view setting, NodeAddition& addition) {
+  const auto equals = setting.find('=');
+  const std::string key(equals == std::string_view::npos ? "like" : setting.substr(0, equals));
+  const std::string value(setting.substr(equals == std::string_view::npos ? 0 : equals + 1));
+  if (key == "like" || key == "zone") {
+    (key == "like" ? addition.like : addition.zone) = value;
+    return !value.empty();
+  }
+  const auto amount = api::parse_quantity(value);
+  if (!amount || value.starts_with('-')) return false;
+  addition.allocatable[key] = amount->text();
+  return key == "cpu" || key == "memory" || key == "pods" || key == "ephemeral-storage" || key.contains('/');
+}
+
+}  // namespace
+
+Result<NodeAddition> parse_node_addition(std::string_view text) {
+  NodeAddition addition;
+  const std::string_view count = text.substr(0, text.find(':'));
+  const auto [end, error] = std::from_chars(count.begin(), count.end(), addition.count);
+  bool is_valid = error == std::errc() && end == count.end() && addition.count >= 1 && addition.count <= kMaxAddedNodes;
+  if (count.size() < text.size()) {
+    for (const auto setting : split(text.substr(count.size() + 1), ',')) {
+      is_valid = is_valid && read_node_setting(setting, addition);
+    }
+  }
+  if (is_valid) return addition;
+  return failure(
+      400, "BadRequest",
+      fmt::format("\"{}\" is not a number from 1 to {}, alone or like 3:NODE or 3:zone=east,cpu=8,memory=32Gi", text,
+                  kMaxAddedNodes));
+}
+
+Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuestion& question) {
+  const auto nodes = nodes_in_dump(dump);
+  std::multimap<std::string, const json*> belongings;
+  for (const json& object : dump.objects) {
+    if (!question.additions.empty()) belongings.emplace(node_in_dump(object), &object);
+  }
+  std::vector<std::string> names;
+  std::vector<json> made;
+  std::size_t number = 0;
+  for (const auto& addition : question.additions) {
+    if (!addition.like.empty() && !nodes.contains(addition.like)) {
+      return not_in_dump("node", addition.like, names_of_nodes(nodes));
+    }
+    const auto models = addition.like.empty() ? usual_nodes(nodes, question) : std::vector{nodes.at(addition.like)};
+    for (std::size_t i = 0; std::cmp_less(i, addition.count); ++i) {
+      std::string name;
+      while (name.empty() || nodes.contains(name)) name = fmt::format("added-{}", ++number);
+      const auto [first, last] = belongings.equal_range(node_in_dump(*models[i % models.size()]));
+      for (auto one = first; one != last; ++one) {
+        if (auto copy = copy_for_node(*one->second, name, addition)) made.push_back(std::move(*copy));
+      }
+      names.push_back(std::move(name));
+    }
+  }
+  std::ranges::move(made, std::back_inserter(dump.objects));
+  return names;
+}
+
+Result<std::vector<std::string>> remove_nodes(Dump& dump, const WhatIfQuestion& question,
+                                              const std::vector<std::string>& added) {
+  auto nodes = nodes_in_dump(dump);
+  for (const auto& name : added) nodes.erase(name);
+  std::set<std::string> removed = question.removed_nodes, zones;
+  for (const auto& [name, node] : nodes) {
+    const std::string& zone = zone_in_dump(*node);
+    if (!zone.empty()) zones.insert(zone);
+    if (question.removed_zones.contains(zone)) removed.insert(name);
+  }
+  for (const auto& name : question.removed_nodes) {
+    if (!nodes.contains(name)) return not_in_dump("node", name, names_of_nodes(nodes));
+  }
+  for (const auto& zone : question.removed_zones) {
+    if (!zones.contains(zone)) return not_in_dump("zone", zone, zones);
+  }
+  for (json& object : dump.objects) {
+    const bool is_displaced = dump_kind(object) == "Pod" && removed.contains(node_in_dump(object)) &&
+                              annotation_of(object, kPinnedAnnotation).empty();
+    if (!is_displaced) continue;
+    object["metadata"]["annotations"][kWasOnAnnotation] = object["spec"]["nodeName"];
+    object["spec"].erase("nodeName");
+  }
+  std::erase_if(dump.objects, [&removed](const json& object) { return removed.contains(node_in_dump(object)); });
+  return std::vector(removed.begin(), removed.end());
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,436 @@
+// Runs the steps of a scenario one after the other. While faults are injected, a failed step is repeated, since the
+// fault may have caused the failure.
+#include "scenario-runner/steps/engine.hpp"
+
+#include <fmt/format.h>
+
+#include <boost/asio/this_coro.hpp>
+#include <exception>
+
+#include "clusters/spec/object_reference.hpp"
+#include "libs/client/api_client.hpp"
+#include "scenario-runner/language/served_kinds.hpp"
+#include "scenario-runner/steps/background_tasks.hpp"
+#include "scenario-runner/steps/check_steps.hpp"
+#include "scenario-runner/steps/step_actions.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+struct Outcome {
+  Verdict verdict = Verdict::kPassed;
+  std::string message;
+  bool is_missing = false;  // the object to act on does not exist
+  int code = 0;             // the HTTP status with which the server has refused a request
+  bool is_skipped = false;
+
+  Outcome() = default;
+  Outcome(Verdict v, std::string m) : verdict(v), message(std::move(m)) {}
+};
+
+Outcome refused_outcome(const Status& status) {
+  Outcome outcome(Verdict::kError, status.message);
+  outcome.is_missing = status.code == 404;
+  outcome.code = status.code;
+  return outcome;
+}
+
+Outcome refused_creation(const Status& status) {
+  Outcome outcome = refused_outcome(status);
+  outcome.is_missing = false;  // what may be missing is its namespace or its kind
+  return outcome;
+}
+
+// Custom kinds take no strategic merge patch.
+client::PatchType patch_type_of(const CustomKindPtr& custom) {
+  return custom ? client::PatchType::kMerge : client::PatchType::kStrategicMerge;
+}
+
+// For a step that must be refused: it passes if it was refused in this way, and then has the server's message.
+Outcome judge_refusal(const Refusal& expected, const Outcome& outcome) {
+  if (outcome.verdict == Verdict::kPassed) {
+    return Outcome(Verdict::kAssertion, fmt::format("the server accepts it, expected a refusal ({})", expected.code));
+  }
+  bool is_expected = outcome.code == expected.code && outcome.message.find(expected.message) != std::string::npos;
+  if (is_expected) return Outcome(Verdict::kPassed, outcome.message);
+  return Outcome(Verdict::kError, fmt::format("refused with {}: {}; expected {}: {}", outcome.code, outcome.message,
+                                              expected.code, expected.message));
+}
+
+Outcome outcome_of(CheckSteps::Judged judged) {
+  Outcome outcome(judged.verdict, std::move(judged.message));
+  outcome.is_skipped = judged.is_skipped;
+  return outcome;
+}
+
+Outcome outcome_of(const Result<void>& result) {
+  if (result) return Outcome();
+  return Outcome(result.error().code == 504 ? Verdict::kTimeout : Verdict::kError, result.error().message);
+}
+
+// While faults are injected, failed requests are repeated at this interval, for at most this time.
+constexpr Duration kRetryInterval = std::chrono::milliseconds(500);
+constexpr Duration kRetryTime = std::chrono::minutes(1);
+// After a heal step the cluster counts as recovered when nothing but background writes has happened for this long.
+constexpr Duration kHealedQuiet = std::chrono::seconds(10);
+
+class Runner {
+ public:
+  explicit Runner(const StepContext& context)
+      : env_(context.env),
+        cluster_(context.cluster),
+        flow_(context.flow),
+        faults_(context.faults),
+        wait_policy_(context.wait_policy),
+        client_(context.cluster.admin(), identity()),
+        background_(context.env, context.cluster, identity(), context.progress),
+        checks_(context, identity()) {}
+
+  CheckSteps& checks() { return checks_; }
+
+  BackgroundTasks& background() { return background_; }
+
+  awaitable<Outcome> run(const ApplyStep& step) {
+    for (const auto& object : step.objects) {
+      Outcome outcome = co_await apply(object);
+      if (outcome.verdict != Verdict::kPassed) co_return outcome;
+    }
+    co_return Outcome();
+  }
+
+  awaitable<Outcome> run(const WaitStep& step) {
+    auto judged = co_await checks_.run(step);
+    co_return outcome_of(std::move(judged));
+  }
+
+  awaitable<Outcome> run(const AssertStep& step) {
+    auto judged = co_await checks_.run(step);
+    co_return outcome_of(std::move(judged));
+  }
+
+  awaitable<Outcome> run(const SustainedStep& step) {
+    auto judged = co_await checks_.run(step);
+    co_return outcome_of(std::move(judged));
+  }
+
+  // These checks continue in the background: `number` is the index of the step whose outcome they set.
+  awaitable<Outcome> run(const InvariantStep& step, std::size_t number) {
+    auto judged = co_await checks_.run(step, number);
+    co_return outcome_of(std::move(judged));
+  }
+
+  awaitable<Outcome> run(const EventuallyStep& step, std::size_t number) {
+    auto judged = co_await checks_.run(step, number);
+    co_return outcome_of(std::move(judged));
+  }
+
+  awaitable<Outcome> run(const FaultStep& step) {
+    auto begun = co_await faults_.begin(step.fault);
+    co_return outcome_of(begun);
+  }
+
+  awaitable<Outcome> run(const HealStep& step) {
+    co_await faults_.heal();
+    BarrierStep rest;
+    rest.quiet = kHealedQuiet;
+    rest.within = step.within;
+    auto outcome = co_await run(rest);
+    if (outcome.verdict == Verdict::kTimeout) outcome.verdict = Verdict::kLiveness;
+    co_return outcome;
+  }
+
+  awaitable<Outcome> run(const NodeStep& step) {
+    if (step.is_start) {
+      auto started = co_await cluster_.start_node(step.name);
+      co_return outcome_of(started);
+    }
+    auto stopped = co_await cluster_.stop_node(step.name);
+    co_return outcome_of(stopped);
+  }
+
+  awaitable<Outcome> run(const ComponentStep& step) {
+    if (step.is_start) {
+      auto started = co_await cluster_.start_component(step.name);
+      co_return outcome_of(started);
+    }
+    auto killed = co_await cluster_.kill_component(step.name, step.place);
+    co_return outcome_of(killed);
+  }
+
+  awaitable<Outcome> run(const SleepStep& step) {
+    co_await sleep_for(env_, step.duration);
+    co_return Outcome();
+  }
+
+  awaitable<Outcome> run(const CreateStep& step) {
+    auto created = co_await background_.create(step, wait_policy_.is_lenient);
+    co_return outcome_of(created);
+  }
+
+  awaitable<Outcome> run(const LoadStep& step) {
+    auto ended = co_await background_.load(step);
+    co_return outcome_of(ended);
+  }
+
+  awaitable<Outcome> run(const ExecStep& step) {
+    auto problem = co_await background_.exec(step);
+    if (!problem) co_return outcome_of(std::unexpected(problem.error()));
+    if (!problem->empty()) co_return Outcome(Verdict::kAssertion, *problem);
+    co_return Outcome();
+  }
+
+  awaitable<Outcome> run(const ExplainStep& step) {
+    auto answer = co_await cluster_.ask_scheduler(step.target);
+    if (!answer) co_return Outcome(Verdict::kError, answer.error().message);
+    if (answer->ends_with('\n')) answer->pop_back();
+    // A scheduler that a fault has restarted has forgotten its decisions.
+    std::string problem = wait_policy_.is_lenient ? "" : check_text(step.expected, *answer, "the explanation");
+    if (problem.empty()) co_return Outcome(Verdict::kPassed, *answer);
+    co_return Outcome(Verdict::kAssertion, problem + "\n" + *answer);
+  }
+
+  awaitable<Outcome> run(const PerfStep& step) {
+    auto measured = co_await background_.perf(step);
+    co_return measured ? Outcome(Verdict::kPassed, *measured) : outcome_of(failure(measured.error()));
+  }
+
+  awaitable<Outcome> run(const DeleteStep& step) {
+    if (step.is_bulk) {
+      auto gone = co_await background_.remove(step);
+      co_return outcome_of(gone);
+    }
+    const auto object = co_await await_served_kind(env_, client_, step.object);
+    if (!object) co_return refused_outcome(object.error());
+    const auto resource = find_resource(*object);
+    client::DeleteOptions options;
+    options.propagation_policy = step.propagation_policy;
+    options.grace_seconds = step.grace_period_seconds;
+    std::string namespace_ = namespace_or_default(*resource, step.object.namespace_);
+    std::string body = options.json();
+    client::Cause cause;
+    if (step.is_eviction) {
+      std::string eviction = eviction_of(namespace_, step.object.name);
+      auto evicted = co_await client_.create(*resource, namespace_, eviction, cause, step.object.name, "eviction");
+      if (!evicted) co_return refused_outcome(evicted.error());
+      co_return Outcome();
+    }
+    auto removed = co_await client_.remove(*resource, namespace_, step.object.name, body, cause);
+    if (!removed) co_return refused_outcome(removed.error());
+    co_return Outcome();
+  }
+
+  awaitable<Outcome> run(const PatchStep& step) {
+    const auto object = co_await await_served_kind(env_, client_, step.object);
+    if (!object) co_return refused_outcome(object.error());
+    const auto resource = find_resource(*object);
+    std::string body = step.with.dump();
+    std::string namespace_ = namespace_or_default(*resource, step.object.namespace_);
+    client::Cause cause;
+    auto type = patch_type_of(object->custom);
+    auto patched = co_await client_.patch(*resource, namespace_, step.object.name, type, body, cause, step.subresource);
+    if (!patched) co_return refused_outcome(patched.error());
+    co_return Outcome();
+  }
+
+  awaitable<Outcome> run(const ScaleStep& step) {
+    const auto object = co_await await_served_kind(env_, client_, step.object);
+    if (!object) co_return refused_outcome(object.error());
+    const auto resource = find_resource(*object);
+    std::string body = json{{"spec", {{"replicas", step.replicas}}}}.dump();
+    std::string namespace_ = namespace_or_default(*resource, step.object.namespace_);
+    client::Cause cause;
+    auto type = client::PatchType::kMerge;
+    auto scaled = co_await client_.patch(*resource, namespace_, step.object.name, type, body, cause, "scale");
+    if (!scaled) co_return refused_outcome(scaled.error());
+    co_return Outcome();
+  }
+
+  awaitable<Outcome> run(const UndoStep& step) {
+    auto undone = co_await undo_rollout(client_, step);
+    co_return outcome_of(undone);
+  }
+
+  awaitable<Outcome> run(const DrainStep& step) {
+    DrainStep patient = step;
+    if (!step.expects_blocked) patient.within = wait_policy_.deadline(env_.clock.now(), step.within) - env_.clock.now();
+    auto drained = co_await drain_node(env_, client_, patient);
+    if (!step.expects_blocked) co_return outcome_of(drained);
+    if (drained) co_return Outcome(Verdict::kAssertion, step.node + " became empty: no budget blocked it");
+    if (drained.error().code == 504) co_return Outcome();
+    co_return outcome_of(drained);
+  }
+
+  awaitable<Outcome> run(const BarrierStep& step) {
+    Instant deadline = wait_policy_.deadline(env_.clock.now(), step.within);
+    for (;;) {
+      Instant quiet_at = flow_.last_activity() + step.quiet;
+      if (env_.clock.now() >= quiet_at) co_return Outcome();
+      if (quiet_at > deadline) {
+        co_await sleep_until(env_, deadline);
+        if (flow_.last_activity() + step.quiet <= deadline) continue;
+        co_return Outcome(Verdict::kTimeout,
+                          "not quiet for " + format_duration(step.quiet) + " within " + format_duration(step.within));
+      }
+      co_await sleep_until(env_, quiet_at);
+    }
+  }
+
+ private:
+  static client::ClientIdentity identity() {
+    client::ClientIdentity identity;
+    identity.actor = "kubeloop";
+    return identity;
+  }
+
+  // Creates the object, or merges the manifest into the existing one.
+  awaitable<Outcome> apply(const json& object) {
+    const auto custom = co_await await_kind_of(env_, client_, object);
+    const auto target = custom ? target_of(object, *custom) : failure(custom.error());
+    if (!target) co_return refused_creation(target.error());
+    const api::Resource& resource = target->resource;
+    const std::string& namespace_ = target->namespace_;
+    const json& metadata = object["metadata"];
+    const auto completed = co_await with_owner_uids(env_, client_, object);
+    if (!completed) co_return refused_creation(completed.error());
+    std::string body = completed->dump();
+    client::Cause cause;
+    auto created = co_await client_.create(resource, namespace_, body, cause);
+    if (created) co_return Outcome();
+    if (created.error().code != 409 || !metadata["name"].is_string()) co_return refused_creation(created.error());
+    std::string name = metadata["name"].get<std::string>();
+    auto patched = co_await client_.patch(resource, namespace_, name, patch_type_of(*custom), body, cause);
+    if (!patched) co_return refused_outcome(patched.error());
+    co_return Outcome();
+  }
+
+  const Env& env_;
+  Cluster& cluster_;
+  FlowRecord& flow_;
+  FaultDriver& faults_;
+  const WaitPolicy& wait_policy_;
+  client::ApiClient client_;
+  BackgroundTasks background_;
+  CheckSteps checks_;
+};
+
+// `number` is the index of the step in the outcomes.
+awaitable<Outcome> run_step(Runner& runner, const Step& step, std::size_t number) {
+  if (auto* apply = std::get_if<ApplyStep>(&step.action)) co_return co_await runner.run(*apply);
+  if (auto* wait = std::get_if<WaitStep>(&step.action)) co_return co_await runner.run(*wait);
+  if (auto* check = std::get_if<AssertStep>(&step.action)) co_return co_await runner.run(*check);
+  if (auto* invariant = std::get_if<InvariantStep>(&step.action)) co_return co_await runner.run(*invariant, number);
+  if (auto* later = std::get_if<EventuallyStep>(&step.action)) co_return co_await runner.run(*later, number);
+  if (auto* sustained = std::get_if<SustainedStep>(&step.action)) co_return co_await runner.run(*sustained);
+  if (auto* node = std::get_if<NodeStep>(&step.action)) co_return co_await runner.run(*node);
+  if (auto* component = std::get_if<ComponentStep>(&step.action)) co_return co_await runner.run(*component);
+  if (auto* sleep = std::get_if<SleepStep>(&step.action)) co_return co_await runner.run(*sleep);
+  if (auto* remove = std::get_if<DeleteStep>(&step.action)) co_return co_await runner.run(*remove);
+  if (auto* patch = std::get_if<PatchStep>(&step.action)) co_return co_await runner.run(*patch);
+  if (auto* scale = std::get_if<ScaleStep>(&step.action)) co_return co_await runner.run(*scale);
+  if (auto* undo = std::get_if<UndoStep>(&step.action)) co_return co_await runner.run(*undo);
+  if (auto* drain = std::get_if<DrainStep>(&step.action)) co_return co_await runner.run(*drain);
+  if (auto* create = std::get_if<CreateStep>(&step.action)) co_return co_await runner.run(*create);
+  if (auto* load = std::get_if<LoadStep>(&step.action)) co_return co_await runner.run(*load);
+  if (auto* exec = std::get_if<ExecStep>(&step.action)) co_return co_await runner.run(*exec);
+  if (auto* explain = std::get_if<ExplainStep>(&step.action)) co_return co_await runner.run(*explain);
+  if (auto* perf = std::get_if<PerfStep>(&step.action)) co_return co_await runner.run(*perf);
+  if (auto* fault = std::get_if<FaultStep>(&step.action)) co_return co_await runner.run(*fault);
+  if (auto* heal = std::get_if<HealStep>(&step.action)) co_return co_await runner.run(*heal);
+  co_return co_await runner.run(std::get<BarrierStep>(step.action));
+}
+
+bool is_skipped(const StepContext& context, const Step& step) {
+  return context.wait_policy.is_lenient && step.is_skipped_under_faults;
+}
+
+// While faults are injected, a step that fails is repeated: the fault, such as a dead hub or an error 500, may be the
+// reason. If the object is missing when the step is repeated, an earlier attempt has deleted it, and only the response
+// was lost.
+awaitable<Outcome> run_with_retries(Runner& runner, const StepContext& context, const Step& step, std::size_t number) {
+  Instant deadline = context.wait_policy.deadline(context.env.clock.now(), kRetryTime);
+  for (bool is_first = true;; is_first = false) {
+    Outcome outcome = co_await run_step(runner, step, number);
+    if (step.refusal) outcome = judge_refusal(*step.refusal, outcome);
+    bool is_over = outcome.verdict != Verdict::kError || !context.wait_policy.is_lenient;
+    if (is_over || context.env.clock.now() >= deadline) co_return outcome;
+    if (outcome.is_missing && !is_first) co_return Outcome();
+    co_await sleep_for(context.env, kRetryInterval);
+  }
+}
+
+// Waits until `step.at`, counted from the start of the first step; returns at once when that has passed.
+awaitable<void> wait_for_begin(const Env& env, const Step& step, Instant first) {
+  if (step.at && first + *step.at > env.clock.now()) co_await sleep_until(env, first + *step.at);
+}
+
+awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenario& scenario,
+                        const std::function<void(const Step&)>& on_step, ScenarioOutcome& outcome) {
+  const Env& env = context.env;
+  auto prepared = co_await runner.checks().prepare(scenario);
+  if (prepared.verdict != Verdict::kPassed) throw std::runtime_error(prepared.message);
+  Instant first = env.clock.now();
+  for (const auto& step : scenario.steps) {
+    co_await wait_for_begin(env, step, first);
+    const bool is_left_out = is_skipped(context, step);
+    if (on_step && !is_left_out) on_step(step);
+    StepOutcome result;
+    result.text = step.text;
+    result.line = step.line;
+    result.started = env.clock.wall();
+    result.next_event = context.flow.next();
+    if (is_left_out) {
+      result.ended = result.started;
+      result.is_skipped = true;
+      outcome.steps.push_back(result);
+      continue;
+    }
+    auto ran =
+        co_await runner.checks().run_unless_violated(run_with_retries(runner, context, step, outcome.steps.size()));
+    if (runner.checks().record_violation(outcome)) co_return;
+    Outcome done = std::move(*ran);
+    result.ended = env.clock.wall();
+    std::string problem = runner.background().problem();
+    if (done.verdict == Verdict::kPassed && !problem.empty()) done = Outcome(Verdict::kError, problem);
+    result.verdict = done.verdict;
+    result.is_skipped = done.is_skipped;
+    const bool is_refused = step.refusal && done.verdict == Verdict::kPassed;
+    if (is_refused) {
+      result.refusal = std::move(done.message);
+    } else {
+      result.message = std::move(done.message);
+    }
+    outcome.steps.push_back(result);
+    if (result.verdict != Verdict::kPassed) {
+      std::string ended = context.cluster.ended();
+      if (!ended.empty()) outcome.steps.back().message += " (ended by itself: " + ended + ")";
+      outcome.verdict = result.verdict;
+      co_return;
+    }
+  }
+  co_await runner.checks().finish(scenario, outcome);
+}
+
+}  // namespace
+
+awaitable<ScenarioOutcome> run_steps(StepContext context, const Scenario& scenario,
+                                     std::function<void(const Step&)> on_step) {
+  ScenarioOutcome outcome;
+  Runner runner(context);
+  std::exception_ptr error;
+  try {
+    co_await run_all(runner, context, scenario, on_step, outcome);
+  } catch (...) {
+    error = std::current_exception();
+  }
+  // Also after a cancellation: background tasks must end before the objects that they use are destroyed.
+  co_await asio::this_coro::throw_if_cancelled(false);
+  co_await runner.background().stop();
+  co_await runner.checks().stop();
+  co_await asio::this_coro::throw_if_cancelled(true);
+  if (error) std::rethrow_exception(error);
+  co_return outcome;
+}
+
+}  // namespace kubeloop::simulator

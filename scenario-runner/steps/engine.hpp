@@ -1,0 +1,76 @@
+// Runs the steps of a scenario against a cluster, one after the other, and returns the outcome of each. Also defines
+// the verdicts of runs, which are the exit codes of the command line. The same code runs in real and in virtual time;
+// simulator/run/ calls it.
+#pragma once
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "clusters/cluster/cluster.hpp"
+#include "clusters/cluster/fault_driver.hpp"
+#include "clusters/flow/flow_record.hpp"
+#include "libs/base/env.hpp"
+#include "libs/base/time.hpp"
+#include "scenario-runner/language/check.hpp"
+#include "scenario-runner/language/scenario.hpp"
+
+namespace kubeloop::simulator {
+
+// The result of a run. The values are the exit codes of the command line.
+enum class Verdict : int {
+  kPassed = 0,
+  kError = 1,
+  kUsage = 2,
+  kAssertion = 4,
+  kTimeout = 5,
+  kDiverged = 6,
+  kInUse = 7,
+  kSafety = 8,    // a checker saw a state that must never occur
+  kLiveness = 9,  // the cluster did not recover after all faults had ended
+};
+
+struct StepOutcome {
+  std::string text;  // Step::text
+  int line = 0;
+  Verdict verdict = Verdict::kPassed;
+  std::string message;  // why the step failed, or the answer to `explain`
+  WallTime started{}, ended{};
+  std::string refusal{};  // the server's message, if it has refused the step as it had to
+  std::uint64_t next_event = 0;  // of the flow log, when it began; in virtual time, many steps begin at one instant
+  bool is_skipped = false;       // because of faults; its verdict is then kPassed, since it does not fail the run
+};
+
+struct ScenarioOutcome {
+  Verdict verdict = Verdict::kPassed;
+  std::vector<StepOutcome> steps;           // only those that were reached
+  std::vector<CheckOutcome> checks;         // of spec.checks; empty when a step failed
+  std::vector<std::string> skipped_checks;  // the names of those that are left out because of faults
+};
+
+// How long steps may wait. While faults are injected that are not steps of the scenario, time limits count from the end
+// of the faults.
+struct WaitPolicy {
+  int factor = 1;       // multiplies all time limits
+  Instant healed_at{};  // when the faults end; time limits count from then on
+  // Set while faults are injected: asserted checks may become true later, and refused requests are retried.
+  bool is_lenient = false;
+
+  Instant deadline(Instant now, Duration within) const { return std::max(now, healed_at) + within * factor; }
+};
+
+// What steps act on. All references must outlive the run, and `flow` must be running.
+struct StepContext {
+  const Env& env;
+  Cluster& cluster;
+  FlowRecord& flow;
+  FaultDriver& faults;
+  WaitPolicy wait_policy;
+  std::function<void(std::int64_t done, std::int64_t all)> progress = nullptr;  // during steps with many objects
+};
+
+// Stops at the first step that fails. Calls `on_step` before each step, unless `underFaults: false` skips it.
+awaitable<ScenarioOutcome> run_steps(StepContext context, const Scenario& scenario,
+                                     std::function<void(const Step&)> on_step);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,49 @@
+// Turns RunReports into an HTML page, JUnit XML or a Mermaid diagram, and escapes text for these formats.
+// run_report.hpp makes plain text and JSON. Pure: equal runs give equal bytes. Each format has a .cpp file of its own.
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenario-runner/views/report/run_report.hpp"
+
+namespace kubeloop::simulator {
+
+// A single HTML page that needs no network and no other file: the stage, the steps, the story, the phases of the
+// pods and the states of the objects. Names from the cluster cannot inject scripts: they are always shown as text, and
+// the page's Content-Security-Policy allows only the page's own script.
+std::string to_html(const std::vector<RunReport>& reports);
+
+// The same page without a recording, which gets its steps from the server of `kubeloop ui`.
+std::string live_page(const std::string& title);
+
+// JUnit XML for build servers: one test suite per run, one test case per step. A failed assertion or a timeout is a
+// failure, any other problem an error; a step that was not reached, or left out under faults, is skipped. A run that
+// failed without a failed step gets a test case of its own. Each failure names the command that repeats the run.
+std::string to_junit(const std::vector<RunReport>& reports);
+
+struct MermaidLimits {
+  std::size_t messages = 120;       // of all runs together; a note counts the others
+  std::size_t characters = 40'000;  // GitHub refuses to draw more than 50,000
+  std::size_t label = 110;          // code points per message
+};
+
+// A Mermaid `sequenceDiagram`, which GitHub and others can draw. Several runs follow one another, each under a note
+// with its name.
+std::string to_mermaid(const std::vector<RunReport>& reports, MermaidLimits limits = {});
+// A Markdown page that contains the diagram.
+std::string to_mermaid_page(const std::vector<RunReport>& reports, MermaidLimits limits = {});
+
+// Escapes `text` for use as a Mermaid label: characters with a meaning in Mermaid become codes ("#59;"), line breaks
+// become spaces, and text beyond `limit` code points is cut off.
+std::string mermaid_label(std::string_view text, std::size_t limit);
+
+// The code points of `utf8`, with U+FFFD for each byte that is not part of valid UTF-8.
+std::u32string code_points(std::string_view utf8);
+void append_utf8(std::string& out, char32_t point);
+
+// Makes text safe for use as content and in double-quoted attributes, in XML 1.0 and HTML. Characters that XML cannot
+// contain (control characters, U+FFFE, U+FFFF) become U+FFFD; line breaks and tabs become character references.
+std::string escape_markup(std::string_view text);
+
+}  // namespace kubeloop::simulator

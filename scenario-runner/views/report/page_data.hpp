@@ -1,0 +1,36 @@
+// Provides the parts of the HTML page of a run: its data as JSON (the story with its lanes, the phases of the pods, the
+// changes of the objects), and the embedded frame, style and scripts from simulator/report/page/. Equal runs give equal
+// bytes. Pure.
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenario-runner/views/report/run_report.hpp"
+
+namespace kubeloop::simulator {
+
+struct PageLimits {
+  std::size_t lines = 20'000;         // lines of the story
+  std::size_t line_bytes = 6u << 20;  // of all lines together, approximately
+  std::size_t details = 12;           // per line: the first ones and the last
+  std::size_t pods = 2'000;
+  std::size_t value = 1'000;            // bytes per field value
+  std::size_t object_bytes = 3u << 20;  // of all changes together, approximately
+};
+
+// Cuts large runs and counts what is left out. The text is ASCII without '<', '>' and '&', so it can be put into a
+// script element unchanged. Times are microseconds since the beginning of the run.
+std::string page_data(const std::vector<RunReport>& reports, PageLimits limits = {});
+
+// The frame of the page, with {{names}} as placeholders.
+std::string_view page_html();
+std::string_view page_css();
+// All scripts of the tables and diagrams, joined in the order of their file names.
+std::string_view page_js();
+// The stage (simulator/stage/page/): its style, and its modules joined for a recording and for a running cluster.
+std::string_view stage_css();
+std::string_view recording_js();
+std::string_view live_js();
+
+}  // namespace kubeloop::simulator

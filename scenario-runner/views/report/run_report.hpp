@@ -1,0 +1,90 @@
+// The report of one run as data, and its text and JSON forms (formats.hpp has the others). They contain no path, pid,
+// host name or build, so that in virtual time the same seed gives the same bytes. Pure.
+#pragma once
+#include <nlohmann/json_fwd.hpp>
+
+#include <string>
+#include <vector>
+
+#include "clusters/flow/pod_phases.hpp"
+#include "scenario-runner/steps/engine.hpp"
+#include "scenario-runner/views/stage/recording.hpp"
+#include "scenario-runner/views/story/object_history.hpp"
+#include "scenario-runner/views/story/plain_story.hpp"
+#include "scenario-runner/views/story/story.hpp"
+
+namespace kubeloop::simulator {
+
+// A step that the run did not reach.
+struct UnrunStep {
+  std::string text;
+  int line = 0;
+};
+
+// The violation that a checker reported.
+struct ReportedViolation {
+  std::string checker, text;
+  std::uint64_t revision = 0;
+  WallTime time{};
+};
+
+struct ReportedFault {
+  WallTime time{};
+  std::string text;
+};
+
+struct RunReport {
+  std::string scenario, description;
+  bool is_virtual = false;
+  std::uint64_t seed = 0;
+  std::optional<std::uint64_t> shuffle_seed;
+  Verdict verdict = Verdict::kPassed;
+  std::string message;  // of the step that failed, or why the run could not start
+  std::vector<StepOutcome> steps;
+  std::vector<UnrunStep> unrun;
+  std::vector<CheckOutcome> checks;  // of spec.checks
+  std::string command;               // the command that repeats the run; "" when it was not started from a command line
+  std::vector<std::string> skipped_checks;     // the names of those spec.checks that are left out because of faults
+  std::optional<ReportedViolation> violation;  // the first violation
+  std::vector<std::string> causes;             // the commits that led to the violation or failure, newest first
+  std::vector<ReportedFault> faults;           // faults that were injected
+  WallTime healed{};                           // when the faults were healed; zero = no fault phase
+  Duration virtual_time{};                     // virtual duration of the whole run
+  std::uint64_t loop_steps = 0;                // tasks and timers that the virtual loop has run
+  std::vector<StoryLine> story;
+  PlainStory plain_story;
+  std::vector<PodPhases> pods;
+  std::vector<Timing> shortened;  // timings that are shorter in real time than Kubernetes' defaults
+  std::string history;            // hash of the whole flow log; virtual time only
+  ObjectHistories objects;        // only when a report needs them
+  StageRecording stage;           // likewise
+  std::size_t flow_events = 0;
+  bool is_truncated = false;  // limits were exceeded, so the story has gaps
+  WallTime began{};           // times are shown relative to this
+
+  // From the first event to the end of the last step.
+  Duration duration() const;
+  // How many of `steps` were skipped because of faults.
+  std::size_t skipped_steps() const;
+};
+
+// How much the text tells.
+enum class Verbosity : std::uint8_t {
+  kPlain,     // the plain story, and of the steps and checks those that failed or have an answer
+  kWrites,    // each write with its cause, the phases of the pods, and all steps and checks
+  kRequests,  // also the stages of the user's requests, and the rule that allowed each request
+};
+// A long story is cut, with a line that says so. Control characters are escaped.
+std::string to_text(const RunReport& report, Verbosity verbosity = Verbosity::kRequests);
+// {"format":1,"scenarios":[...]}
+std::string to_json_text(const std::vector<RunReport>& reports);
+// One line: "pod-creation (virtual, seed 1): passed, 10 steps".
+std::string verdict_line(const RunReport& report);
+std::string verdict_name(Verdict verdict);
+// Returns the worse verdict. From worst: diverged, error, in use, safety violated, assertion failed, not live, timed
+// out.
+Verdict worse(Verdict a, Verdict b);
+// The phases of the pods as text bars, `width` characters wide.
+std::string gantt(const std::vector<PodPhases>& pods, std::size_t width = 60);
+
+}  // namespace kubeloop::simulator

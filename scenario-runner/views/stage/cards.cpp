@@ -1,0 +1,157 @@
+// Makes the cards of pods, nodes, Services and their slices, and the part that all kinds have.
+#include "scenario-runner/views/stage/cards.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "clusters/flow/object_record.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/view.hpp"
+#include "libs/api/quota/amounts.hpp"
+#include "libs/api/time.hpp"
+#include "scenario-runner/language/object_state.hpp"
+#include "scenario-runner/views/stage/step.hpp"
+#include "scenario-runner/views/story/plain_words.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using api::member_of;
+using nlohmann::json;
+
+constexpr std::size_t kMaxListed = 50;  // containers, volumes, taints, ports or endpoints on one card
+
+void add_listed(json& list, json entry) {
+  if (list.size() < kMaxListed) list.push_back(std::move(entry));
+}
+
+void set_word(json& card, const char* name, const std::string& word) {
+  if (!word.empty()) card[name] = word;
+}
+
+// From "back-off 40s restarting failed container=...", and the end of the last instance.
+void add_back_off(json& card, const json& status) {
+  constexpr std::string_view kBegins = "back-off ";
+  const std::string message = text_at(status, {"state", "waiting", "message"});
+  if (!message.starts_with(kBegins)) return;
+  const std::string rest = message.substr(kBegins.size());
+  const auto wait = api::parse_signed_duration(rest.substr(0, rest.find(' ')));
+  const auto ended = api::parse_time(text_at(status, {"lastState", "terminated", "finishedAt"}));
+  if (wait && ended) card["backOff"] = {stage_time(*ended), stage_time(*ended + *wait)};
+}
+
+json container_card(const json& container, const json& status, bool is_init) {
+  json card = {{"name", word_at(container, "name")}, {"image", word_at(container, "image")}, {"state", "waiting"}};
+  if (is_init) card["init"] = true;
+  for (const auto& [state, facts] : member_of(status, "state").items()) {
+    card["state"] = state;
+    set_word(card, "reason", word_at(facts, "reason"));
+  }
+  if (member_of(status, "ready") == true) card["ready"] = true;
+  if (member_of(status, "restartCount") > 0) card["restarts"] = status["restartCount"];
+  for (const char* probe : {"startup", "liveness", "readiness"}) {
+    if (container.contains(std::string(probe) + "Probe")) card["probes"].push_back(probe);
+  }
+  add_back_off(card, status);
+  return card;
+}
+
+void add_pod_fields(json& card, const json& pod) {
+  const json &spec = member_of(pod, "spec"), &status = member_of(pod, "status");
+  set_word(card, "node", word_at(spec, "nodeName"));
+  set_word(card, "nominated", word_at(status, "nominatedNodeName"));
+  if (!member_of(spec, "schedulingGates").empty()) card["held"] = "is gated";
+  if (const auto name = word_at(spec, "schedulerName"); name != "default-scheduler" && !name.empty())
+    card["held"] = "for " + name;
+  set_word(card, "address", word_at(status, "podIP"));
+  const json& disruption = element_with(member_of(status, "conditions"), "type", "DisruptionTarget");
+  if (word_at(disruption, "status") == "True") set_word(card, "victim", word_at(disruption, "reason"));
+  if (const auto view = api::decode_view<api::Pod>(json{{"spec", spec}}.dump())) {
+    api::Amounts requests = api::pod_requests(*view);
+    card["cpu"] = requests["cpu"].milli_value();
+    card["memory"] = requests["memory"].value();
+  }
+  json& containers = card["containers"] = json::array();
+  for (const bool is_init : {true, false}) {
+    const json& statuses = member_of(status, is_init ? "initContainerStatuses" : "containerStatuses");
+    for (const auto& one : member_of(spec, is_init ? "initContainers" : "containers"))
+      add_listed(containers, container_card(one, element_with(statuses, "name", word_at(one, "name")), is_init));
+  }
+  for (const auto& volume : member_of(spec, "volumes")) add_listed(card["volumes"], word_at(volume, "name"));
+  if (reads_secret(pod)) card["readsSecret"] = true;
+}
+
+void add_node_fields(json& card, const json& node) {
+  const json& allocatable = member_of(member_of(node, "status"), "allocatable");
+  auto amount = [&](const char* name) {
+    return api::parse_quantity(word_at(allocatable, name)).value_or(api::Quantity());
+  };
+  card["cpu"] = amount("cpu").milli_value();
+  card["memory"] = amount("memory").value();
+  card["pods"] = amount("pods").value();
+  set_word(card, "zone", text_at(node, {"metadata", "labels", "topology.kubernetes.io/zone"}));
+  for (const auto& taint : member_of(member_of(node, "spec"), "taints"))
+    add_listed(card["taints"], word_at(taint, "key") + ":" + word_at(taint, "effect"));
+}
+
+void add_slice_fields(json& card, const ObjectParts& name, const json& slice) {
+  const std::string service = text_at(slice, {"metadata", "labels", "kubernetes.io/service-name"});
+  if (!service.empty()) card["service"] = "services/" + name.namespace_ + "/" + service;
+  for (const auto& endpoint : member_of(slice, "endpoints")) {
+    const json& addresses = member_of(endpoint, "addresses");
+    add_listed(card["endpoints"], {{"address", addresses.empty() ? json("") : addresses.front()},
+                                   {"pod", text_at(endpoint, {"targetRef", "name"})},
+                                   {"ready", member_of(member_of(endpoint, "conditions"), "ready") != false}});
+  }
+}
+
+}  // namespace
+
+const json& element_with(const json& list, const char* member, const std::string& value) {
+  static const json kNone;
+  const auto found = std::ranges::find_if(list, [&](const json& one) { return word_at(one, member) == value; });
+  return found == list.end() ? kNone : *found;
+}
+
+bool is_system_object(const ObjectParts& name, const json& object) {
+  static constexpr auto kOwnResources = std::to_array<std::string_view>(
+      {"apiservices", "controllerrevisions", "csidrivers", "csinodes", "endpoints", "ipaddresses", "servicecidrs"});
+  const std::string& resource = name.resource;
+  if (resource == "pods" || resource == "nodes") return false;
+  if (std::ranges::count(kOwnResources, resource) > 0 || name.namespace_.starts_with("kube-")) return true;
+  if (name.name.starts_with("system:") || name.name == "kube-root-ca.crt") return true;
+  if (resource == "namespaces") return name.name == "default" || name.name.starts_with("kube-");
+  if (resource == "serviceaccounts") return name.name == "default";
+  if (resource == "storageclasses") return name.name == "standard";
+  if (resource == "priorityclasses") return name.name.starts_with("system-");
+  if (name.namespace_ == "default" && name.name == "kubernetes") return true;
+  return at(object, {"metadata", "labels", "kubernetes.io/bootstrapping"}) != nullptr ||
+         at(object, {"metadata", "annotations", "apf.kubernetes.io/autoupdate-spec"}) != nullptr;
+}
+
+json card_of(const ObjectParts& name, const json& object, const PrintedRow& row, std::string_view phase) {
+  const json& metadata = member_of(object, "metadata");
+  json card = {{"kind", word_at(object, "kind")}, {"uid", word_at(metadata, "uid")}};
+  card["columns"] = row.columns;
+  card["cells"] = row.cells;
+  for (const auto& owner : member_of(metadata, "ownerReferences")) {
+    if (member_of(owner, "controller") == true || !card.contains("owner")) card["owner"] = word_at(owner, "uid");
+  }
+  if (is_system_object(name, object)) card["system"] = true;
+  if (metadata.contains("deletionTimestamp")) card["deleting"] = true;
+  if (name.resource == "pods") {
+    card["phase"] = phase;
+    add_pod_fields(card, object);
+  }
+  if (name.resource == "nodes") add_node_fields(card, object);
+  if (name.resource == "endpointslices") add_slice_fields(card, name, object);
+  if (name.resource == "services") {
+    for (const auto& port : member_of(member_of(object, "spec"), "ports")) {
+      const bool is_udp = word_at(port, "protocol") == "UDP";
+      add_listed(card["ports"], member_of(port, "port").dump() + (is_udp ? "/UDP" : ""));
+    }
+  }
+  return card;
+}
+
+}  // namespace kubeloop::simulator

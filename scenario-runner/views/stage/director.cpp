@@ -1,0 +1,257 @@
+// Keeps the objects and their cards, and tells writes, Events and heartbeats.
+#include "scenario-runner/views/stage/director.hpp"
+
+#include <fmt/format.h>
+
+#include <charconv>
+
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/api/schema/schema.hpp"
+#include "scenario-runner/language/object_state.hpp"
+#include "scenario-runner/views/stage/cards.hpp"
+#include "scenario-runner/views/stage/write_words.hpp"
+#include "scenario-runner/views/stage/yaml_diff.hpp"
+#include "scenario-runner/views/story/plain_words.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kMaxPastWrites = 10'000;  // an older cause is not told
+constexpr std::size_t kMaxTopics = 10'000;      // warnings and controllers; then they may be told again
+constexpr std::size_t kMaxHeldEvents = 50;      // of one pod
+constexpr std::size_t kFewObjects = 2'000;      // with more, a quiet step has no diff
+// Heartbeats would push all other steps out, so only samples are told.
+constexpr Duration kBetweenHeartbeats = 500ms, kBetweenLeaderRenewals = 10s;
+
+// Events refer to objects by kind; "" for a custom one.
+std::string involved_key(const json& reference) {
+  for (const auto& kind : api::Schema::builtin().kinds()) {
+    if (!kind->is_served || kind->kind != word_at(reference, "kind")) continue;
+    const std::string space = kind->is_namespaced ? word_at(reference, "namespace") + "/" : "";
+    return kind->plural + "/" + space + word_at(reference, "name");
+  }
+  return "";
+}
+
+}  // namespace
+
+void Director::take(const Happening& happening) {
+  const FlowEvent& event = happening.event;
+  if (event.kind == FlowKind::kCommit) take_commit(happening);
+  if (event.kind == FlowKind::kStage) take_refusal(happening);
+  if (event.kind != FlowKind::kNote) return;
+  const json note = data_of(event);
+  if (api::member_of(note, "steps").is_array()) {
+    take_deeds(event, note);
+  } else if (!word_at(note, "selected").empty() || !word_at(note, "verdict").empty()) {
+    take_decision(event, note);
+  }
+}
+
+void Director::emit(StageStep step) {
+  flush(step.time);
+  if (!step.is_quiet && step.about.starts_with("pods/")) start_ends_ = std::min(start_ends_, step.time);
+  step.is_quiet |= step.time < start_ends_;
+  if (!step.text.empty()) show_object(step);
+  take_(std::move(step));
+}
+
+void Director::flush(WallTime now) {
+  if (!absorbed_.empty()) take_({.time = now, .sets = std::exchange(absorbed_, {})});
+}
+
+StageStep Director::step_of(const FlowEvent& event, const char* kind, const std::string& key) const {
+  StageStep step{.time = event.time, .kind = kind, .actor = event.actor(), .about = key};
+  if (step.actor.empty()) step.actor = "apiserver";
+  if (event.kind == FlowKind::kCommit) step.revision = event.revision;
+  const std::string& cause = event.cause();
+  if (!is_client(step.actor)) std::from_chars(cause.data(), cause.data() + cause.size(), step.cause);
+  if (!is_client(step.actor) && cause == "timer") step.details["timer"] = true;
+  return step;
+}
+
+json Director::state_of(const std::string& key) const {
+  const auto known = known_.find(key);
+  return known == known_.end() ? json() : api::parse_document(known->second.text);
+}
+
+void Director::visit_pods(const std::function<bool(const std::string&, const json&)>& visit) const {
+  for (auto at = known_.lower_bound("pods/"); at != known_.end() && at->first.starts_with("pods/"); ++at) {
+    if (!visit(at->first, state_of(at->first))) return;
+  }
+}
+
+// Adds what kubectl would print for the step's object at this moment.
+void Director::show_object(StageStep& step) const {
+  if (is_brief_ || (step.is_quiet && step.kind != "write")) return;
+  const ObjectParts name = object_parts(step.about, &objects_);
+  if (name.name.empty()) return;
+  const json object = state_of(step.about);
+  if (object.is_null()) {
+    if (step.kind == "write" && step.sets.contains(step.about)) step.details["get"] = kubectl_miss_text(name);
+    return;
+  }
+  const json definition = state_of("customresourcedefinitions/" + name.resource);
+  step.details["get"] = kubectl_get_text(name, printed_row(name, object, definition, step.time));
+}
+
+json Director::card_for(const std::string& key, const json& object, WallTime now) const {
+  const auto known = known_.find(key);
+  if (known == known_.end()) return nullptr;
+  const ObjectParts name = object_parts(key, &objects_);
+  const json definition = state_of("customresourcedefinitions/" + name.resource);
+  json card = card_of(name, object, printed_row(name, object, definition, now), known->second.progress.phase());
+  // The status tells of a back-off late, or never.
+  for (const auto& [container, span] : known->second.back_offs) {
+    for (json& one : card["containers"]) {
+      if (one["name"] == container && one["state"] != "running" && now < span.second)
+        one["backOff"] = {stage_time(span.first), stage_time(span.second)};
+    }
+  }
+  return card;
+}
+
+void Director::tell_new_card(const std::string& key, WallTime now) {
+  emit({.time = now, .about = key, .sets = {{key, card_for(key, state_of(key), now)}}});
+}
+
+// Null if the object is gone, or one too many.
+Director::Known* Director::keep(std::uint64_t revision, const RecordedChange& change, const json& object,
+                                WallTime now) {
+  if (change.type == "DELETED") {
+    known_.erase(change.key);
+    return nullptr;
+  }
+  if (known_.size() >= kMaxStageObjects && !known_.contains(change.key)) {
+    const auto text = fmt::format("The picture holds {} objects. It leaves out all further ones.", kMaxStageObjects);
+    if (!std::exchange(is_full_, true)) take_(remark_step(now, text));
+    return nullptr;
+  }
+  Known& known = known_[change.key];
+  known.text = change.object;
+  known.revision = revision;
+  if (change.key.starts_with("pods/")) known.progress.take_pod(object);
+  return &known;
+}
+
+void Director::absorb(std::uint64_t revision, const RecordedChange& change, WallTime now) {
+  const auto known = known_.find(change.key);
+  const bool was_known = known != known_.end();
+  if (change.key.starts_with("events/") || (was_known && known->second.revision >= revision)) return;
+  const json object = change.parsed();
+  if (keep(revision, change, object, now) || was_known) absorbed_[change.key] = card_for(change.key, object, now);
+}
+
+void Director::take_commit(const Happening& commit) {
+  const FlowEvent& event = commit.event;
+  if (event.object_name().starts_with("leases/")) return take_lease(event);
+  if (!commit.change) return;
+  const RecordedChange& change = *commit.change;
+  const bool is_gone = change.type == "DELETED";
+  if (change.key.starts_with("events/")) return is_gone ? void() : take_event(event, change.parsed());
+  const Write write{event, object_parts(event.object_name(), &objects_), change.key, state_of(change.key),
+                    is_gone ? json() : change.parsed()};
+  const bool is_by_client = is_client(event.actor());
+  const bool lacks_past = event.previous != 0 && write.before.is_null();
+  // Such as the use of a quota, or the address of a Service.
+  const bool is_side_effect = commit.request && commit.request->resource != write.name.resource;
+  if (lacks_past || is_side_effect || event.actor() == "apiserver") return absorb(event.revision, change, event.time);
+  if (is_by_client) start_ends_ = std::min(start_ends_, event.time);
+
+  StageStep step = step_of(event, "write", write.key);
+  std::string predicate = write_in_words(write.name, write.before, write.after);
+  const bool is_system = is_system_object(write.name, is_gone ? write.before : write.after);
+  step.is_quiet = !is_by_client && (predicate.empty() || is_system);
+  if (predicate.empty())
+    predicate =
+        (write.name.subresource == "status" ? "updates the status of " : "changes ") + object_in_words(write.name);
+  step.details["label"] = request_label(event.verb(), write.name);
+  const bool has_told_gates = tell_gates(commit, step, "");
+  step.text = has_told_gates ? full_sentence("the API server", storing_in_words(write.name, write.before, write.after))
+                             : full_sentence(actor_in_words(step.actor), predicate);
+  if (commit.request) step.details["facts"] = request_facts(*commit.request);
+  if (!step.is_quiet && event.actor().starts_with("controller-manager")) tell_watch(step);
+  if (const auto pod = known_.find(write.key); pod != known_.end() && write.name.resource == "pods") {
+    if (event.actor().starts_with("kubelet-sim/"))
+      tell_that_kubelet_sees(step, text_at(write.after, {"status", "phase"}) != "Failed");
+    if (event.actor().starts_with("kubelet-sim/")) tell_probes(step, write);
+    if (is_gone || !step.is_quiet) release_events(pod->second, WallTime::max());
+  }
+
+  flush(event.time);
+  Known* known = keep(event.revision, change, write.after, event.time);
+  if (!known && !is_gone) return;
+  if (known && write.name.resource == "pods") follow_pod(write, *known);
+  step.sets[write.key] = card_for(write.key, write.after, event.time);
+  const bool is_minor = (step.is_quiet || event.time < start_ends_) && known_.size() > kFewObjects;
+  if (!is_brief_ && !is_minor && !is_gone) step.details["diff"] = yaml_diff(write.before, write.after);
+  past_writes_[event.revision] = {write.key, step.actor,
+                                  is_gone               ? "is gone"
+                                  : event.previous == 0 ? "is new"
+                                                        : "has changed"};
+  if (past_writes_.size() > kMaxPastWrites) past_writes_.erase(past_writes_.begin());
+  emit(std::move(step));
+}
+
+// A controller's write names the revision that has woken it. One that it has written itself is no news.
+void Director::tell_watch(const StageStep& effect) {
+  const auto cause = past_writes_.find(effect.cause);
+  if (last_seen_.size() >= kMaxTopics) last_seen_.clear();
+  if (cause == past_writes_.end() || std::exchange(last_seen_[effect.actor], effect.cause) == effect.cause) return;
+  const PastWrite& past = cause->second;
+  if (past.actor == effect.actor) return;
+  const ObjectParts name = object_parts(past.key, &objects_);
+  StageStep step{.time = effect.time, .kind = "watch", .actor = effect.actor, .about = past.key};
+  step.revision = effect.revision;
+  step.cause = effect.cause;
+  step.text = full_sentence(actor_in_words(effect.actor), fmt::format("watches the API server, and sees that {} {}",
+                                                                      object_in_words(name), past.outcome));
+  step.details["label"] = "watch: " + short_kind(name);
+  emit(std::move(step));
+}
+
+void Director::take_lease(const FlowEvent& commit) {
+  const bool is_node = commit.actor().starts_with("kubelet-sim/");
+  WallTime& last = is_node ? last_heartbeat_at_ : last_leader_at_;
+  if (commit.time < last + (is_node ? kBetweenHeartbeats : kBetweenLeaderRenewals) || commit.previous == 0) return;
+  last = commit.time;
+  StageStep step = step_of(commit, "write", "");
+  step.is_quiet = true;
+  step.text = full_sentence(actor_in_words(step.actor), is_node ? "sends a heartbeat: it renews the Lease of its node"
+                                                                : "renews its Lease, to show that it is alive");
+  step.details["label"] = "renew lease";
+  emit(std::move(step));
+}
+
+void Director::take_event(const FlowEvent& commit, const json& event) {
+  const json& involved = api::member_of(event, "involvedObject");
+  StageStep step = step_of(commit, "write", involved_key(involved));
+  const std::string reason = word_at(event, "reason"), message = word_at(event, "message");
+  if (told_warnings_.size() >= kMaxTopics) told_warnings_.clear();
+  // The scheduler's notes say more than its Events.
+  const bool is_news = word_at(event, "type") == "Warning" && step.actor != "scheduler" &&
+                       told_warnings_.insert(word_at(involved, "uid") + reason).second;
+  step.is_quiet = !is_news;
+  step.text = full_sentence(
+      actor_in_words(step.actor),
+      is_news ? fmt::format("warns about {}: {}", word_at(involved, "name"), message)
+              : fmt::format("records the Event {} about {}: {}", reason, word_at(involved, "name"), message));
+  step.details["label"] = "create event";
+  step.details["event"] = reason;
+  const auto pod = known_.find(step.about);
+  if (!step.about.starts_with("pods/") || pod == known_.end() || !step.actor.starts_with("kubelet-sim/"))
+    return emit(std::move(step));
+  Known& known = pod->second;
+  tell_that_kubelet_sees(step, false);
+  const std::string_view phase = known.progress.phase();
+  known.progress.take_event(event);
+  if (known.progress.phase() != phase) tell_new_card(step.about, step.time);
+  // A kubelet notes its deeds when it has finished them all, so the Events that they cause wait for that note.
+  if (is_news || known.held_events.size() >= kMaxHeldEvents) return emit(std::move(step));
+  known.held_events.push_back(std::move(step));
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,99 @@
+// Turns what happens in a cluster into the steps of the stage, one happening at a time, for a recording and for the
+// live page alike. It keeps the latest state of each object. Each sentence rests on something that was recorded. Pure.
+// director.cpp tells writes, director_requests.cpp the gates and refusals, director_pods.cpp scheduler and kubelet.
+#pragma once
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenario-runner/views/stage/pod_progress.hpp"
+#include "scenario-runner/views/stage/sequencer.hpp"
+#include "scenario-runner/views/stage/step.hpp"
+
+namespace kubeloop::simulator {
+
+inline constexpr std::size_t kMaxStageObjects = 25'000;  // further ones are left out, and a remark says so
+
+class Director {
+ public:
+  using TakeStep = std::function<void(StageStep)>;
+
+  // What components do before `start_ends` belongs to the start of the cluster, until a client writes or something
+  // happens to a pod. `objects` knows the custom kinds, and must outlive the director.
+  Director(const ObjectRecord& objects, WallTime start_ends, TakeStep take)
+      : objects_(objects), start_ends_(start_ends), take_(std::move(take)) {}
+
+  void take(const Happening& happening);
+  // Takes a state whose write is not told. It is shown with the next step, or by flush().
+  void absorb(std::uint64_t revision, const RecordedChange& change, WallTime now);
+  void flush(WallTime now);
+  // From now on, steps have neither a diff nor a line of kubectl.
+  void be_brief() { is_brief_ = true; }
+  // Calls `visit` with each pod that exists, in the order of their keys, until it returns false.
+  void visit_pods(const std::function<bool(const std::string& key, const nlohmann::json& pod)>& visit) const;
+
+ private:
+  struct Known {
+    std::string text;  // JSON
+    std::uint64_t revision = 0;
+    // Of a pod:
+    std::string last_verdict;  // why the scheduler has found no node
+    PodProgress progress;
+    std::map<std::string, std::pair<WallTime, WallTime>> back_offs;  // by container: the latest, from and until
+    std::uint64_t asked_by = 0;  // the revision that has bound or deleted it; 0 once its kubelet has seen that
+    WallTime seen_at{};          // no deed is told as earlier
+    WallTime written_at{};
+    bool is_accepted = true;  // its kubelet's decision is told, or lies before the record
+    std::vector<StageStep> held_events;
+  };
+  struct Write {
+    const FlowEvent& event;
+    ObjectParts name;
+    std::string key;
+    nlohmann::json before, after;  // null: it did not exist, or is gone
+  };
+  struct PastWrite {
+    std::string key, actor;
+    const char* outcome;  // "is new"
+  };
+
+  // director.cpp
+  void emit(StageStep step);
+  StageStep step_of(const FlowEvent& event, const char* kind, const std::string& key) const;
+  void show_object(StageStep& step) const;
+  Known* keep(std::uint64_t revision, const RecordedChange& change, const nlohmann::json& object, WallTime now);
+  nlohmann::json card_for(const std::string& key, const nlohmann::json& object, WallTime now) const;
+  nlohmann::json state_of(const std::string& key) const;
+  void tell_new_card(const std::string& key, WallTime now);
+  void take_commit(const Happening& commit);
+  void take_lease(const FlowEvent& commit);
+  void take_event(const FlowEvent& commit, const nlohmann::json& event);
+  void tell_watch(const StageStep& effect);
+  // director_requests.cpp
+  bool tell_gates(const Happening& happening, const StageStep& outcome, const std::string& last_gate);
+  void take_refusal(const Happening& refusal);
+  std::string why_forbidden(const ToldRequest& request, const ObjectParts& name) const;
+  // director_pods.cpp
+  void take_decision(const FlowEvent& event, const nlohmann::json& note);
+  void take_deeds(const FlowEvent& event, const nlohmann::json& note);
+  void tell_that_kubelet_sees(const StageStep& deed, bool accepts);
+  void tell_probes(const StageStep& report, const Write& write);
+  void follow_pod(const Write& write, Known& pod);
+  void release_events(Known& pod, WallTime until);
+
+  const ObjectRecord& objects_;
+  WallTime start_ends_;
+  TakeStep take_;
+  bool is_brief_ = false, is_full_ = false;
+  std::map<std::string, Known> known_;
+  std::map<std::string, nlohmann::json> absorbed_;  // cards that no step has yet
+  std::map<std::uint64_t, PastWrite> past_writes_;  // the latest ones
+  std::map<std::string, std::uint64_t> last_seen_;  // by controller
+  std::set<std::string> told_warnings_;
+  std::string last_refusal_;
+  WallTime last_refusal_at_{}, last_gates_at_{}, last_heartbeat_at_{}, last_leader_at_{};
+};
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,127 @@
+// The data that the page gets (scenario-runner/views/stage/step.hpp and cards.cpp), and what its modules share. Only types.
+// Times are microseconds since 1970.
+
+/**
+ * @typedef {object} Container
+ * @property {string} name
+ * @property {string} image
+ * @property {string} state waiting, running or terminated
+ * @property {boolean} [init]
+ * @property {string} [reason]
+ * @property {boolean} [ready]
+ * @property {number} [restarts]
+ * @property {string[]} [probes]
+ * @property {[number, number]} [backOff] from when until when
+ */
+
+/**
+ * @typedef {object} Endpoint
+ * @property {string} address
+ * @property {string} pod
+ * @property {boolean} ready
+ */
+
+/**
+ * What the stage knows of an object. The members from `phase` on belong to single kinds.
+ * @typedef {object} Card
+ * @property {string} kind
+ * @property {string} uid
+ * @property {string[]} columns of `kubectl get`
+ * @property {string[]} cells at the time of the last write
+ * @property {string} [owner] its uid
+ * @property {boolean} [system] every cluster has it
+ * @property {boolean} [deleting]
+ * @property {string} [phase]
+ * @property {string} [node]
+ * @property {string} [nominated]
+ * @property {string} [held] why the default scheduler may leave it alone
+ * @property {string} [victim] the reason of its disruption
+ * @property {string} [address]
+ * @property {number} [cpu] thousandths: what a pod requests, or a node has
+ * @property {number} [memory] bytes, likewise
+ * @property {Container[]} [containers]
+ * @property {string[]} [volumes]
+ * @property {boolean} [readsSecret]
+ * @property {number} [pods] how many a node takes
+ * @property {string} [zone]
+ * @property {string[]} [taints]
+ * @property {string[]} [ports]
+ * @property {string} [service] the key of a slice's Service
+ * @property {Endpoint[]} [endpoints]
+ */
+
+/**
+ * @typedef {object} Refused
+ * @property {string} reason
+ * @property {string} [plugin]
+ * @property {string} [node] in a large cluster there are `count` and `examples` instead
+ * @property {number} [count]
+ * @property {string[]} [examples]
+ */
+
+/**
+ * @typedef {object} Scored
+ * @property {string} node
+ * @property {number} total
+ * @property {Record<string, Record<'score' | 'weight', number>>} plugins
+ */
+
+/**
+ * @typedef {object} Decision
+ * @property {number} nodes
+ * @property {number} feasible
+ * @property {Refused[]} [filtered]
+ * @property {Scored[]} [scores] the best first
+ * @property {string} [selected]
+ * @property {string} [verdict]
+ */
+
+/**
+ * @typedef {object} Step
+ * @property {number} t
+ * @property {string} kind ask, gate, write, refusal, watch, filter, score, deed, remark or state
+ * @property {string} [actor]
+ * @property {string} [text]
+ * @property {string} [about] the key of an object: "pods/default/web"
+ * @property {boolean} [quiet]
+ * @property {number} [rev] of the write that it is, or leads to
+ * @property {number} [cause] the revision that the actor has reacted to
+ * @property {boolean} [timer] or it was a timer
+ * @property {boolean} [clears]
+ * @property {Record<string, Card | null>} [sets]
+ * @property {string} [label] of the request or the watch event
+ * @property {string} [gate]
+ * @property {number} [code] of a refusal
+ * @property {string} [why]
+ * @property {string[]} [facts]
+ * @property {string} [diff]
+ * @property {string} [get] what kubectl would print
+ * @property {string} [event] the reason of an Event
+ * @property {Decision} [decision]
+ * @property {string} [part] of a pod's life: admit, volumes, sandbox, pull, start, hook, probe or stop
+ * @property {boolean} [failed]
+ */
+
+/** @typedef {Map<string, Card>} Picture */
+
+/**
+ * @typedef {object} Answer
+ * @property {string} [text]
+ * @property {string} [problem]
+ */
+
+/**
+ * Where the steps come from, and what else can be done there.
+ * @typedef {object} Source
+ * @property {string} title
+ * @property {string} opening the sentence before the first step
+ * @property {string} store
+ * @property {boolean} isLive
+ * @property {number} began from when the clock of a recording counts
+ * @property {string[]} daemons those that have a button
+ * @property {Record<string, Record<string, string>>} [logs] of a recording: by pod and container
+ * @property {(route: string, query: Record<string, string>) => Promise<Answer>} [ask]
+ * @property {(route: string, query: Record<string, string>) => Promise<Answer>} [act]
+ */
+
+export {};

@@ -1,0 +1,55 @@
+// Writes steps as JSON, and makes those that do not come from the flow log.
+#include "scenario-runner/views/stage/step.hpp"
+
+#include <cctype>
+
+#include "scenario-runner/views/story/ascii_json.hpp"
+#include "scenario-runner/views/story/plain_words.hpp"
+
+namespace kubeloop::simulator {
+
+std::int64_t stage_time(WallTime time) {
+  return time.time_since_epoch() / std::chrono::microseconds(1);
+}
+
+std::string step_text(const StageStep& step) {
+  nlohmann::json out = step.details;
+  out["t"] = stage_time(step.time);
+  out["kind"] = step.kind;
+  if (!step.actor.empty()) out["actor"] = step.actor;
+  if (!step.text.empty()) out["text"] = step.text;
+  if (!step.about.empty()) out["about"] = step.about;
+  if (step.is_quiet) out["quiet"] = true;
+  if (step.revision != 0) out["rev"] = step.revision;
+  if (step.cause != 0) out["cause"] = step.cause;
+  if (step.clears) out["clears"] = true;
+  if (!step.sets.empty()) out["sets"] = step.sets;
+  return ascii_json(out);
+}
+
+std::string full_sentence(const std::string& subject, const std::string& predicate) {
+  constexpr std::size_t kLongest = 1000;  // bytes; messages of users' webhooks and containers can be part of it
+  std::string text = subject + " " + predicate;
+  if (text.size() > kLongest) text = text.substr(0, kLongest) + " ...";
+  text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+  return text.ends_with('.') ? text : text + '.';
+}
+
+StageStep remark_step(WallTime time, std::string text) {
+  return {.time = time, .kind = "remark", .text = std::move(text)};
+}
+
+StageStep switch_step(WallTime time, const std::string& name, bool is_on) {
+  constexpr std::string_view kNodes = "nodes/";
+  const bool is_node = name.starts_with(kNodes);
+  std::string subject = "the process " + name;
+  if (is_node) subject = "the kubelet of " + name.substr(kNodes.size());
+  if (name == "apiserver" || name == "scheduler" || name == "controller-manager") subject = actor_in_words(name);
+  const char* stops = is_node ? "falls silent: it sends no heartbeat, and tells nobody" : "has stopped";
+  StageStep step = remark_step(time, full_sentence(subject, is_on ? "runs again" : stops));
+  if (is_node) step.about = name;
+  step.sets[std::string(kOffKey) + name] = is_on ? nlohmann::json() : nlohmann::json::object();
+  return step;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,411 @@
+// Chooses from the flow log what the plain story tells, and puts it in order. plain_words.cpp has the wording.
+#include "scenario-runner/views/story/plain_story.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/time.hpp"
+#include "libs/base/printable.hpp"
+#include "libs/base/word_wrap.hpp"
+#include "scenario-runner/views/story/admission_words.hpp"
+#include "scenario-runner/views/story/plain_words.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using api::member_of;
+using nlohmann::json;
+
+constexpr std::size_t kStoryWidth = 100;
+constexpr const char* kHubInWords = "the API server";
+
+bool is_being_deleted(const json& object) {
+  return member_of(member_of(object, "metadata"), "deletionTimestamp").is_string();
+}
+
+// What the components keep in order by themselves, whatever the scenario does.
+bool is_housekeeping(std::string_view actor, const ObjectParts& object) {
+  if (actor == "apiserver/definitions") return object.resource == "apiservices";
+  if (!actor.starts_with("controller-manager") && !actor.starts_with("kubelet-sim") && actor != "apiserver")
+    return false;
+  const std::string& kind = object.resource;
+  if (actor == "apiserver" || kind == "endpoints" || kind == "controllerrevisions") return true;
+  if (kind == "configmaps" && object.name == "kube-root-ca.crt") return true;
+  if (kind == "serviceaccounts" && object.name == "default") return true;
+  return kind != "pods" && object.namespace_.starts_with("kube-");
+}
+
+// What the stages of one request show.
+struct RequestPath {
+  std::vector<std::string_view> stages;
+  int code = 0;
+  std::string user;
+
+  bool has_passed(std::string_view stage) const {
+    return std::ranges::any_of(stages, [&](std::string_view one) { return one.contains(stage); });
+  }
+};
+
+class Narrator {
+ public:
+  Narrator(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame)
+      : events_(events), objects_(objects), frame_(frame) {}
+
+  PlainStory tell() {
+    const auto first =
+        std::ranges::find_if(events_, [&](const auto& event) { return event.time >= frame_.first_step; });
+    tell_start({events_.begin(), first});
+    PlainStory story;
+    WallTime told_until = WallTime::max();
+    for (const auto& event : std::span(first, events_.end())) {
+      if (sentences_.size() + kubelet_steps_.size() >= kMaxSentences) {
+        story.has_more = true;
+        told_until = event.time;
+        break;
+      }
+      take(event);
+    }
+    // At the same time: a write ends a step's wait, the next step begins, and a kubelet reacts to either.
+    story.sentences = std::move(sentences_);
+    for (const auto& sentence : frame_.outside) {
+      if (sentence.time <= told_until) story.sentences.push_back(sentence);
+    }
+    story.sentences.insert(story.sentences.end(), kubelet_steps_.begin(), kubelet_steps_.end());
+    std::ranges::stable_sort(story.sentences, {}, &Sentence::time);
+    story.has_more = story.has_more || story.sentences.size() > kMaxSentences;
+    if (story.has_more) story.sentences.resize(std::min(story.sentences.size(), kMaxSentences));
+    return story;
+  }
+
+ private:
+  // The pod that is followed through every step.
+  struct LeadPod {
+    std::string key, name, node;
+    bool is_seen_by_scheduler = false;
+    std::optional<WallTime> delivered_to_kubelet;
+    bool is_seen_by_kubelet = false;
+  };
+
+  void say(WallTime time, std::string subject, std::string predicate) {
+    if (!predicate.empty()) sentences_.push_back({time, std::move(subject), std::move(predicate)});
+  }
+  void say(const FlowEvent& event, std::string predicate) {
+    say(event.time, actor_in_words(event.actor()), std::move(predicate));
+  }
+  // Says it unless it is what was last said about `topic`.
+  void say_if_new(const FlowEvent& event, const std::string& topic, const std::string& predicate) {
+    if (std::exchange(last_said_[topic], predicate) != predicate) say(event, predicate);
+  }
+
+  bool is_lead(const std::string& key) const { return key == lead_.key; }
+
+  // The events from this one on, and those before it.
+  std::span<const FlowEvent> from(const FlowEvent& event) const { return {&event, events_.data() + events_.size()}; }
+  std::span<const FlowEvent> before(const FlowEvent& event) const { return {events_.data(), &event}; }
+
+  void tell_start(std::span<const FlowEvent> start) {
+    const auto nodes = std::ranges::count_if(start, [](const FlowEvent& event) {
+      return event.kind == FlowKind::kCommit && event.verb() == "create" && event.object_name().starts_with("nodes/");
+    });
+    if (nodes == 0) return;
+    const char* join = nodes == 1 ? "node registers" : "nodes register";
+    say(start.front().time, "the cluster", fmt::format("starts, and {} {} with the API server", nodes, join));
+  }
+
+  void take(const FlowEvent& event) {
+    if (event.kind == FlowKind::kCommit) {
+      const std::size_t told = sentences_.size();
+      take_commit(event);
+      if (sentences_.size() > told) tell_admission(event);
+    }
+    if (event.kind == FlowKind::kNote) take_note(event);
+    if (event.kind == FlowKind::kDelivery && is_lead(event.object_name())) take_delivery(event);
+    if (event.kind == FlowKind::kStage && event.code >= 400) take_refusal(event);
+    if (event.kind == FlowKind::kStage && event.code != 0) admission_notes_.erase(event.id());
+    if (is_admission_note(event)) admission_notes_[event.id()].push_back(read_admission_note(event));
+    if (event.kind == FlowKind::kGap)
+      say(sentences_.empty() ? frame_.first_step : sentences_.back().time, "the record",
+          "has a gap here: more has happened than the API server could keep");
+  }
+
+  // --- Requests.
+
+  // The arrival of the request to which the event belongs; null if it is not recorded.
+  const FlowEvent* arrival_of(const FlowEvent& event) const {
+    const auto earlier = before(event);
+    const auto found = std::find_if(earlier.rbegin(), earlier.rend(), [&](const FlowEvent& one) {
+      return one.kind == FlowKind::kRequest && one.id() == event.id();
+    });
+    return found == earlier.rend() ? nullptr : &*found;
+  }
+
+  RequestPath path_of(const FlowEvent& arrival) const {
+    RequestPath path;
+    for (const auto& event : from(arrival)) {
+      if (event.kind != FlowKind::kStage || event.id() != arrival.id()) continue;
+      if (event.code == 0) {
+        path.stages.emplace_back(event.stage);
+        continue;
+      }
+      path.code = event.code;
+      path.user = word_at(data_of(event), "user");
+      break;
+    }
+    return path;
+  }
+
+  // Components meet conflicts and missing objects all the time, and try again.
+  void take_refusal(const FlowEvent& response) {
+    const bool is_users = response.actor() == kScenarioActor;
+    const bool has_notes = admission_notes_.contains(response.id());
+    if (response.code != 403 && response.code != 422 && !is_users && !has_notes) return;
+    const FlowEvent* arrival = arrival_of(response);
+    if (!arrival || is_background(*arrival)) return;
+    const std::string& verb = arrival->verb();
+    if (response.code != 403 && (verb == "get" || verb == "list" || verb == "watch")) return;
+    const ObjectParts object = object_parts(response.object_name(), &objects_);
+    const RequestPath path = path_of(*arrival);
+    const bool is_admission = !path.stages.empty() && path.stages.back().contains("admission");
+    const std::string who = is_users && !path.user.empty() ? path.user : actor_in_words(response.actor());
+    const std::string predicate =
+        fmt::format("does not let {} {} {}: {} (code {})", who, object.subresource == "eviction" ? "evict" : verb,
+                    object_in_words(object), refusal_in_words(path.code, is_admission), path.code);
+    const std::string why = is_users ? take_message_of(response) : "";
+    if (std::exchange(last_said_["refusal " + response.object_name()], predicate + why) != predicate + why) {
+      say(response.time, kHubInWords, predicate);
+      if (!tell_admission(response) && !why.empty()) say(response.time, kHubInWords, "says why: " + why);
+    }
+  }
+
+  // The message of a refusal that a step has expected; "" for any other.
+  std::string take_message_of(const FlowEvent& response) {
+    const auto& refusals = frame_.refusals;
+    while (next_refusal_ < refusals.size() && refusals[next_refusal_].until < response.time) ++next_refusal_;
+    for (std::size_t i = next_refusal_; i < refusals.size() && refusals[i].from <= response.time; ++i) {
+      if (refusals[i].code != response.code) continue;
+      next_refusal_ = i + 1;
+      return refusals[i].message;
+    }
+    return "";
+  }
+
+  // Tells, once, what admission has noted about the event's request. Returns whether there was something.
+  bool tell_admission(const FlowEvent& event) {
+    const auto notes = admission_notes_.extract(event.id());
+    if (notes.empty()) return false;
+    const std::string object = object_in_words(object_parts(event.object_name(), &objects_));
+    std::set<std::string> told;  // an update may take several attempts
+    for (const AdmissionNote& note : notes.mapped()) {
+      std::string predicate = admission_in_words(note, object);
+      if (told.insert(note.who + predicate).second) say(event.time, note.who, std::move(predicate));
+    }
+    return true;
+  }
+
+  void tell_gates(const FlowEvent& commit, const ObjectParts& pod) {
+    const FlowEvent* arrival = arrival_of(commit);
+    const RequestPath path = arrival ? path_of(*arrival) : RequestPath();
+    say(commit, "asks the API server to create " + object_in_words(pod));
+    if (path.has_passed("authentication") && !path.user.empty()) {
+      say(commit.time, kHubInWords, "authenticates the request: it comes from " + path.user);
+    }
+    if (path.has_passed("authorization"))
+      say(commit.time, kHubInWords, "authorizes the request: that user may create pods");
+    if (tell_admission(commit)) {
+      say(commit.time, kHubInWords, "admits the pod: no admission plugin objects");
+    } else if (path.has_passed("admission")) {
+      say(commit.time, kHubInWords, "admits the pod: the admission plugins check it, and none objects");
+    }
+    say(commit.time, kHubInWords,
+        fmt::format("stores the pod, {} (in {}{})",
+                    lead_.node.empty() ? "Pending and without a node" : "with its node " + lead_.node, frame_.store,
+                    frame_.store.contains("etcd") ? "" : ", where Kubernetes uses etcd"));
+  }
+
+  // --- Writes.
+
+  void take_commit(const FlowEvent& event) {
+    const ObjectParts object = object_parts(event.object_name(), &objects_);
+    const RecordedChange* change = objects_.find(event.revision, event.object_name());
+    if (!change || is_housekeeping(event.actor(), object)) return;
+    const json after = change->parsed();
+    if (object.resource == "events") {
+      if (change->type != "DELETED") tell_warning(event, after);
+      return;
+    }
+    const RecordedChange* previous = event.previous == 0 ? nullptr : objects_.find(change->previous);
+    const json earlier = previous ? previous->parsed() : json();
+    if (change->type == "DELETED") {
+      tell_removal(event, object, earlier);
+    } else if (is_being_deleted(after) && (!is_being_deleted(earlier) || event.verb().starts_with("delete"))) {
+      // A further deletion only shortens the grace period.
+      if (!is_being_deleted(earlier)) say(event, deletion_in_words(object, after) + ", which is now Terminating");
+    } else if (object.resource == "endpointslices" && event.actor() != kScenarioActor) {
+      say_if_new(event, change->key, slice_in_words(after));
+    } else if (event.previous == 0) {
+      tell_creation(event, object, after);
+    } else if (object.subresource == "binding") {
+      tell_binding(event, object, after);
+    } else if (object.resource == "pods" && object.subresource == "status") {
+      tell_pod_status(event, object, earlier, after);
+    } else {
+      std::string predicate = previous ? update_in_words(object, earlier, after) : "";
+      if (predicate.empty() && event.actor() == kScenarioActor) predicate = "changes " + object_in_words(object);
+      say(event, std::move(predicate));
+    }
+  }
+
+  void tell_creation(const FlowEvent& event, const ObjectParts& object, const json& created) {
+    if (object.resource != "pods" || has_had_lead_) {
+      say(event, "creates " + object_in_words(object));
+      return;
+    }
+    has_had_lead_ = true;
+    lead_.key = object_key(event.object_name(), &objects_);
+    lead_.name = short_name(object);
+    lead_.node = word_at(member_of(created, "spec"), "nodeName");
+    tell_gates(event, object);
+  }
+
+  void tell_removal(const FlowEvent& event, const ObjectParts& object, const json& earlier) {
+    if (!is_being_deleted(earlier)) {
+      say(event, deletion_in_words(object, earlier));
+    } else if (event.verb().starts_with("delete")) {
+      say(event, "removes " + object_in_words(object) + " for good");
+    } else {
+      say(event, "takes the last finalizer from " + object_in_words(object) + ", which is now gone");
+    }
+    // Another pod may take its name.
+    if (is_lead(object_key(event.object_name(), &objects_))) lead_ = LeadPod();
+  }
+
+  // Once for each object and reason. The scheduler's decisions are told from its notes.
+  void tell_warning(const FlowEvent& event, const json& warning) {
+    if (member_of(warning, "type") != "Warning" || event.actor().starts_with("scheduler")) return;
+    const json& about = member_of(warning, "involvedObject");
+    if (!warned_.emplace(word_at(about, "uid"), word_at(warning, "reason")).second) return;
+    say(event, fmt::format("warns about {}: {}", word_at(about, "name"), word_at(warning, "message")));
+  }
+
+  // --- The scheduler.
+
+  void take_delivery(const FlowEvent& event) {
+    if (event.actor().starts_with("kubelet-sim") && !lead_.node.empty() && !lead_.delivered_to_kubelet) {
+      lead_.delivered_to_kubelet = event.time;
+    }
+    if (!event.actor().starts_with("scheduler") || !lead_.node.empty()) return;
+    if (std::exchange(lead_.is_seen_by_scheduler, true)) return;
+    say(event, fmt::format("watches the API server, and sees that {} has no node", lead_.name));
+  }
+
+  // The note about a decision is sent beside the binding, so it may be recorded before or after it.
+  json decision_for(const FlowEvent& binding, const json& pod) const {
+    auto is_its_note = [&](const FlowEvent& event) {
+      if (event.kind != FlowKind::kNote || event.actor() != binding.actor()) return false;
+      const json note = data_of(event);
+      return member_of(note, "uid") == member_of(member_of(pod, "metadata"), "uid") &&
+             member_of(note, "selected") == member_of(member_of(pod, "spec"), "nodeName");
+    };
+    const auto found = std::ranges::find_if(events_, is_its_note);
+    return found == events_.end() ? json() : data_of(*found);
+  }
+
+  void tell_binding(const FlowEvent& event, const ObjectParts& object, const json& pod) {
+    const std::string node = word_at(member_of(pod, "spec"), "nodeName");
+    if (!is_lead(object_key(event.object_name(), &objects_))) {
+      say(event, fmt::format("binds {} to {}", short_name(object), node));
+      return;
+    }
+    lead_.node = node;
+    if (const json note = decision_for(event, pod); note.is_object()) {
+      for (auto& predicate : decision_in_words(note)) say(event, std::move(predicate));
+    }
+    say(event, fmt::format("binds {} to {}, and the API server stores that", lead_.name, node));
+  }
+
+  void take_note(const FlowEvent& event) {
+    const json note = data_of(event);
+    const std::string key = "pods/" + word_at(note, "pod");
+    const std::string pod = short_name(object_parts(key));
+    if (const auto verdict = word_at(note, "verdict"); !verdict.empty()) {
+      say_if_new(event, "verdict " + key, fmt::format("finds no node for {}: {}", pod, verdict));
+    }
+    for (const auto& step : member_of(note, "steps")) {
+      auto deed = kubelet_step_in_words(word_at(step, "step"), pod);
+      if (deed.is_routine && !is_lead(key)) continue;
+      // The note follows the steps, and the kubelet's clock may be wrong.
+      WallTime time = std::min(api::parse_time(word_at(step, "at")).value_or(event.time), event.time);
+      if (is_lead(key)) {
+        tell_that_kubelet_sees(event);
+        time = std::max(time, lead_.delivered_to_kubelet.value_or(time));
+      }
+      kubelet_steps_.push_back({time, actor_in_words(event.actor()), std::move(deed.predicate)});
+    }
+  }
+
+  // --- The kubelet.
+
+  // All kubelets share one watch, so only a deed of this kubelet shows that it has seen the pod.
+  void tell_that_kubelet_sees(const FlowEvent& deed) {
+    if (!lead_.delivered_to_kubelet || std::exchange(lead_.is_seen_by_kubelet, true)) return;
+    say(*lead_.delivered_to_kubelet, actor_in_words(deed.actor()),
+        fmt::format("also watches the API server, and sees that {} is bound to its node", lead_.name));
+  }
+
+  void tell_pod_status(const FlowEvent& event, const ObjectParts& object, const json& earlier, const json& pod) {
+    const std::string state = pod_state_in_words(pod);
+    if (is_just_starting(pod) || state == pod_state_in_words(earlier)) return;
+    const bool is_lead_pod = is_lead(object_key(event.object_name(), &objects_));
+    if (is_lead_pod && event.actor().starts_with("kubelet-sim")) tell_that_kubelet_sees(event);
+    say(event, fmt::format("reports {} as {}{}", short_name(object), state,
+                           is_lead_pod ? "; the API server stores that" : ""));
+  }
+
+  std::span<const FlowEvent> events_;
+  const ObjectRecord& objects_;
+  const StoryFrame& frame_;
+  std::vector<Sentence> sentences_, kubelet_steps_;
+  LeadPod lead_;
+  bool has_had_lead_ = false;
+  std::size_t next_refusal_ = 0;                          // in frame_.refusals
+  std::map<std::string, std::string> last_said_;          // by topic
+  std::map<std::string, std::vector<AdmissionNote>> admission_notes_;  // by request, until they are told
+  std::set<std::pair<std::string, std::string>> warned_;  // uid and reason
+};
+
+}  // namespace
+
+PlainStory tell_story(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame) {
+  return Narrator(events, objects, frame).tell();
+}
+
+std::string to_text(const PlainStory& story, WallTime began) {
+  auto clock_of = [&](const Sentence& sentence) {
+    return fmt::format("{:.1f}s", std::chrono::duration<double>(sentence.time - began).count());
+  };
+  const std::size_t width = story.sentences.empty() ? 0 : clock_of(story.sentences.back()).size();
+  std::string out, last_subject, last_clock;
+  for (const auto& sentence : story.sentences) {
+    const std::string clock = clock_of(sentence);
+    const bool goes_on = sentence.subject == last_subject;
+    std::string text =
+        (goes_on && sentence.subject != "the user" && sentence.subject != "the scenario" ? "It" : sentence.subject) +
+        " " + sentence.predicate;
+    text[0] = static_cast<char>(std::toupper(text[0]));
+    if (!text.ends_with('.')) text += '.';
+    const std::string start = fmt::format("{:>{}}  ", goes_on && clock == last_clock ? "" : clock, width + 1);
+    out += wrap_words(start, printable_line(text), start.size() + 2, kStoryWidth);
+    last_subject = sentence.subject;
+    last_clock = clock;
+  }
+  if (story.has_more) out += "... and more; --report json=FILE and --report html=FILE have all of it.\n";
+  return out;
+}
+
+}  // namespace kubeloop::simulator

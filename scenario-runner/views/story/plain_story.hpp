@@ -1,0 +1,60 @@
+// Tells a run in plain sentences, for a reader who is new to Kubernetes. The first pod is followed through every step:
+// the gates of the API server, the scheduler's filters and scores, the kubelet's work. Of everything else only the
+// turning points are told. A cause stands before its effects, and each sentence rests on something that was recorded.
+// story.hpp has the complete account. Pure.
+#pragma once
+#include <cstddef>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "clusters/flow/flow_text.hpp"
+#include "clusters/flow/object_record.hpp"
+
+namespace kubeloop::simulator {
+
+inline constexpr std::size_t kMaxSentences = 300;
+
+struct Sentence {
+  WallTime time{};
+  std::string subject;    // "the scheduler"
+  std::string predicate;  // "binds web to node-1", without a full stop
+  std::uint64_t next_event = UINT64_MAX;  // for one from outside the flow log: its place there, within the instant
+};
+
+struct PlainStory {
+  std::vector<Sentence> sentences;  // in order of time; at most kMaxSentences
+  bool has_more = false;
+};
+
+// The answer to a step that had to be refused.
+struct ToldRefusal {
+  WallTime from{}, until{};  // of the step
+  int code = 0;
+  std::string message;
+};
+
+// A node or a component that a step has stopped or started.
+struct ToldSwitch {
+  WallTime time{};
+  std::string name;  // "nodes/node-1", "scheduler"
+  bool is_on = false;
+  std::uint64_t next_event = 0;  // as in Sentence
+  std::string predicate;  // of the sentence in StoryFrame::outside that says no more than this; "" if there is none
+};
+
+// What the flow log does not know.
+struct StoryFrame {
+  std::string store;              // what stands in for etcd: "SQLite" or "memory"
+  WallTime first_step{};          // all that is earlier belongs to the start of the cluster
+  std::vector<Sentence> outside;  // what the scenario does past the API server, and what its named steps find
+  std::vector<ToldRefusal> refusals;  // in order
+  std::vector<ToldSwitch> switches;   // in order
+};
+
+PlainStory tell_story(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame);
+
+// Lines of at most 100 characters, with times counted from `began`.
+std::string to_text(const PlainStory& story, WallTime began);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,47 @@
+// Keeps steps as text, and folds the oldest ones into the picture.
+#include "scenario-runner/views/ui/feed.hpp"
+
+#include <fmt/format.h>
+
+#include "scenario-runner/views/story/ascii_json.hpp"
+
+namespace kubeloop::simulator {
+
+void Feed::add(const StageStep& step) {
+  Kept& kept = steps_.emplace_back(step_text(step), step.clears);
+  for (const auto& [key, card] : step.sets) kept.sets.emplace_back(key, card.is_null() ? "" : ascii_json(card));
+  bytes_ += kept.text.size();
+  while (steps_.size() > limits_.steps || (bytes_ > limits_.bytes && steps_.size() > 1)) drop_oldest();
+  grown_.notify();
+}
+
+void Feed::drop_oldest() {
+  Kept& oldest = steps_.front();
+  if (oldest.clears) std::erase_if(picture_, [](const auto& entry) { return !entry.first.starts_with(kOffKey); });
+  for (auto& [key, card] : oldest.sets)
+    card.empty() ? void(picture_.erase(key)) : void(picture_[key] = std::move(card));
+  bytes_ -= oldest.text.size();
+  steps_.pop_front();
+  ++dropped_;
+}
+
+std::string Feed::answer(std::optional<std::uint64_t> after) const {
+  std::string out = "{";
+  if (!after || *after < dropped_ || *after > last()) {
+    after = dropped_;
+    out += R"("picture":{)";
+    for (const auto& [key, card] : picture_)
+      out += (out.ends_with('{') ? "" : ",") + ascii_json(nlohmann::json(key)) + ":" + card;
+    out += "},";
+  }
+  out += R"("steps":[)";
+  const std::size_t enough = out.size() + limits_.answer_bytes;
+  std::uint64_t number = *after;
+  for (; number < last() && out.size() < enough; ++number) {
+    if (number > *after) out += ',';
+    out += steps_[number - dropped_].text;
+  }
+  return out + fmt::format(R"(],"last":{},"more":{}}})", number, number < last());
+}
+
+}  // namespace kubeloop::simulator
