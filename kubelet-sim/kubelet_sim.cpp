@@ -16,6 +16,7 @@
 #include "kubelet-sim/object_watch.hpp"
 #include "kubelet-sim/programs/console/machine.hpp"
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/traffic/api_gateway.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/cluster_watch.hpp"
@@ -70,7 +71,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         cluster(o.kubeadm ? std::make_unique<KubeadmCluster>(env, transport, *o.kubeadm) : nullptr),
         client(cluster && o.kubeadm->host ? cluster->transport : transport, process_identity()),
         objects(env, client),
-        runtime(env.clock, env.rng.fork("runtime"), timings, std::move(o.image_rules), runtime_links()),
+        runtime(env.clock, kAllPrograms, env.rng.fork("runtime"), timings, std::move(o.image_rules), runtime_links()),
         tasks(env, TaskGroup::OnException::kEnd),
         pods(env, client, api::kPods, bound_pods()),
         nodes(env, client, api::kNodes, client::ListOptions()),
@@ -190,7 +191,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     const bool is_stopped = node.is_plain() ? !node.agent : silent.contains(node.profile.name);
     std::function<void()> install;
     if (!node.is_plain()) install = [&] { cluster->install(*node.machine); };
-    node.machine->boot(began, is_stopped ? std::optional(std::max(node.stopped_at, began)) : std::nullopt, install);
+    const auto stopped_at = is_stopped ? std::optional(std::max(node.stopped_at, began)) : std::nullopt;
+    node.machine->boot(began, stopped_at, add_node_programs, install);
     node.kubelet_pid = node.machine->kubelet().pid;
     node.machine->copy_manifests(objects.manifests(node.profile.name));
   }
@@ -390,6 +392,11 @@ bool KubeletSim::is_node_running(std::string_view name) const {
 const NodeProfile* KubeletSim::find_node(std::string_view name) const {
   auto* node = state_->find(name);
   return node ? &node->profile : nullptr;
+}
+
+std::shared_ptr<Container> KubeletSim::system_of(std::string_view name) {
+  const Machine* found = machine(name);
+  return found ? found->system : nullptr;
 }
 
 Machine* KubeletSim::machine(std::string_view name) {

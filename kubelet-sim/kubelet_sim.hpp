@@ -75,6 +75,7 @@ class KubeletSim {
   const NodeProfile* find_node(std::string_view name) const;  // null when it is not simulated here
   // The operating system of the node, which is made at the first call. Null for an unknown node.
   Machine* machine(std::string_view name);
+  std::shared_ptr<Container> system_of(std::string_view name);  // the processes and files of that machine
   std::vector<std::string> node_names() const;
 
   // The pod NAMESPACE/NAME if it is bound to a node; null otherwise.

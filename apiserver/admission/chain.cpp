@@ -8,7 +8,8 @@
 #include "apiserver/admission/metrics.hpp"
 #include "apiserver/admission/webhooks/webhooks.hpp"
 #include "apiserver/authorization/authorizer.hpp"
-#include "apiserver/registry/verbs.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {

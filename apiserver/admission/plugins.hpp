@@ -19,10 +19,10 @@
 namespace kubeloop::apiserver {
 
 class Policy;          // authorization/policy.hpp
-struct DeleteOptions;  // registry/body.hpp
+struct DeleteOptions;  // request/write_options.hpp
 struct HubState;       // hub_state.hpp
 struct NeededRight;    // authorization/authorizer.hpp
-struct ScaleView;      // registry/update.hpp
+struct ScaleView;      // request/write_options.hpp
 
 enum class Operation { kCreate, kUpdate, kDelete, kConnect };
 // "CREATE", as rules and reviews have it.

@@ -4,8 +4,9 @@
 #include <algorithm>
 
 #include "apiserver/admission/conversion.hpp"
-#include "apiserver/registry/body.hpp"
-#include "apiserver/registry/update.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/kinds/endpoint.hpp"
+#include "apiserver/request/write_options.hpp"
 #include "libs/api/codec/json.hpp"
 
 namespace kubeloop::apiserver {

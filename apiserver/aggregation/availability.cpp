@@ -7,6 +7,7 @@
 
 #include "apiserver/aggregation/merged_discovery.hpp"
 #include "apiserver/aggregation/proxy.hpp"
+#include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/system/background.hpp"
 #include "libs/api/codec/json.hpp"

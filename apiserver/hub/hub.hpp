@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/kinds/service_ranges.hpp"
+#include "apiserver/kinds/strategies/services/service_ranges.hpp"
 #include "apiserver/storage/store.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/env.hpp"

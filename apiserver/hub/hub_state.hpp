@@ -11,7 +11,7 @@
 #include "apiserver/hub/flow_recorder.hpp"
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/hub/schema_documents.hpp"
-#include "apiserver/hub/service_addresses.hpp"
+#include "apiserver/kinds/strategies/services/service_addresses.hpp"
 #include "apiserver/request/request_context.hpp"
 #include "apiserver/storage/decoded_objects.hpp"
 #include "apiserver/storage/object_map.hpp"

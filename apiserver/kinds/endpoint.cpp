@@ -3,8 +3,12 @@
 #include "apiserver/kinds/endpoint.hpp"
 
 #include <nlohmann/json.hpp>
+#include <algorithm>
+#include <array>
 
 #include "apiserver/kinds/custom/custom_kind.hpp"
+#include "apiserver/kinds/custom/definition/strategy.hpp"
+#include "apiserver/kinds/custom/objects.hpp"
 #include "apiserver/kinds/custom/schema/structural.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
@@ -59,6 +63,19 @@ std::optional<Endpoint> find_endpoint(const api::Schema& schema, std::string_vie
   if (!out.stored) return std::nullopt;
   out.strategy = &find_strategy(*out.stored);
   return out;
+}
+
+bool is_review(const api::KindInfo& kind) {
+  return std::ranges::equal(kind.verbs, std::array{"create"});
+}
+
+const Strategy& find_strategy(const api::KindInfo& kind) {
+  if (kind.custom) return custom_strategy(custom_kind(kind));
+  return kind.group_resource() == definition_strategy().resource ? definition_strategy() : built_in_strategy(kind);
+}
+
+api::Findings validate_write(const ObjectWrite& write) {
+  return write.kind.custom ? validate_custom_object(write) : validate_built_in(write);
 }
 
 }  // namespace kubeloop::apiserver

@@ -10,6 +10,7 @@
 
 #include "apiserver/kinds/conversions.hpp"
 #include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
 #include "libs/api/schema/schema.hpp"
 
 namespace kubeloop::apiserver {
@@ -45,5 +46,12 @@ std::size_t validation_work(const Endpoint& endpoint, std::size_t bytes);
 // Nothing when the schema does not serve such a resource.
 std::optional<Endpoint> find_endpoint(const api::Schema& schema, std::string_view group, std::string_view version,
                                       std::string_view plural);
+
+// Whether objects of this kind are only answered, never stored: those that can be created, but not read.
+bool is_review(const api::KindInfo& kind);
+
+// The strategy of a stored kind, and the validation of a write, for built-in and custom kinds alike.
+const Strategy& find_strategy(const api::KindInfo& kind);
+api::Findings validate_write(const ObjectWrite& write);
 
 }  // namespace kubeloop::apiserver

@@ -102,4 +102,20 @@ void drop_repeated_owners(Json& object, OwnersFrom from, std::vector<std::string
       from == OwnersFrom::kAdmission ? " after mutating admission happens" : "", fmt::join(repeated, ", ")));
 }
 
+Result<void> take_namespace(const RequestContext& ctx, const api::KindInfo& kind, Json& object) {
+  auto& metadata = object["metadata"];
+  if (!metadata.is_object()) metadata = Json::object();
+  if (!kind.is_namespaced) {
+    metadata.erase("namespace");
+    return {};
+  }
+  const auto& given = text_at(metadata, "namespace");
+  if (!given.empty() && given != ctx.info.namespace_) {
+    return failure(
+        api::bad_request("the namespace of the provided object does not match the namespace sent on the request"));
+  }
+  metadata["namespace"] = ctx.info.namespace_;
+  return {};
+}
+
 }  // namespace kubeloop::apiserver

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/request/request_context.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/time.hpp"
@@ -29,5 +30,9 @@ std::string deletion_timestamp(const Json& object);
 // Removes owner references that equal an earlier one, and adds a warning that says at which step they were found.
 enum class OwnersFrom { kRequest, kAdmission };
 void drop_repeated_owners(Json& object, OwnersFrom from, std::vector<std::string>& warnings);
+
+// Gives the object of a creation the namespace of the URL; an object of a cluster-scoped kind gets none. 400 when it
+// names another namespace.
+Result<void> take_namespace(const RequestContext& ctx, const api::KindInfo& kind, nlohmann::json& object);
 
 }  // namespace kubeloop::apiserver

@@ -218,22 +218,6 @@ Result<Json> decode_body(RequestContext& ctx, const api::Schema& schema, const a
   return std::move(decoded->object);
 }
 
-Result<void> take_namespace(const RequestContext& ctx, const api::KindInfo& kind, Json& object) {
-  auto& metadata = object["metadata"];
-  if (!metadata.is_object()) metadata = Json::object();
-  if (!kind.is_namespaced) {
-    metadata.erase("namespace");
-    return {};
-  }
-  const auto& given = text_at(metadata, "namespace");
-  if (!given.empty() && given != ctx.info.namespace_) {
-    return failure(
-        api::bad_request("the namespace of the provided object does not match the namespace sent on the request"));
-  }
-  metadata["namespace"] = ctx.info.namespace_;
-  return {};
-}
-
 Result<void> check_write_options(const RequestContext& ctx, const char* options_kind) {
   if (ctx.url.query.empty()) return {};
   if (auto ok = check_dry_run(dry_run_of_query(ctx), options_kind); !ok) return ok;

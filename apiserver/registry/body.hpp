@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "apiserver/request/request_context.hpp"
+#include "apiserver/request/write_options.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/result.hpp"
@@ -22,10 +23,6 @@ Result<BodyType> body_type(const RequestContext& ctx);
 // or refused, as ?fieldValidation says.
 Result<nlohmann::json> decode_body(RequestContext& ctx, const api::Schema& schema, const api::KindInfo& kind);
 
-// Gives the object of a creation the namespace of the URL; an object of a cluster-scoped kind gets none. 400 when it
-// names another namespace.
-Result<void> take_namespace(const RequestContext& ctx, const api::KindInfo& kind, nlohmann::json& object);
-
 // Handles `warnings` as ?fieldValidation says (default: Warn): adds them to the response, refuses the request, or
 // ignores them.
 Result<void> apply_field_validation(RequestContext& ctx, const api::KindInfo& kind,
@@ -37,15 +34,6 @@ Status invalid_options(std::string_view kind, StatusCause cause);
 // messages: "CreateOptions", "UpdateOptions" or "PatchOptions".
 Result<void> check_write_options(const RequestContext& ctx, const char* options_kind);
 
-struct DeleteOptions {
-  std::optional<std::int64_t> grace_seconds;
-  std::string propagation_policy;  // "", Orphan, Background, Foreground
-  std::optional<bool> orphan_dependents;
-  std::optional<std::string> uid, resource_version;  // preconditions
-  bool is_dry_run = false;
-
-  DeleteOptions() = default;
-};
 // The options of a DELETE: from its body when there is one, else from the query.
 Result<DeleteOptions> read_delete_options(RequestContext& ctx, const api::Schema& schema);
 // The same from a decoded DeleteOptions object, which may be null.

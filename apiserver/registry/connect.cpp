@@ -13,6 +13,7 @@
 #include "apiserver/admission/chain.hpp"
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/hub/kubelet_location.hpp"
 #include "apiserver/registry/kubelet_query.hpp"
 #include "apiserver/request/responses.hpp"
 #include "libs/api/ip_address.hpp"
@@ -20,22 +21,6 @@
 
 namespace kubeloop::apiserver {
 namespace {
-
-// Where a request goes.
-struct Location {
-  std::string scheme, host;
-  std::string port;       // "": that of the scheme
-  std::string target;     // path and query
-  std::string served_at;  // where the simulated node really answers: "127.0.0.1:PORT"; "" = at its own address
-  std::string pod_route;  // below `served_at`, if the address is that of a simulated pod
-
-  std::string address() const {
-    const auto shown = host.contains(':') ? "[" + host + "]" : host;
-    return shown + ":" + (port.empty() ? (scheme == "https" ? "443" : "80") : port);
-  }
-  std::string url() const { return scheme + "://" + address() + target; }
-  std::string real_url() const { return served_at.empty() ? url() : "http://" + served_at + pod_route + target; }
-};
 
 // The name in the path of a proxy: NAME, NAME:PORT or SCHEME:NAME:PORT.
 struct ProxyName {
@@ -80,25 +65,6 @@ class Locator {
     auto object = find("nodes", node);
     if (!object) return std::unexpected(object.error());
     return kubelet_of((*object)->object->document());
-  }
-  static Result<Location> kubelet_of(const Json& node) {
-    const Json& status = member(node, "status");
-    const Json& addresses = member(status, "addresses");
-    Location out;
-    out.scheme = "https";
-    for (const char* type : {"InternalIP", "ExternalIP", "Hostname"}) {
-      for (const Json& one : addresses) {
-        if (out.host.empty() && text_at(one, "type") == type) out.host = text_at(one, "address");
-      }
-    }
-    if (out.host.empty()) return failure(api::plain_error("no preferred addresses found; known addresses: []"));
-    const auto port = number_at(member(member(status, "daemonEndpoints"), "kubeletEndpoint"), "Port");
-    out.port = std::to_string(port > 0 ? port : 10250);
-    const Json& annotations = member(member(node, "metadata"), "annotations");
-    out.served_at = text_at(annotations, "kubeloop.dev/served-at");
-    // Whoever may annotate a node must not choose what its kubelet is asked.
-    if (out.served_at.find_first_not_of("0123456789abcdef.:/") != std::string::npos) out.served_at.clear();
-    return out;
   }
 
   Result<Location> pod(const ProxyName& asked) const {
@@ -278,12 +244,6 @@ http::Response answer_of_pod(RequestContext& ctx, const Location& location, http
 }
 
 }  // namespace
-
-Result<std::string> kubelet_url(const Json& node) {
-  const auto location = Locator::kubelet_of(node);
-  if (!location) return std::unexpected(location.error());
-  return location->real_url();
-}
 
 awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
   const bool is_proxy = ctx->info.subresource == "proxy", is_log = ctx->info.subresource == "log";

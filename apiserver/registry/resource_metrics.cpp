@@ -3,6 +3,7 @@
 // never reach the store or the flow log. kubelet-sim/kubelet/metrics/usage.hpp describes their format.
 #include <span>
 
+#include "apiserver/hub/kubelet_location.hpp"
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/request/responses.hpp"

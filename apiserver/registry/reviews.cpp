@@ -126,10 +126,6 @@ void check_reviewed_access(const api::FieldValue& spec, api::Findings& findings)
   }
 }
 
-bool is_review(const api::KindInfo& kind) {
-  return std::ranges::equal(kind.verbs, std::array{"create"});
-}
-
 awaitable<http::Response> review(HubPtr hub, RequestPtr ctx, Endpoint endpoint) {
   auto output = negotiate_output(*ctx, false);
   if (!output) co_return status_response(*ctx, output.error());

@@ -2,8 +2,8 @@
 #include "apiserver/registry/shared_commit.hpp"
 
 #include "apiserver/hub/definitions.hpp"
-#include "apiserver/hub/stored_addresses.hpp"
 #include "apiserver/registry/commit.hpp"
+#include "apiserver/registry/stored_addresses.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/planted.hpp"
 

@@ -1,15 +1,16 @@
 // Reads the claims of cluster IPs and node ports, and plans their writes. Source: the allocators in
 // k8s.io/kubernetes/pkg/registry/core/service.
-#include "apiserver/hub/stored_addresses.hpp"
+#include "apiserver/registry/stored_addresses.hpp"
 
 #include <algorithm>
 #include <set>
 
+#include "apiserver/hub/hub_state.hpp"
 #include "apiserver/kinds/metadata.hpp"
+#include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/registry/shared_commit.hpp"
-#include "apiserver/system/background.hpp"
 #include "libs/api/views/service.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
@@ -190,6 +191,17 @@ std::vector<ClaimRepair> plan_claim_repairs(HubState& hub, Revision settled) {
   if (allocation && allocation->revision > settled) all.ports.insert(claimed.begin(), claimed.end());
   if (!allocation || all.ports != claimed) repairs.push_back({write_of_ports(ranges, all.ports, allocation), {}});
   return repairs;
+}
+
+void count_addresses(ServiceAddresses& addresses, const Change& change) {
+  if (!change.header) return;
+  const bool is_service = change.header->resource == "services";
+  if (!is_service && !(addresses.counts_claims && is_address_claim(change.key))) return;
+  AddressSet now;
+  if (change.kind == Change::Kind::kPut && change.object) {
+    now = is_service ? addresses_of(*change.object) : claimed_addresses(*change.header, *change.object);
+  }
+  addresses.set_stored(change.key, std::move(now));
 }
 
 }  // namespace kubeloop::apiserver

@@ -9,14 +9,9 @@
 
 #include "apiserver/hub/hub_state.hpp"
 #include "apiserver/kinds/endpoint.hpp"
+#include "apiserver/request/write_options.hpp"
 
 namespace kubeloop::apiserver {
-
-// How admission sees a write to the subresource `scale`, which the update knows only as one of the parent.
-struct ScaleView {
-  std::function<nlohmann::json(const nlohmann::json& parent)> scale_of;
-  std::function<void(const nlohmann::json& scale, nlohmann::json& parent)> set_replicas;
-};
 
 struct UpdateCall {
   Endpoint endpoint;

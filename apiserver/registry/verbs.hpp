@@ -51,8 +51,6 @@ awaitable<http::Response> request_token(HubPtr hub, RequestPtr ctx, Endpoint acc
 // The subresources that connect the client to something else: log, exec, attach and portforward of a pod, which its
 // node's kubelet serves, and `proxy` of nodes, pods and services (connect.cpp).
 awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint);
-// The URL, without a path, at which HubOptions::nodes reaches the kubelet of this Node. 500 if it has no address.
-Result<std::string> kubelet_url(const nlohmann::json& node);
 
 // GET of NodeMetrics and PodMetrics, one or a list (resource_metrics.cpp).
 awaitable<http::Response> resource_metrics(HubPtr hub, RequestPtr ctx, Endpoint endpoint);
@@ -63,8 +61,6 @@ awaitable<http::Response> annotated_metrics(HubPtr hub, RequestPtr ctx);
 // GET of componentstatuses, one or all (component_status.cpp).
 awaitable<http::Response> component_status(HubPtr hub, RequestPtr ctx, Endpoint endpoint);
 
-// Whether objects of this kind are only answered, never stored: those that can be created, but not read.
-bool is_review(const api::KindInfo& kind);
 // POST of a review, such as `kubectl auth can-i` and `kubectl auth whoami` send: returns it with the answer as its
 // status. Source: k8s.io/kubernetes/pkg/registry/authentication and authorization.
 awaitable<http::Response> review(HubPtr hub, RequestPtr ctx, Endpoint endpoint);

@@ -97,4 +97,18 @@ bool RequestContext::is_dry_run() const {
   return url.get("dryRun") == "All";
 }
 
+RequestPtr make_internal_request(std::string verb, std::string resource, std::string namespace_, const char* part) {
+  auto ctx = std::make_shared<RequestContext>(http::Request("", "/"));
+  ctx->info.is_resource = true;
+  ctx->info.verb = std::move(verb);
+  ctx->info.version = "v1";
+  ctx->info.resource = std::move(resource);
+  ctx->info.namespace_ = std::move(namespace_);
+  ctx->actor = part;
+  ctx->cause = "timer";
+  ctx->user.name = "system:apiserver";
+  ctx->user.groups.push_back("system:masters");
+  return ctx;
+}
+
 }  // namespace kubeloop::apiserver

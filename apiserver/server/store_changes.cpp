@@ -7,7 +7,7 @@
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/hub/definitions.hpp"
-#include "apiserver/hub/stored_addresses.hpp"
+#include "apiserver/registry/stored_addresses.hpp"
 #include "apiserver/system/background.hpp"
 #include "libs/base/planted.hpp"
 
@@ -21,7 +21,7 @@ constexpr Duration kPauseAfterFailedRead = std::chrono::seconds(1);
 void apply_unwatched(HubState& hub, const Change& change) {
   hub.objects.apply(change);
   hub.remote_apis->apply(change);
-  hub.addresses.apply(change);
+  count_addresses(hub.addresses, change);
   hub.definitions->apply(hub, change);
   hub.serving.authorizer->apply(change);
   note_webhook_change(hub, change);
@@ -52,7 +52,7 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   hub.serving.authorizer->apply(change);
   note_webhook_change(hub, change);
   hub.serving.flow_control->note_change(change.key);
-  if (is_live || !is_planted("hub-forgets-addresses")) hub.addresses.apply(change);
+  if (is_live || !is_planted("hub-forgets-addresses")) count_addresses(hub.addresses, change);
   if (is_live && !is_bookkeeping(hub, *change.header)) hub.flow.record_commit(change);
   hub.decoded.keep(change.object, change.header->resource);
   // Hardly anybody reads the replaced object again, and it is freed fastest now, while the processor has it cached.

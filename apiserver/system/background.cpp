@@ -6,9 +6,9 @@
 #include <chrono>
 
 #include "apiserver/hub/metrics.hpp"
-#include "apiserver/hub/stored_addresses.hpp"
 #include "apiserver/kinds/strategies/system_priority_classes.hpp"
 #include "apiserver/registry/commit.hpp"
+#include "apiserver/registry/stored_addresses.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/status.hpp"
@@ -22,20 +22,6 @@ constexpr std::size_t kExpiredPerRound = 500;
 constexpr Duration kLagInterval = std::chrono::seconds(1);
 
 }  // namespace
-
-RequestPtr make_internal_request(std::string verb, std::string resource, std::string namespace_, const char* part) {
-  auto ctx = std::make_shared<RequestContext>(http::Request("", "/"));
-  ctx->info.is_resource = true;
-  ctx->info.verb = std::move(verb);
-  ctx->info.version = "v1";
-  ctx->info.resource = std::move(resource);
-  ctx->info.namespace_ = std::move(namespace_);
-  ctx->actor = part;
-  ctx->cause = "timer";
-  ctx->user.name = "system:apiserver";
-  ctx->user.groups.push_back("system:masters");
-  return ctx;
-}
 
 awaitable<void> expire_objects(HubPtr hub) {
   for (;;) {

@@ -59,9 +59,8 @@ awaitable<void> write_condition(HubPtr hub, const char* group, const char* plura
 // Whether a change of the object with this key can change such a condition.
 bool affects_conditions(std::string_view key);
 
-// Those conditions. `why` is the reason that a service cannot be used, and "" if nothing is wrong.
+// The condition of a FlowSchema.
 Json dangling_condition(const std::string& priority_level, bool exists, WallTime now);
-Json available_condition(const std::string& why, const std::string& message, WallTime now);
 
 // Creates the service `kubernetes` in the namespace default, with its Endpoints and EndpointSlice, through which pods
 // find the API server. Repairs endpoints that are wrong; writes nothing if nothing has changed. Source: Kubernetes'
@@ -87,9 +86,5 @@ inline const std::vector<SystemPart> kSystemParts{
       "autoregister-completion"}},
     {ensure_default_roles, {"poststarthook/rbac/bootstrap-roles"}},
 };
-
-// The context for a write by the hub itself. The resource is in core/v1 unless the caller sets another group; `part` is
-// the actor in the flow log.
-RequestPtr make_internal_request(std::string verb, std::string resource, std::string namespace_, const char* part);
 
 }  // namespace kubeloop::apiserver

@@ -6,6 +6,7 @@
 
 #include "apiserver/hub/definitions.hpp"
 #include "apiserver/kinds/custom/conditions.hpp"
+#include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/managers.hpp"
 #include "apiserver/registry/remove.hpp"

@@ -13,7 +13,7 @@
 #include <cstring>
 #include <map>
 
-#include "apiserver/hub/stored_addresses.hpp"
+#include "apiserver/registry/stored_addresses.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "apiserver/storage/shared_store.hpp"
 #include "libs/base/printable.hpp"

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "apiserver/kinds/strategies/conditions.hpp"
+#include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/registry/update.hpp"
 #include "apiserver/system/background.hpp"
 #include "libs/api/field_error.hpp"
@@ -71,14 +72,6 @@ Json dangling_condition(const std::string& priority_level, bool exists, WallTime
   condition["message"] =
       fmt::format("This FlowSchema references the PriorityLevelConfiguration object named {} {}",
                   api::go_quoted(priority_level), exists ? "and it exists" : "but there is no such object");
-  return condition;
-}
-
-Json available_condition(const std::string& why, const std::string& message, WallTime now) {
-  Json condition{{"type", "Available"}, {"status", why.empty() ? "True" : "False"}};
-  condition["lastTransitionTime"] = api::format_time(now);
-  condition["reason"] = why.empty() ? "Local" : why;
-  condition["message"] = why.empty() ? "Local APIServices are always available" : message;
   return condition;
 }
 

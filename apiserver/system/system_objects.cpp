@@ -5,6 +5,7 @@
 
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/kinds/metadata.hpp"
+#include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/kinds/strategies/system_flow_control.hpp"
 #include "apiserver/registry/commit.hpp"

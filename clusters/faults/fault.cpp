@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "scenario-runner/language/scenario.hpp"
+#include "libs/base/time.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -6,12 +6,12 @@
 
 #include <set>
 
+#include "clusters/flow/admission_words.hpp"
 #include "clusters/flow/object_record.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
-#include "scenario-runner/views/story/admission_words.hpp"
 
 namespace kubeloop::simulator {
 

@@ -8,11 +8,11 @@
 #include <nlohmann/json.hpp>
 
 #include "apiserver/storage/object_header.hpp"
+#include "clusters/spec/cluster_view.hpp"
 #include "clusters/spec/definitions.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "scenario-runner/language/object_state.hpp"
 
 namespace kubeloop::simulator {
 

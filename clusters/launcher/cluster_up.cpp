@@ -414,15 +414,15 @@ class ClusterStarter {
 
 }  // namespace
 
-UpOptions up_options_of(const Scenario& scenario) {
+UpOptions up_options_of(const ClusterSpec& spec) {
   UpOptions options;
-  options.nodes = node_count(scenario);
-  if (has_own_machines(scenario)) options.machines = kubelet_sim::config_text(machines_of(scenario));
-  options.is_kubeadm = scenario.is_kubeadm;
-  options.components = scenario.components;
-  options.timings = scenario.real_timings;
-  options.state = scenario.state;
-  options.store = with_control_plane(StoreOptions(), scenario.control_plane);
+  options.nodes = node_count(spec);
+  if (has_own_machines(spec)) options.machines = kubelet_sim::config_text(machines_of(spec));
+  options.is_kubeadm = spec.is_kubeadm;
+  options.components = spec.components;
+  options.timings = spec.real_timings;
+  options.state = spec.state;
+  options.store = with_control_plane(StoreOptions(), spec.control_plane);
   return options;
 }
 

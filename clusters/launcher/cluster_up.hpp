@@ -12,8 +12,8 @@
 
 #include "clusters/launcher/cluster_directory.hpp"
 #include "clusters/launcher/store_options.hpp"
+#include "clusters/spec/cluster_spec.hpp"
 #include "libs/base/env.hpp"
-#include "scenario-runner/language/scenario.hpp"
 
 namespace kubeloop::simulator {
 
@@ -44,7 +44,7 @@ struct UpOptions {
 };
 
 // The options for the cluster that a scenario describes.
-UpOptions up_options_of(const Scenario& scenario);
+UpOptions up_options_of(const ClusterSpec& spec);
 
 // Called with one line per step, for people: "Starting the API server".
 using Progress = std::function<void(const std::string&)>;

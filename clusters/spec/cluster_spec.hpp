@@ -1,16 +1,19 @@
 // The parts of spec.cluster that the clusters themselves need: pools of nodes, and components that are off or have
-// their own flags. Plain data, shared by scenario.hpp and simulator/cluster/, which must not depend on scenarios.
+// their own flags. Plain data. A Scenario adds its steps to a ClusterSpec.
 #pragma once
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "clusters/spec/control_plane.hpp"
 #include "libs/api/views/meta.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/base/time.hpp"
+#include "libs/os/images/image.hpp"
 
 namespace kubeloop::simulator {
 
@@ -50,6 +53,23 @@ struct StateFile {
   std::set<std::string> rescheduled;  // the pods of these schedulers begin without a node
   bool reschedules_all = false;       // so do those of every profile of the scheduler
   std::shared_ptr<const std::string> text;  // if set, it is read instead of the file
+};
+
+// A timeout or period of Kubernetes that the scenario shortens.
+struct Timing {
+  std::string name;  // node-monitor-grace-period, ...
+  Duration value{};
+};
+
+struct ClusterSpec {
+  int nodes = 3;  // without those in pools; named node-1 to node-N
+  std::vector<NodePool> node_pools;
+  std::map<std::string, ComponentSetup> components;  // by name; components with default setup are missing
+  ControlPlane control_plane;
+  bool is_kubeadm = false;  // it has the node `controlplane` too, with static pods and add-ons
+  kubelet_sim::ImageRules behaviours;
+  StateFile state;
+  std::vector<Timing> real_timings;  // used in real time only
 };
 
 }  // namespace kubeloop::simulator

@@ -79,4 +79,18 @@ std::optional<json> ClusterView::remove(std::string_view plural, const std::stri
   return object;
 }
 
+const nlohmann::json* find_condition(const nlohmann::json& object, std::string_view type) {
+  const nlohmann::json* conditions = at(object, {"status", "conditions"});
+  if (!conditions || !conditions->is_array()) return nullptr;
+  for (const auto& condition : *conditions) {
+    if (text_at(condition, {"type"}) == type) return &condition;
+  }
+  return nullptr;
+}
+
+bool has_condition(const nlohmann::json& object, const std::string& type) {
+  const nlohmann::json* condition = find_condition(object, type);
+  return condition && text_at(*condition, {"status"}) == "True";
+}
+
 }  // namespace kubeloop::simulator

@@ -62,4 +62,9 @@ const nlohmann::json* at(const nlohmann::json& object, std::initializer_list<std
 // The string at a path; "" when it is missing or not a string.
 std::string text_at(const nlohmann::json& object, std::initializer_list<std::string_view> path);
 
+// Null if the object has no condition of that type.
+const nlohmann::json* find_condition(const nlohmann::json& object, std::string_view type);
+// Whether the condition of that type has status True.
+bool has_condition(const nlohmann::json& object, const std::string& type);
+
 }  // namespace kubeloop::simulator

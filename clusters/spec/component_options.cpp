@@ -10,8 +10,8 @@
 #include "controller-manager/framework/options.hpp"
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "libs/base/time.hpp"
+#include "libs/base/user_file.hpp"
 #include "libs/client/leader_election_plan.hpp"
-#include "scenario-runner/language/input_files.hpp"
 #include "scheduler/config/configuration.hpp"
 
 namespace kubeloop::simulator {
@@ -137,28 +137,28 @@ void add_names(const Setters<Options>& setters, std::set<std::string>& names) {
 
 }  // namespace
 
-kubelet_sim::Options machines_of(const Scenario& scenario) {
-  auto options = kubelet_sim::Options::with_nodes(scenario.nodes);
-  for (const auto& pool : scenario.node_pools) {
+kubelet_sim::Options machines_of(const ClusterSpec& spec) {
+  auto options = kubelet_sim::Options::with_nodes(spec.nodes);
+  for (const auto& pool : spec.node_pools) {
     for (int number = 1; number <= pool.count; ++number) options.nodes.push_back(profile_of(pool, number));
   }
-  options.image_rules = scenario.behaviours;
-  if (scenario.is_kubeadm) options.add_control_plane({});
+  options.image_rules = spec.behaviours;
+  if (spec.is_kubeadm) options.add_control_plane({});
   return options;
 }
 
-bool has_own_machines(const Scenario& scenario) {
-  return !scenario.node_pools.empty() || !scenario.behaviours.empty();
+bool has_own_machines(const ClusterSpec& spec) {
+  return !spec.node_pools.empty() || !spec.behaviours.empty();
 }
 
-int node_count(const Scenario& scenario) {
-  int count = scenario.nodes;
-  for (const auto& pool : scenario.node_pools) count += pool.count;
+int node_count(const ClusterSpec& spec) {
+  int count = spec.nodes;
+  for (const auto& pool : spec.node_pools) count += pool.count;
   return count;
 }
 
 Result<std::string> load_scheduler_config(const std::string& path) {
-  auto text = read_input_file(path);
+  auto text = read_user_file(path);
   if (!text) return text;
   auto parsed = scheduler::parse_configuration(*text, path);
   return parsed ? text : failure(parsed.error());

@@ -12,20 +12,19 @@
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/runtime/timings.hpp"
 #include "libs/client/leader_election.hpp"
-#include "scenario-runner/language/scenario.hpp"
 
 namespace kubeloop::simulator {
 
 // The nodes and images of the scenario as options of kubelet-sim. The plain nodes come first, then those of the pools
 // in the order of the file, named POOL-1, POOL-2, ... The nodes of a pool are spread over its zones in turn. Timings
 // are the defaults.
-kubelet_sim::Options machines_of(const Scenario& scenario);
+kubelet_sim::Options machines_of(const ClusterSpec& spec);
 
 // True when the scenario defines node pools or image behaviours, not just a number of plain nodes.
-bool has_own_machines(const Scenario& scenario);
+bool has_own_machines(const ClusterSpec& spec);
 
 // The number of all nodes, except that of a control plane.
-int node_count(const Scenario& scenario);
+int node_count(const ClusterSpec& spec);
 
 // The text of a file with a valid KubeSchedulerConfiguration, for ComponentSetup::config. Errors name the file.
 Result<std::string> load_scheduler_config(const std::string& path);

@@ -5,6 +5,7 @@
 #include <array>
 #include <charconv>
 
+#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/commands/guessed_code.hpp"
@@ -111,13 +112,6 @@ int run_language(Shell& shell, const Language& language, const Words& line) {
 }
 
 }  // namespace
-
-std::int64_t first_number(std::string_view text) {
-  std::int64_t value = 0;
-  auto at = text.find_first_of("0123456789");
-  if (at != std::string_view::npos) std::from_chars(text.data() + at, text.data() + text.size(), value);
-  return value;
-}
 
 std::optional<int> run_as_language(Shell& shell, const Words& line) {
   const auto name = base_name(line[0]);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "kubelet-sim/programs/clients/clients.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

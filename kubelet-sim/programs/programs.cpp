@@ -6,8 +6,8 @@
 
 #include "kubelet-sim/programs/addons/network_addons.hpp"
 #include "kubelet-sim/programs/control-plane/programs.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
-#include "kubelet-sim/programs/test-images/programs.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
@@ -62,6 +62,8 @@ int run_busybox_httpd(Shell& shell, const Words& line) {
   return run_site(shell, port_in({"", "-p", options.value('p')}, 80), site, plan);
 }
 
+}  // namespace
+
 // stress and its relatives: "--vm 2 --vm-bytes 150M", "-mem-total 950Mi".
 int run_stress(Shell& shell, const Words& line) {
   constexpr std::int64_t kUsual = 256'000'000;
@@ -96,20 +98,14 @@ int run_stress(Shell& shell, const Words& line) {
   return run_server(shell, plan);
 }
 
-}  // namespace
-
 int play_program(Shell& shell, const Words& line) {
   static constexpr std::array<std::string_view, 10> kQuestions = {"--version", "-version", "version", "-v",     "-V",
                                                                   "--help",    "-h",       "-t",      "reload", "-s"};
-  static constexpr std::array<std::string_view, 4> kStress = {"stress", "stress-ng", "consumer", "cpustress"};
   const auto name = base_name(line[0]);
   const auto* image = shell.container().image;
   const bool is_own = image && (image->servers.contains(name) || image->servers.contains(line[0]));
   if (const auto code = play_control_plane(shell, line)) return *code;
-  if (is_listed(name, kStress)) return run_stress(shell, line);
-  if (name == "agnhost" || name == "agnhost-2") return play_agnhost(shell, line);
-  if (name == "nnp") return play_no_new_privileges(shell, line);
-  if (name == "sample-apiserver") return play_sample_api_server(shell, line);
+  if (const auto program = find_image_program(name)) return program(shell, line);
   for (const auto& guarded : kGuardedPrograms) {
     if (name == guarded.name && !shell.container().credentials.can(guarded.needed))
       return shell.fail(fmt::format("{}: {}", name, guarded.refusal));

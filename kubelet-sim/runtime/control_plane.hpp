@@ -3,12 +3,27 @@
 #include <memory>
 #include <vector>
 
-#include "kubelet-sim/programs/kubeadm/install.hpp"
 #include "kubelet-sim/runtime/daemon_host.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
+#include "libs/base/crypto/certificates.hpp"
 #include "libs/base/signal.hpp"
 
 namespace kubeloop::kubelet_sim {
+
+namespace kubeadm {
+
+inline constexpr const char* kControlPlaneName = "controlplane";
+
+// What all nodes of one cluster agree on. Virtual time has no keys, and there certificates are placeholders.
+struct ClusterPlan {
+  std::string address = "172.18.0.1";  // of the first node, where the kubeconfigs find the API server
+  crypto::Credential ca;               // that of the cluster's folder, so that the user's kubeconfig works
+  std::string token_key;               // PEM; signs the tokens of service accounts
+
+  bool has_keys() const { return !ca.key_pem.empty(); }
+};
+
+}  // namespace kubeadm
 
 struct RunningEtcd;
 

@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/servers/servers.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
+#include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/api/quantity.hpp"
+#include "libs/os/shell/shell.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -28,7 +29,7 @@ Variables usual_variables(const Container& inside) {
 Process::Body described_program(Words line) {
   return [line = std::move(line)](Process& self) {
     self.line = line;
-    open_ports(self, {{0, Site()}}, self.now());
+    self.container().network->listen({0, false, self.now(), &self, serve_http(self, Site())});
     self.linger();
     return 0;
   };

@@ -38,12 +38,12 @@ void kill_containers(PodRuntime& pod) {
 
 }  // namespace
 
-Runtime::Runtime(Clock& clock, Rng rng, Timings timings, ImageRules rules, RuntimeLinks links)
+Runtime::Runtime(Clock& clock, const Programs& programs, Rng rng, Timings timings, ImageRules rules, RuntimeLinks links)
     : rng_(rng),
       timings_(timings),
       rules_(std::move(rules)),
       links_(std::move(links)),
-      kernel_(clock),
+      kernel_(clock, programs),
       volumes_(kernel_, links_) {}
 
 Runtime::~Runtime() {

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/traffic/dns.hpp"
+#include "kubelet-sim/runtime/name_files.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"

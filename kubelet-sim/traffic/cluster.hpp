@@ -5,6 +5,7 @@
 #include <memory>
 #include <set>
 
+#include "kubelet-sim/runtime/name_files.hpp"
 #include "libs/api/gateway_rules.hpp"
 #include "libs/api/views/network.hpp"
 #include "libs/api/views/node.hpp"
@@ -14,9 +15,6 @@ namespace kubeloop::kubelet_sim::traffic {
 
 using Service = api::ProxiedService;
 
-// What a real cluster runs as add-ons is built into a plain one, at these addresses.
-inline constexpr const char* kDnsAddress = "10.96.0.10";
-inline constexpr const char* kNodeDnsAddress = "172.18.255.253";  // knows only public names
 using api::kIngressAddress;
 
 // The words by which a Table finds an object: its addresses (":30080" for a node port), or the key of a slice's

@@ -61,9 +61,6 @@ struct Resolver {
   // The complete names to try for `name`, in order.
   std::vector<std::string> candidates(const std::string& name) const;
 };
-// The two files as the kubelet writes them. Source: pkg/kubelet/network/dns, and managedHostsFileContent.
-std::string resolv_conf_text(const api::Pod& pod);
-std::string hosts_text(const api::Pod& pod, const std::string& ip);
 
 // Asks the first name server that the client can reach, for one candidate after the other.
 DnsAnswer search_dns(const Cluster& cluster, const Party& client, const Resolver& resolver, const std::string& name,

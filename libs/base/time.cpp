@@ -73,4 +73,19 @@ std::string format_go_duration(Duration d) {
   return fmt::format("{}h{}m{}{}s", seconds / 3600, seconds / 60 % 60, seconds % 60, fraction);
 }
 
+std::string format_duration(Duration duration) {
+  auto ns = duration.count();
+  if (ns % 1'000'000'000 != 0) {
+    if (ns % 1'000'000 == 0) return fmt::format("{}ms", ns / 1'000'000);
+    return fmt::format("{}us", ns / 1'000);
+  }
+  auto s = ns / 1'000'000'000;
+  if (s < 60) return fmt::format("{}s", s);
+  std::string out;
+  if (s >= 3600) out += fmt::format("{}h", s / 3600);
+  if (s % 3600 >= 60) out += fmt::format("{}m", s % 3600 / 60);
+  if (s % 60 != 0) out += fmt::format("{}s", s % 60);
+  return out;
+}
+
 }  // namespace kubeloop

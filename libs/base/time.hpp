@@ -23,4 +23,7 @@ std::optional<Duration> parse_go_duration(std::string_view text);
 // Formats like Go's time.Duration.String(), truncated to milliseconds: "2.05s", "300ms", "1m2.5s", "0s".
 std::string format_go_duration(Duration d);
 
+// As people write it, without the parts that are zero: "1h30s", "1500ms".
+std::string format_duration(Duration duration);
+
 }  // namespace kubeloop

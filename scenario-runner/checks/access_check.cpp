@@ -98,13 +98,6 @@ AccessCheck parse_access(Source& source, const json& value, const std::string& p
   return check;
 }
 
-std::string describe(const AccessCheck& check) {
-  std::string scope = check.namespace_.empty() ? " at the cluster scope" : " in " + check.namespace_;
-  if (!check.outside.empty()) scope = " outside " + check.outside;
-  return fmt::format("{} {} {} {}{}{}", check.user, check.is_allowed ? "can" : "cannot", fmt::join(check.verbs, ", "),
-                     fmt::join(check.resources, ", "), check.name.empty() ? "" : " named " + check.name, scope);
-}
-
 awaitable<Result<std::string>> ask_authorizer(const HubAccess& hub, const AccessCheck& check) {
   if (check.outside.empty()) co_return co_await ask_in_one_scope(hub, check);
   const auto text = co_await hub.client.list(api::kNamespaces, client::ListOptions());

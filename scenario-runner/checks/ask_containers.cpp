@@ -28,19 +28,6 @@ auto failure_about(const std::string& subject, Status status) {
   return failure(std::move(status));
 }
 
-// "pod default/web", "container app of the pods with app=web in default"
-std::string chosen_text(const ContainerCheck& check) {
-  std::string text = check.container.empty() ? "" : "container " + check.container + " of ";
-  if (!check.pod.empty()) return text + "pod " + check.namespace_ + "/" + check.pod;
-  if (check.selector.empty()) return "a pod without labels in " + check.namespace_;
-  bool is_one = std::holds_alternative<CommandCheck>(check.asks);
-  return text + (is_one ? "a pod with " : "the pods with ") + check.selector + " in " + check.namespace_;
-}
-
-std::string log_name(const LogsCheck& logs, const std::string& owner) {
-  return fmt::format("{}the {}log of {}", logs.tail ? "the end of " : "", logs.is_previous ? "previous " : "", owner);
-}
-
 std::string pod_path(const json& pod) {
   return api::kPods.path(namespace_of(pod), text_at(pod, {"metadata", "name"}));
 }
@@ -220,19 +207,6 @@ awaitable<Result<std::string>> ask_containers(const HubAccess& hub, const Contai
   if (*answer) co_return std::string();
   if (answer->error().code < 500) co_return answer->error().message;
   co_return failure(api::service_unavailable(answer->error().message));
-}
-
-std::string describe(const ContainerCheck& check) {
-  std::string who = chosen_text(check);
-  if (auto* logs = std::get_if<LogsCheck>(&check.asks)) return log_name(*logs, who) + " " + describe(logs->text);
-  if (auto* reaches = std::get_if<ReachesCheck>(&check.asks)) {
-    return who + (reaches->is_blocked ? " cannot reach " : " can reach ") + reaches->to;
-  }
-  // The expected output is left out: it is often the value of a Secret.
-  const auto& command = std::get<CommandCheck>(check.asks);
-  bool checks_output = !describe(command.out).empty() || !describe(command.err).empty();
-  return fmt::format("`{}` in {} exits with {}{}", describe(command), who, command.exit_code,
-                     checks_output ? " and the expected output" : "");
 }
 
 }  // namespace kubeloop::simulator

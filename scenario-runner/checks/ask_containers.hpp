@@ -36,7 +36,4 @@ struct CommandEnd {
 awaitable<Result<CommandEnd>> run_remote_command(const HubAccess& hub, std::string pod_path, std::string container,
                                                  const CommandCheck& command);
 
-// The text of a check: the log of pod default/web contains "ready".
-std::string describe(const ContainerCheck& check);
-
 }  // namespace kubeloop::simulator

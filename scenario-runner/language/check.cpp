@@ -2,11 +2,12 @@
 #include "scenario-runner/language/check.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include "scenario-runner/checks/ask_containers.hpp"
 #include "scenario-runner/language/expression.hpp"
 #include "scenario-runner/language/match.hpp"
 #include "scenario-runner/language/scenario.hpp"
+#include "scenario-runner/language/text_check.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -159,6 +160,38 @@ nlohmann::ordered_json to_json(const CheckOutcome& outcome) {
     out["earned"] = outcome.is_passed() ? *outcome.points : 0.0;
   }
   return out;
+}
+
+std::string chosen_text(const ContainerCheck& check) {
+  std::string text = check.container.empty() ? "" : "container " + check.container + " of ";
+  if (!check.pod.empty()) return text + "pod " + check.namespace_ + "/" + check.pod;
+  if (check.selector.empty()) return "a pod without labels in " + check.namespace_;
+  bool is_one = std::holds_alternative<CommandCheck>(check.asks);
+  return text + (is_one ? "a pod with " : "the pods with ") + check.selector + " in " + check.namespace_;
+}
+
+std::string log_name(const LogsCheck& logs, const std::string& owner) {
+  return fmt::format("{}the {}log of {}", logs.tail ? "the end of " : "", logs.is_previous ? "previous " : "", owner);
+}
+
+std::string describe(const ContainerCheck& check) {
+  std::string who = chosen_text(check);
+  if (auto* logs = std::get_if<LogsCheck>(&check.asks)) return log_name(*logs, who) + " " + describe(logs->text);
+  if (auto* reaches = std::get_if<ReachesCheck>(&check.asks)) {
+    return who + (reaches->is_blocked ? " cannot reach " : " can reach ") + reaches->to;
+  }
+  // The expected output is left out: it is often the value of a Secret.
+  const auto& command = std::get<CommandCheck>(check.asks);
+  bool checks_output = !describe(command.out).empty() || !describe(command.err).empty();
+  return fmt::format("`{}` in {} exits with {}{}", describe(command), who, command.exit_code,
+                     checks_output ? " and the expected output" : "");
+}
+
+std::string describe(const AccessCheck& check) {
+  std::string scope = check.namespace_.empty() ? " at the cluster scope" : " in " + check.namespace_;
+  if (!check.outside.empty()) scope = " outside " + check.outside;
+  return fmt::format("{} {} {} {}{}{}", check.user, check.is_allowed ? "can" : "cannot", fmt::join(check.verbs, ", "),
+                     fmt::join(check.resources, ", "), check.name.empty() ? "" : " named " + check.name, scope);
 }
 
 }  // namespace kubeloop::simulator

@@ -201,4 +201,11 @@ std::string to_line(const CheckOutcome& outcome);
 std::string summary(const std::vector<CheckOutcome>& outcomes);
 nlohmann::ordered_json to_json(const CheckOutcome& outcome);
 
+// The text of a check: the log of pod default/web contains "ready".
+std::string describe(const ContainerCheck& check);
+// "pod default/web", "container app of the pods with app=web in default"
+std::string chosen_text(const ContainerCheck& check);
+// "the previous log of OWNER"
+std::string log_name(const LogsCheck& logs, const std::string& owner);
+
 }  // namespace kubeloop::simulator

@@ -20,15 +20,6 @@ namespace {
 
 using nlohmann::json;
 
-const json* find_condition(const json& object, std::string_view type) {
-  const json* conditions = at(object, {"status", "conditions"});
-  if (!conditions || !conditions->is_array()) return nullptr;
-  for (const auto& condition : *conditions) {
-    if (text_at(condition, {"type"}) == type) return &condition;
-  }
-  return nullptr;
-}
-
 std::string reason_and_message(const json& value) {
   std::string reason = text_at(value, {"reason"}), message = text_at(value, {"message"});
   if (message.empty()) return reason;
@@ -125,11 +116,6 @@ bool is_terminating(const json& object) {
 bool has_ended(const json& pod) {
   std::string phase = text_at(pod, {"status", "phase"});
   return phase == "Succeeded" || phase == "Failed";
-}
-
-bool has_condition(const json& object, const std::string& type) {
-  const json* condition = find_condition(object, type);
-  return condition && text_at(*condition, {"status"}) == "True";
 }
 
 bool is_ready_pod(const json& pod) {

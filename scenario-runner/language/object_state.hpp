@@ -32,8 +32,6 @@ std::string condition_problem(const nlohmann::json& object, const std::string& c
 // problem.
 std::string find_status_reason(const nlohmann::json& object);
 
-// Whether the condition of that type has status True.
-bool has_condition(const nlohmann::json& object, const std::string& type);
 // Ready, and not being deleted.
 bool is_ready_pod(const nlohmann::json& pod);
 // Whether the phase is Succeeded or Failed.

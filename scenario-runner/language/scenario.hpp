@@ -159,13 +159,7 @@ struct Step {
       action;
 };
 
-// A timeout or period of Kubernetes that the scenario shortens.
-struct Timing {
-  std::string name;  // node-monitor-grace-period, ...
-  Duration value{};
-};
-
-struct Scenario {
+struct Scenario : ClusterSpec {
   std::string name;
   std::string description;
   std::map<std::string, std::string> labels;
@@ -176,19 +170,11 @@ struct Scenario {
   bool runs_in_real_time = true;
   bool runs_in_virtual_time = true;
   std::optional<Duration> horizon;  // virtual time: the run fails when it takes longer
-  int nodes = 3;                    // without those in pools; named node-1 to node-N
-  std::vector<NodePool> node_pools;
-  std::map<std::string, ComponentSetup> components;  // by name; components with default setup are missing
-  ControlPlane control_plane;
-  bool is_kubeadm = false;  // it has the node `controlplane` too, with static pods and add-ons
-  kubelet_sim::ImageRules behaviours;
-  StateFile state;
   bool starts_cold = false;  // the first step does not wait until the cluster is ready
   // Faults that are injected while the steps run.
   std::vector<PlannedFault> faults;
   // Whether the cluster must become and stay quiet after the last step.
   bool comes_to_rest = true;
-  std::vector<Timing> real_timings;  // used in real time only
   std::vector<Step> steps;
   std::vector<NamedCheck> checks;  // judged after the last step
 };
@@ -210,6 +196,5 @@ Result<Scenario> load_cluster_file(const std::string& path);
 
 // Durations in Go's notation: "10s", "1m30s", "500ms". nullopt when malformed or negative.
 std::optional<Duration> parse_duration(std::string_view text);
-std::string format_duration(Duration duration);
 
 }  // namespace kubeloop::simulator

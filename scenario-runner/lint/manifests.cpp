@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/kinds/metadata.hpp"
 #include "apiserver/kinds/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"

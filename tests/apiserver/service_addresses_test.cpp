@@ -1,6 +1,7 @@
 // Tests how cluster IPs and node ports are allocated to Services: the ranges, the pool of free numbers, and what the
 // stored Services already use.
-#include "apiserver/hub/service_addresses.hpp"
+#include "apiserver/kinds/strategies/services/service_addresses.hpp"
+#include "apiserver/registry/stored_addresses.hpp"
 
 #include <doctest/doctest.h>
 
@@ -89,22 +90,22 @@ TEST_CASE("number pool: a number that was taken twice must be released twice") {
 
 TEST_CASE("service addresses follow the stored services") {
   ServiceAddresses addresses(small_ranges(), Rng(1), Rng(2));
-  addresses.apply(change_of("a", R"({"clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1"],)"
+  count_addresses(addresses, change_of("a", R"({"clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1"],)"
                                  R"("ports":[{"nodePort":30001},{"nodePort":30001},{"port":80}]})"));
-  addresses.apply(change_of("b", R"({"clusterIP":"None","clusterIPs":["None"],"healthCheckNodePort":30002})"));
+  count_addresses(addresses, change_of("b", R"({"clusterIP":"None","clusterIPs":["None"],"healthCheckNodePort":30002})"));
   CHECK(addresses.taken_ips() == 1);
   CHECK(addresses.taken_ports() == 2);
   auto other = change_of("a", R"({"clusterIP":"10.0.0.2"})");
   auto header = std::make_shared<Header>();
   header->resource = "configmaps";
   other.header = header;
-  addresses.apply(other);
+  count_addresses(addresses, other);
   CHECK(addresses.taken_ports() == 2);
-  addresses.apply(change_of("a", R"({"clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1"],"ports":[{"port":80}]})"));
+  count_addresses(addresses, change_of("a", R"({"clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1"],"ports":[{"port":80}]})"));
   CHECK(addresses.taken_ips() == 1);
   CHECK(addresses.taken_ports() == 1);
-  addresses.apply(change_of("a", "{}", Change::Kind::kDelete));
-  addresses.apply(change_of("b", "{}", Change::Kind::kDelete));
+  count_addresses(addresses, change_of("a", "{}", Change::Kind::kDelete));
+  count_addresses(addresses, change_of("b", "{}", Change::Kind::kDelete));
   CHECK(addresses.taken_ips() == 0);
   CHECK(addresses.taken_ports() == 0);
 }

@@ -14,6 +14,7 @@
 
 #include "clusters/sim_loop.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/runtime/volumes.hpp"
 #include "libs/os/shell/shell.hpp"
 #include "tests/fuzz-shell/scripts.hpp"
@@ -109,7 +110,7 @@ std::string run_seed(const Examples& examples, bool shows_scripts) {
     return text;
   };
   simulator::SimLoop loop;
-  Kernel kernel(loop);
+  Kernel kernel(loop, kAllPrograms);
   auto container = random_container(kernel, rng);
   container->start(command_body({shell, "-c", script() + "\nsleep 9"}));
   std::unique_ptr<UserSession> session;

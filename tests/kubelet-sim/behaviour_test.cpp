@@ -2,6 +2,7 @@
 // them, variables in commands, and that a node pulls one image at a time.
 #include <doctest/doctest.h>
 
+#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
@@ -88,7 +89,7 @@ TEST_CASE("a node pulls one image at a time, and does not download an image twic
   Timings timings;
   timings.cost_jitter_percent = 0;
   simulator::SimLoop loop;
-  Runtime runtime(loop, Rng(1), timings);
+  Runtime runtime(loop, kAllPrograms, Rng(1), timings);
   runtime.add_node("n", "172.18.0.1");
   api::Pod a, b;
   a.metadata.uid = "a";

@@ -12,6 +12,7 @@
 
 #include "clusters/sim_loop.hpp"
 #include "kubelet-sim/kubelet/lifecycle/lifecycle.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -19,7 +20,7 @@ namespace kubeloop::kubelet_sim {
 class LifecycleBench {
  public:
   explicit LifecycleBench(api::Pod pod)
-      : runtime(loop, Rng(1), timings_without_jitter(), {}, links()), state(Rng(2)), pod_(std::move(pod)) {
+      : runtime(loop, kAllPrograms, Rng(1), timings_without_jitter(), {}, links()), state(Rng(2)), pod_(std::move(pod)) {
     timings = timings_without_jitter();
     if (pod_.metadata.name.empty()) pod_.metadata.name = "web";
     pod_.metadata.namespace_ = "default";

@@ -7,6 +7,7 @@
 
 #include "clusters/sim_loop.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -40,7 +41,7 @@ inline api::Pod pod_with_script(const std::string& script, const std::string& im
 
 // All containers start at time 0. Its functions are about the last one.
 struct PodBench {
-  explicit PodBench(api::Pod spec) : pod(std::move(spec)), runtime(loop, Rng(1), immediate()) {
+  explicit PodBench(api::Pod spec) : pod(std::move(spec)), runtime(loop, kAllPrograms, Rng(1), immediate()) {
     runtime.add_node("", "172.18.0.1");
     runtime.set_pod_cidr("", "10.128.1.0/24");
     apply(CreateSandbox());

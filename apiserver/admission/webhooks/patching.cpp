@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "apiserver/kinds/custom/objects.hpp"
-#include "apiserver/registry/body.hpp"
+#include "apiserver/kinds/metadata.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/patch/apply_patch.hpp"

@@ -6,7 +6,9 @@
 #include <algorithm>
 
 #include "apiserver/admission/webhooks/dialer.hpp"
-#include "apiserver/registry/verbs.hpp"
+#include "apiserver/hub/hub_state.hpp"
+#include "apiserver/hub/kubelet_location.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/crypto/encoding.hpp"

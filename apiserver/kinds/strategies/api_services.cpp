@@ -5,7 +5,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
-#include "apiserver/system/background.hpp"
+#include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 
 namespace kubeloop::apiserver {
@@ -63,6 +63,14 @@ const Strategy& api_service_strategy() {
       .needs_revision = true,
   };
   return kStrategy;
+}
+
+Json available_condition(const std::string& why, const std::string& message, WallTime now) {
+  Json condition{{"type", "Available"}, {"status", why.empty() ? "True" : "False"}};
+  condition["lastTransitionTime"] = api::format_time(now);
+  condition["reason"] = why.empty() ? "Local" : why;
+  condition["message"] = why.empty() ? "Local APIServices are always available" : message;
+  return condition;
 }
 
 }  // namespace kubeloop::apiserver

@@ -68,4 +68,7 @@ const Strategy& policy_binding_strategy();
 const Strategy& priority_level_strategy();
 const Strategy& validating_webhook_strategy();
 
+// The condition Available of an APIService. `why` is the reason that it cannot be used, and "" if nothing is wrong.
+Json available_condition(const std::string& why, const std::string& message, WallTime now);
+
 }  // namespace kubeloop::apiserver

@@ -6,8 +6,6 @@
 #include <array>
 #include <ranges>
 
-#include "apiserver/kinds/custom/definition/strategy.hpp"
-#include "apiserver/kinds/custom/objects.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -44,8 +42,7 @@ bool is_status_write(std::string_view subresource) {
   return subresource == "status" || subresource == "approval";
 }
 
-const Strategy& find_strategy(const api::KindInfo& kind) {
-  if (kind.custom) return custom_strategy(custom_kind(kind));
+const Strategy& built_in_strategy(const api::KindInfo& kind) {
   static const std::array kAll{
       &pod_strategy(),
       &node_strategy(),
@@ -97,7 +94,6 @@ const Strategy& find_strategy(const api::KindInfo& kind) {
       &stateful_set_strategy(),
       &admission_policy_strategy(),
       &api_service_strategy(),
-      &definition_strategy(),
       &flow_schema_strategy(),
       &mutating_webhook_strategy(),
       &policy_binding_strategy(),

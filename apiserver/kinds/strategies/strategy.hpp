@@ -80,8 +80,8 @@ struct Strategy {
 // Whether a write to the subresource changes the status, and nothing else but some metadata: `status` and `approval`.
 bool is_status_write(std::string_view subresource);
 
-// The strategy of a stored kind; a plain one for kinds without a file here.
-const Strategy& find_strategy(const api::KindInfo& kind);
+// The strategy of a stored kind; a plain one for kinds without a file here. find_strategy() also knows custom kinds.
+const Strategy& built_in_strategy(const api::KindInfo& kind);
 
 // Prepares a new object: resets its status, then calls prepare_for_create.
 void prepare_create(const api::KindInfo& kind, const Strategy& strategy, Json& object);

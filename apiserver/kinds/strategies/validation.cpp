@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "apiserver/kinds/custom/objects.hpp"
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
@@ -167,8 +166,7 @@ void check_metadata_change(const Json& object, const Json& old, FieldErrors& err
   check_owners(member(metadata, "ownerReferences"), errors);
 }
 
-api::Findings validate_write(const ObjectWrite& write) {
-  if (write.kind.custom) return validate_custom_object(write);
+api::Findings validate_built_in(const ObjectWrite& write) {
   api::Findings findings;
   auto& errors = findings.errors;
   const auto& strategy = write.strategy;

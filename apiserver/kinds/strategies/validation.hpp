@@ -19,7 +19,8 @@ struct ObjectWrite {
   std::string_view subresource = {};
 };
 
-api::Findings validate_write(const ObjectWrite& write);
+// validate_write() also knows custom kinds.
+api::Findings validate_built_in(const ObjectWrite& write);
 
 // The checks of the metadata as it is. Without `check_name`, any name is allowed that is valid in a URL path.
 void check_metadata(const ObjectWrite& write, api::Messages (*check_name)(std::string_view), FieldErrors& errors);

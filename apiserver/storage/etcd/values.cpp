@@ -10,6 +10,7 @@
 
 #include "apiserver/kinds/conversions.hpp"
 #include "apiserver/kinds/custom/outline.hpp"
+#include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/kinds/strategies/jobs/jobs.hpp"
 #include "apiserver/storage/etcd/protobuf_text.hpp"
 #include "apiserver/storage/etcd/stored_definitions.hpp"

@@ -5,7 +5,6 @@
 
 #include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "kubelet-sim/programs/console/machine.hpp"
 #include "libs/http/query_switch.hpp"
 #include "libs/http/url.hpp"
 
@@ -67,8 +66,8 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
 
 http::Response serve_console(KubeletSim& sim, const std::string& node, const http::Request& request) {
   const auto url = http::parse_url(request.target);
-  const Machine* machine = sim.machine(node);
-  if (!machine) return http::status_response(404, "NotFound", fmt::format("there is no simulated node \"{}\"", node));
+  const auto system = sim.system_of(node);
+  if (!system) return http::status_response(404, "NotFound", fmt::format("there is no simulated node \"{}\"", node));
   if (!url.has("command")) return refusal(400, "you must specify at least 1 command");
   auto wanted = channels_in(url);
   wanted.is_console = true;
@@ -76,7 +75,7 @@ http::Response serve_console(KubeletSim& sim, const std::string& node, const htt
   http::Response response;
   if (auto channels = open_channels(request.headers, wanted, response)) {
     response.body =
-        exec_stream(sim.env(), std::move(channels), UserSession::exec(machine->system, command_in(url), wanted));
+        exec_stream(sim.env(), std::move(channels), UserSession::exec(system, command_in(url), wanted));
   }
   return response;
 }

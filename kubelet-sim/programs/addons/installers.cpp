@@ -2,6 +2,7 @@
 // effect.
 #include <fmt/format.h>
 
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/time.hpp"

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/message_encoding.hpp"
 #include "libs/os/shell/text_format.hpp"

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/programs/clients/clients.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/api/ip_address.hpp"
 
 #include <algorithm>

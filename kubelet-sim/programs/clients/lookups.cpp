@@ -5,6 +5,7 @@
 #include <array>
 
 #include "kubelet-sim/programs/clients/clients.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/images/image.hpp"

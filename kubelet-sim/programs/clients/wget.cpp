@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
+#include "kubelet-sim/programs/console/installed_packages.hpp"
 #include "kubelet-sim/programs/console/other_units.hpp"
 #include "kubelet-sim/programs/console/programs.hpp"
-#include "kubelet-sim/programs/control-plane/etcdctl.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/quantity.hpp"
@@ -65,11 +65,11 @@ void Machine::power_off() {
   if (timer_) clock_.disarm(*std::exchange(timer_, std::nullopt));
 }
 
-void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, const std::function<void()>& install) {
+void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, void (*add_programs)(File&, Machine&),
+                   const std::function<void()>& install) {
   File& root = *runtime.machine(node.name);
   add_node_files(root, node, runtime);
-  add_node_programs(root, *this);
-  if (node.role == NodeProfile::Role::kControlPlane) add_etcd_clients(root);
+  add_programs(root, *this);
   if (install) install();
   for (auto& service : services) {
     service.unit = read_unit(*system->files, service.name);

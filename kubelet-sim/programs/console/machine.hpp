@@ -47,7 +47,8 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   ~Machine() override;
   // Adds the node's files and programs, and starts the services as if that had happened at `at`. With `install`, which
   // changes the files first, only the enabled services start, and they may fail.
-  void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, const std::function<void()>& install = nullptr);
+  void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, void (*add_programs)(File& root, Machine&),
+            const std::function<void()>& install = nullptr);
   // Ends all its processes and timers for good.
   void power_off();
 

@@ -1,17 +1,14 @@
-// The list of a node's programs, the small ones among them, and how they read options and print tables.
+// The small ones among a node's programs, and how they read options and print tables.
 #include "kubelet-sim/programs/console/programs.hpp"
 
 #include <fmt/format.h>
 
 #include <ctime>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubeadm/install.hpp"
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "kubelet-sim/programs/console/installed_packages.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
-namespace {
 
 // `service kubelet restart`
 int run_service(Machine& machine, Shell& shell, const Words& line) {
@@ -29,35 +26,6 @@ int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
   shell.print(name == "kubelet" ? fmt::format("Kubernetes {}\n", version)
                                 : fmt::format("containerd v{}\n", kContainerdVersion));
   return 0;
-}
-
-constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
-    {run_systemctl, "systemctl"},
-    {run_journalctl, "journalctl"},
-    {run_crictl, "crictl"},
-    {run_apparmor_parser, "apparmor_parser"},
-    {run_apparmor_status, "aa-status apparmor_status"},
-    {run_service, "service"},
-    {run_daemon_by_hand, "kubelet containerd"},
-    {nullptr, "pgrep pkill top watch curl wget nc nslookup ping"},  // as in containers
-};
-
-}  // namespace
-
-void add_node_programs(File& root, Machine& machine) {
-  add_kernel_files(root, machine);
-  File& folder = *root.add("/usr/bin", File::Kind::kFolder);
-  folder.fill = [&machine, add_usual = std::move(folder.fill)](File& programs) {
-    if (add_usual) add_usual(programs);
-    add_node_tools(programs, machine);
-    for (const auto& [run, names] : kNodePrograms) {
-      for (auto name : split(names, ' ')) {
-        const auto file = programs.add(name, File::Kind::kProgram);
-        if (run) file->run = std::bind_front(run, std::ref(machine));
-      }
-    }
-    kubeadm::add_setup_programs(programs, machine);
-  };
 }
 
 CommandLine read_node_options(const Words& line, std::string_view with_value, LongOptions long_options) {

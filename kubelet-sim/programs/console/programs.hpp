@@ -12,13 +12,12 @@
 
 namespace kubeloop::kubelet_sim {
 
-// Adds them, and usual tools such as ps and curl, to the root folder of the machine.
-void add_node_programs(File& root, Machine& machine);
-
 // `line` begins with the program's name. Returns the exit code.
 using NodeProgram = int(Machine& machine, Shell& shell, const Words& line);
 // One file each.
 NodeProgram run_systemctl, run_journalctl, run_crictl, run_apparmor_parser, run_apparmor_status;
+// programs.cpp
+NodeProgram run_service, run_daemon_by_hand;
 
 // A CommandLine for programs with long options. Each of `long_options` stands for a letter: {"--unit", 'u'}. Other long
 // options, such as --no-pager, are ignored.

@@ -1,4 +1,4 @@
-// The list of a node's tools, and the small ones among them.
+// The small ones among a node's tools.
 #include "kubelet-sim/programs/console/tools.hpp"
 
 #include <fmt/format.h>
@@ -6,7 +6,6 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
-namespace {
 
 // The exams have it as an alias. As a program it also works in scripts and after `watch`.
 int run_k(Machine&, Shell& shell, const Words& line) {
@@ -41,48 +40,6 @@ int run_strings(Machine&, Shell& shell, const Words& line) {
     }
     shell.print(found);
   });
-}
-
-constexpr std::pair<NodeProgram*, std::string_view> kNodeTools[] = {
-    {run_node_kubectl, "kubectl"},
-    {run_k, "k"},
-    {run_editor, "vi vim nano editor ex view"},
-    {run_pager, "less more"},
-    {run_sudo, "sudo"},
-    {run_su, "su"},
-    {run_ssh, "ssh"},
-    {run_scp, "scp"},
-    {run_id, "id groups"},
-    {run_useradd, "useradd adduser"},
-    {run_usermod, "usermod"},
-    {run_userdel, "userdel deluser"},
-    {run_groupadd, "groupadd addgroup"},
-    {run_groupdel, "groupdel delgroup"},
-    {run_ip, "ip"},
-    {run_ss, "ss netstat"},
-    {run_lsof, "lsof"},
-    {run_ps, "ps"},
-    {run_sysctl, "sysctl"},
-    {run_modprobe, "modprobe rmmod"},
-    {run_lsmod, "lsmod"},
-    {run_swapon, "swapon"},
-    {run_swapoff, "swapoff"},
-    {run_mkswap, "mkswap"},
-    {run_free, "free"},
-    {run_whereis, "whereis"},
-    {run_strings, "strings"},
-    {nullptr, "jq hexdump hd xxd uptime dig host ifconfig"},  // as in containers
-};
-
-}  // namespace
-
-void add_node_tools(File& programs, Machine& machine) {
-  for (const auto& [run, names] : kNodeTools) {
-    for (auto name : split(names, ' ')) {
-      const auto file = programs.add(name, File::Kind::kProgram, std::string(name));
-      if (run) file->run = std::bind_front(run, std::ref(machine));
-    }
-  }
 }
 
 std::string node_file_text(FileSystem& files, std::string_view path) {

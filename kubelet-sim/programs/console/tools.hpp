@@ -1,12 +1,11 @@
-// The tools of a Linux machine that people type on a node. tools.cpp lists them with their names.
+// The tools of a Linux machine that people type on a node. program_table.cpp lists them with their names.
 #pragma once
 #include "kubelet-sim/programs/console/programs.hpp"
 
 namespace kubeloop::kubelet_sim {
 
-// Adds them to /usr/bin of the machine.
-void add_node_tools(File& programs, Machine& machine);
-
+// tools.cpp
+NodeProgram run_k, run_whereis, run_strings;
 // editors.cpp, pager.cpp
 NodeProgram run_editor, run_pager;
 // logins.cpp

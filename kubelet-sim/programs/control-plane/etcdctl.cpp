@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::etcdctl {
@@ -134,14 +135,6 @@ int run_etcd_client(Shell& shell, const Words& line) {
   etcdctl::Call call{.shell = shell, .is_etcdutl = base_name(line[0]) == "etcdutl"};
   if (const auto problem = etcdctl::read_line(call, line); !problem.empty()) return call.fail(problem);
   return etcdctl::choose_etcd_command(call);
-}
-
-void add_etcd_clients(File& root) {
-  File& folder = *root.add("/usr/bin", File::Kind::kFolder);
-  folder.fill = [add_others = std::move(folder.fill)](File& programs) {
-    if (add_others) add_others(programs);
-    for (const char* name : {"etcdctl", "etcdutl"}) programs.add(name, File::Kind::kProgram)->run = run_etcd_client;
-  };
 }
 
 int play_etcd_client(Shell& shell, const Words& line) {

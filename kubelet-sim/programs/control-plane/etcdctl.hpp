@@ -7,8 +7,6 @@ namespace kubeloop::kubelet_sim {
 
 // Both programs, told apart by the first word.
 Command run_etcd_client;
-// Puts them into /usr/bin below the root folder of a node.
-void add_etcd_clients(File& root);
 // The same in a container. In other images and other clusters they are clients like any that is not simulated.
 Command play_etcd_client;
 

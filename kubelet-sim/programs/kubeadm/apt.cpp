@@ -6,6 +6,7 @@
 #include "kubelet-sim/programs/clients/clients.hpp"
 #include "kubelet-sim/programs/kubeadm/node_packages.hpp"
 #include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
 

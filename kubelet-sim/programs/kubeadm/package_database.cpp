@@ -10,7 +10,6 @@
 namespace kubeloop::kubelet_sim::kubeadm {
 namespace {
 
-constexpr std::size_t kMaxStatusBytes = 256 << 10;
 constexpr int kFirstMinor = 33;
 constexpr int kNewestPatches[] = {7, 3, 2};  // of 1.33, 1.34 and 1.35
 
@@ -85,20 +84,6 @@ std::string package_list_path(int minor_number) {
   return fmt::format("{}/pkgs.k8s.io_core:_stable:_v1.{}_deb_Packages", kPackageLists, minor_number);
 }
 
-InstalledPackages read_installed_packages(FileSystem& files) {
-  InstalledPackages packages;
-  const auto file = files.find(kPackageStatusFile);
-  if (!file) return packages;
-  InstalledPackage* package = nullptr;
-  for (const auto line : split(std::string_view(file->text()).substr(0, kMaxStatusBytes), '\n')) {
-    const std::string value(line.substr(line.find(' ') + 1));
-    if (line.starts_with("Package: ")) package = &packages[value];
-    if (package && line.starts_with("Version: ")) package->version = value;
-    if (package && line.starts_with("Status: ")) package->is_held = value.starts_with("hold");
-  }
-  return packages;
-}
-
 std::string package_status_text(const std::string& name, const InstalledPackage& package) {
   const auto* known = find_known_package(name);
   return fmt::format("Package: {}\nStatus: {} ok installed\nArchitecture: amd64\nVersion: {}\nDescription: {}\n", name,
@@ -125,12 +110,6 @@ void write_first_packages(NodeDisk& disk) {
   disk.write(kKubernetesSources, fmt::format("deb [signed-by={}] https://pkgs.k8s.io/core:/stable:/v1.{}/deb/ /\n",
                                              keyring, release.minor_number));
   disk.write(package_list_path(release.minor_number), "");
-}
-
-std::string installed_version(FileSystem& files, std::string_view package) {
-  const auto packages = read_installed_packages(files);
-  const auto found = packages.find(package);
-  return found == packages.end() ? "" : found->second.version;
 }
 
 }  // namespace kubeloop::kubelet_sim::kubeadm

@@ -3,11 +3,11 @@
 #include <map>
 #include <span>
 
+#include "kubelet-sim/programs/console/installed_packages.hpp"
 #include "kubelet-sim/programs/kubeadm/configuration.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 
-inline constexpr const char* kPackageStatusFile = "/var/lib/dpkg/status";
 inline constexpr const char* kPackageLists = "/var/lib/apt/lists";
 inline constexpr const char* kKubernetesSources = "/etc/apt/sources.list.d/kubernetes.list";
 
@@ -37,13 +37,6 @@ Words versions_in_repository(const KnownPackage& package, int minor_number);
 // The file that `apt-get update` leaves for that repository.
 std::string package_list_path(int minor_number);
 
-struct InstalledPackage {
-  std::string version;
-  bool is_held = false;
-};
-using InstalledPackages = std::map<std::string, InstalledPackage, std::less<>>;
-
-InstalledPackages read_installed_packages(FileSystem& files);
 void write_installed_packages(NodeDisk& disk, const InstalledPackages& packages);
 // Its paragraph in the status file.
 std::string package_status_text(const std::string& name, const InstalledPackage& package);

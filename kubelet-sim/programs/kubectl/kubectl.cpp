@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/programs/console/tools.hpp"
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <set>
 
+#include "kubelet-sim/programs/console/installed_packages.hpp"
 #include "kubelet-sim/programs/console/programs.hpp"
-#include "kubelet-sim/programs/kubeadm/install.hpp"
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

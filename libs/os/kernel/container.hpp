@@ -10,6 +10,7 @@
 #include "libs/os/kernel/container_log.hpp"
 #include "libs/os/kernel/packed_variables.hpp"
 #include "libs/os/kernel/process.hpp"
+#include "libs/os/kernel/programs.hpp"
 #include "libs/os/kernel/sockets.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -18,9 +19,10 @@ struct ControlPlane;
 
 // What all containers of all nodes share. It must outlive those that run.
 struct Kernel {
-  explicit Kernel(Clock& c) : clock(c) {}
+  Kernel(Clock& c, const Programs& p) : clock(c), programs(p) {}
 
   Clock& clock;
+  Programs programs;
   Network* network = nullptr;  // null: containers reach only their own pod
   ControlPlane* control_plane = nullptr;  // null unless the cluster is made as kubeadm does it
   std::size_t fibers = 0;

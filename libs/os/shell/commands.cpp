@@ -1,123 +1,14 @@
-// The table of the usual commands, and how they read their options and files.
+// How commands read their options and files.
 #include "libs/os/shell/commands.hpp"
 
 #include <fmt/format.h>
 
 #include <charconv>
-#include <unordered_map>
 
-#include "kubelet-sim/programs/control-plane/etcdctl.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// Each command with its names.
-constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
-    {play_cat, "cat less more"},
-    {play_head, "head"},
-    {play_tail, "tail"},
-    {play_tee, "tee"},
-    {play_wc, "wc"},
-    {play_tac, "tac"},
-    {play_rev, "rev"},
-    {play_nl, "nl"},
-    {play_cut, "cut"},
-    {play_tr, "tr"},
-    {play_paste, "paste"},
-    {play_sort, "sort"},
-    {play_uniq, "uniq"},
-    {play_grep, "grep egrep fgrep"},
-    {play_sed, "sed"},
-    {play_awk, "awk gawk mawk"},
-    {play_jq, "jq"},
-    {play_echo, "echo"},
-    {play_printf, "printf"},
-    {play_seq, "seq"},
-    {play_yes, "yes"},
-    {play_basename, "basename"},
-    {play_dirname, "dirname"},
-    {play_base64, "base64"},
-    {play_checksum, "md5sum sha1sum sha224sum sha256sum sha384sum sha512sum"},
-    {play_test, "test ["},
-    {play_expr, "expr"},
-    {play_ls, "ls"},
-    {play_touch, "touch"},
-    {play_rm, "rm unlink"},
-    {play_rmdir, "rmdir"},
-    {play_mkdir, "mkdir mkfifo"},
-    {play_copy, "cp mv"},
-    {play_ln, "ln"},
-    {play_chmod, "chmod"},
-    {play_chown, "chown chgrp"},
-    {play_mktemp, "mktemp"},
-    {play_readlink, "readlink realpath"},
-    {play_stat, "stat"},
-    {play_find, "find"},
-    {play_true, "true : sync usleep"},
-    {play_dd, "dd"},
-    {play_truncate, "truncate fallocate"},
-    {play_gzip, "gzip gunzip zcat"},
-    {play_editor, "vi vim nano"},
-    {play_od, "od"},
-    {play_xxd, "xxd"},
-    {play_hexdump, "hexdump hd"},
-    {play_sysctl, "sysctl"},
-    {play_shuf, "shuf"},
-    {play_envsubst, "envsubst"},
-    {play_du, "du"},
-    {play_df, "df"},
-    {play_mount, "mount"},
-    {play_bc, "bc"},
-    {play_free, "free"},
-    {play_dmesg, "dmesg"},
-    {play_uptime, "uptime"},
-    {play_clear, "clear"},
-    {play_watch, "watch"},
-    {play_tar, "tar"},
-    {play_fold, "fold"},
-    {play_diff, "cmp diff"},
-    {play_false, "false"},
-    {play_sleep, "sleep"},
-    {play_date, "date"},
-    {play_hostname, "hostname"},
-    {play_id, "id"},
-    {play_whoami, "whoami"},
-    {play_nproc, "nproc"},
-    {play_uname, "uname"},
-    {play_install, "apt-get apt apk yum dnf microdnf"},
-    {play_find_process, "killall pkill pgrep pidof"},
-    {play_top, "top"},
-    {play_which, "which"},
-    {play_shell, "sh bash ash dash zsh"},
-    {play_env, "env printenv"},
-    {play_wrapper, "nohup sudo tini dumb-init setsid catatonit time stdbuf busybox gosu nice"},
-    {play_timeout, "timeout"},
-    {play_xargs, "xargs"},
-    {play_ps, "ps"},
-    {play_kill, "kill"},
-    {play_chroot, "chroot"},
-    {play_kubectl, "kubectl"},
-    {play_argocd, "argocd"},
-    {play_webhook_certgen, "kube-webhook-certgen"},
-    {play_cluster_installer, "helm kubeadm"},
-    {play_curl, "curl"},
-    {play_wget, "wget"},
-    {play_netcat, "nc ncat netcat"},
-    {play_telnet, "telnet"},
-    {play_nslookup, "nslookup"},
-    {play_dig, "dig"},
-    {play_host, "host"},
-    {play_getent, "getent"},
-    {play_ping, "ping"},
-    {play_netstat, "netstat ss"},
-    {play_ip, "ip"},
-    {play_ifconfig, "ifconfig"},
-    {play_database_client,
-     "pg_isready psql redis-cli valkey-cli mysqladmin mysql mariadb-admin mariadb mongo mongosh rabbitmq-diagnostics "
-     "rabbitmqctl cqlsh nodetool healthcheck.sh zkCli.sh zookeeper-ready influx cypher-shell"},
-    {play_etcd_client, "etcdctl etcdutl"},
-};
 
 // A long option counts as its first letter, except these. '-' is a letter without a meaning.
 char letter_of_long_option(std::string_view name) {
@@ -144,19 +35,6 @@ char letter_of_long_option(std::string_view name) {
 }
 
 }  // namespace
-
-CommandFunction find_command(std::string_view name) {
-  static const auto kCommands = [] {
-    std::unordered_map<std::string_view, CommandFunction> all;
-    for (const auto& [command, names] : kCommandNames) {
-      for (auto one : split(names, ' ')) all[one] = command;
-    }
-    return all;
-  }();
-  auto it = kCommands.find(name);
-  if (it != kCommands.end()) return it->second;
-  return name.ends_with("entrypoint.sh") ? play_wrapper : nullptr;
-}
 
 CommandLine::CommandLine(const Words& line, std::string_view with_value) {
   bool is_over = false;
@@ -294,6 +172,13 @@ std::int64_t whole_number(std::string_view text) {
   std::int64_t value = 0;
   if (text.starts_with('+')) text.remove_prefix(1);
   std::from_chars(text.data(), text.data() + text.size(), value);
+  return value;
+}
+
+std::int64_t first_number(std::string_view text) {
+  std::int64_t value = 0;
+  auto at = text.find_first_of("0123456789");
+  if (at != std::string_view::npos) std::from_chars(text.data() + at, text.data() + text.size(), value);
   return value;
 }
 

@@ -7,12 +7,6 @@
 
 namespace kubeloop::kubelet_sim {
 
-using Command = int(Shell& shell, const Words& line);
-using CommandFunction = Command*;
-
-// Programs that work with text, files and time (commands.cpp lists them). Null for others.
-CommandFunction find_command(std::string_view name);
-
 // Parts of the shell itself (builtins.cpp). The special ones come before functions, the others after them.
 CommandFunction find_special_builtin(std::string_view name, ShellKind kind);
 CommandFunction find_builtin(std::string_view name, ShellKind kind);
@@ -51,6 +45,7 @@ int not_simulated(Shell& shell);
 // "5", "1.5", "5s", "2m", "1h" or "1d", at most kLongestRun. Nothing for "infinity" and invalid text.
 std::optional<Duration> sleep_length(std::string text);
 std::int64_t whole_number(std::string_view text);  // at its beginning; 0 if there is none
+std::int64_t first_number(std::string_view text);  // anywhere in it; 0 if there is none
 
 // "512", "4k", "1G" or "1MB", at most kMaxByteCount. A sign is ignored.
 std::size_t byte_count(std::string_view text);
@@ -101,9 +96,6 @@ std::string digits_of_pi(Shell& shell, std::size_t digits);
 // plain_code.cpp: runs a program in Python, JavaScript, Perl or Ruby that only prints literals, sleeps and exits.
 // Returns its exit code; nothing, without any effect, for other programs.
 std::optional<int> run_plain_code(Shell& shell, std::string_view code, bool print_ends_line);
-// languages.cpp. Returns nothing, without any effect, if the command is no interpreter.
-std::optional<int> run_as_language(Shell& shell, const Words& line);
-std::int64_t first_number(std::string_view text);  // anywhere in it; 0 if there is none
 // jq.cpp
 Command play_jq;
 // tar.cpp
@@ -113,18 +105,9 @@ Command play_true, play_false, play_sleep, play_hostname, play_id, play_whoami, 
     play_top, play_free, play_uptime, play_clear, play_editor, play_which, play_dmesg;
 // What `id` prints about that user.
 int print_ids(Shell& shell, const Words& line, const Credentials& who);
-// packages.cpp
-Command play_install;
 // wrappers.cpp: programs that run another command
 Command play_shell, play_env, play_wrapper, play_timeout, play_xargs, play_watch, play_chroot;
 // process_commands.cpp
 Command play_ps, play_kill, play_find_process;
-// kubelet-sim/clients/
-Command play_curl, play_wget, play_netcat, play_telnet, play_nslookup, play_dig, play_host, play_getent, play_ping,
-    play_netstat, play_ip, play_ifconfig, play_database_client;
-// kubelet-sim/kubectl/, kubelet-sim/addons/
-Command play_kubectl, play_argocd, play_webhook_certgen, play_cluster_installer;
-// programs.cpp: any program that find_command() does not know
-Command play_program;
 
 }  // namespace kubeloop::kubelet_sim

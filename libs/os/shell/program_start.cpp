@@ -56,7 +56,7 @@ FilePointer find_script(FileSystem& files, const std::string& path) {
 // After a script has read a file that nobody knows, a name that is no known program may come from there.
 bool may_be_function(Shell& shell, const std::string& name, const std::string& path) {
   const Container& container = shell.container();
-  if (name.contains('/') || is_usual_program(name) || find_command(name)) return false;
+  if (name.contains('/') || is_usual_program(name) || container.kernel.programs.find_command(name)) return false;
   if (path.empty()) return true;
   const bool is_listed = container.image && container.image->programs.contains(name);
   const bool is_server = &shell.process() == container.main().get() && !container.is_meant_to_end;
@@ -117,6 +117,8 @@ int Shell::exec(const Words& line) {
   if (binary && binary->run) return binary->run(*this, line);
   // A copy does what its original does. That of busybox, like busybox itself, goes by its name.
   const bool is_copy = binary && !binary->text().empty() && binary->text() != name_;
+  const Programs& programs = container().kernel.programs;
+  const auto find_command = programs.find_command;
   Words renamed;
   if (is_copy && (binary->text() != "busybox" || !find_command(name_)) && find_command(binary->text())) {
     renamed = line;
@@ -125,7 +127,7 @@ int Shell::exec(const Words& line) {
   const auto* image = container().image;
   const bool is_server = image && (image->servers.contains(name) || image->servers.contains(name_));
   const auto command = is_server ? nullptr : find_command(name_);
-  return command ? command(*this, renamed.empty() ? line : renamed) : play_program(*this, line);
+  return command ? command(*this, renamed.empty() ? line : renamed) : programs.play_other(*this, line);
 }
 
 // Runs a file with the program that its first line names, or else with a shell.

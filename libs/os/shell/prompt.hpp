@@ -21,4 +21,7 @@ struct Completion {
 };
 Completion complete(Shell& shell, const std::string& before_cursor);
 
+// Appends the parts of the text that are not empty.
+void add_words(Words& words, std::string_view text, char separator);
+
 }  // namespace kubeloop::kubelet_sim

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "clusters/flow/admission_words.hpp"
 #include "clusters/flow/object_record.hpp"
-#include "scenario-runner/views/story/admission_words.hpp"
 
 namespace kubeloop::simulator {
 

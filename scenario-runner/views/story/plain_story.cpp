@@ -9,11 +9,11 @@
 #include <set>
 #include <utility>
 
+#include "clusters/flow/admission_words.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/word_wrap.hpp"
-#include "scenario-runner/views/story/admission_words.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
 
 namespace kubeloop::simulator {

@@ -9,10 +9,10 @@
 #include <unordered_map>
 #include <utility>
 
+#include "clusters/flow/admission_words.hpp"
 #include "clusters/flow/flow_merge.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
-#include "scenario-runner/views/story/admission_words.hpp"
 #include "scenario-runner/views/story/field_changes.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
 

@@ -101,7 +101,7 @@ FieldErrors embedded_metadata_errors(const Json& resource) {
   static const Strategy kAnyName{.check_name = nullptr};
   const Json& metadata = member(resource, "metadata");
   const api::KindInfo& kind = text_at(metadata, "namespace").empty() ? kClusterWide : kNamespaced;
-  FieldErrors errors = validate_write({kind, kind, kAnyName, resource}).errors;
+  FieldErrors errors = validate_built_in({kind, kind, kAnyName, resource}).errors;
   if (text_at(metadata, "name").empty()) {
     std::erase_if(errors, [](const StatusCause& error) { return error.field == "metadata.name"; });
   }

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "apiserver/hub/service_addresses.hpp"
+#include "apiserver/kinds/strategies/services/service_addresses.hpp"
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/base/result.hpp"
 

@@ -1,5 +1,5 @@
 // Parses the ranges of cluster IPs and node ports, and draws free numbers from such a range.
-#include "apiserver/kinds/service_ranges.hpp"
+#include "apiserver/kinds/strategies/services/service_ranges.hpp"
 
 #include <fmt/format.h>
 

@@ -1,11 +1,10 @@
 // Reads the notes of admission, and words them for both stories.
-#include "scenario-runner/views/story/admission_words.hpp"
+#include "clusters/flow/admission_words.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "libs/api/codec/json_member.hpp"
-#include "scenario-runner/views/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
 

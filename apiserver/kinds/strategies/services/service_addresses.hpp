@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "apiserver/kinds/service_ranges.hpp"
-#include "apiserver/storage/store.hpp"
+#include "apiserver/kinds/strategies/services/service_ranges.hpp"
+#include "libs/api/object.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/base/time.hpp"
@@ -25,6 +25,9 @@ struct AddressSet {
   bool is_empty() const { return ips.empty() && ports.empty(); }
 };
 
+// A port number that several protocols of a service share is counted once.
+AddressSet addresses_of(const api::Object& service);
+
 class ServiceAddresses {
  public:
   ServiceAddresses(ServiceRanges ranges, Rng ips, Rng ports);
@@ -34,8 +37,8 @@ class ServiceAddresses {
   bool are_ports_locked = false;
   Signal ports_unlocked;
 
-  // Call it for every change of the store, in order. Changes of other kinds are ignored.
-  void apply(const Change& change);
+  // The stored object with that key now has these addresses.
+  void set_stored(const std::string& key, AddressSet now);
   // Replaces the random streams, after a restart of the hub.
   void reseed(Rng ips, Rng ports);
   const ServiceRanges& ranges() const { return ranges_; }

@@ -1,11 +1,11 @@
 // On a shared store, the addresses of a service are claimed in the store itself, so that two hubs cannot give out the
 // same one. The claims are kube-apiserver's: an IPAddress for each cluster IP, and a bit of one RangeAllocation for
 // each node port. They are written in the same transaction as the service, so ours neither leak nor go missing. The
-// functions only plan writes.
+// functions write nothing themselves.
 #pragma once
 #include <vector>
 
-#include "apiserver/hub/service_addresses.hpp"
+#include "apiserver/kinds/strategies/services/service_addresses.hpp"
 #include "apiserver/storage/object_map.hpp"
 #include "apiserver/storage/shared_store.hpp"
 
@@ -33,5 +33,8 @@ struct ClaimRepair {
 // Adds the claims that stored services lack, as after the restore of a snapshot. Removes those that no service has, if
 // they have not changed since revision `settled`: kube-apiserver claims first, and may then fail to write the service.
 std::vector<ClaimRepair> plan_claim_repairs(HubState& hub, Revision settled);
+
+// Call it for every change of the store, in order. It ignores all but services and claims.
+void count_addresses(ServiceAddresses& addresses, const Change& change);
 
 }  // namespace kubeloop::apiserver

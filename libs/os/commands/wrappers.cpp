@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 
@@ -73,7 +72,7 @@ int play_shell(Shell& shell, const Words& line) {
                           : shell.fail(fmt::format("{}: 0: cannot open {}: No such file", name, file), 2);
   }
   // A script whose text nobody knows: probably it starts a server.
-  if (!shell.is_text_known(file)) return run_unknown_server(shell);
+  if (!shell.is_text_known(file)) return shell.container().kernel.programs.play_unknown_script(shell);
   return shell.exec_shell(name, shell.text_of_file(file), rest_of(line, i), options);
 }
 

@@ -1,11 +1,10 @@
 // Tracks the cluster IPs and node ports in use, and reserves them for requests that write a service.
-#include "apiserver/hub/service_addresses.hpp"
+#include "apiserver/kinds/strategies/services/service_addresses.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "apiserver/hub/stored_addresses.hpp"
 #include "libs/api/views/service.hpp"
 
 namespace kubeloop::apiserver {
@@ -33,7 +32,8 @@ void make_unique_list(std::vector<T>& list) {
   list.erase(std::unique(list.begin(), list.end()), list.end());
 }
 
-// A port number that several protocols of a service share is counted once.
+}  // namespace
+
 AddressSet addresses_of(const api::Object& object) {
   AddressSet out;
   auto view = object.view<api::Service>();
@@ -53,8 +53,6 @@ AddressSet addresses_of(const api::Object& object) {
   return out;
 }
 
-}  // namespace
-
 ServiceAddresses::ServiceAddresses(ServiceRanges ranges, Rng ips, Rng ports)
     : ranges_(ranges),
       ip_stream_(ips),
@@ -67,18 +65,11 @@ void ServiceAddresses::reseed(Rng ips, Rng ports) {
   port_stream_ = ports;
 }
 
-void ServiceAddresses::apply(const Change& change) {
-  if (!change.header) return;
-  const bool is_service = change.header->resource == "services";
-  if (!is_service && !(counts_claims && is_address_claim(change.key))) return;
-  AddressSet now;
-  if (change.kind == Change::Kind::kPut && change.object) {
-    now = is_service ? addresses_of(*change.object) : claimed_addresses(*change.header, *change.object);
-  }
-  auto before = stored_.extract(change.key);
+void ServiceAddresses::set_stored(const std::string& key, AddressSet now) {
+  auto before = stored_.extract(key);
   take(now);
   if (!before.empty()) release(before.mapped());
-  if (!now.is_empty()) stored_.emplace(change.key, std::move(now));
+  if (!now.is_empty()) stored_.emplace(key, std::move(now));
 }
 
 void ServiceAddresses::take(const AddressSet& set) {

@@ -1,0 +1,26 @@
+// The programs that processes can run. The kernel gets them at its start, so this library needs to know none that
+// belongs to a cluster.
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace kubeloop::kubelet_sim {
+
+class Shell;
+using Command = int(Shell& shell, const std::vector<std::string>& line);
+using CommandFunction = Command*;
+
+// None of them may be null.
+struct Programs {
+  // The program with that name, which is the same in every image. Null if there is none.
+  CommandFunction (*find_command)(std::string_view name);
+  // Runs any other program, such as the server of an image.
+  CommandFunction play_other;
+  // Stands in for a script that exists, but whose text nobody knows.
+  int (*play_unknown_script)(Shell& shell);
+  // For Tab: what the last of these words of a command may be. Empty if only a path can follow.
+  std::vector<std::string> (*next_words)(Shell& shell, const std::vector<std::string>& words);
+};
+
+}  // namespace kubeloop::kubelet_sim
