@@ -1,7 +1,5 @@
-"""Tests how ./check ends: tools/check_summary on what the real ctest reports, and ./check with stand-ins."""
-import os
+"""Tests how ./check ends: tools/check_summary on what the real ctest reports."""
 import pathlib
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -25,37 +23,6 @@ def summary(tests, *arguments):
         run = subprocess.run([sys.executable, suite.ROOT / "tools/check_summary", "--suites", report, *arguments],
                              capture_output=True, text=True)
         return run.returncode, run.stdout
-
-
-def check(failing, *suites):
-    """Runs a copy of ./check in which every tool does nothing, and the one called `failing` fails."""
-    with tempfile.TemporaryDirectory() as folder:
-        root = pathlib.Path(folder)
-        for name in ("tools", "build", "build-dev"):
-            (root / name).mkdir()
-            (root / name / "CTestTestfile.cmake").write_text(PASSES + SKIPS)
-        for name in ("check", "tools/check_summary"):
-            shutil.copy(suite.ROOT / name, root / name)
-        for name in ("install_packages", "configure", "tidy", "lint", "ninja"):
-            (root / "tools" / name).write_text(f"#!/bin/sh\nexit {int(name == failing)}\n")
-            (root / "tools" / name).chmod(0o755)
-        run = subprocess.run([root / "check", *suites], capture_output=True, text=True,
-                             env={**os.environ, "PATH": f"{root}/tools:{os.environ['PATH']}"})
-        return run.returncode, run.stdout.splitlines()[-1]
-
-
-class CheckTest(unittest.TestCase):
-    def test_all_steps_and_suites_are_counted(self):
-        self.assertEqual(check(None), (0, "4 passed, 0 failed, 1 skipped"))
-        self.assertEqual(check(None, "skips"), (0, "1 passed, 0 failed, 1 skipped"))
-
-    def test_a_finding_fails_and_the_suites_still_run(self):
-        self.assertEqual(check("lint"), (1, "3 passed, 1 failed, 1 skipped"))
-        self.assertEqual(check("tidy"), (1, "3 passed, 1 failed, 1 skipped"))
-
-    def test_no_suite_runs_after_a_failed_build(self):
-        self.assertEqual(check("configure"), (1, "1 passed, 1 failed, 0 skipped"))
-        self.assertEqual(check("ninja", "passes"), (1, "0 passed, 1 failed, 0 skipped"))
 
 
 class SummaryTest(unittest.TestCase):

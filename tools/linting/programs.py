@@ -9,6 +9,7 @@ CHECKOUT = pathlib.Path(__file__).resolve().parents[2]
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "kubeloop"
 # tools/install_packages puts the linters there that Debian does not have.
 PINNED_PROGRAMS = CACHE / "linters" / "bin"
+UNPACKED_PROGRAMS = CACHE / "tools" / "bin"
 MAX_SECONDS = 1800  # for one run of a linter; the first `go vet` downloads and compiles Kubernetes' clients
 MAX_SHOWN_CHARACTERS = 3000  # of the output of a linter that broke down
 
@@ -32,9 +33,9 @@ class Result:
 
 
 def find_program(name: str) -> str:
-    found = shutil.which(name, path=str(PINNED_PROGRAMS)) or shutil.which(name)
+    found = shutil.which(name, path=f"{PINNED_PROGRAMS}:{UNPACKED_PROGRAMS}") or shutil.which(name)
     if not found:
-        raise CannotLint(f"{name} is not installed; `tools/install_packages --tests` installs it")
+        raise CannotLint(f"{name} is not installed; `tools/install_packages --ci` installs it")
     return found
 
 

@@ -1,0 +1,143 @@
+"""Tests tools/install_packages on a PATH where apt, sudo and the service managers are mocks."""
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+import suite
+
+REAL_PROGRAMS = ["bash", "cat", "chmod", "env", "grep", "ln", "mkdir", "mktemp", "rm", "sed", "sort", "tail"]
+SERVICE_MANAGERS = ["systemctl", "service", "update-rc.d", "invoke-rc.d"]
+NOBODY = 65534
+MAKE_PROGRAM = r"""make() { mkdir -p "${1%/*}"; printf '#!/bin/sh\necho %s\n' "$2" >"$1"; chmod +x "$1"; }; """
+MOCKS = {
+    "sudo": 'exec "$@"',
+    "dpkg-query": 'grep -q "^apt-get install.* $3" "$HOME/calls" && echo installed',
+    "apt-get": """[ "$1" != "$FAILING" ] || { echo "E: $1 failed"; exit 100; }
+        case $1 in
+          indextargets) echo "${MIRROR-file:/mirror/}" ;;
+          update) [ "$2" != -c ] || cat "${3%/*}/sources.list" >>"$HOME/calls" ;;
+          download) : >package.deb ;;
+        esac""",
+    "dpkg-deb": MAKE_PROGRAM + """make "$3/usr/bin/kubectl" "${PACKAGED_KUBECTL:-v1.32.3}"
+        make "$3/usr/bin/etcd" 3.4.23; make "$3/usr/lib/go-1.26/bin/go" go1.26.1""",
+    "python3": MAKE_PROGRAM + 'make "$4/bin/pip" installed',
+    "npm": "",
+    **dict.fromkeys(SERVICE_MANAGERS, ""),
+}
+MICROMAMBA = MAKE_PROGRAM + 'make "$4/bin/${4##*/}" v1.35.0'
+
+
+class InstallPackagesTest(unittest.TestCase):
+    def setUp(self):
+        self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="with space ")))
+        self.user = NOBODY if os.geteuid() == 0 else None  # root would not need sudo
+        (self.home / "bin").mkdir()
+        (self.home / "calls").touch()
+        if self.user:
+            os.chown(self.home, self.user, -1)
+            os.chown(self.home / "calls", self.user, -1)
+        shutil.copy(suite.ROOT / "tools/install_packages", self.home)
+        for name in REAL_PROGRAMS:
+            (self.home / "bin" / name).symlink_to(shutil.which(name))
+        for name, script in MOCKS.items():
+            self.mock(name, script)
+
+    def mock(self, name, script):
+        (self.home / "bin" / name).write_text(f'#!/bin/sh\necho "{name} $*" >>"$HOME/calls"\n{script}\n')
+        (self.home / "bin" / name).chmod(0o755)
+
+    def install(self, *arguments, code=0, **variables):
+        run = subprocess.run([self.home / "install_packages", *arguments], capture_output=True, text=True, cwd=self.home,
+                             user=self.user, env={"HOME": self.home, "PATH": self.home / "bin", **variables})
+        self.assertEqual(run.returncode, code, run.stderr)
+        return run.stdout + run.stderr
+
+    def calls(self, *beginnings):
+        return [line for line in (self.home / "calls").read_text().splitlines() if line.startswith(beginnings)]
+
+    def installed(self):
+        return set(" ".join(self.calls("apt-get install")).split())
+
+    def cached(self, cache=".cache"):
+        """What each program in the cache prints."""
+        return {program.name: subprocess.check_output([program], text=True).strip()
+                for program in (self.home / cache).glob("kubeloop/tools/bin/*")}
+
+    def test_etcd_and_kubectl_are_unpacked_without_root_and_no_service_changes(self):
+        self.install("--tests")
+        self.assertEqual(self.cached(), {"etcd": "3.4.23", "kubectl": "v1.32.3"})
+        self.assertFalse(self.installed() & {"etcd-server", "kubernetes-client", "kubectl"})
+        self.assertEqual(self.calls(*SERVICE_MANAGERS), [])
+        self.assertEqual([call.split("apt-get ")[1].split()[0] for call in self.calls("sudo")], ["update", "install"])
+        self.assertRegex(self.calls("deb ")[0], r"signed-by=.*\] file:/mirror/ trixie main$")
+
+    def test_a_second_run_calls_neither_apt_nor_sudo(self):
+        self.install("--tests")
+        first = self.calls("apt-get", "sudo")
+        self.install("--tests")
+        self.assertEqual(self.calls("apt-get", "sudo"), first)
+
+    def test_each_option_adds_only_its_own_packages(self):
+        steps = [([], {"cmake"}), (["--tests"], {"doctest-dev", "nodejs"}), (["--packaging"], {"patchelf"}),
+                 (["--ci"], {"clang-tidy-19", "shellcheck", "mypy", "llvm-19", "libclang-rt-19-dev", "maven"})]
+        for arguments, packages in steps:
+            self.assertFalse(packages & self.installed(), arguments)
+            self.assertEqual(self.calls("npm", "python3"), [])
+            self.install(*arguments)
+            self.assertLessEqual(packages, self.installed())
+
+    def test_ci_includes_tests_packaging_and_a_recent_go(self):
+        self.mock("go", "echo go version go1.19.8 linux/amd64")
+        self.install("--ci")
+        self.assertLessEqual({"doctest-dev", "patchelf"}, self.installed())
+        self.assertEqual(self.cached()["go"], "go1.26.1")
+        self.assertIn("eslint", self.calls("npm install")[0])
+
+    def test_suitable_programs_on_the_path_are_used(self):
+        for name, version in {"kubectl": "v1.27.0", "etcd": "", "helm": "", "go": "go1.25.0"}.items():
+            self.mock(name, f"echo {version}")
+        self.mock("micromamba", MICROMAMBA)
+        self.install("--ci")
+        self.assertEqual(self.cached(), {})
+
+    def test_an_old_kubectl_on_the_path_is_not_used(self):
+        self.mock("kubectl", "echo 'Client Version: version.Info{GitVersion:\"v1.26.9\"}'")
+        self.install(XDG_CACHE_HOME=self.home / "elsewhere")
+        self.assertEqual(self.cached("elsewhere"), {"kubectl": "v1.32.3"})
+
+    def test_an_old_kubectl_from_the_mirror_is_rejected(self):
+        self.assertIn("no kubectl 1.27 or newer", self.install(PACKAGED_KUBECTL="v1.20.2"))
+        self.assertEqual(self.cached(), {})
+
+    def test_micromamba_gets_helm_and_without_a_debian_mirror_kubectl(self):
+        self.mock("micromamba", MICROMAMBA)
+        self.install("--tests", MIRROR="")
+        self.assertEqual(set(self.cached()), {"etcd", "helm", "kubectl"})
+        self.assertEqual(["--override-channels -c conda-forge " in call for call in self.calls("micromamba")], [True] * 2)
+
+    def test_failed_downloads_say_what_is_skipped(self):
+        printed = self.install("--tests", FAILING="download")
+        for text in ("E: download failed", "no kubectl 1.27", "no etcd", "no helm"):
+            self.assertIn(text, printed)
+        self.assertEqual(self.cached(), {})
+
+    def test_a_failure_to_get_what_is_required_is_an_error(self):
+        self.assertIn("E: install failed", self.install(code=1, FAILING="install"))
+        self.assertIn("no Go 1.25", self.install("--ci", code=1, FAILING="download"))
+
+    def test_without_sudo_it_names_the_packages(self):
+        (self.home / "bin/sudo").unlink()
+        self.assertRegex(self.install(code=3), "missing packages: .*cmake")
+        self.assertEqual(self.calls("apt-get"), [])
+
+    def test_help_and_wrong_options_install_nothing(self):
+        self.assertIn("usage:", self.install("--help"))
+        self.assertIn("usage:", self.install("--tests", "--ci", code=2))
+        self.assertEqual(self.calls(""), [])
+
+
+if __name__ == "__main__":
+    suite.main()

@@ -1,0 +1,118 @@
+"""Tests ./check, ./install, ./optimise and ./quickstart with the real ctest, and mocks for all that builds or installs."""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+import suite
+
+SCRIPTS = ["check", "install", "optimise", "quickstart"]
+MOCKS = ["tools/install_packages", "tools/configure", "tools/tidy", "tools/lint", "tools/ninja", "tools/cmake",
+         "build/bin/kubeloop"]
+SUITES = ["api/json", "api/json_writer", "apiserver/pods", "clusters/etcd", "scenario-runner/story", "labs/a-b"]
+SKIPS = ('add_test(skips sh -c "seq 9999; echo skipped: no kubectl; exit 77")\n'
+         "set_tests_properties(skips PROPERTIES SKIP_RETURN_CODE 77)\n")
+PRESETS = {"release": "build", "dev": "build-dev"}
+
+
+class RootScriptsTest(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for path in MOCKS:
+            self.mock(path)
+        for path in [*SCRIPTS, "tools/check_summary"]:
+            shutil.copy(suite.ROOT / path, self.root / path)
+        tests = "".join(f'add_test({name} sh -c "echo ran {name} >>../calls")\n' for name in SUITES)
+        for directory in PRESETS.values():
+            self.write(f"{directory}/CTestTestfile.cmake", tests + SKIPS)
+        self.write("build/CMakeCache.txt", "CMAKE_BUILD_TYPE:STRING=Debug\n")
+        self.write("CMakePresets.json", json.dumps({
+            "version": 3,
+            "configurePresets": [{"name": name, "binaryDir": directory} for name, directory in PRESETS.items()],
+            "testPresets": [{"name": name, "configurePreset": name} for name in PRESETS]}))
+
+    def write(self, path, text):
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / path).write_text(text)
+
+    def mock(self, path, code=0):
+        self.write(path, f'#!/bin/sh\necho "${{0##*/}}" "$@" >>"{self.root}/calls"\nexit {code}\n')
+        (self.root / path).chmod(0o755)
+
+    def script(self, name, *arguments, code=0):
+        self.write("calls", "")
+        variables = {"PATH": f"{self.root}/tools:{os.environ['PATH']}", "XDG_CACHE_HOME": self.root / "cache"}
+        run = subprocess.run([self.root / name, *arguments], capture_output=True, text=True, env=os.environ | variables)
+        self.assertEqual(run.returncode, code, run.stdout + run.stderr)
+        return run
+
+    def calls(self, beginning=""):
+        lines = (self.root / "calls").read_text().splitlines()
+        return [line.removeprefix(beginning) for line in lines if line.startswith(beginning)]
+
+    def test_help_builds_and_installs_nothing(self):
+        for name in SCRIPTS:
+            for option in ("-h", "--help"):
+                self.assertRegex(self.script(name, option).stdout, rf"(?s)^usage: \./{name}.*sudo")
+                self.assertEqual(self.calls(), [])
+
+    def test_an_unknown_option_builds_and_installs_nothing(self):
+        for name in ("check", "install", "optimise"):
+            self.assertIn("usage:", self.script(name, "--fast", code=2).stderr)
+            self.assertEqual(self.calls(), [])
+
+    def test_check_counts_steps_and_suites_and_runs_no_linter(self):
+        self.assertEqual(self.script("check").stdout.splitlines()[-3:],
+                         ["skipped: skips", "    no kubectl", "8 passed, 0 failed, 1 skipped"])
+        self.assertEqual(self.calls("install_packages "), ["--tests"])
+        self.assertEqual(self.calls("lint"), [])
+
+    def test_a_finding_of_tidy_fails_and_the_suites_still_run(self):
+        self.mock("tools/tidy", code=1)
+        self.assertIn("7 passed, 1 failed, 1 skipped", self.script("check", code=1).stdout)
+
+    def test_no_suite_runs_after_a_failed_build(self):
+        self.mock("tools/configure", code=1)
+        self.assertIn("1 passed, 1 failed, 0 skipped", self.script("check", code=1).stdout)
+        self.mock("tools/configure")
+        self.mock("tools/ninja", code=1)
+        self.assertIn("0 passed, 1 failed, 0 skipped", self.script("check", "api", code=1).stdout)
+
+    def test_check_builds_and_runs_only_the_named_suites(self):
+        for arguments, targets, suites in [
+                (["api"], "test_api", ["api/json", "api/json_writer"]),
+                (["api/json", "labs/a-b/"], "test_api test_labs", ["api/json", "labs/a-b"]),
+                (["simulator"], "test_clusters test_scenario_runner", ["clusters/etcd", "scenario-runner/story"]),
+                (["simulator/story"], "test_scenario_runner", ["scenario-runner/story"])]:
+            self.script("check", *arguments)
+            self.assertEqual(self.calls("ninja -C build-dev --quiet "), [targets])
+            self.assertCountEqual(self.calls("ran "), suites)
+
+    def test_an_unknown_suite_is_an_error_that_lists_the_choices(self):
+        for name, choices in [("ap", "api apiserver"), ("", "api apiserver"), ("api/jsn", "api/json api/json_writer")]:
+            self.assertIn(f"unknown suite '{name}'. Choose from:\n{choices}",
+                          self.script("check", "labs", name, code=2).stderr)
+            self.assertEqual(self.calls("ninja -C build-dev --quiet") + self.calls("ran"), [])
+
+    def test_quickstart_passes_its_options_on_and_works_without_apt(self):
+        self.mock("tools/install_packages", code=3)
+        self.script("quickstart", "--ui")
+        self.assertEqual(self.calls("kubeloop "), ["run scenarios/pod-creation.yaml --ui"])
+
+    def test_install_builds_optimised_programs_for_the_prefix(self):
+        self.script("install", self.root / "prefix")
+        self.assertEqual(self.calls("configure "), ["release"])
+        self.assertEqual(self.calls("cmake "), [f"--install build --strip --prefix {self.root}/prefix"])
+
+    def test_the_suggested_path_has_the_unpacked_kubectl(self):
+        self.assertNotIn("tools/bin", self.script("quickstart").stderr)
+        self.mock("cache/kubeloop/tools/bin/kubectl")
+        self.assertIn("cache/kubeloop/tools/bin:$PATH", self.script("quickstart").stderr)
+        self.assertIn("cache/kubeloop/tools/bin:$PATH", self.script("install", self.root / "prefix").stdout)
+
+
+if __name__ == "__main__":
+    suite.main()
