@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "apiserver/kinds/strategies/strategy.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/node_mode.hpp"
@@ -14,48 +14,49 @@ namespace kubeloop::apiserver {
 namespace {
 
 // `kind` is "user" or "cluster". Null if there is none of this name.
-Json kubeconfig_entry(const Json& document, const std::string& kind, const std::string& name) {
-  for (const Json& entry : member(document, kind + "s")) {
-    if (text_at(entry, "name") == name) return member(entry, kind);
+nlohmann::json kubeconfig_entry(const nlohmann::json& document, const std::string& kind, const std::string& name) {
+  for (const nlohmann::json& entry : api::member_of(document, kind + "s")) {
+    if (api::text_at(entry, "name") == name) return api::member_of(entry, kind);
   }
   return {};
 }
 
-void add_impersonation(const Json& user, http::Headers& headers) {
-  if (text_at(user, "as").empty()) return;
-  const auto add_all = [&headers](const std::string& name, const Json& values) {
-    for (const Json& value : values) {
+void add_impersonation(const nlohmann::json& user, http::Headers& headers) {
+  if (api::text_at(user, "as").empty()) return;
+  const auto add_all = [&headers](const std::string& name, const nlohmann::json& values) {
+    for (const nlohmann::json& value : values) {
       if (value.is_string()) headers.add(name, value.get<std::string>());
     }
   };
-  add_all("Impersonate-User", member(user, "as"));
-  add_all("Impersonate-Uid", member(user, "as-uid"));
-  add_all("Impersonate-Group", member(user, "as-groups"));
-  for (const auto& [key, values] : member(user, "as-user-extra").items()) {
+  add_all("Impersonate-User", api::member_of(user, "as"));
+  add_all("Impersonate-Uid", api::member_of(user, "as-uid"));
+  add_all("Impersonate-Group", api::member_of(user, "as-groups"));
+  for (const auto& [key, values] : api::member_of(user, "as-user-extra").items()) {
     add_all("Impersonate-Extra-" + http::url_encode(key), values);
   }
 }
 
-Result<void> read_webhook_user(const Json& user, const std::filesystem::path& folder, WebhookKubeconfig& out) {
+Result<void> read_webhook_user(const nlohmann::json& user, const std::filesystem::path& folder,
+                               WebhookKubeconfig& out) {
   for (const char* key : {"username", "password", "tokenFile"}) {
-    if (member(user, key).is_null() || member(user, key).is_string()) continue;
+    if (api::member_of(user, key).is_null() || api::member_of(user, key).is_string()) continue;
     return failure(400, "BadRequest", std::string(key) + " must be a string");
   }
-  if (const auto& file = text_at(user, "tokenFile"); !file.empty()) {
+  if (const auto& file = api::text_at(user, "tokenFile"); !file.empty()) {
     out.token_file = (folder / file).string();
     auto token = read_bearer_token(out.token_file);
     if (!token && out.config.token.empty()) return failure(token.error());
     if (token) out.config.token = std::move(*token);
   }
-  if (const auto& name = text_at(user, "username"); !name.empty()) {
+  if (const auto& name = api::text_at(user, "username"); !name.empty()) {
     if (!out.config.token.empty()) {
       return failure(400, "BadRequest", "username/password or bearer token may be set, but not both");
     }
-    out.headers.add("Authorization", "Basic " + crypto::base64_encode(name + ":" + text_at(user, "password")));
+    out.headers.add("Authorization", "Basic " + crypto::base64_encode(name + ":" + api::text_at(user, "password")));
   }
   add_impersonation(user, out.headers);
   for (const char* key : {"exec", "auth-provider"}) {
-    if (!member(user, key).is_null()) out.ignored_key = key;
+    if (!api::member_of(user, key).is_null()) out.ignored_key = key;
   }
   return {};
 }
@@ -84,12 +85,12 @@ Result<WebhookKubeconfig> load_webhook_kubeconfig(const std::string& path) {
   const auto folder = std::filesystem::absolute(node_mode() ? path_on_node(path) : path).parent_path();
   auto config = api::parse_kubeconfig(*text, path, folder.string());
   if (!config) return failure(config.error());
-  const Json document = api::parse_yaml(*text, path).value().front().value;
+  const nlohmann::json document = api::parse_yaml(*text, path).value().front().value;
   WebhookKubeconfig out;
   out.config = std::move(*config);
   add_scheme(out.config);
-  const Json cluster = kubeconfig_entry(document, "cluster", out.config.cluster_name);
-  out.proxy_url = text_at(cluster, "proxy-url");
+  const nlohmann::json cluster = kubeconfig_entry(document, "cluster", out.config.cluster_name);
+  out.proxy_url = api::text_at(cluster, "proxy-url");
   const auto read = read_webhook_user(kubeconfig_entry(document, "user", out.config.user_name), folder, out);
   if (!read) return failure(400, "BadRequest", path + ": " + read.error().message);
   return out;

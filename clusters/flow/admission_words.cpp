@@ -19,15 +19,15 @@ AdmissionNote read_admission_note(const FlowEvent& event) {
   if (stage == "admission/refused") note.kind = AdmissionNote::Kind::kRefused;
   if (stage == "admission/ignored") note.kind = AdmissionNote::Kind::kIgnored;
   if (stage == "admission/warned") note.kind = AdmissionNote::Kind::kWarned;
-  note.plugin = word_at(data, "plugin");
-  const std::string rule = word_at(data, "rule");
+  note.plugin = api::text_at(data, "plugin");
+  const std::string rule = api::text_at(data, "rule");
   note.who = "the admission plugin " + note.plugin;
   if (rule.starts_with("webhook ") || rule.starts_with("policy ")) {
     note.who = "the " + rule;
   } else if (!rule.empty()) {
     note.who += " (" + rule + ")";
   }
-  note.message = word_at(data, "message");
+  note.message = api::text_at(data, "message");
   for (const auto& change : api::member_of(data, "changes")) {
     if (change.is_string()) note.changes.push_back(change.get<std::string>());
   }

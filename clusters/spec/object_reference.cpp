@@ -4,17 +4,11 @@
 #include <nlohmann/json.hpp>
 
 #include "clusters/spec/definitions.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/api/schema/schema.hpp"
 
 namespace kubeloop::simulator {
-namespace {
-
-std::string target_text(const nlohmann::json& object, const char* key) {
-  return object.contains(key) && object[key].is_string() ? object[key].get<std::string>() : "";
-}
-
-}  // namespace
 
 std::string ObjectPath::text() const {
   return kind + "/" + (namespace_.empty() ? "" : namespace_ + "/") + name;
@@ -74,7 +68,7 @@ std::string namespace_or_default(const api::Resource& resource, const std::strin
 }
 
 Result<ObjectTarget> target_of(const nlohmann::json& object, CustomKindPtr custom) {
-  std::string api_version = target_text(object, "apiVersion"), kind = target_text(object, "kind");
+  std::string api_version = api::text_at(object, "apiVersion"), kind = api::text_at(object, "kind");
   auto slash = api_version.find('/');
   std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
   std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
@@ -85,7 +79,7 @@ Result<ObjectTarget> target_of(const nlohmann::json& object, CustomKindPtr custo
   }
   ObjectTarget target{
       {info->group, info->version, info->plural, info->kind, info->is_namespaced}, "", std::move(custom)};
-  std::string given = object.contains("metadata") ? target_text(object["metadata"], "namespace") : "";
+  std::string given = object.contains("metadata") ? api::text_at(object["metadata"], "namespace") : "";
   target.namespace_ = namespace_or_default(target.resource, given);
   return target;
 }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 
 namespace kubeloop::api {
@@ -51,16 +52,8 @@ void set_target(Status& status, std::string_view qualified, std::string_view nam
   status.name = name;
 }
 
-std::string text_of(const json& object, const char* key) {
-  auto found = object.find(key);
-  return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
-}
-
-int number_at(const json& object, const char* key) {
-  auto found = object.find(key);
-  if (found == object.end() || !found->is_number_integer()) return 0;
-  auto value = found->get<std::int64_t>();
-  return static_cast<int>(std::clamp<std::int64_t>(value, 0, 1'000'000));
+int clamped_number_at(const json& object, const char* key) {
+  return static_cast<int>(std::clamp<std::int64_t>(number_at(object, key), 0, 1'000'000));
 }
 
 // False when the body is nested deeper than any Status. Destroying a parsed document recurses.
@@ -122,24 +115,24 @@ std::string success_json(std::string_view resource, std::string_view name, std::
 Status parse_status(int code, std::string_view body) {
   if (!is_shallow(body)) return foreign_status(code, body);
   json read = json::parse(body, nullptr, false);
-  if (!read.is_object() || text_of(read, "kind") != "Status") return foreign_status(code, body);
-  Status status(number_at(read, "code"), text_of(read, "reason"), text_of(read, "message"));
+  if (!read.is_object() || text_at(read, "kind") != "Status") return foreign_status(code, body);
+  Status status(clamped_number_at(read, "code"), text_at(read, "reason"), text_at(read, "message"));
   if (status.code == 0) status.code = code;
   if (auto metadata = read.find("metadata"); metadata != read.end() && metadata->is_object()) {
-    status.continue_token = text_of(*metadata, "continue");
+    status.continue_token = text_at(*metadata, "continue");
   }
   auto details = read.find("details");
   if (details == read.end() || !details->is_object()) return status;
-  status.name = text_of(*details, "name");
-  status.group = text_of(*details, "group");
-  status.kind = text_of(*details, "kind");
-  status.uid = text_of(*details, "uid");
-  status.retry_after_seconds = number_at(*details, "retryAfterSeconds");
+  status.name = text_at(*details, "name");
+  status.group = text_at(*details, "group");
+  status.kind = text_at(*details, "kind");
+  status.uid = text_at(*details, "uid");
+  status.retry_after_seconds = clamped_number_at(*details, "retryAfterSeconds");
   auto causes = details->find("causes");
   if (causes == details->end() || !causes->is_array()) return status;
   for (const auto& cause : *causes) {
     if (!cause.is_object()) continue;
-    status.causes.push_back({text_of(cause, "reason"), text_of(cause, "message"), text_of(cause, "field")});
+    status.causes.push_back({text_at(cause, "reason"), text_at(cause, "message"), text_at(cause, "field")});
   }
   return status;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
@@ -13,19 +14,6 @@ namespace kubeloop::simulator {
 namespace {
 
 using nlohmann::json;
-
-std::string text_in(const json& value, const std::string& key) {
-  if (!value.is_object()) return "";
-  auto it = value.find(key);
-  return it != value.end() && it->is_string() ? it->get<std::string>() : "";
-}
-
-const json& member(const json& value, const std::string& key) {
-  static const json kNone;
-  if (!value.is_object()) return kNone;
-  auto it = value.find(key);
-  return it == value.end() ? kNone : *it;
-}
 
 class InventoryBuilder {
  public:
@@ -54,7 +42,7 @@ class InventoryBuilder {
     } else if (value.is_object() && value.contains("inline")) {
       add_applied(step, value["inline"], pointer + "/inline");
     } else {
-      add_file(step, text_in(value, "file"), pointer + "/file");
+      add_file(step, api::text_at(value, "file"), pointer + "/file");
     }
   }
 
@@ -71,14 +59,14 @@ class InventoryBuilder {
   void add_created(std::size_t i, const ListedStep& step) {
     std::string from = step.text("template");
     const json* templates = find_in_spec(source_, "templates");
-    const json& manifest = from.empty() ? member(*step.value, "object")
-                           : templates  ? member(*templates, from)
-                                        : member(json(), "");
+    const json& manifest = from.empty() ? api::member_of(*step.value, "object")
+                           : templates  ? api::member_of(*templates, from)
+                                        : api::member_of(json(), "");
     std::string name = step.text("name");
     if (name.empty() && !from.empty()) name = from + "-{i}";
     ObjectTemplate made;
     made.manifest = manifest;
-    for (const auto& [path, value] : member(*step.value, "set").items()) {
+    for (const auto& [path, value] : api::member_of(*step.value, "set").items()) {
       auto parsed = parse_field_path(path);
       if (parsed) made.overrides.push_back({std::move(*parsed), value});
     }
@@ -91,19 +79,19 @@ class InventoryBuilder {
 
   void add(std::size_t step, const json& manifest, const std::string& pointer, const std::string& name,
            const std::string& namespace_) {
-    std::string api_version = text_in(manifest, "apiVersion");
+    std::string api_version = api::text_at(manifest, "apiVersion");
     auto slash = api_version.find('/');
     std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
     std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
-    const auto* kind = api::Schema::builtin().find_kind(group, version, text_in(manifest, "kind"));
-    const auto custom = source_.definitions.find(api_version, text_in(manifest, "kind"), step);
+    const auto* kind = api::Schema::builtin().find_kind(group, version, api::text_at(manifest, "kind"));
+    const auto custom = source_.definitions.find(api_version, api::text_at(manifest, "kind"), step);
     if (custom) kind = &custom->info;
     if (!kind) return;
     CreatedObject object;
     object.kind = kind;
-    const json& metadata = member(manifest, "metadata");
-    object.name = name.empty() ? text_in(metadata, "name") : name;
-    object.namespace_ = namespace_.empty() ? text_in(metadata, "namespace") : namespace_;
+    const json& metadata = api::member_of(manifest, "metadata");
+    object.name = name.empty() ? api::text_at(metadata, "name") : name;
+    object.namespace_ = namespace_.empty() ? api::text_at(metadata, "namespace") : namespace_;
     if (kind->is_namespaced && object.namespace_.empty()) object.namespace_ = "default";
     if (!kind->is_namespaced) object.namespace_.clear();
     object.step = step;
@@ -189,14 +177,15 @@ bool may_exist(const Inventory& inventory, const api::KindInfo& kind, const std:
 
 const json* pod_labels(const CreatedObject& object) {
   const json* where = &object.manifest;
-  if (builtin_name(*object.kind) == "CronJob") where = &member(member(member(*where, "spec"), "jobTemplate"), "spec");
+  if (builtin_name(*object.kind) == "CronJob")
+    where = &api::member_of(api::member_of(api::member_of(*where, "spec"), "jobTemplate"), "spec");
   if (is_workload(builtin_name(*object.kind))) {
-    if (builtin_name(*object.kind) != "CronJob") where = &member(*where, "spec");
-    where = &member(*where, "template");
+    if (builtin_name(*object.kind) != "CronJob") where = &api::member_of(*where, "spec");
+    where = &api::member_of(*where, "template");
   } else if (builtin_name(*object.kind) != "Pod") {
     return nullptr;
   }
-  return &member(member(*where, "metadata"), "labels");
+  return &api::member_of(api::member_of(*where, "metadata"), "labels");
 }
 
 Labels as_labels(const json& labels) {

@@ -126,23 +126,12 @@ const Json& member(const Json& object, std::string_view name) {
   return api::member_of(object, name);
 }
 
-const std::string& text_at(const Json& object, std::string_view name) {
-  static const std::string kEmpty;
-  const auto& value = member(object, name);
-  return value.is_string() ? value.get_ref<const std::string&>() : kEmpty;
-}
-
 bool is_same_but(const Json& a, const Json& b, std::string_view name) {
   auto others = [name](const Json& object) {
     return object.get_ref<const Json::object_t&>() |
            std::views::filter([name](const auto& member) { return member.first != name; });
   };
   return a.is_object() && b.is_object() && std::ranges::equal(others(a), others(b));
-}
-
-std::int64_t number_at(const Json& object, std::string_view name) {
-  const auto& value = member(object, name);
-  return value.is_number_integer() ? value.get<std::int64_t>() : 0;
 }
 
 void take_member(Json& object, const Json& from, const char* name) {

@@ -10,6 +10,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/field_error.hpp"
 #include "libs/api/names.hpp"
 #include "libs/api/schema/schema.hpp"
@@ -90,14 +91,12 @@ void prepare_create(const api::KindInfo& kind, const Strategy& strategy, Json& o
 void prepare_change(const api::KindInfo& kind, const Strategy& strategy, std::string_view subresource, Json& object,
                     const Json& old);
 
+using api::number_at;
+using api::text_at;
 // The member, or a null value when it is absent. Never inserts it.
 const Json& member(const Json& object, std::string_view name);
-// The text of a string member, or "".
-const std::string& text_at(const Json& object, std::string_view name);
 // Whether two objects are equal, apart from the member `name`.
 bool is_same_but(const Json& a, const Json& b, std::string_view name);
-// The integer member, or 0.
-std::int64_t number_at(const Json& object, std::string_view name);
 // Copies the member from `from`, or removes it when `from` does not have it.
 void take_member(Json& object, const Json& from, const char* name);
 

@@ -14,11 +14,6 @@ namespace {
 
 using api::member_of;
 
-std::string schema_text(const nlohmann::json& object, std::string_view name) {
-  const auto& value = member_of(object, name);
-  return value.is_string() ? value.get<std::string>() : std::string();
-}
-
 class SchemaTypes {
  public:
   explicit SchemaTypes(const nlohmann::json& schemas) : schemas_(schemas) {}
@@ -28,13 +23,13 @@ class SchemaTypes {
     constexpr int kMaxDepth = 64;
     if (depth > kMaxDepth) return cel::dyn_type();
     const auto& parts = member_of(schema, "allOf");
-    const auto reference = schema_text(parts.is_array() && parts.size() == 1 ? parts[0] : schema, "$ref");
+    const auto reference = api::text_at(parts.is_array() && parts.size() == 1 ? parts[0] : schema, "$ref");
     if (!reference.empty()) return named_type(reference.substr(reference.rfind('/') + 1), depth);
-    const auto type = schema_text(schema, "type");
+    const auto type = api::text_at(schema, "type");
     if (type == "boolean") return cel::bool_type();
     if (type == "integer") return cel::int_type();
     if (type == "number") return cel::double_type();
-    if (type == "string") return type_of_string(schema_text(schema, "format"));
+    if (type == "string") return type_of_string(api::text_at(schema, "format"));
     if (type == "array") return cel::list_type(type_of(member_of(schema, "items"), name + ".@idx", depth + 1));
     if (const auto& values = member_of(schema, "additionalProperties"); values.is_object()) {
       return cel::map_type(cel::string_type(), type_of(values, name + ".@elem", depth + 1));
@@ -106,14 +101,14 @@ nlohmann::json expression_warnings(const nlohmann::json& spec, const std::vector
   for (const auto& typed : kinds) {
     auto& compiler = compilers.emplace_back(params, typed.type);
     for (const auto& variable : member_of(spec, "variables")) {
-      compiler.add_variable(schema_text(variable, "name"), schema_text(variable, "expression"));
+      compiler.add_variable(api::text_at(variable, "name"), api::text_at(variable, "expression"));
     }
   }
   nlohmann::json warnings;
   const auto& validations = member_of(spec, "validations");
   for (std::size_t i = 0; i < validations.size(); ++i) {
     for (const char* field : {"expression", "messageExpression"}) {
-      const auto expression = schema_text(validations[i], field);
+      const auto expression = api::text_at(validations[i], field);
       std::string warning;
       for (std::size_t k = 0; !expression.empty() && k < kinds.size(); ++k) {
         const auto errors = compilers[k].type_errors(expression);

@@ -12,11 +12,6 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-std::string token_text(const nlohmann::json& object, std::string_view name) {
-  const auto& value = api::member_of(object, name);
-  return value.is_string() ? value.get<std::string>() : "";
-}
-
 nlohmann::json token_part(std::string_view text) {
   return api::parse_json(crypto::base64url_decode(text).value_or("")).value_or(nullptr);
 }
@@ -41,18 +36,18 @@ int play_issuer_discovery(Shell& shell, const Words& line) {
   const nlohmann::json wanted = option_value(line, {"--audience"});
   if (std::find(audiences.begin(), audiences.end(), wanted) == audiences.end())
     return shell.fail("oidc: the token is for another audience");
-  const std::string issuer = token_text(claims, "iss");
+  const std::string issuer = api::text_at(claims, "iss");
   const auto discovery = published_by_issuer(shell, issuer + "/.well-known/openid-configuration");
-  if (issuer.empty() || token_text(discovery, "issuer") != issuer)
+  if (issuer.empty() || api::text_at(discovery, "issuer") != issuer)
     return shell.fail("oidc: the issuer cannot be discovered");
-  const auto keys = published_by_issuer(shell, token_text(discovery, "jwks_uri"));
+  const auto keys = published_by_issuer(shell, api::text_at(discovery, "jwks_uri"));
   for (const auto& one : api::member_of(keys, "keys")) {
     crypto::WebKey fields;
-    for (const char* name : {"kty", "n", "e", "crv", "x", "y"}) fields[name] = token_text(one, name);
+    for (const char* name : {"kty", "n", "e", "crv", "x", "y"}) fields[name] = api::text_at(one, name);
     const auto key = crypto::SigningKey::from_web_key(std::move(fields));
     shell.process().work(kTimeSlice);
     if (key && key->is_signed(token.substr(0, token.rfind('.')), crypto::base64url_decode(parts[2]).value_or(""),
-                              token_text(header, "alg")))
+                              api::text_at(header, "alg")))
       return shell.fail("OK: Validated signature on JWT", 0);
   }
   return shell.fail("oidc: no key of the issuer has signed the token");

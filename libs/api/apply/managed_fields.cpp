@@ -22,11 +22,6 @@ constexpr const char* kUpdate = "Update";
 // More managers that update are combined into one.
 constexpr std::size_t kMaxUpdaters = 10;
 
-std::string text_in(const json& object, const char* name) {
-  const json& value = member_of(object, name);
-  return value.is_string() ? value.get<std::string>() : std::string();
-}
-
 // The fields of an entry, as text until somebody needs the set: most writes concern few managers.
 class EntryFields {
  public:
@@ -113,13 +108,13 @@ std::optional<Entries> read_entries(std::string_view text) {
     const json list = json::parse(text, nullptr, false);
     if (!list.is_array()) return std::nullopt;
     for (const json& one : list) {
-      if (text_in(one, "fieldsType") != "FieldsV1") return std::nullopt;
+      if (text_at(one, "fieldsType") != "FieldsV1") return std::nullopt;
       Entry& entry = out.emplace_back();
-      entry.manager = text_in(one, "manager");
-      entry.operation = text_in(one, "operation");
-      entry.api_version = text_in(one, "apiVersion");
-      entry.subresource = text_in(one, "subresource");
-      entry.time = text_in(one, "time");
+      entry.manager = text_at(one, "manager");
+      entry.operation = text_at(one, "operation");
+      entry.api_version = text_at(one, "apiVersion");
+      entry.subresource = text_at(one, "subresource");
+      entry.time = text_at(one, "time");
       entry.fields.set() = FieldSet::read(member_of(one, "fieldsV1"));
     }
   }

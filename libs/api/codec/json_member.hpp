@@ -1,5 +1,6 @@
 // Reads a member of a JSON document that may have any form.
 #pragma once
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -24,6 +25,19 @@ inline const nlohmann::json& member_of(const nlohmann::json& object, std::string
   const auto& members = *object.get_ptr<const nlohmann::json::object_t*>();
   const auto it = members.lower_bound(MemberName(name));
   return it != members.end() && it->first == name ? it->second : kAbsent;
+}
+
+// The string member `name`, which `object` owns; "" when it is absent or not a string.
+inline const std::string& text_at(const nlohmann::json& object, std::string_view name) {
+  static const std::string kNoText;
+  const auto& value = member_of(object, name);
+  return value.is_string() ? value.get_ref<const std::string&>() : kNoText;
+}
+
+// The integer member `name`; 0 when it is absent or not an integer.
+inline std::int64_t number_at(const nlohmann::json& object, std::string_view name) {
+  const auto& value = member_of(object, name);
+  return value.is_number_integer() ? value.get<std::int64_t>() : 0;
 }
 
 }  // namespace kubeloop::api

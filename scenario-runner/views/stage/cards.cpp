@@ -41,11 +41,12 @@ void add_back_off(json& card, const json& status) {
 }
 
 json container_card(const json& container, const json& status, bool is_init) {
-  json card = {{"name", word_at(container, "name")}, {"image", word_at(container, "image")}, {"state", "waiting"}};
+  json card = {
+      {"name", api::text_at(container, "name")}, {"image", api::text_at(container, "image")}, {"state", "waiting"}};
   if (is_init) card["init"] = true;
   for (const auto& [state, facts] : member_of(status, "state").items()) {
     card["state"] = state;
-    set_word(card, "reason", word_at(facts, "reason"));
+    set_word(card, "reason", api::text_at(facts, "reason"));
   }
   if (member_of(status, "ready") == true) card["ready"] = true;
   if (member_of(status, "restartCount") > 0) card["restarts"] = status["restartCount"];
@@ -58,14 +59,14 @@ json container_card(const json& container, const json& status, bool is_init) {
 
 void add_pod_fields(json& card, const json& pod) {
   const json &spec = member_of(pod, "spec"), &status = member_of(pod, "status");
-  set_word(card, "node", word_at(spec, "nodeName"));
-  set_word(card, "nominated", word_at(status, "nominatedNodeName"));
+  set_word(card, "node", api::text_at(spec, "nodeName"));
+  set_word(card, "nominated", api::text_at(status, "nominatedNodeName"));
   if (!member_of(spec, "schedulingGates").empty()) card["held"] = "is gated";
-  if (const auto name = word_at(spec, "schedulerName"); name != "default-scheduler" && !name.empty())
+  if (const auto name = api::text_at(spec, "schedulerName"); name != "default-scheduler" && !name.empty())
     card["held"] = "for " + name;
-  set_word(card, "address", word_at(status, "podIP"));
+  set_word(card, "address", api::text_at(status, "podIP"));
   const json& disruption = element_with(member_of(status, "conditions"), "type", "DisruptionTarget");
-  if (word_at(disruption, "status") == "True") set_word(card, "victim", word_at(disruption, "reason"));
+  if (api::text_at(disruption, "status") == "True") set_word(card, "victim", api::text_at(disruption, "reason"));
   if (const auto view = api::decode_view<api::Pod>(json{{"spec", spec}}.dump())) {
     api::Amounts requests = api::pod_requests(*view);
     card["cpu"] = requests["cpu"].milli_value();
@@ -75,23 +76,23 @@ void add_pod_fields(json& card, const json& pod) {
   for (const bool is_init : {true, false}) {
     const json& statuses = member_of(status, is_init ? "initContainerStatuses" : "containerStatuses");
     for (const auto& one : member_of(spec, is_init ? "initContainers" : "containers"))
-      add_listed(containers, container_card(one, element_with(statuses, "name", word_at(one, "name")), is_init));
+      add_listed(containers, container_card(one, element_with(statuses, "name", api::text_at(one, "name")), is_init));
   }
-  for (const auto& volume : member_of(spec, "volumes")) add_listed(card["volumes"], word_at(volume, "name"));
+  for (const auto& volume : member_of(spec, "volumes")) add_listed(card["volumes"], api::text_at(volume, "name"));
   if (reads_secret(pod)) card["readsSecret"] = true;
 }
 
 void add_node_fields(json& card, const json& node) {
   const json& allocatable = member_of(member_of(node, "status"), "allocatable");
   auto amount = [&](const char* name) {
-    return api::parse_quantity(word_at(allocatable, name)).value_or(api::Quantity());
+    return api::parse_quantity(api::text_at(allocatable, name)).value_or(api::Quantity());
   };
   card["cpu"] = amount("cpu").milli_value();
   card["memory"] = amount("memory").value();
   card["pods"] = amount("pods").value();
   set_word(card, "zone", text_at(node, {"metadata", "labels", "topology.kubernetes.io/zone"}));
   for (const auto& taint : member_of(member_of(node, "spec"), "taints"))
-    add_listed(card["taints"], word_at(taint, "key") + ":" + word_at(taint, "effect"));
+    add_listed(card["taints"], api::text_at(taint, "key") + ":" + api::text_at(taint, "effect"));
 }
 
 void add_slice_fields(json& card, const ObjectParts& name, const json& slice) {
@@ -109,7 +110,7 @@ void add_slice_fields(json& card, const ObjectParts& name, const json& slice) {
 
 const json& element_with(const json& list, const char* member, const std::string& value) {
   static const json kNone;
-  const auto found = std::ranges::find_if(list, [&](const json& one) { return word_at(one, member) == value; });
+  const auto found = std::ranges::find_if(list, [&](const json& one) { return api::text_at(one, member) == value; });
   return found == list.end() ? kNone : *found;
 }
 
@@ -131,11 +132,11 @@ bool is_system_object(const ObjectParts& name, const json& object) {
 
 json card_of(const ObjectParts& name, const json& object, const PrintedRow& row, std::string_view phase) {
   const json& metadata = member_of(object, "metadata");
-  json card = {{"kind", word_at(object, "kind")}, {"uid", word_at(metadata, "uid")}};
+  json card = {{"kind", api::text_at(object, "kind")}, {"uid", api::text_at(metadata, "uid")}};
   card["columns"] = row.columns;
   card["cells"] = row.cells;
   for (const auto& owner : member_of(metadata, "ownerReferences")) {
-    if (member_of(owner, "controller") == true || !card.contains("owner")) card["owner"] = word_at(owner, "uid");
+    if (member_of(owner, "controller") == true || !card.contains("owner")) card["owner"] = api::text_at(owner, "uid");
   }
   if (is_system_object(name, object)) card["system"] = true;
   if (metadata.contains("deletionTimestamp")) card["deleting"] = true;
@@ -147,7 +148,7 @@ json card_of(const ObjectParts& name, const json& object, const PrintedRow& row,
   if (name.resource == "endpointslices") add_slice_fields(card, name, object);
   if (name.resource == "services") {
     for (const auto& port : member_of(member_of(object, "spec"), "ports")) {
-      const bool is_udp = word_at(port, "protocol") == "UDP";
+      const bool is_udp = api::text_at(port, "protocol") == "UDP";
       add_listed(card["ports"], member_of(port, "port").dump() + (is_udp ? "/UDP" : ""));
     }
   }

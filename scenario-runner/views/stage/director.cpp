@@ -29,9 +29,9 @@ constexpr Duration kBetweenHeartbeats = 500ms, kBetweenLeaderRenewals = 10s;
 // Events refer to objects by kind; "" for a custom one.
 std::string involved_key(const json& reference) {
   for (const auto& kind : api::Schema::builtin().kinds()) {
-    if (!kind->is_served || kind->kind != word_at(reference, "kind")) continue;
-    const std::string space = kind->is_namespaced ? word_at(reference, "namespace") + "/" : "";
-    return kind->plural + "/" + space + word_at(reference, "name");
+    if (!kind->is_served || kind->kind != api::text_at(reference, "kind")) continue;
+    const std::string space = kind->is_namespaced ? api::text_at(reference, "namespace") + "/" : "";
+    return kind->plural + "/" + space + api::text_at(reference, "name");
   }
   return "";
 }
@@ -46,7 +46,7 @@ void Director::take(const Happening& happening) {
   const json note = data_of(event);
   if (api::member_of(note, "steps").is_array()) {
     take_deeds(event, note);
-  } else if (!word_at(note, "selected").empty() || !word_at(note, "verdict").empty()) {
+  } else if (!api::text_at(note, "selected").empty() || !api::text_at(note, "verdict").empty()) {
     take_decision(event, note);
   }
 }
@@ -229,16 +229,16 @@ void Director::take_lease(const FlowEvent& commit) {
 void Director::take_event(const FlowEvent& commit, const json& event) {
   const json& involved = api::member_of(event, "involvedObject");
   StageStep step = step_of(commit, "write", involved_key(involved));
-  const std::string reason = word_at(event, "reason"), message = word_at(event, "message");
+  const std::string reason = api::text_at(event, "reason"), message = api::text_at(event, "message");
   if (told_warnings_.size() >= kMaxTopics) told_warnings_.clear();
   // The scheduler's notes say more than its Events.
-  const bool is_news = word_at(event, "type") == "Warning" && step.actor != "scheduler" &&
-                       told_warnings_.insert(word_at(involved, "uid") + reason).second;
+  const bool is_news = api::text_at(event, "type") == "Warning" && step.actor != "scheduler" &&
+                       told_warnings_.insert(api::text_at(involved, "uid") + reason).second;
   step.is_quiet = !is_news;
   step.text = full_sentence(
       actor_in_words(step.actor),
-      is_news ? fmt::format("warns about {}: {}", word_at(involved, "name"), message)
-              : fmt::format("records the Event {} about {}: {}", reason, word_at(involved, "name"), message));
+      is_news ? fmt::format("warns about {}: {}", api::text_at(involved, "name"), message)
+              : fmt::format("records the Event {} about {}: {}", reason, api::text_at(involved, "name"), message));
   step.details["label"] = "create event";
   step.details["event"] = reason;
   const auto pod = known_.find(step.about);

@@ -42,10 +42,10 @@ bool is_drawable_decision(const json& note) {
 }  // namespace
 
 void Director::take_decision(const FlowEvent& event, const json& note) {
-  const std::string key = "pods/" + word_at(note, "pod");
+  const std::string key = "pods/" + api::text_at(note, "pod");
   const auto known = known_.find(key);
   if (known == known_.end() || event.data->size() > kMaxDecisionBytes || !is_drawable_decision(note)) return;
-  const std::string pod = short_name(object_parts(key)), verdict = word_at(note, "verdict");
+  const std::string pod = short_name(object_parts(key)), verdict = api::text_at(note, "verdict");
   const std::string who = actor_in_words(event.actor());
   StageStep step = step_of(event, "watch", key);
   if (const json& revision = api::member_of(note, "revision"); revision.is_number_unsigned()) step.cause = revision;
@@ -111,7 +111,7 @@ void Director::tell_probes(const StageStep& report, const Write& write) {
   if (is_terminating(write.after)) return;
   const std::string pod = short_name(write.name);
   for (const auto& container : api::member_of(api::member_of(write.after, "spec"), "containers")) {
-    const std::string name = word_at(container, "name");
+    const std::string name = api::text_at(container, "name");
     const json &was = container_status(write.before, name), &is = container_status(write.after, name);
     const bool is_ready = api::member_of(is, "ready") == true;
     const bool has_turned = is_ready != (api::member_of(was, "ready") == true) && at(is, {"state", "running"});
@@ -128,20 +128,21 @@ void Director::tell_probes(const StageStep& report, const Write& write) {
 }
 
 void Director::take_deeds(const FlowEvent& event, const json& note) {
-  const std::string key = "pods/" + word_at(note, "pod");
+  const std::string key = "pods/" + api::text_at(note, "pod");
   const auto known = known_.find(key);
   if (known == known_.end()) return;
   Known& pod = known->second;
   const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
   for (const auto& entry : note["steps"]) {
-    const std::string said = word_at(entry, "step");
+    const std::string said = api::text_at(entry, "step");
     const KubeletDeed deed = kubelet_step_in_words(said, name);
     const std::string_view part = deed.part;
     if (part == "admit" && std::exchange(pod.is_accepted, true)) continue;
     if (said.starts_with("the readiness probe")) continue;  // see tell_probes()
     StageStep step = step_of(event, "deed", key);
     // The kubelet's clock may be wrong.
-    step.time = std::min(std::max(api::parse_time(word_at(entry, "at")).value_or(event.time), pod.seen_at), event.time);
+    step.time =
+        std::min(std::max(api::parse_time(api::text_at(entry, "at")).value_or(event.time), pod.seen_at), event.time);
     // A status that was written in the same turn is in the picture already.
     if (step.time + kOneTurn > pod.written_at) step.time = std::max(step.time, pod.written_at);
     const std::string& predicate = deed.predicate;
@@ -152,7 +153,7 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
     if (deed.has_failed) step.details["failed"] = true;
     if (const json& wait = api::member_of(entry, "back_off"); wait.is_object() && pod.back_offs.size() < kMaxBackOffs) {
       const WallTime until = step.time + span_at(wait, "left_us");
-      pod.back_offs[word_at(wait, "container")] = {until - span_at(wait, "delay_us"), until};
+      pod.back_offs[api::text_at(wait, "container")] = {until - span_at(wait, "delay_us"), until};
       step.time = event.time;  // so that it follows the card
       tell_new_card(key, event.time);
     }

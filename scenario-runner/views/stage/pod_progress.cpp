@@ -20,10 +20,10 @@ bool has_running_container(const json& statuses) {
 std::string_view phase_by_status(const json& pod) {
   const json& status = member_of(pod, "status");
   if (is_terminating(pod)) return "terminating";
-  if (word_at(status, "phase") == "Succeeded") return "done";
-  if (word_at(status, "phase") == "Failed") return "failed";
+  if (api::text_at(status, "phase") == "Succeeded") return "done";
+  if (api::text_at(status, "phase") == "Failed") return "failed";
   if (text_at(pod, {"spec", "nodeName"}).empty()) return "waiting";
-  if (status.is_null() || (word_at(status, "phase") == "Pending" && !status.contains("startTime"))) return "bound";
+  if (status.is_null() || (api::text_at(status, "phase") == "Pending" && !status.contains("startTime"))) return "bound";
   if (has_condition(pod, "Ready")) return "ready";
   const std::string trouble = container_trouble(status);
   const bool may_end = text_at(pod, {"spec", "restartPolicy"}) != "Always";
@@ -48,7 +48,7 @@ void PodProgress::take_pod(const json& pod) {
 
 void PodProgress::take_event(const json& event) {
   if (!is_before_start(by_status_)) return;
-  const std::string reason = word_at(event, "reason");
+  const std::string reason = api::text_at(event, "reason");
   const bool is_init = text_at(event, {"involvedObject", "fieldPath"}).starts_with("spec.initContainers");
   if (reason == "Pulling") by_event_ = "pulling";
   if (reason == "Pulled") by_event_ = by_status_ == "blocked" ? "" : "preparing";

@@ -21,7 +21,7 @@ constexpr std::size_t kMaxCellBytes = 253;  // the longest name
 json table_of_one(const ObjectParts& name, const json& object, const json& definition, WallTime now) {
   json own;
   for (const auto& version : member_of(member_of(definition, "spec"), "versions")) {
-    if (word_at(object, "apiVersion").ends_with("/" + word_at(version, "name"))) own = version;
+    if (api::text_at(object, "apiVersion").ends_with("/" + api::text_at(version, "name"))) own = version;
   }
   return kubectl_table(served_kind(name.resource), own, {object}, now);
 }
@@ -50,7 +50,7 @@ PrintedRow printed_row(const ObjectParts& name, const json& object, const json& 
     const json& cells = member_of(row, "cells");
     for (std::size_t i = 0; i < std::min(cells.size(), columns.size()); ++i) {
       if (columns[i].value("priority", 0) != 0) continue;
-      printed.columns.push_back(word_at(columns[i], "name"));
+      printed.columns.push_back(api::text_at(columns[i], "name"));
       const json& cell = cells[i];
       const std::string text = cell.is_string() ? cell.get<std::string>() : cell.is_null() ? "" : cell.dump();
       printed.cells.push_back(text.substr(0, std::min(text.find('\n'), kMaxCellBytes)));

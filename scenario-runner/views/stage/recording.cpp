@@ -104,9 +104,9 @@ class StageRecorder {
 
   void note_stretches(const StageStep& step) {
     for (const auto& [key, card] : step.sets) {
-      const std::string phase = word_at(card, "phase");
+      const std::string phase = api::text_at(card, "phase");
       if (phase.empty()) continue;
-      auto& stretches = recording_.stretches[word_at(card, "uid")];
+      auto& stretches = recording_.stretches[api::text_at(card, "uid")];
       if (stretches.empty() || stretches.back().phase != phase) stretches.push_back({step.time, phase});
     }
   }
@@ -132,7 +132,7 @@ class StageRecorder {
       const ObjectParts name = object_parts(key);
       for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
         for (const auto& container : api::member_of(api::member_of(pod, "status"), list))
-          recording_.logs.push_back({name.namespace_, name.name, word_at(container, "name")});
+          recording_.logs.push_back({name.namespace_, name.name, api::text_at(container, "name")});
       }
       return recording_.logs.size() < limits_.logs;
     });

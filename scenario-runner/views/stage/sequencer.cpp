@@ -40,8 +40,8 @@ void Sequencer::push_stage(const FlowEvent& event, WallTime now) {
   if (event.code == 0) return;
   request.code = event.code;
   const nlohmann::json data = data_of(event);
-  request.user = word_at(data, "user");
-  request.rule = word_at(data, "rule");
+  request.user = api::text_at(data, "user");
+  request.rule = api::text_at(data, "rule");
   for (const auto& group : api::member_of(data, "groups")) {
     if (group.is_string()) request.groups.push_back(group.get<std::string>());
   }
@@ -64,7 +64,7 @@ void Sequencer::push_commit(const FlowEvent& event, WallTime now) {
 
 void Sequencer::push_note(const FlowEvent& event, WallTime now) {
   const nlohmann::json note = event.actor() == "scheduler" ? data_of(event) : nlohmann::json();
-  const std::string pod = "pods/" + word_at(note, "pod");
+  const std::string pod = "pods/" + api::text_at(note, "pod");
   const auto waiting = undecided_.extract(pod);
   if (waiting.empty()) {
     if (early_decisions_.size() >= kMaxUnfinished) early_decisions_.clear();

@@ -21,7 +21,7 @@ using nlohmann::json;
 
 std::string condition_reason(const json& object, std::string_view type) {
   for (const auto& condition : member_of(member_of(object, "status"), "conditions")) {
-    if (word_at(condition, "type") == type) return word_at(condition, "reason");
+    if (api::text_at(condition, "type") == type) return api::text_at(condition, "reason");
   }
   return "";
 }

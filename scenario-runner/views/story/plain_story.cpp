@@ -154,7 +154,7 @@ class Narrator {
         continue;
       }
       path.code = event.code;
-      path.user = word_at(data_of(event), "user");
+      path.user = api::text_at(data_of(event), "user");
       break;
     }
     return path;
@@ -269,7 +269,7 @@ class Narrator {
     has_had_lead_ = true;
     lead_.key = object_key(event.object_name(), &objects_);
     lead_.name = short_name(object);
-    lead_.node = word_at(member_of(created, "spec"), "nodeName");
+    lead_.node = api::text_at(member_of(created, "spec"), "nodeName");
     tell_gates(event, object);
   }
 
@@ -289,8 +289,8 @@ class Narrator {
   void tell_warning(const FlowEvent& event, const json& warning) {
     if (member_of(warning, "type") != "Warning" || event.actor().starts_with("scheduler")) return;
     const json& about = member_of(warning, "involvedObject");
-    if (!warned_.emplace(word_at(about, "uid"), word_at(warning, "reason")).second) return;
-    say(event, fmt::format("warns about {}: {}", word_at(about, "name"), word_at(warning, "message")));
+    if (!warned_.emplace(api::text_at(about, "uid"), api::text_at(warning, "reason")).second) return;
+    say(event, fmt::format("warns about {}: {}", api::text_at(about, "name"), api::text_at(warning, "message")));
   }
 
   // --- The scheduler.
@@ -317,7 +317,7 @@ class Narrator {
   }
 
   void tell_binding(const FlowEvent& event, const ObjectParts& object, const json& pod) {
-    const std::string node = word_at(member_of(pod, "spec"), "nodeName");
+    const std::string node = api::text_at(member_of(pod, "spec"), "nodeName");
     if (!is_lead(object_key(event.object_name(), &objects_))) {
       say(event, fmt::format("binds {} to {}", short_name(object), node));
       return;
@@ -331,16 +331,16 @@ class Narrator {
 
   void take_note(const FlowEvent& event) {
     const json note = data_of(event);
-    const std::string key = "pods/" + word_at(note, "pod");
+    const std::string key = "pods/" + api::text_at(note, "pod");
     const std::string pod = short_name(object_parts(key));
-    if (const auto verdict = word_at(note, "verdict"); !verdict.empty()) {
+    if (const auto verdict = api::text_at(note, "verdict"); !verdict.empty()) {
       say_if_new(event, "verdict " + key, fmt::format("finds no node for {}: {}", pod, verdict));
     }
     for (const auto& step : member_of(note, "steps")) {
-      auto deed = kubelet_step_in_words(word_at(step, "step"), pod);
+      auto deed = kubelet_step_in_words(api::text_at(step, "step"), pod);
       if (deed.is_routine && !is_lead(key)) continue;
       // The note follows the steps, and the kubelet's clock may be wrong.
-      WallTime time = std::min(api::parse_time(word_at(step, "at")).value_or(event.time), event.time);
+      WallTime time = std::min(api::parse_time(api::text_at(step, "at")).value_or(event.time), event.time);
       if (is_lead(key)) {
         tell_that_kubelet_sees(event);
         time = std::max(time, lead_.delivered_to_kubelet.value_or(time));

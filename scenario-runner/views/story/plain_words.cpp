@@ -46,7 +46,7 @@ bool is_usual_wait(const std::string& reason) {
 
 std::string running_init_container(const json& status) {
   for (const auto& container : member_of(status, "initContainerStatuses")) {
-    if (member_of(member_of(container, "state"), "running").is_object()) return word_at(container, "name");
+    if (member_of(member_of(container, "state"), "running").is_object()) return api::text_at(container, "name");
   }
   return "";
 }
@@ -54,7 +54,7 @@ std::string running_init_container(const json& status) {
 std::map<std::string, const json*> conditions_by_type(const json& object) {
   std::map<std::string, const json*> conditions;
   for (const auto& condition : member_of(member_of(object, "status"), "conditions")) {
-    conditions[word_at(condition, "type")] = &condition;
+    conditions[api::text_at(condition, "type")] = &condition;
   }
   return conditions;
 }
@@ -64,14 +64,16 @@ std::map<std::string, const json*> conditions_by_type(const json& object) {
 // "Available is now True". A change of Ready stands for all the others.
 std::vector<std::string> status_changes_in_words(const json& before, const json& after) {
   std::vector<std::string> changes;
-  const std::string phase = word_at(member_of(after, "status"), "phase");
-  if (!phase.empty() && phase != word_at(member_of(before, "status"), "phase")) changes.push_back("it is " + phase);
+  const std::string phase = api::text_at(member_of(after, "status"), "phase");
+  if (!phase.empty() && phase != api::text_at(member_of(before, "status"), "phase"))
+    changes.push_back("it is " + phase);
   const auto earlier = conditions_by_type(before);
   for (const auto& [type, condition] : conditions_by_type(after)) {
-    const std::string status = word_at(*condition, "status"), reason = word_at(*condition, "reason");
+    const std::string status = api::text_at(*condition, "status"), reason = api::text_at(*condition, "reason");
     const auto known = earlier.find(type);
     const bool is_new = known == earlier.end();
-    if (is_new ? status == "False" || type == "Progressing" : word_at(*known->second, "status") == status) continue;
+    if (is_new ? status == "False" || type == "Progressing" : api::text_at(*known->second, "status") == status)
+      continue;
     std::string change = fmt::format("{} is {}", type, status);
     if (!reason.empty()) change += " (" + reason + ")";
     if (type == "Ready") return {change};
@@ -100,8 +102,8 @@ std::string first_changes(std::vector<std::string> changes) {
 std::string filtering_in_words(const json& note) {
   std::map<std::string, std::vector<std::string>> nodes_by_reason;
   for (const auto& entry : member_of(note, "filtered")) {
-    const std::string node = word_at(entry, "node");
-    nodes_by_reason[word_at(entry, "reason")].push_back(
+    const std::string node = api::text_at(entry, "node");
+    nodes_by_reason[api::text_at(entry, "reason")].push_back(
         node.empty() ? counted_noun(integer_at(entry, "count"), "node", "nodes") : node);
   }
   std::vector<std::string> refusals;
@@ -149,11 +151,11 @@ std::string scoring_in_words(const json& note) {
   const std::int64_t tied = integer_at(member_of(note, "tie"), "count");
   if (tied > 1) {
     return fmt::format("scores them: {} tie with {} points, and it takes {}", tied, integer_at(scores[0], "total"),
-                       word_at(note, "selected"));
+                       api::text_at(note, "selected"));
   }
   std::string text =
-      fmt::format("scores them: {0} ({1} points) beats {3} ({2})", word_at(scores[0], "node"),
-                  integer_at(scores[0], "total"), integer_at(scores[1], "total"), word_at(scores[1], "node"));
+      fmt::format("scores them: {0} ({1} points) beats {3} ({2})", api::text_at(scores[0], "node"),
+                  integer_at(scores[0], "total"), integer_at(scores[1], "total"), api::text_at(scores[1], "node"));
   const std::string plugin = deciding_plugin(scores[0], scores[1]);
   return plugin.empty() ? text : text + ", mainly on " + what_plugin_rates(plugin);
 }
@@ -193,11 +195,6 @@ constexpr StepWording kStepWordings[] = {
 
 }  // namespace
 
-std::string word_at(const json& object, std::string_view name) {
-  const json& value = member_of(object, name);
-  return value.is_string() ? value.get<std::string>() : "";
-}
-
 std::string actor_in_words(std::string_view actor) {
   const auto slash = actor.find('/');
   const std::string_view component = actor.substr(0, slash);
@@ -231,15 +228,16 @@ std::string object_in_words(const ObjectParts& object) {
 std::string container_trouble(const json& status) {
   for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
     for (const auto& container : member_of(status, list)) {
-      const std::string name = word_at(container, "name");
+      const std::string name = api::text_at(container, "name");
       const json& state = member_of(container, "state");
-      const std::string waits = word_at(member_of(state, "waiting"), "reason");
+      const std::string waits = api::text_at(member_of(state, "waiting"), "reason");
       if (!waits.empty() && !is_usual_wait(waits)) return fmt::format("{}: {}", name, waits);
       const json& end = member_of(state, "terminated");
-      const bool should_run = std::string_view(list) == "containerStatuses" && word_at(status, "phase") == "Running";
+      const bool should_run =
+          std::string_view(list) == "containerStatuses" && api::text_at(status, "phase") == "Running";
       if (end.is_object() && integer_at(end, "exitCode") == 0 && should_run) return name + " has ended";
       if (integer_at(end, "exitCode") == 0) continue;
-      return fmt::format("{}: {}, exit code {}", name, word_at(end, "reason"), integer_at(end, "exitCode"));
+      return fmt::format("{}: {}, exit code {}", name, api::text_at(end, "reason"), integer_at(end, "exitCode"));
     }
   }
   return "";
@@ -247,12 +245,12 @@ std::string container_trouble(const json& status) {
 
 std::string pod_state_in_words(const json& pod) {
   const json& status = member_of(pod, "status");
-  std::string state = word_at(status, "phase"), detail = word_at(status, "reason");
+  std::string state = api::text_at(status, "phase"), detail = api::text_at(status, "reason");
   if (detail.empty()) detail = container_trouble(status);
   if (state == "Running") {
     const auto conditions = conditions_by_type(pod);
     const auto ready = conditions.find("Ready");
-    const bool is_ready = ready != conditions.end() && word_at(*ready->second, "status") == "True";
+    const bool is_ready = ready != conditions.end() && api::text_at(*ready->second, "status") == "True";
     state += is_ready ? " and Ready" : ", but not Ready";
   } else if (state == "Pending" && detail.empty() && !member_of(status, "containerStatuses").empty()) {
     const std::string init = running_init_container(status);
@@ -267,7 +265,7 @@ std::string pod_state_in_words(const json& pod) {
 
 bool is_just_starting(const json& pod) {
   const json& status = member_of(pod, "status");
-  return word_at(status, "phase") == "Pending" && container_trouble(status).empty() &&
+  return api::text_at(status, "phase") == "Pending" && container_trouble(status).empty() &&
          running_init_container(status).empty();
 }
 
@@ -291,7 +289,7 @@ std::string deletion_in_words(const ObjectParts& object, const json& deleted) {
   const auto conditions = conditions_by_type(deleted);
   const auto disruption = conditions.find("DisruptionTarget");
   if (disruption == conditions.end() || object.subresource == "eviction") return text;
-  return text + " (" + word_at(*disruption->second, "reason") + ")";
+  return text + " (" + api::text_at(*disruption->second, "reason") + ")";
 }
 
 std::string_view refusal_in_words(int code, bool is_admission) {
@@ -318,7 +316,7 @@ std::string slice_in_words(const json& slice) {
   for (const auto& endpoint : endpoints) ready += member_of(member_of(endpoint, "conditions"), "ready") == true ? 1 : 0;
   const json& labels = member_of(member_of(slice, "metadata"), "labels");
   return fmt::format("lists {} for the Service {}", counted_noun(ready, "ready address", "ready addresses"),
-                     word_at(labels, "kubernetes.io/service-name"));
+                     api::text_at(labels, "kubernetes.io/service-name"));
 }
 
 std::vector<std::string> decision_in_words(const json& note) {

@@ -14,9 +14,6 @@ namespace kubeloop::simulator {
 // The actor under which a scenario's own steps reach the hub.
 inline constexpr std::string_view kScenarioActor = "kubeloop";
 
-// The member `name` of `object` if that is a string, else "".
-std::string word_at(const nlohmann::json& object, std::string_view name);
-
 // "controller-manager/replicaset" -> "the ReplicaSet controller"
 std::string actor_in_words(std::string_view actor);
 // "web" in the namespace default, else "shop/web".

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/http/url.hpp"
 #include "scenario-runner/views/stage/recording.hpp"
@@ -35,7 +36,7 @@ awaitable<Result<std::string>> fetch_text(http::Transport& hub, http::Request re
     text += std::move(*chunk).text();
   }
   if (response->code < 300) co_return text;
-  const std::string message = word_at(nlohmann::json::parse(text, nullptr, false), "message");
+  const std::string message = api::text_at(nlohmann::json::parse(text, nullptr, false), "message");
   co_return failure(response->code, "", message.empty() ? text : message);
 }
 

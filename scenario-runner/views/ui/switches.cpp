@@ -48,7 +48,7 @@ awaitable<void> Switches::look_at_nodes(int port) {
   const auto list = nlohmann::json::parse(**text, nullptr, false);
   nodes_.clear();
   for (const auto& node : api::member_of(list, "nodes")) {
-    const std::string name = std::string(kNodePrefix) + word_at(node, "name");
+    const std::string name = std::string(kNodePrefix) + api::text_at(node, "name");
     nodes_.insert(name);
     note(name, api::member_of(node, "running") == true);
   }

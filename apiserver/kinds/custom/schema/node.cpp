@@ -20,11 +20,6 @@ using api::member_of;
 constexpr std::array<std::string_view, 7> kTypeNames = {"",        "object", "array",  "string",
                                                         "integer", "number", "boolean"};
 
-std::string text_keyword(const Json& schema, std::string_view name) {
-  const Json& value = member_of(schema, name);
-  return value.is_string() ? value.get<std::string>() : "";
-}
-
 bool flag_keyword(const Json& schema, std::string_view name) {
   const Json& value = member_of(schema, name);
   return value.is_boolean() && value.get<bool>();
@@ -67,9 +62,9 @@ Json as_stored(const Json& value) {
 }
 
 void read_value_keywords(const Json& schema, Node& node) {
-  node.format = text_keyword(schema, "format");
+  node.format = api::text_at(schema, "format");
   if (!node.format.empty()) node.format_check = cel::find_string_format(node.format);
-  node.pattern_text = text_keyword(schema, "pattern");
+  node.pattern_text = api::text_at(schema, "pattern");
   node.length = range_keywords(schema, "minLength", "maxLength");
   node.item_count = range_keywords(schema, "minItems", "maxItems");
   node.member_count = range_keywords(schema, "minProperties", "maxProperties");
@@ -110,19 +105,19 @@ void read_extensions(const Json& schema, Node& node) {
   node.is_int_or_string = flag_keyword(schema, "x-kubernetes-int-or-string");
   node.keeps_unknown = flag_keyword(schema, "x-kubernetes-preserve-unknown-fields");
   node.is_embedded = flag_keyword(schema, "x-kubernetes-embedded-resource");
-  const std::string list_type = text_keyword(schema, "x-kubernetes-list-type");
+  const std::string list_type = api::text_at(schema, "x-kubernetes-list-type");
   if (list_type == "set") node.list_type = ListType::kSet;
   if (list_type == "map") node.list_type = ListType::kMap;
   node.list_map_keys = names_keyword(schema, "x-kubernetes-list-map-keys");
   std::ranges::sort(node.list_map_keys);
   for (const Json& entry : list_keyword(schema, "x-kubernetes-validations")) {
     RuleText& rule = node.rules.emplace_back();
-    rule.rule = text_keyword(entry, "rule");
-    rule.message = text_keyword(entry, "message");
-    rule.message_expression = text_keyword(entry, "messageExpression");
-    rule.field_path = text_keyword(entry, "fieldPath");
+    rule.rule = api::text_at(entry, "rule");
+    rule.message = api::text_at(entry, "message");
+    rule.message_expression = api::text_at(entry, "messageExpression");
+    rule.field_path = api::text_at(entry, "fieldPath");
     if (!rule.field_path.empty()) rule.resolved_path = resolved_field_path(rule.field_path, schema);
-    if (member_of(entry, "reason").is_string()) rule.reason = text_keyword(entry, "reason");
+    if (member_of(entry, "reason").is_string()) rule.reason = api::text_at(entry, "reason");
     if (const Json& flag = member_of(entry, "optionalOldSelf"); flag.is_boolean()) {
       rule.optional_old_self = flag.get<bool>();
     }
@@ -190,7 +185,7 @@ void read_children(const Json& schema, int depth, Node& node) {
 Node read_node(const Json& schema, int depth) {
   Node node;
   if (depth > kMaxSchemaDepth) return node;
-  const auto type = std::ranges::find(kTypeNames, text_keyword(schema, "type"));
+  const auto type = std::ranges::find(kTypeNames, api::text_at(schema, "type"));
   if (type != kTypeNames.end()) node.type = static_cast<ValueType>(type - kTypeNames.begin());
   node.is_nullable = flag_keyword(schema, "nullable");
   node.default_value = as_stored(member_of(schema, "default"));
