@@ -17,6 +17,7 @@
 #include "libs/base/real_clock.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/task_group.hpp"
+#include "libs/base/utf8.hpp"
 #include "scenario-runner/steps/engine.hpp"
 
 namespace kubeloop::cli {
@@ -50,10 +51,7 @@ constexpr Duration kFirstEstimate = std::chrono::seconds(1);
 std::string fitted_to_terminal(std::string line) {
   winsize size{};
   const std::size_t columns = ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
-  if (line.size() < columns) return line;
-  std::size_t end = columns - 1;
-  while (end > 0 && (static_cast<unsigned char>(line[end]) & 0xc0U) == 0x80) --end;  // not within a character
-  line.resize(end);
+  line.resize(utf8_prefix(line, columns - 1).size());
   return line;
 }
 

@@ -15,6 +15,7 @@
 #include "libs/base/invisible_characters.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::lab {
 
@@ -132,10 +133,6 @@ bool may_be_formula(std::string_view cell) {
   const auto begins_with = [cell](std::string_view sign) { return cell.starts_with(sign); };
   return std::ranges::any_of(kInvisibleCharacters, begins_with, &InvisibleCharacter::bytes) ||
          std::ranges::any_of(std::array{"=", "+", "-", "@", "＝", "＋", "－", "＠"}, begins_with);
-}
-
-std::size_t columns_of(std::string_view text) {
-  return static_cast<std::size_t>(std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
 }
 
 }  // namespace
@@ -282,13 +279,13 @@ std::string to_text(const Table& table) {
   std::map<std::size_t, std::size_t> widths;
   for (auto& row : shown) {
     std::ranges::transform(row, row.begin(), printable_line);  // learners choose their names
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], columns_of(row[i]));
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], utf8_length(row[i]));
   }
   std::string text;
   for (const auto& row : shown) {
     for (std::size_t i = 0; i < row.size(); ++i) {
       text += row[i];
-      text += i + 1 < row.size() ? std::string(widths[i] - columns_of(row[i]) + 2, ' ') : "\n";
+      text += i + 1 < row.size() ? std::string(widths[i] - utf8_length(row[i]) + 2, ' ') : "\n";
     }
   }
   return text;

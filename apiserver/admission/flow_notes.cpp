@@ -6,6 +6,7 @@
 #include "apiserver/hub/hub_state.hpp"
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -15,8 +16,7 @@ constexpr std::size_t kMaxDiffLines = 8, kMaxDiffValueBytes = 60, kMaxNoteBytes 
 // Does not cut within a character.
 std::string cut_for_note(std::string_view text, std::size_t most) {
   if (text.size() <= most) return std::string(text);
-  while (most > 0 && (static_cast<unsigned char>(text[most]) & 0xc0) == 0x80) --most;
-  return std::string(text.substr(0, most)) + "...";
+  return std::string(utf8_prefix(text, most)) + "...";
 }
 
 // Recurses as deep as the objects are, which decoding has limited (api::kMaxJsonDepth).

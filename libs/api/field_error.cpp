@@ -5,28 +5,10 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/json_text.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::api {
 namespace {
-
-// Returns the length of the valid UTF-8 sequence at the start of `text` and sets its code point; 0 when there is none.
-std::size_t read_code_point(std::string_view text, std::uint32_t& code_point) {
-  auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  std::size_t length = byte(0) < 0x80 ? 1 : byte(0) >= 0xf0 ? 4 : byte(0) >= 0xe0 ? 3 : 2;
-  if (length == 1) {
-    code_point = byte(0);
-    return 1;
-  }
-  if (byte(0) < 0xc2 || byte(0) > 0xf4 || text.size() < length) return 0;
-  code_point = byte(0) & (0xffu >> (length + 1));
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xc0) != 0x80) return 0;
-    code_point = code_point << 6 | (byte(i) & 0x3fu);
-  }
-  constexpr std::uint32_t kLeast[] = {0, 0, 0x80, 0x800, 0x10000};
-  bool is_surrogate = code_point >= 0xd800 && code_point <= 0xdfff;
-  return code_point < kLeast[length] || code_point > 0x10ffff || is_surrogate ? 0 : length;
-}
 
 // False for control characters, spaces other than ' ', and invisible formatting characters.
 bool is_printable(std::uint32_t c) {
@@ -72,8 +54,8 @@ StatusCause cause(std::string path, std::string_view reason, std::string body, s
 std::string go_quoted(std::string_view text) {
   std::string out = "\"";
   while (!text.empty()) {
-    std::uint32_t c = 0;
-    std::size_t length = read_code_point(text, c);
+    auto [code, length] = decode_utf8(text);
+    const std::uint32_t c = code;
     if (length == 0) {
       out += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
       length = 1;

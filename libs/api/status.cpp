@@ -8,6 +8,7 @@
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -16,12 +17,6 @@ using nlohmann::json;
 using nlohmann::ordered_json;
 
 constexpr std::size_t kMaxForeignMessage = 1024;
-
-// The beginning of a UTF-8 text, without half a character at its end.
-std::string_view first_characters(std::string_view text, std::size_t bytes) {
-  while (bytes > 0 && (static_cast<unsigned char>(text[bytes]) & 0xc0) == 0x80) --bytes;
-  return text.substr(0, bytes);
-}
 
 std::string dumped(const ordered_json& value) {
   return json_text(value);
@@ -273,8 +268,7 @@ Status invalid(std::string_view group_kind, std::string_view name, std::vector<S
   std::vector<std::string> texts;
   for (auto& cause : causes) {
     if (cause.message.size() > kMaxBytesEach) {
-      cause.message =
-          fmt::format("{}... ({} bytes)", first_characters(cause.message, kMaxBytesEach), cause.message.size());
+      cause.message = fmt::format("{}... ({} bytes)", utf8_prefix(cause.message, kMaxBytesEach), cause.message.size());
     }
     std::string text = fmt::format("{}: {}", cause.field, cause.message);
     if (std::ranges::find(texts, text) == texts.end()) texts.push_back(std::move(text));

@@ -5,31 +5,10 @@
 
 #include <cstddef>
 
+#include "libs/base/utf8.hpp"
+
 namespace kubeloop {
 namespace {
-
-struct LeadingCharacter {
-  char32_t code = 0;
-  std::size_t bytes = 0;  // 0: the text does not begin with UTF-8
-};
-
-LeadingCharacter leading_character(std::string_view text) {
-  const auto first = static_cast<unsigned char>(text.front());
-  if (first < 0x80) return {first, 1};
-  if (first < 0xc2 || first > 0xf4) return {};
-  std::size_t bytes = 2;
-  if (first >= 0xe0) bytes = first >= 0xf0 ? 4 : 3;
-  if (text.size() < bytes) return {};
-  char32_t code = first & (0x7fU >> bytes);
-  for (const unsigned char byte : text.substr(1, bytes - 1)) {
-    if ((byte & 0xc0U) != 0x80) return {};
-    code = (code << 6U) | (byte & 0x3fU);
-  }
-  const bool is_overlong = (bytes == 3 && code < 0x800) || (bytes == 4 && code < 0x10000);
-  const bool is_surrogate = code >= 0xd800 && code <= 0xdfff;
-  if (is_overlong || is_surrogate || code > 0x10ffff) return {};
-  return {code, bytes};
-}
 
 bool steers_terminal(char32_t code) {
   const bool is_control = code < 0x20 || (code >= 0x7f && code <= 0x9f);
@@ -50,7 +29,7 @@ std::string escaped_except(std::string_view text, std::u32string_view kept) {
   out.reserve(text.size());
   while (!text.empty()) {
     if (text.starts_with("\r\n") && kept.contains('\n')) text.remove_prefix(1);
-    const auto [code, bytes] = leading_character(text);
+    const auto [code, bytes] = decode_utf8(text);
     if (bytes == 0) {
       out += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
       text.remove_prefix(1);

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "libs/base/user_file.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop {
 namespace {
@@ -36,17 +37,6 @@ std::optional<WideEncoding> wide_encoding_of(std::string_view bytes) {
   return std::nullopt;
 }
 
-void append_as_utf8(std::string& text, char32_t character) {
-  if (character < 0x80) {
-    text += static_cast<char>(character);
-    return;
-  }
-  const int following = 1 + (character >= 0x800 ? 1 : 0) + (character >= 0x10000 ? 1 : 0);
-  const char32_t lead = 0xff80u >> following;
-  text += static_cast<char>((lead | character >> (6 * following)) & 0xff);
-  for (int i = following - 1; i >= 0; --i) text += static_cast<char>(0x80 | (character >> (6 * i) & 0x3f));
-}
-
 // 0 when the bytes end within the unit.
 char32_t take_code_unit(std::string_view& bytes, WideEncoding encoding) {
   if (bytes.size() < encoding.unit_bytes) return 0;
@@ -72,7 +62,7 @@ Result<std::string> from_wide_encoding(std::string_view bytes, WideEncoding enco
                       fmt::format("the file begins as UTF-{}, but is cut off or damaged here; save it as UTF-8",
                                   8 * encoding.unit_bytes));
     }
-    append_as_utf8(text, character);
+    append_utf8(text, character);
   }
   return text;
 }
@@ -104,21 +94,6 @@ void normalize_lines(std::string& text) {
   text.resize(size);
 }
 
-// The length of the UTF-8 sequence at the start of `text`; 0 when it is invalid.
-std::size_t utf8_sequence_length(std::string_view text) {
-  auto byte = [&](std::size_t i) { return i < text.size() ? static_cast<unsigned char>(text[i]) : 0u; };
-  const unsigned first = byte(0);
-  if (first < 0x80) return 1;
-  if (first < 0xc2 || first > 0xf4) return 0;
-  const std::size_t length = 2 + (first >= 0xe0 ? 1 : 0) + (first >= 0xf0 ? 1 : 0);
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xc0) != 0x80) return 0;
-  }
-  const bool is_overlong = (first == 0xe0 && byte(1) < 0xa0) || (first == 0xf0 && byte(1) < 0x90);
-  const bool is_beyond = (first == 0xed && byte(1) > 0x9f) || (first == 0xf4 && byte(1) > 0x8f);
-  return is_overlong || is_beyond ? 0 : length;
-}
-
 }  // namespace
 
 Result<std::string> decode_user_text(std::string bytes, std::string_view name) {
@@ -139,7 +114,7 @@ Result<std::string> decode_user_text(std::string bytes, std::string_view name) {
 
 Result<void> check_utf8(std::string_view text, std::string_view name) {
   for (std::size_t at = 0; at < text.size();) {
-    const std::size_t length = utf8_sequence_length(text.substr(at));
+    const std::size_t length = decode_utf8(text.substr(at)).length;
     if (length == 0) {
       return not_text(
           name, text.substr(0, at),

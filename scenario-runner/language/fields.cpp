@@ -5,6 +5,7 @@
 
 #include <cmath>
 
+#include "libs/base/utf8.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 
 namespace kubeloop::simulator {
@@ -26,9 +27,7 @@ std::string type_of(const json& value) {
 std::string short_json(const json& value) {
   std::string text = value.dump(-1, ' ', false, json::error_handler_t::replace);
   if (text.size() <= kMaxShown) return text;
-  std::size_t end = kMaxShown;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;
-  return text.substr(0, end) + "...";
+  return std::string(utf8_prefix(text, kMaxShown)) + "...";
 }
 
 std::optional<Duration> read_duration(Source& source, const json& value, const std::string& pointer,

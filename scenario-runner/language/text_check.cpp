@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/base/text.hpp"
+#include "libs/base/utf8.hpp"
 #include "scenario-runner/language/pattern.hpp"
 
 namespace kubeloop::simulator {
@@ -74,9 +75,7 @@ std::string describe(const CommandCheck& check) {
   std::string line = fmt::format("{}", fmt::join(check.command, " "));
   std::ranges::replace(line, '\n', ' ');
   if (line.size() <= kMaxCommandShown) return line;
-  std::size_t size = kMaxCommandShown;
-  while (size > 0 && (static_cast<unsigned char>(line[size]) & 0xC0) == 0x80) --size;  // not within a character
-  return line.substr(0, size) + "...";
+  return std::string(utf8_prefix(line, kMaxCommandShown)) + "...";
 }
 
 std::string end_of_text(std::string_view text, std::size_t bytes) {

@@ -1,5 +1,6 @@
 // Formats the findings of lint as JSON and as text. The text shows the line of the file with a caret below the error.
 // Declared in lint.hpp.
+#include "libs/base/utf8.hpp"
 #include "scenario-runner/language/lint.hpp"
 
 #include <fmt/format.h>
@@ -30,21 +31,17 @@ std::string extract_line(const std::string& text, int number) {
   return line;
 }
 
-bool is_continuation(char c) {
-  return (static_cast<unsigned char>(c) & 0xc0) == 0x80;
-}
-
 // Splits the line into characters that take one column each on a terminal; unprintable ones become "?".
 std::vector<std::string> characters_of(const std::string& line) {
   std::vector<std::string> characters;
   for (char c : line) {
     auto byte = static_cast<unsigned char>(c);
-    if (is_continuation(c) && !characters.empty() && static_cast<unsigned char>(characters.back()[0]) >= 0xc0) {
+    if (is_utf8_continuation(c) && !characters.empty() && static_cast<unsigned char>(characters.back()[0]) >= 0xc0) {
       characters.back() += c;
     } else if (byte == '\t') {
       characters.emplace_back(" ");
     } else {
-      characters.emplace_back(byte < 0x20 || byte == 0x7f || is_continuation(c) ? "?" : std::string(1, c));
+      characters.emplace_back(byte < 0x20 || byte == 0x7f || is_utf8_continuation(c) ? "?" : std::string(1, c));
     }
   }
   auto is_whole = [](const std::string& one) {

@@ -11,35 +11,13 @@
 #include "libs/api/codec/protobuf_wire.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::api {
 namespace {
 
 Status bad_protobuf(std::string message) {
   return Status(400, "BadRequest", std::move(message));
-}
-
-// Well-formed UTF-8: no overlong forms, no surrogates, nothing above U+10FFFF.
-bool is_utf8(std::string_view text) {
-  for (std::size_t i = 0; i < text.size();) {
-    const auto lead = static_cast<unsigned char>(text[i]);
-    if (lead < 0x80) {
-      ++i;
-      continue;
-    }
-    const std::size_t size = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
-    if (lead < 0xc2 || lead > 0xf4 || i + size > text.size()) return false;
-    std::uint32_t point = lead & (0xffu >> (size + 1));
-    for (std::size_t k = 1; k < size; ++k) {
-      const auto byte = static_cast<unsigned char>(text[i + k]);
-      if ((byte & 0xc0) != 0x80) return false;
-      point = (point << 6) | (byte & 0x3fu);
-    }
-    constexpr std::uint32_t kLeast[] = {0, 0, 0x80, 0x800, 0x10000};
-    if (point < kLeast[size] || point > 0x10ffff || (point >= 0xd800 && point < 0xe000)) return false;
-    i += size;
-  }
-  return true;
 }
 
 // A duration as Go writes it: "1h5m0s", "1.5s".
@@ -157,7 +135,7 @@ class Transcoder {
     JsonNode value;
     while (auto part = reader.next()) {
       if (part->number == 1) {
-        if (part->wire_type != 2 || !is_utf8(part->bytes)) return false;
+        if (part->wire_type != 2 || !is_valid_utf8(part->bytes)) return false;
         key = part->bytes;
       } else if (part->number == 2 && !read_value(field, *part, value, depth)) {
         return false;
@@ -197,7 +175,7 @@ class Transcoder {
         out = JsonNode::make_object();
         return read_struct(*field.type, wire.bytes, out, depth + 1);
       case Scalar::kString:
-        if (!is_utf8(wire.bytes)) return fail(fmt::format("protobuf: {} is not valid UTF-8", field.name));
+        if (!is_valid_utf8(wire.bytes)) return fail(fmt::format("protobuf: {} is not valid UTF-8", field.name));
         out = JsonNode::make_string(std::string(wire.bytes));
         return true;
       case Scalar::kBytes:
@@ -239,7 +217,7 @@ class Transcoder {
     WireReader reader(message);
     while (auto part = reader.next()) {
       if (part->number != 1) continue;
-      if (part->wire_type != 2 || !is_utf8(part->bytes)) return false;
+      if (part->wire_type != 2 || !is_valid_utf8(part->bytes)) return false;
       out.text = part->bytes.empty() ? "0" : std::string(part->bytes);
     }
     return !reader.failed();
@@ -256,7 +234,7 @@ class Transcoder {
       if (part->number == 2) number = static_cast<std::int32_t>(part->value);
       if (part->number == 3) text = part->bytes;
     }
-    if (reader.failed() || !is_utf8(text)) return false;
+    if (reader.failed() || !is_valid_utf8(text)) return false;
     out = is_string ? JsonNode::make_string(std::string(text)) : JsonNode::make_integer(number);
     return true;
   }
@@ -305,7 +283,7 @@ class Transcoder {
     WireReader reader(message);
     while (auto part = reader.next()) {
       if (part->number != 1) continue;
-      if (part->wire_type != 2 || !is_utf8(part->bytes) || !count()) return false;
+      if (part->wire_type != 2 || !is_valid_utf8(part->bytes) || !count()) return false;
       out.children.push_back(JsonNode::make_string(std::string(part->bytes)));
     }
     return !reader.failed();
@@ -357,7 +335,7 @@ Result<Envelope> open_envelope(std::string_view body) {
     if (part->number == 1) envelope.api_version = part->bytes;
     if (part->number == 2) envelope.kind = part->bytes;
   }
-  const bool is_text = is_utf8(envelope.api_version) && is_utf8(envelope.kind);
+  const bool is_text = is_valid_utf8(envelope.api_version) && is_valid_utf8(envelope.kind);
   if (reader.failed() || meta.failed() || !is_text) return failure(bad_protobuf("protobuf: malformed envelope"));
   return envelope;
 }

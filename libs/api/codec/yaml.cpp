@@ -15,6 +15,7 @@
 
 #include "libs/api/codec/yaml_text.hpp"
 #include "libs/api/field_error.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -308,17 +309,9 @@ std::unexpected<Status> refused(std::string_view name, const Position& at, std::
 
 // The length of the UTF-8 sequence at the start of `text`; 0 when it is invalid or YAML does not allow the character.
 std::size_t character_length(std::string_view text) {
-  auto byte = [&](std::size_t i) { return i < text.size() ? static_cast<unsigned char>(text[i]) : 0u; };
-  unsigned first = byte(0);
+  const auto first = static_cast<unsigned char>(text.front());
   if (first < 0x80) return first >= 0x20 ? first != 0x7f : first == '\t' || first == '\n' || first == '\r';
-  std::size_t length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-  if (first < 0xc2 || first > 0xf4) return 0;
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xc0) != 0x80) return 0;
-  }
-  bool is_overlong = (first == 0xe0 && byte(1) < 0xa0) || (first == 0xf0 && byte(1) < 0x90);
-  bool is_beyond = (first == 0xed && byte(1) > 0x9f) || (first == 0xf4 && byte(1) > 0x8f);
-  return is_overlong || is_beyond ? 0 : length;
+  return decode_utf8(text).length;
 }
 
 // The position of the first invalid character, if any.

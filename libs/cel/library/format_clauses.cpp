@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "libs/base/utf8.hpp"
 #include "libs/cel/text/characters.hpp"
 #include "libs/cel/text/number_text.hpp"
 
@@ -40,7 +41,7 @@ std::expected<FormatClause, std::string> take_clause(std::string_view& rest) {
   rest.remove_prefix(1);
   if (std::string_view("sdfebxXo").contains(clause.verb)) return clause;
   std::string shown;
-  append_character(shown, static_cast<unsigned char>(clause.verb));
+  append_utf8(shown, static_cast<unsigned char>(clause.verb));
   return refuse(fmt::format("unrecognized formatting clause \"{}\"", shown));
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "libs/base/utf8.hpp"
 #include "libs/cel/text/number_text.hpp"
 
 namespace kubeloop::cel {
@@ -127,7 +128,7 @@ std::optional<std::string> take_escape(std::string_view& text, bool is_bytes, st
   if (is_bytes) {
     out += static_cast<char>(code);
   } else {
-    append_character(out, code);
+    append_utf8(out, code);
   }
   return std::nullopt;
 }

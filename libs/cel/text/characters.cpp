@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <cstring>
 
+#include "libs/base/utf8.hpp"
+
 namespace kubeloop::cel {
 namespace {
 
@@ -27,22 +29,8 @@ std::size_t ascii_prefix(std::string_view text) {
 }  // namespace
 
 Character first_character(std::string_view text) {
-  constexpr Character kInvalid{kReplacementCharacter, 1};
-  constexpr char32_t kLeastOfLength[] = {0, 0, 0x80, 0x800, 0x10000};
-  const auto first = static_cast<unsigned char>(text[0]);
-  if (first < 0x80) return {first, 1};
-  if (first < 0xc2 || first > 0xf4) return kInvalid;
-  std::size_t length = 2;
-  if (first >= 0xe0) length = first >= 0xf0 ? 4 : 3;
-  if (text.size() < length) return kInvalid;
-  char32_t code = first & (0x7fu >> length);
-  for (std::size_t i = 1; i < length; ++i) {
-    const auto next = static_cast<unsigned char>(text[i]);
-    if ((next & 0xc0) != 0x80) return kInvalid;
-    code = code << 6 | (next & 0x3fu);
-  }
-  if (code < kLeastOfLength[length] || code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) return kInvalid;
-  return {code, length};
+  const Character character = decode_utf8(text);
+  return character.length > 0 ? character : Character{kReplacementCharacter, 1};
 }
 
 std::size_t count_characters(std::string_view text) {
@@ -58,27 +46,6 @@ std::size_t byte_offset(std::string_view text, std::size_t index) {
     at += first_character(text.substr(at)).length;
   }
   return at;
-}
-
-bool is_valid_utf8(std::string_view text) {
-  text.remove_prefix(ascii_prefix(text));
-  while (!text.empty()) {
-    const Character character = first_character(text);
-    if (character.code == kReplacementCharacter && character.length == 1) return false;
-    text.remove_prefix(character.length);
-  }
-  return true;
-}
-
-void append_character(std::string& text, char32_t code) {
-  if (code < 0x80) {
-    text += static_cast<char>(code);
-    return;
-  }
-  int following = 1;
-  if (code >= 0x800) following = code >= 0x10000 ? 3 : 2;
-  text += static_cast<char>(0xff80u >> following | code >> 6 * following);
-  while (following-- > 0) text += static_cast<char>(0x80 | (code >> 6 * following & 0x3f));
 }
 
 std::string_view trimmed(std::string_view text) {

@@ -6,23 +6,19 @@
 #include <string_view>
 
 #include "libs/base/text.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::cel {
 
 inline constexpr char32_t kReplacementCharacter = 0xfffd;
 
-struct Character {
-  char32_t code = 0;
-  std::size_t length = 0;  // in bytes
-};
+using Character = Utf8Character;
 
 // Expects a text that is not empty. An invalid byte gives kReplacementCharacter with length 1.
 Character first_character(std::string_view text);
 std::size_t count_characters(std::string_view text);
 // The byte at which the character with that index begins; the size of the text for its end, npos beyond that.
 std::size_t byte_offset(std::string_view text, std::size_t index);
-bool is_valid_utf8(std::string_view text);
-void append_character(std::string& text, char32_t code);
 // Without Unicode's white space at both ends.
 std::string_view trimmed(std::string_view text);
 

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/utf8.hpp"
 #include "libs/os/commands/jq_filter.hpp"
 #include "libs/os/shell/patterns.hpp"
 
@@ -43,7 +44,7 @@ Value length_of(Operands& o) {
   if (o.input.has_items()) return number(static_cast<double>(o.input->items.size()));
   if (o.input.type() == "boolean") o.values.fail(o.values.described(o.input) + " has no length");
   if (o.input.kind != Kind::kString) return number(std::fabs(o.input.number));
-  return number(static_cast<double>(std::ranges::count_if(o.text(), [](char c) { return (c & 0xc0) != 0x80; })));
+  return number(static_cast<double>(utf8_length(o.text())));
 }
 
 Value keys_of(Operands& o) {

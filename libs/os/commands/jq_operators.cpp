@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "libs/base/utf8.hpp"
 #include "libs/os/commands/jq_value.hpp"
 
 namespace kubeloop::kubelet_sim::jq {
@@ -36,7 +37,7 @@ Value split_string(Values& values, std::string_view text, std::string_view separ
   for (std::size_t at = 0; at < text.size(); ++at) {
     values.shell.scan(1 + separator.size() / 32);
     if (at < from || !text.substr(at).starts_with(separator) ||
-        (separator.empty() && (at == 0 || (text[at] & 0xc0) == 0x80)))
+        (separator.empty() && (at == 0 || is_utf8_continuation(text[at]))))
       continue;
     values.add(parts, values.string(text.substr(from, at - from)));
     from = at + separator.size();

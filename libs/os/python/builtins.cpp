@@ -7,6 +7,7 @@
 #include <numeric>
 
 #include "libs/base/text.hpp"
+#include "libs/base/utf8.hpp"
 #include "libs/os/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {

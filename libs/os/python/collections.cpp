@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "libs/base/utf8.hpp"
 #include "libs/os/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {
@@ -61,7 +62,7 @@ Value range_item(const Value& range, Whole at) {
 }  // namespace
 
 std::size_t character_end(std::string_view text, std::size_t at) {
-  for (++at; at < text.size() && (text[at] & 0xc0) == 0x80;) ++at;
+  for (++at; at < text.size() && is_utf8_continuation(text[at]);) ++at;
   return at;
 }
 

@@ -17,7 +17,6 @@ struct Obstacle {
 
 // Whether `word` is one of the words of `list`, which spaces separate.
 bool is_among(std::string_view word, std::string_view list);
-void append_utf8(std::string& text, unsigned code);
 
 struct Token {
   enum class Kind { kWord, kNumber, kText, kBytes, kTemplate, kLineEnd, kIndent, kDedent, kEnd };

@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "libs/base/text.hpp"
+#include "libs/base/utf8.hpp"
 #include "libs/os/python/syntax.hpp"
 
 namespace kubeloop::kubelet_sim::python {
@@ -155,12 +156,6 @@ bool is_among(std::string_view word, std::string_view list) {
     if ((at == 0 || list[at - 1] == ' ') && (end == list.size() || list[end] == ' ')) return true;
   }
   return false;
-}
-
-void append_utf8(std::string& text, unsigned code) {
-  const int more = int{code >= 0x80} + int{code >= 0x800} + int{code >= 0x10000};
-  text += static_cast<char>(more == 0 ? code : (0xff80U >> more) | (code >> (6 * more)));
-  for (int i = more - 1; i >= 0; --i) text += static_cast<char>(0x80 | ((code >> (6 * i)) & 0x3f));
 }
 
 std::vector<Token> tokens_of(std::string_view code, int first_line) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "libs/base/utf8.hpp"
 #include "scenario-runner/views/report/run_report.hpp"
 
 namespace kubeloop::simulator {
@@ -40,7 +41,6 @@ std::string mermaid_label(std::string_view text, std::size_t limit);
 
 // The code points of `utf8`, with U+FFFD for each byte that is not part of valid UTF-8.
 std::u32string code_points(std::string_view utf8);
-void append_utf8(std::string& out, char32_t point);
 
 // Makes text safe for use as content and in double-quoted attributes, in XML 1.0 and HTML. Characters that XML cannot
 // contain (control characters, U+FFFE, U+FFFF) become U+FFFD; line breaks and tabs become character references.

@@ -1,4 +1,5 @@
 // Writes the story of a run as a Mermaid sequence diagram. Declared in formats.hpp.
+#include "libs/base/utf8.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 #include <fmt/format.h>

@@ -10,6 +10,7 @@
 #include "apiserver/kinds/custom/schema/limits.hpp"
 #include "apiserver/kinds/custom/schema/number_keywords.hpp"
 #include "libs/api/field_error.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::apiserver::structural {
 namespace {
@@ -39,10 +40,6 @@ ValueType type_of(const Json& value) {
   if (value.is_array()) return ValueType::kArray;
   if (value.is_number()) return is_int64(value) ? ValueType::kInteger : ValueType::kNumber;
   return value.is_boolean() ? ValueType::kBoolean : ValueType::kAny;
-}
-
-std::int64_t count_characters(const std::string& text) {
-  return std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80; });
 }
 
 std::vector<std::string> enum_texts(const Node& node) {
@@ -250,7 +247,7 @@ class ValueChecker {
     const auto& text = visit.value.get_ref<const std::string&>();
     ++visit.outcome.matches;
     spend_on_bytes(text.size());
-    const std::int64_t length = node.length.min || node.length.max ? count_characters(text) : 0;
+    const std::int64_t length = node.length.min || node.length.max ? static_cast<std::int64_t>(utf8_length(text)) : 0;
     if (node.length.max && length > *node.length.max) {
       if (fail(visit)) report(visit, api::field::too_long(field_of(visit), *node.length.max));
     } else if (node.length.min && length < *node.length.min) {
