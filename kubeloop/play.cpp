@@ -7,13 +7,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstdio>
 #include <cstdlib>
 
 #include "clusters/flow/flow_text.hpp"
 #include "kubeloop/long_work.hpp"
 #include "libs/base/printable.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -38,12 +38,8 @@ bool is_worth_showing(const FlowEvent& event) {
 
 std::optional<double> parse_speed(const std::string& text) {
   std::string number = text.ends_with('x') ? text.substr(0, text.size() - 1) : text;
-  double speed = 0;
-  auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), speed);
-  bool is_number = error == std::errc() && end == number.data() + number.size();
-  bool is_possible = is_number && speed >= kSlowest && speed <= kFastest;  // also rejects "nan"
-  if (!is_possible) return std::nullopt;
-  return speed;
+  const auto speed = parse_number<double>(number);
+  return speed && *speed >= kSlowest && *speed <= kFastest ? speed : std::nullopt;  // also rejects "nan"
 }
 
 Player::Player(double speed, bool is_paused, std::string break_at)

@@ -1,8 +1,8 @@
 // Admits a CONNECT. Its object is made of the options in the query, such as the command of an exec.
-#include <charconv>
 
 #include "apiserver/admission/chain.hpp"
 #include "apiserver/admission/review.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
@@ -11,11 +11,7 @@ namespace {
 constexpr const char* kStreamSwitches[] = {"stdin", "stdout", "stderr", "tty"};
 
 void put_forwarded_ports(Json& options, const std::string& list) {
-  for (const auto text : split(list, ',')) {
-    std::uint16_t port = 0;
-    std::from_chars(text.data(), text.data() + text.size(), port);
-    options["ports"].push_back(port);
-  }
+  for (const auto text : split(list, ',')) options["ports"].push_back(leading_number<std::uint16_t>(text));
 }
 
 void put_query_options(Json& options, const std::string& subresource, const http::Url& url) {

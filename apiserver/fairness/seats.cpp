@@ -2,9 +2,9 @@
 #include "apiserver/fairness/seats.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "apiserver/kinds/endpoint.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
@@ -41,9 +41,7 @@ std::int64_t SeatEstimator::seats(const RequestContext& ctx) {
   if (!endpoint) return 1;
   const Collection all = measure(endpoint->prefix(""), ctx.started);
 
-  const auto limit_text = ctx.url.get("limit");
-  std::int64_t limit = 0;
-  std::from_chars(limit_text.data(), limit_text.data() + limit_text.size(), limit);
+  const auto limit = leading_number<std::int64_t>(ctx.url.get("limit"));
   const auto fields = ctx.url.get("fieldSelector");
   // kube-apiserver reads these from etcd, and streams the others from its cache.
   const bool is_of_past = !is_watch && (!ctx.url.get("continue").empty() || (limit > 0 && !is_latest) ||

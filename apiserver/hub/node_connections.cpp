@@ -1,9 +1,8 @@
 // Sends requests to kubelets on this machine. Any other address belongs to the simulated network, where nobody answers.
 #include "apiserver/hub/node_connections.hpp"
 
-#include <charconv>
-
 #include "libs/api/kubeconfig.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -18,7 +17,7 @@ awaitable<Result<http::Response>> NodeConnections::send(http::Request request) {
   }
   std::string address = url.substr(kScheme.size(), path - kScheme.size());
   http::HttpTransportOptions options;
-  std::from_chars(address.data() + kHost.size(), address.data() + address.size(), options.port);
+  options.port = leading_number(address.substr(kHost.size()), options.port);
   auto& pool = pools_[address];
   if (!pool) {
     auto made = http::HttpTransport::make(context_, env_.child(address), options);

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "apiserver/audit/auditor.hpp"
 #include "apiserver/kinds/custom/objects.hpp"
@@ -33,8 +32,7 @@ std::string media_type(std::string_view content_type) {
 
 // Our parser's error, "body:LINE:COLUMN: WHY", in the words of Kubernetes' parser, which does not count the first line.
 std::string yaml_error(std::string_view message, std::string_view body) {
-  int number = 0;
-  std::from_chars(message.data() + std::min<std::size_t>(message.size(), 5), message.data() + message.size(), number);
+  const int number = leading_number<int>(message.substr(std::min<std::size_t>(message.size(), 5)));
   for (int i = 1; i < number; ++i) body.remove_prefix(std::min(body.find('\n'), body.size() - 1) + 1);
   auto why = message.substr(std::min(message.find(": "), message.size() - 2) + 2);
   if (body.starts_with('\t')) {
@@ -122,12 +120,8 @@ Json dry_run_of_query(const RequestContext& ctx) {
 Result<std::optional<std::int64_t>> read_optional_integer(const RequestContext& ctx, std::string_view name) {
   auto text = ctx.url.get(name);
   if (text.empty()) return std::nullopt;
-  std::int64_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) {
-    return failure(api::bad_request("strconv.ParseInt: parsing " + api::go_quoted(text) + ": invalid syntax"));
-  }
-  return value;
+  if (const auto value = parse_number<std::int64_t>(text)) return value;
+  return failure(api::bad_request("strconv.ParseInt: parsing " + api::go_quoted(text) + ": invalid syntax"));
 }
 
 Result<DeleteOptions> delete_options_of_query(const RequestContext& ctx) {

@@ -11,6 +11,7 @@
 #include "libs/api/codec/json_tree.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/query_switch.hpp"
 
 namespace kubeloop::apiserver {
@@ -73,9 +74,7 @@ constexpr std::string_view kSpecHost = "spec.host";  // an old name of spec.node
 Result<std::int64_t> read_integer(const RequestContext& ctx, std::string_view name) {
   auto text = ctx.url.get(name);
   if (text.empty()) return 0;
-  std::int64_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error == std::errc() && end == text.data() + text.size()) return value;
+  if (const auto value = parse_number<std::int64_t>(text)) return *value;
   return failure(api::bad_request("strconv.ParseInt: parsing " + api::go_quoted(text) + ": invalid syntax"));
 }
 

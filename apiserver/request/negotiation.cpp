@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "libs/api/codec/protobuf.hpp"
 #include "libs/base/text.hpp"
@@ -35,8 +34,8 @@ std::optional<MediaClause> read_clause(std::string_view text) {
     if (value.empty() || value.contains('=')) continue;
     if (name != "q") {
       clause.params[std::string(name)] = value;
-    } else if (std::from_chars(value.data(), value.data() + value.size(), clause.q).ec != std::errc()) {
-      clause.q = 0;
+    } else {
+      clause.q = leading_number<decltype(clause.q)>(value);
     }
   }
   return clause;

@@ -1,7 +1,7 @@
 // Keeps the events of the flow log, and reads them over HTTP, where each is a line of JSON.
 #include "clusters/flow/flow_record.hpp"
 
-#include <charconv>
+#include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -26,9 +26,7 @@ bool take_flow_line(const Env& env, FlowRecord& record, std::string_view line) {
 
 std::optional<std::uint64_t> flow_log_end(std::string_view line) {
   if (!line.starts_with(kFlowHeader)) return std::nullopt;
-  std::uint64_t end = 0;
-  std::from_chars(line.data() + kFlowHeader.size(), line.data() + line.size(), end);
-  return end;
+  return leading_number<std::uint64_t>(line.substr(kFlowHeader.size()));
 }
 
 awaitable<Result<void>> read_flow_lines(http::Transport& hub, std::string query, const TakeFlowLine& take) {

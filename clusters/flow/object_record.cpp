@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "apiserver/storage/object_header.hpp"
@@ -13,6 +12,7 @@
 #include "libs/api/codec/view.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
 
@@ -38,12 +38,6 @@ namespace {
 using nlohmann::json;
 
 constexpr const char* kLastApplied = "kubectl.kubernetes.io/last-applied-configuration";
-
-std::uint64_t to_number(const std::string& text) {
-  std::uint64_t value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
-}
 
 bool names_secret(const json& value) {
   if (!value.is_structured()) return false;
@@ -170,7 +164,7 @@ void ObjectRecord::take_line(const std::string& resource, std::string_view line,
   resource_version = metadata.resourceVersion;
   if (event->type == "BOOKMARK" || is_full()) return;
   std::string key = resource + "/" + (metadata.namespace_.empty() ? "" : metadata.namespace_ + "/") + metadata.name;
-  record(event->type, std::move(key), to_number(resource_version), std::move(event->object.text));
+  record(event->type, std::move(key), leading_number<std::uint64_t>(resource_version), std::move(event->object.text));
 }
 
 void ObjectRecord::take_change(const apiserver::Change& change) {

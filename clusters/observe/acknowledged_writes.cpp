@@ -2,11 +2,11 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <charconv>
 #include <deque>
 
 #include "apiserver/request/request_context.hpp"
 #include "clusters/observe/checker.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::simulator {
@@ -65,8 +65,7 @@ void AcknowledgedWrites::answered(const Answered& answer, Instant at) {
   }
   auto metadata = client::find_member(answer.body, "metadata");
   auto text = unquoted(client::find_member(metadata, "resourceVersion"));
-  apiserver::Revision revision = 0;
-  std::from_chars(text.data(), text.data() + text.size(), revision);
+  const auto revision = leading_number<apiserver::Revision>(text);
   if (revision != 0) {
     check_object(answer, unquoted(client::find_member(metadata, "uid")), revision, at);
   } else if (answer.method == "DELETE") {

@@ -1,10 +1,10 @@
 // Passes requests on and reports their responses, and the lines of watches, to the observer.
 #include "clusters/observe/observed_transport.hpp"
 
-#include <charconv>
 #include <optional>
 
 #include "apiserver/request/request_context.hpp"
+#include "libs/base/text.hpp"
 #include "libs/client/json_slices.hpp"
 #include "libs/http/url.hpp"
 
@@ -39,9 +39,7 @@ std::optional<WatchRequest> read_watch(const http::Request& request, const http:
 
 std::uint64_t revision_in(std::string_view object) {
   auto text = client::find_member(client::find_member(object, "metadata"), "resourceVersion");
-  std::uint64_t value = 0;
-  if (text.size() > 2) std::from_chars(text.data() + 1, text.data() + text.size() - 1, value);
-  return value;
+  return text.size() > 2 ? leading_number<std::uint64_t>(text.substr(1, text.size() - 2)) : 0;
 }
 
 // Reads {"type":T,"object":O}.

@@ -4,7 +4,7 @@
 
 #include <fmt/core.h>
 
-#include <charconv>
+#include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -48,8 +48,7 @@ void WatchGuarantees::watch_opened(const WatchOpened& watch, Instant) {
   stream.selection.labels = std::move(*labels);
   stream.selection.fields = std::move(*fields);
   stream.log = &logs_[stream.resource];
-  auto text = watch.resource_version;
-  std::from_chars(text.data(), text.data() + text.size(), stream.start);
+  stream.start = leading_number(watch.resource_version, stream.start);
   if (stream.start == 0) {
     stream.phase = Phase::kInitial;
   } else {

@@ -5,7 +5,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <span>
 
 #include "libs/base/printable.hpp"
@@ -40,9 +39,7 @@ LoggedScores read_logged_scores(std::string_view log, const std::string& pod) {
   LoggedScores scores;
   for (const auto line : split(log, '\n')) {
     if (!is_score_line(line) || logged_value(line, "pod") != pod) continue;
-    const std::string_view digits = logged_value(line, "score");
-    std::int64_t score = 0;
-    std::from_chars(digits.begin(), digits.end(), score);
+    const auto score = leading_number<std::int64_t>(logged_value(line, "score"));
     LoggedNode& node = scores[std::string(logged_value(line, "node"))];
     (line.contains(kNodeScored) ? node.total : node.points[std::string(logged_value(line, "plugin"))]) = score;
   }

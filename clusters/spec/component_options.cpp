@@ -2,13 +2,13 @@
 // the supported flags.
 #include "clusters/spec/component_options.hpp"
 
-#include <charconv>
 #include <functional>
 #include <map>
 
 #include "apiserver/admission/options.hpp"
 #include "controller-manager/framework/options.hpp"
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/client/leader_election_plan.hpp"
@@ -51,11 +51,9 @@ std::string set_duration(Duration& target, const std::string& text) {
 
 template <class Number>
 std::string set_number(Number& target, const std::string& text, Number min, Number max) {
-  Number value{};
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  bool is_number = error == std::errc() && end == text.data() + text.size();
-  if (!is_number || !(value >= min) || !(value <= max)) return "\"" + text + "\" is not a number in the allowed range";
-  target = value;
+  const auto value = parse_number<Number>(text);
+  if (!value || !(*value >= min) || !(*value <= max)) return "\"" + text + "\" is not a number in the allowed range";
+  target = *value;
   return "";
 }
 

@@ -2,7 +2,6 @@
 #include "clusters/spec/definitions.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "clusters/spec/cluster_view.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -116,9 +115,7 @@ std::size_t step_at(std::string_view pointer) {
   constexpr std::string_view kStepsPointer = "/spec/steps/";
   if (!pointer.starts_with(kStepsPointer)) return Definitions::kLastStep;
   pointer.remove_prefix(kStepsPointer.size());
-  std::size_t step = Definitions::kLastStep;
-  std::from_chars(pointer.data(), pointer.data() + pointer.size(), step);
-  return step;
+  return leading_number<std::size_t>(pointer, Definitions::kLastStep);
 }
 
 }  // namespace kubeloop::simulator

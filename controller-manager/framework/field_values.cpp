@@ -1,10 +1,10 @@
 // Converts percentages, empty values and conditions to and from the form that they have in API objects.
 #include "controller-manager/framework/field_values.hpp"
 
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -27,12 +27,10 @@ json condition_json(const api::Condition& condition) {
 }  // namespace
 
 std::optional<std::int64_t> int_or_percent(const std::string& text, std::int64_t total, bool rounds_up) {
-  const char* end = text.data() + text.size() - (is_percent(text) ? 1 : 0);
-  std::int64_t number = 0;
-  auto [at, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc() || at != end) return std::nullopt;
-  if (!is_percent(text)) return number;
-  std::int64_t hundredths = number * total;
+  if (!is_percent(text)) return parse_number<std::int64_t>(text);
+  const auto percent = parse_number<std::int64_t>(text.substr(0, text.size() - 1));
+  if (!percent) return std::nullopt;
+  std::int64_t hundredths = *percent * total;
   return (hundredths + (rounds_up && hundredths > 0 ? 99 : 0)) / 100;
 }
 

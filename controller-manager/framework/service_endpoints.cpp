@@ -3,11 +3,11 @@
 #include "controller-manager/framework/service_endpoints.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "controller-manager/framework/object_index.hpp"
 #include "controller-manager/framework/owned_pods.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 #include "libs/client/informer.hpp"
 
 namespace kubeloop::controller_manager {
@@ -162,10 +162,7 @@ Duration batch_period(Duration configured, std::size_t pods) {
 std::optional<std::int64_t> fixed_port(const api::ServicePort& port) {
   const std::string& target = port.targetPort;
   if (target.empty()) return port.port;
-  std::int64_t number = 0;
-  auto [end, error] = std::from_chars(target.data(), target.data() + target.size(), number);
-  if (error != std::errc() || end != target.data() + target.size()) return std::nullopt;
-  return number;
+  return parse_number<std::int64_t>(target);
 }
 
 std::optional<std::int64_t> find_port(const api::Pod& pod, const api::ServicePort& port) {

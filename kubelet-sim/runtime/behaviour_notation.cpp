@@ -1,7 +1,6 @@
 // Reads the notation of behaviours in image rules and annotations, such as "5s exit 1 x2, forever" (behaviour.hpp).
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "libs/base/text.hpp"
@@ -27,13 +26,6 @@ std::vector<std::string_view> parts_of(std::string_view text, char at) {
   return parts;
 }
 
-std::optional<int> parse_number(std::string_view text) {
-  int value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
 // Parses a list of attempts with `parse_one`. An entry may end with " x3".
 template <class T>
 std::optional<std::vector<T>> parse_attempts(std::string_view text,
@@ -43,7 +35,7 @@ std::optional<std::vector<T>> parse_attempts(std::string_view text,
     int times = 1;
     auto space = entry.rfind(' ');
     if (space != std::string_view::npos && entry.substr(space + 1).starts_with('x')) {
-      if (auto count = parse_number(entry.substr(space + 2))) {
+      if (auto count = parse_number<int>(entry.substr(space + 2))) {
         if (*count < 1 || *count > kMaxRepeats) return std::nullopt;
         times = *count;
         entry = trimmed(entry.substr(0, space));
@@ -84,7 +76,7 @@ std::optional<TimedExit> parse_timed_exit(std::string_view text) {
   if (words.size() != 1 && (words.size() != 3 || words[1] != "exit")) return std::nullopt;
   result.after = parse_go_duration(words[0]);
   if (!result.after) return std::nullopt;
-  if (words.size() == 3) result.code = parse_number(words[2]).value_or(1) & 0xff;
+  if (words.size() == 3) result.code = parse_number<int>(words[2]).value_or(1) & 0xff;
   return result;
 }
 

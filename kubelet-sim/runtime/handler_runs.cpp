@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
+#include "libs/base/text.hpp"
 #include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -87,9 +87,7 @@ ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int
 std::int64_t probed_port(const api::Container& container, const std::string& port) {
   auto named = std::ranges::find(container.ports, port, &api::ContainerPort::name);
   if (named != container.ports.end()) return named->containerPort;
-  std::int64_t number = -1;
-  std::from_chars(port.data(), port.data() + port.size(), number);
-  return number;
+  return leading_number<std::int64_t>(port, -1);
 }
 
 HandlerBody probe_body(const api::Container& container, const api::Probe& probe) {

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
 
@@ -80,9 +78,8 @@ std::string Port::text() const {
 }
 
 std::optional<int> parse_port_number(std::string_view text) {
-  int number = 0;
-  const char* end = text.data() + text.size();
-  if (std::from_chars(text.data(), end, number).ptr != end || number < 1 || number > 65535) return std::nullopt;
+  const int number = parse_number<int>(text).value_or(0);
+  if (number < 1 || number > 65535) return std::nullopt;
   return number;
 }
 

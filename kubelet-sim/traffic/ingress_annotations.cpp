@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/api/ingress_rules.hpp"
@@ -20,10 +19,7 @@ std::string_view without_outer_spaces(std::string_view text) {
 }
 
 int nginx_number(const api::Ingress& ingress, std::string_view name) {
-  const auto text = nginx_annotation(ingress, name);
-  int number = 0;
-  const char* end = text.data() + text.size();
-  return std::from_chars(text.data(), end, number).ptr == end ? number : 0;
+  return parse_number<int>(nginx_annotation(ingress, name)).value_or(0);
 }
 
 IngressRoute ingress_redirect(const api::Ingress& ingress, int status, std::string location) {

@@ -35,7 +35,7 @@ struct Numbers {
   bool is_any = false;  // it has a "*" that stands for all numbers
 };
 
-Parsed<std::uint64_t> parse_number(std::string_view text) {
+Parsed<std::uint64_t> parse_cron_number(std::string_view text) {
   std::int64_t number = 0;
   const auto* begin = text.data() + (text.starts_with('+') && text.size() > 1 && is_digit(text[1]) ? 1 : 0);
   const auto* end = text.data() + text.size();
@@ -52,7 +52,7 @@ Parsed<std::uint64_t> parse_number(std::string_view text) {
 Parsed<std::uint64_t> parse_value(std::string_view text, const Bounds& bounds) {
   auto name = std::ranges::find(bounds.names, to_lower(text));
   if (name != bounds.names.end()) return bounds.low + static_cast<std::uint64_t>(name - bounds.names.begin());
-  return parse_number(text);
+  return parse_cron_number(text);
 }
 
 // One part of a field: "5", "1-5", "*/15", "10-40/5".
@@ -71,7 +71,7 @@ Parsed<Numbers> parse_range(std::string_view text, const Bounds& bounds) {
   }
   if (parts.size() > 2) return std::unexpected(fmt::format("too many slashes: {}", text));
   if (parts.size() == 2) {
-    auto number = parse_number(parts[1]);
+    auto number = parse_cron_number(parts[1]);
     if (!number) return std::unexpected(number.error());
     step = *number;
     if (ends.size() == 1) last = bounds.high;

@@ -4,7 +4,8 @@
 #include <arpa/inet.h>
 
 #include <algorithm>
-#include <charconv>
+
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -59,10 +60,8 @@ std::optional<IpNetwork> parse_network(std::string_view text) {
   const auto slash = text.find('/');
   auto ip = parse_ip(text.substr(0, slash));
   if (slash == std::string_view::npos || !ip) return std::nullopt;
-  int bits = -1;
-  const char* end = text.data() + text.size();
-  auto read = std::from_chars(text.data() + slash + 1, end, bits);
-  if (read.ec != std::errc() || read.ptr != end || bits < 0 || bits > (ip->is_v4 ? 32 : 128)) return std::nullopt;
+  const int bits = parse_number<int>(text.substr(slash + 1)).value_or(-1);
+  if (bits < 0 || bits > (ip->is_v4 ? 32 : 128)) return std::nullopt;
   return IpNetwork{*ip, bits};
 }
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <charconv>
 #include <string>
 #include <vector>
 
@@ -32,14 +31,6 @@ struct Step {
   bool is_index = false;                             // a slice without a colon
   std::vector<Steps> parts;                          // of a union; the two sides of a filter
 };
-
-template <class Number>
-std::optional<Number> whole_text_as(std::string_view text) {
-  Number value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
 
 bool is_word_character(char c) {
   const auto byte = static_cast<unsigned char>(c);
@@ -118,9 +109,9 @@ class PathParser {
     auto text = take(rest_.find_first_not_of("0123456789.", 1));
     if (text.starts_with('+')) text.remove_prefix(1);
     json& literal = add(Step::Kind::kLiteral).literal;
-    if (const auto whole = whole_text_as<std::int64_t>(text)) {
+    if (const auto whole = parse_number<std::int64_t>(text)) {
       literal = *whole;
-    } else if (const auto number = whole_text_as<double>(text)) {
+    } else if (const auto number = parse_number<double>(text)) {
       literal = *number;
     }
     return !literal.is_null();
@@ -172,7 +163,7 @@ class PathParser {
     if (parts.size() > step.slice.size()) return false;
     step.is_index = parts.size() <= 1;
     for (std::size_t i = 0; i < parts.size(); ++i) {
-      step.slice[i] = whole_text_as<std::int64_t>(parts[i]);
+      step.slice[i] = parse_number<std::int64_t>(parts[i]);
       if (!step.slice[i] && !parts[i].empty()) return false;
     }
     return true;

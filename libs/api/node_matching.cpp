@@ -1,22 +1,12 @@
 // Evaluates node selectors, the expressions of node affinity, and tolerations.
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "libs/api/node_rules.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
-
-std::optional<std::int64_t> label_as_integer(const std::string& text) {
-  std::int64_t value = 0;
-  const char* begin = text.data();
-  const char* end = begin + text.size();
-  if (begin != end && *begin == '+' && end - begin > 1 && begin[1] != '-') ++begin;
-  auto [stop, error] = std::from_chars(begin, end, value);
-  if (error != std::errc() || stop != end || begin == end) return std::nullopt;
-  return value;
-}
 
 bool lists_value(const std::vector<std::string>& values, const std::string& value) {
   return std::find(values.begin(), values.end(), value) != values.end();
@@ -31,8 +21,8 @@ bool matches_expression(const NodeSelectorRequirement& requirement, const String
   if (op == "Exists") return is_there;
   if (op == "DoesNotExist") return !is_there;
   if (!is_there) return false;
-  auto value = label_as_integer(label->second);
-  auto bound = label_as_integer(requirement.values[0]);
+  auto value = parse_go_integer(label->second);
+  auto bound = parse_go_integer(requirement.values[0]);
   if (!value || !bound) return false;
   return op == "Gt" ? *value > *bound : *value < *bound;
 }
@@ -55,7 +45,7 @@ bool is_well_formed(const NodeSelectorRequirement& requirement) {
   if (op == "In" || op == "NotIn") return !requirement.values.empty();
   if (op == "Exists" || op == "DoesNotExist") return requirement.values.empty();
   if (op == "Gt" || op == "Lt")
-    return requirement.values.size() == 1 && label_as_integer(requirement.values[0]).has_value();
+    return requirement.values.size() == 1 && parse_go_integer(requirement.values[0]).has_value();
   return false;
 }
 

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 #include <optional>
 #include <vector>
@@ -23,13 +22,6 @@ std::optional<NodeMode>& entered_node_mode() {
 std::string node_variable(const char* name) {
   const char* value = std::getenv(name);
   return value ? value : "";
-}
-
-std::optional<std::uint16_t> node_port_number(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return port;
 }
 
 bool is_plain_version(std::string_view text) {
@@ -54,7 +46,7 @@ bool enter_node_mode_if_asked() {
   mode.key_file = node_variable(kNodeKeyVariable);
   mode.version = node_variable(kNodeVersionVariable);
   if (!is_plain_version(mode.version)) return refuse_node_variable(kNodeVersionVariable, "a version such as v1.35.1");
-  const auto port = node_port_number("0" + node_variable(kNodePortVariable));
+  const auto port = parse_number<std::uint16_t>("0" + node_variable(kNodePortVariable));
   if (!port) return refuse_node_variable(kNodePortVariable, "a port");
   mode.port = *port;
   auto routes = parse_node_routes(node_variable(kNodeRoutesVariable));
@@ -93,7 +85,7 @@ Result<NodeRoutes> parse_node_routes(std::string_view text) {
   for (const auto entry : split(text, ',')) {
     if (entry.empty()) continue;
     const auto sides = split(entry, '=');
-    const auto port = node_port_number(sides.back()).value_or(0);
+    const auto port = parse_number<std::uint16_t>(sides.back()).value_or(0);
     if (sides.size() != 2 || !sides.front().contains(':') || port == 0)
       return failure(400, "BadRequest", fmt::format("{} is not HOST:PORT=LOCALPORT", entry));
     routes[std::string(sides.front())] = port;

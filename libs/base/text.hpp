@@ -1,8 +1,10 @@
-// Small functions for text: character classes and lower case (ASCII only), joining, splitting, and reading a file.
-// Nothing depends on the locale.
+// Small functions for text: character classes and lower case (ASCII only), joining, splitting, trimming, parsing
+// numbers, and reading a file. Nothing depends on the locale.
 #pragma once
+#include <charconv>
 #include <cstdint>
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +39,28 @@ constexpr std::uint64_t fnv1a(std::string_view text, std::uint64_t hash = kFnvSt
 
 // The parts between separators, including empty ones; they point into `text`.
 std::vector<std::string_view> split(std::string_view text, char separator);
+
+// The decimal number that is all of `text`; nothing if it is none or does not fit. A "+" or a space is not accepted.
+template <typename Number>
+std::optional<Number> parse_number(std::string_view text) {
+  Number number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+  return number;
+}
+
+// Like parse_number(), but accepts a "+", as Go's strconv.ParseInt does.
+inline std::optional<std::int64_t> parse_go_integer(std::string_view text) {
+  if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
+  return parse_number<std::int64_t>(text);
+}
+
+// The decimal number at the start of `text`, whatever follows it; `otherwise` if there is none or it does not fit.
+template <typename Number>
+Number leading_number(std::string_view text, Number otherwise = 0) {
+  std::from_chars(text.data(), text.data() + text.size(), otherwise);
+  return otherwise;
+}
 
 // Reads a whole file. 400 BadRequest "PATH: cannot be read" on failure. Blocking: call it only at start-up, for keys,
 // certificates and configuration.

@@ -3,10 +3,10 @@
 
 #include <fmt/core.h>
 
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/json_text.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::client {
@@ -79,7 +79,7 @@ awaitable<Result<std::string>> finish(http::Response response) {
   if (!body || (code >= 200 && code < 300)) co_return body;
   Status status = api::parse_status(code, *body);
   if (status.retry_after_seconds == 0) {
-    std::from_chars(retry_after.data(), retry_after.data() + retry_after.size(), status.retry_after_seconds);
+    status.retry_after_seconds = leading_number(retry_after, status.retry_after_seconds);
   }
   co_return failure(std::move(status));
 }

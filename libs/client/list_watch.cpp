@@ -6,12 +6,12 @@
 #include <boost/asio/this_coro.hpp>
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
 
 #include "libs/api/codec/view.hpp"
 #include "libs/base/planted.hpp"
+#include "libs/base/text.hpp"
 #include "libs/client/json_slices.hpp"
 
 namespace kubeloop::client {
@@ -36,12 +36,6 @@ struct MetaOnly {
   ListMeta metadata;
 };
 BOOST_DESCRIBE_STRUCT(MetaOnly, (), (metadata))
-
-std::uint64_t to_revision(std::string_view text) {
-  std::uint64_t value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
-}
 
 bool is_expired(const Status& status) {
   return status.code == 410;
@@ -140,7 +134,7 @@ Result<std::string> ListWatch::read_page(const std::string& page, Snapshot& snap
       error = Status(500, "", "items is not a list");
   });
   if (error) return failure(std::move(*error));
-  snapshot.revision = to_revision(head->metadata.resourceVersion);
+  snapshot.revision = leading_number<std::uint64_t>(head->metadata.resourceVersion);
   if (!is_readable || snapshot.revision == 0) return failure(500, "InternalError", "the list cannot be read");
   return head->metadata.continue_;
 }
@@ -198,7 +192,7 @@ awaitable<Result<void>> ListWatch::watch() {
 Result<void> ListWatch::apply_event(const WatchEvent& event) {
   if (event.type == WatchEvent::Type::kBookmark) {
     auto head = event.object->view<MetaOnly>();
-    if (head) revision_ = std::max(revision_, to_revision((*head)->metadata.resourceVersion));
+    if (head) revision_ = std::max(revision_, leading_number<std::uint64_t>((*head)->metadata.resourceVersion));
     return {};
   }
   auto entry = read(*event.object);

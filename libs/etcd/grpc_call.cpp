@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "libs/base/printable.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::etcd {
 namespace {
@@ -63,7 +64,7 @@ void GrpcCall::give_up(std::string_view problem) {
 
 void GrpcCall::on_header(std::string_view name, std::string_view value) {
   if (has_ended_) return;
-  if (name == "grpc-status") std::from_chars(value.data(), value.data() + value.size(), status_.code);
+  if (name == "grpc-status") status_.code = leading_number(value, status_.code);
   if (name == "grpc-message") status_.message = printable_line(percent_decoded(value));
   if (name == ":status" && value != "200") on_end("the answer is not gRPC, but HTTP " + printable_line(value), false);
 }

@@ -6,10 +6,10 @@
 #include <boost/asio/write.hpp>
 
 #include <algorithm>
-#include <charconv>
 
 #include "libs/base/node_mode.hpp"
 #include "libs/base/signal.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::http {
 namespace {
@@ -66,7 +66,7 @@ awaitable<error_code> open_tunnel(tcp::socket& socket, const std::string& reques
   int code = -1;
   const auto space = head.find(' ');
   if (head.starts_with("HTTP/") && space != std::string::npos) {
-    std::from_chars(head.data() + space + 1, head.data() + head.size(), code);
+    code = leading_number(head.substr(space + 1), code);
   }
   if (code != 200) error.assign(code > 0 ? code : -1, kErrors);
   co_return error;

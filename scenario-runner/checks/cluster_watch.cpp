@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "libs/api/schema/custom_groups.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
 
 namespace kubeloop::simulator {
@@ -20,10 +20,7 @@ constexpr Duration kRetry = std::chrono::milliseconds(50);
 constexpr Duration kDefinitionPoll = std::chrono::seconds(5);
 
 std::uint64_t revision_of(const json& object) {
-  std::string text = text_at(object, {"metadata", "resourceVersion"});
-  std::uint64_t value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
+  return leading_number<std::uint64_t>(text_at(object, {"metadata", "resourceVersion"}));
 }
 
 std::string plural_of(const FlowEvent& event) {

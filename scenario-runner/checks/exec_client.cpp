@@ -3,11 +3,10 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "clusters/spec/cluster_view.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/task_group.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 #include "libs/http/websocket.hpp"
 #include "scenario-runner/checks/ask_containers.hpp"
@@ -48,9 +47,7 @@ Result<int> exit_code_in(std::string_view message) {
     for (const auto& cause : *causes) {
       if (text_at(cause, {"reason"}) != "ExitCode") continue;
       std::string code = text_at(cause, {"message"});
-      int number = 1;
-      std::from_chars(code.data(), code.data() + code.size(), number);
-      return number;
+      return leading_number<int>(code, 1);
     }
   }
   return failure(api::bad_request(text_at(status, {"message"})));

@@ -1,10 +1,10 @@
 // Runs the step `undo`: restores an earlier revision of a Deployment as `kubectl rollout undo` does. Declared in
 // step_actions.hpp.
+#include "libs/base/text.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <map>
 
 #include "clusters/spec/object_reference.hpp"
@@ -19,9 +19,7 @@ constexpr const char* kHashLabel = "pod-template-hash";
 
 std::int64_t rollout_revision_of(const json& object) {
   std::string text = object["metadata"].value("annotations", json::object()).value(kRevision, "");
-  std::int64_t value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
+  return leading_number<std::int64_t>(text);
 }
 
 bool is_controlled_by(const json& object, const std::string& uid) {

@@ -4,9 +4,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <charconv>
 #include <string>
 
+#include "libs/base/text.hpp"
 #include "libs/http/query_switch.hpp"
 #include "libs/http/url.hpp"
 
@@ -40,9 +40,7 @@ struct Question {
     question.node = url.get("node");
     question.wants_all_filters = http::is_switched_on(url, "allFilters");
     question.wants_changes = http::is_switched_on(url, "wouldFit");
-    const auto max = url.get("max");
-    std::from_chars(max.data(), max.data() + max.size(), question.max_pods);
-    question.max_pods = std::clamp(question.max_pods, 1, kMaxCapacity);
+    question.max_pods = std::clamp(leading_number(url.get("max"), question.max_pods), 1, kMaxCapacity);
     question.output = url.get("output");
     return question;
   }

@@ -2,7 +2,6 @@
 #include "apiserver/admission/pod-security/standards.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "apiserver/admission/pod-security/controls.hpp"
 #include "libs/base/text.hpp"
@@ -69,9 +68,7 @@ std::optional<Version> parse_version(std::string_view text) {
   if (!text.starts_with("v1.")) return std::nullopt;
   const auto digits = text.substr(3);
   if (!std::ranges::all_of(digits, is_digit) || (digits.size() > 1 && digits[0] == '0')) return std::nullopt;
-  Version version = 0;
-  if (std::from_chars(digits.begin(), digits.end(), version).ec != std::errc()) return std::nullopt;
-  return version;
+  return parse_number<Version>(digits);
 }
 
 std::string Standard::text() const {

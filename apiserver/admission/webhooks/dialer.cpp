@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <map>
 
 #include "libs/api/names.hpp"
@@ -16,9 +15,7 @@ namespace {
 
 // 0 for what is no port.
 int handed_port_number(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), port);
-  return parsed.ptr == text.data() + text.size() ? port : 0;
+  return parse_number<std::uint16_t>(text).value_or(0);
 }
 
 Result<HandedPort> parse_handed_port(std::string_view text) {

@@ -1,12 +1,12 @@
 // The strategy of DaemonSets: defaults and validation of the update settings, and the annotation that counts the
 // changes of the template. Source: k8s.io/kubernetes/pkg/registry/apps/daemonset and pkg/apis/apps/validation.
 #include <algorithm>
-#include <charconv>
 
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -23,15 +23,8 @@ void set_daemon_set_defaults(Json& object) {
   if (!pace.contains("maxSurge")) pace["maxSurge"] = 0;
 }
 
-// The number that a text begins with, or 0.
-std::int64_t leading_number(const std::string& text) {
-  std::int64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
-}
-
 std::int64_t template_generation(const Json& object) {
-  return leading_number(text_at(member(member(object, "metadata"), "annotations"), kTemplateGeneration));
+  return leading_number<std::int64_t>(text_at(member(member(object, "metadata"), "annotations"), kTemplateGeneration));
 }
 
 void set_template_generation(Json& object, std::int64_t generation) {
@@ -54,7 +47,7 @@ void prepare_daemon_set_for_status_update(Json& object, const Json& old) {
 }
 
 bool is_zero_amount(const Json& amount) {
-  return amount.is_string() ? leading_number(amount.get_ref<const std::string&>()) == 0 : amount == 0;
+  return amount.is_string() ? leading_number<std::int64_t>(amount.get_ref<const std::string&>()) == 0 : amount == 0;
 }
 
 }  // namespace

@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <span>
 
 #include "apiserver/storage/etcd/driver_state.hpp"
 #include "apiserver/storage/pending_answer.hpp"
 #include "libs/base/printable.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver::etcd_driver {
@@ -123,8 +123,7 @@ class Follower {
   }
 
   void note_compaction(const etcd::KeyValue& entry) {
-    Revision revision = 0;
-    std::from_chars(entry.value.data(), entry.value.data() + entry.value.size(), revision);
+    const auto revision = leading_number<Revision>(entry.value);
     if (revision < entry.mod_revision) state_.compacted = std::max(state_.compacted, revision);
   }
 

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string_view>
 
 #include "controller-manager/framework/field_values.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -56,11 +56,7 @@ RolloutLimits rollout_limits(const api::Deployment& deployment) {
 std::optional<std::int64_t> number_in(const api::StringMap& annotations, const char* key) {
   auto it = annotations.find(key);
   if (it == annotations.end()) return std::nullopt;
-  std::int64_t value = 0;
-  const char* end = it->second.data() + it->second.size();
-  auto [read, error] = std::from_chars(it->second.data(), end, value);
-  if (error != std::errc() || read != end) return std::nullopt;
-  return value;
+  return parse_number<std::int64_t>(it->second);
 }
 
 std::int64_t highest_revision(const std::vector<SetState>& sets) {

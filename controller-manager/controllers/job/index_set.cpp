@@ -4,18 +4,17 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <optional>
+
+#include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
 
 std::optional<std::int64_t> parse_index(std::string_view text) {
-  std::int64_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size() || value < 0) return std::nullopt;
-  return value;
+  const auto index = parse_number<std::int64_t>(text);
+  return index && *index >= 0 ? index : std::nullopt;
 }
 
 }  // namespace

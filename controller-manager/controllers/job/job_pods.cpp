@@ -2,10 +2,10 @@
 #include "controller-manager/controllers/job/job_pods.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "libs/api/codec/view.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -29,11 +29,8 @@ bool is_true(const api::Job& job, const char* type) {
 std::optional<std::int64_t> number_at(const api::Pod& pod, const char* annotation) {
   auto it = pod.metadata.annotations.find(annotation);
   if (it == pod.metadata.annotations.end()) return std::nullopt;
-  const std::string& text = it->second;
-  std::int64_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size() || value < 0) return std::nullopt;
-  return value;
+  const auto value = parse_number<std::int64_t>(it->second);
+  return value && *value >= 0 ? value : std::nullopt;
 }
 
 std::optional<WallTime> containers_finished(const api::Pod& pod) {

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <charconv>
 #include <nlohmann/json.hpp>
 #include <string_view>
 #include <tuple>
@@ -12,6 +11,7 @@
 #include "controller-manager/framework/references.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -56,9 +56,7 @@ std::int32_t deletion_cost(const api::Pod& pod) {
   if (it == pod.metadata.annotations.end()) return 0;
   const std::string& text = it->second;
   if (text.size() > 1 && (text[0] == '0' || text.starts_with("-0"))) return 0;
-  std::int32_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size() ? value : 0;
+  return parse_number<std::int32_t>(text).value_or(0);
 }
 
 // The age rounded down to a power of two. Missing times give the lowest value, so those pods are deleted first.

@@ -4,18 +4,16 @@
 
 #include <fmt/core.h>
 
-#include <charconv>
-
 #include "controller-manager/framework/references.hpp"
 #include "controller-manager/framework/revisions.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager {
 
 using nlohmann::json;
 
 std::optional<std::int64_t> ordinal_in(const api::StatefulSet& set, const std::string& pod_name) {
-  std::int64_t ordinal = 0;
-  std::from_chars(pod_name.data() + (pod_name.rfind('-') + 1), pod_name.data() + pod_name.size(), ordinal);
+  const auto ordinal = leading_number<std::int64_t>(std::string_view(pod_name).substr(pod_name.rfind('-') + 1));
   return pod_name == fmt::format("{}-{}", set.metadata.name, ordinal) ? std::optional(ordinal) : std::nullopt;
 }
 

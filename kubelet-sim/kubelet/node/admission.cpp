@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <set>
 
@@ -14,6 +13,7 @@
 #include "libs/api/node_rules.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/selectors/label_selector.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -122,10 +122,7 @@ bool matches(const api::NodeSelectorRequirement& wanted, const std::string* valu
   requirement.op = *op;
   requirement.values = wanted.values;
   std::ranges::sort(requirement.values);
-  if (!wanted.values.empty()) {
-    const auto& text = wanted.values.front();
-    std::from_chars(text.data(), text.data() + text.size(), requirement.number);
-  }
+  if (!wanted.values.empty()) requirement.number = leading_number(wanted.values.front(), requirement.number);
   return requirement.matches(value ? std::optional<std::string_view>(*value) : std::nullopt);
 }
 

@@ -4,7 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
+
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -33,8 +34,7 @@ void ForwardStream::open_stream(const http::SpdyFrame& frame) {
   const std::string id(frame.headers.get("requestid"));
   if (talks_.size() >= kMostTalks && !talks_.contains(id)) return;
   auto& talk = talks_[id];
-  const auto port = frame.headers.get("port");
-  std::from_chars(port.data(), port.data() + port.size(), talk.port);
+  talk.port = leading_number(frame.headers.get("port"), talk.port);
   (frame.headers.get("streamtype") == "error" ? talk.errors : talk.data) = frame.stream;
 }
 

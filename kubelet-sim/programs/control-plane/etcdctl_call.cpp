@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "libs/api/flags/given_flags.hpp"
@@ -194,8 +193,7 @@ std::string size_text(std::uint64_t bytes) {
 
 std::vector<std::uint64_t> numbers_in(std::string_view line, std::size_t count) {
   std::vector<std::uint64_t> numbers;
-  for (const auto word : split(line, ' '))
-    std::from_chars(word.data(), word.data() + word.size(), numbers.emplace_back());
+  for (const auto word : split(line, ' ')) numbers.push_back(leading_number<std::uint64_t>(word));
   numbers.resize(std::max(numbers.size(), count));
   return numbers;
 }

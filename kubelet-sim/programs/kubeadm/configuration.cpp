@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "kubelet-sim/programs/console/node_files.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
@@ -45,8 +43,7 @@ std::string Configuration::endpoint() const {
 std::string Configuration::service_address(int number) const {
   const std::string range = text_at(cluster, "networking.serviceSubnet");
   const auto last = range.rfind('.', range.find('/')) + 1;
-  int first = 0;
-  std::from_chars(range.data() + last, range.data() + range.size(), first);
+  const int first = leading_number<int>(range.substr(last));
   return range.substr(0, last) + std::to_string(first % 256 + number);
 }
 

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/real_clock.hpp"
@@ -62,10 +60,9 @@ std::string OpensslRun::value(std::string_view name, std::string otherwise) cons
 std::int64_t OpensslRun::number(std::string_view name, std::int64_t otherwise) const {
   if (!has(name)) return otherwise;
   const std::string text = value(name);
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), otherwise);
-  if (read.ec != std::errc() || read.ptr != text.data() + text.size())
-    give_up(fmt::format("Can't parse {:?} as a number", text));
-  return otherwise;
+  const auto parsed = parse_number<std::int64_t>(text);
+  if (!parsed) give_up(fmt::format("Can't parse {:?} as a number", text));
+  return *parsed;
 }
 
 std::string OpensslRun::read(const std::string& path) const {

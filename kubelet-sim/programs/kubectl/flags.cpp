@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
@@ -92,8 +91,7 @@ std::string Flags::required(const std::string& name) const {
 std::int64_t Flags::number(const std::string& name, std::int64_t otherwise) const {
   if (!has(name)) return otherwise;
   const auto text = value(name);
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), otherwise);
-  if (error == std::errc() && end == text.data() + text.size()) return otherwise;
+  if (const auto parsed = parse_number<std::int64_t>(text)) return *parsed;
   give_up(fmt::format(R"(invalid argument "{}" for "--{}" flag)", text, name));
 }
 

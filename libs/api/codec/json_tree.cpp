@@ -2,7 +2,6 @@
 // path; everything else is parsed by nlohmann's parser.
 #include "libs/api/codec/json_tree.hpp"
 
-#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -11,6 +10,7 @@
 
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -217,13 +217,8 @@ Result<JsonNode> tree_of(json& value, int depth) {
 }
 
 json number_of(const std::string& digits) {
-  std::uint64_t whole = 0;
-  const char* const end = digits.data() + digits.size();
-  auto [stop, failed] = std::from_chars(digits.data(), end, whole);
-  if (failed == std::errc() && stop == end) return json(whole);
-  double value = 0;
-  std::from_chars(digits.data(), end, value);
-  return json(value);
+  if (const auto whole = parse_number<std::uint64_t>(digits)) return json(*whole);
+  return json(leading_number<double>(digits));
 }
 
 }  // namespace

@@ -1,6 +1,5 @@
 // Encodes JSON text as protobuf messages, in one pass over the text and without a document in between.
 #include <algorithm>
-#include <charconv>
 
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/protobuf.hpp"
@@ -8,6 +7,7 @@
 #include "libs/api/schema/either.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -97,13 +97,6 @@ class TrustedJson {
   std::string unescaped_;
 };
 
-template <class Number>
-Number parsed_number(std::string_view text) {
-  Number value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
-}
-
 // ExtraValue is a list of strings in JSON, and a message with such a list here.
 bool is_list_of_strings(const Field& field) {
   return field.scalar == Scalar::kRaw && field.alias.ends_with(".ExtraValue");
@@ -183,11 +176,11 @@ class Encoder {
         return append_bytes(out_, number, in_.string());
       case Scalar::kInt32:
       case Scalar::kInt64:
-        return append_number(out_, number, static_cast<std::uint64_t>(parsed_number<std::int64_t>(in_.value())));
+        return append_number(out_, number, static_cast<std::uint64_t>(leading_number<std::int64_t>(in_.value())));
       case Scalar::kBool:
         return append_number(out_, number, in_.value() == "true" ? 1 : 0);
       case Scalar::kDouble:
-        return append_double(out_, number, parsed_number<double>(in_.value()));
+        return append_double(out_, number, leading_number<double>(in_.value()));
       case Scalar::kBytes:
         return append_bytes(out_, number, crypto::base64_decode(in_.string()).value_or(""));
       case Scalar::kQuantity:
@@ -239,7 +232,7 @@ class Encoder {
     const std::size_t start = out_.size();
     const bool is_string = in_.peek() == '"';
     append_number(out_, 1, is_string ? 1 : 0);
-    append_number(out_, 2, is_string ? 0 : static_cast<std::uint64_t>(parsed_number<std::int64_t>(in_.value())));
+    append_number(out_, 2, is_string ? 0 : static_cast<std::uint64_t>(leading_number<std::int64_t>(in_.value())));
     append_bytes(out_, 3, is_string ? in_.string() : "");
     wrap(out_, number, start);
   }
@@ -249,8 +242,7 @@ class Encoder {
     const std::size_t start = out_.size();
     const std::string text = in_.peek() == '"' ? std::string(in_.string()) : (in_.value(), std::string());
     // WallTime ends some 290 years from 1970. So the text is read as a time in a leap year, and then moved to its own.
-    int year = 0;
-    std::from_chars(text.data(), text.data() + text.size(), year);
+    const auto year = leading_number<int>(text);
     if (const auto time = text.size() > 4 ? parse_time("2000" + text.substr(4)) : std::nullopt) {
       const std::chrono::year_month_day date(std::chrono::floor<std::chrono::days>(*time));
       const std::chrono::sys_days own_day(std::chrono::year(year) / date.month() / date.day());

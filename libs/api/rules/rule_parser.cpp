@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <limits>
 #include <optional>
 #include <utility>
@@ -104,13 +103,6 @@ std::unexpected<Status> rule_error(const std::string& what) {
   return failure(500, "InternalError", what);
 }
 
-std::optional<std::int64_t> rule_number(const std::string& text) {
-  std::int64_t value = 0;
-  auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (failed != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
 auto find_format(std::string_view name) -> Messages (*)(std::string_view) {
   auto found = std::ranges::find(kFormats, name, [](const auto& one) { return one.first; });
   return found == kFormats.end() ? nullptr : found->second;
@@ -140,7 +132,7 @@ Result<void> read_range(Rule& rule, std::string_view name, const std::vector<std
   }
   if (name == "count-or-percent") rule.format = check_percent;
   for (std::size_t i = 0; i < arguments.size(); ++i) {
-    auto number = rule_number(arguments[i]);
+    auto number = parse_number<std::int64_t>(arguments[i]);
     if (!number) return rule_error(fmt::format("\"{}\" is not a number", arguments[i]));
     (i == 0 ? rule.low : rule.high) = *number;
   }
@@ -166,7 +158,7 @@ Result<void> read_arguments(Rule& rule, std::string_view name, const std::vector
       return read_range(rule, name, arguments);
     case Rule::Kind::kMaxItems:
     case Rule::Kind::kMaxBytes: {
-      auto limit = rule_number(arguments[0]);
+      auto limit = parse_number<std::int64_t>(arguments[0]);
       if (!limit) return rule_error(fmt::format("\"{}\" is not a number", arguments[0]));
       rule.high = *limit;
       return {};

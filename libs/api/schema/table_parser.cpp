@@ -4,11 +4,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 #include <tuple>
 
 #include <fmt/format.h>
+
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -219,7 +220,7 @@ class TableParser {
         const auto slash = words[i + 1].find('/');
         group_ = slash == std::string::npos ? "" : words[i + 1].substr(0, slash);
         version_ = slash == std::string::npos ? words[i + 1] : words[i + 1].substr(slash + 1);
-      } else if (auto rank = number(words[i + 1]); words[i] == "rank" && rank) {
+      } else if (auto rank = parse_number<int>(words[i + 1]); words[i] == "rank" && rank) {
         rank_ = *rank;
       } else {
         return error(fmt::format("unknown word \"{}\" after a package", words[i]));
@@ -271,7 +272,7 @@ class TableParser {
     Field field;
     field.is_inline = true;
     if (words.size() == 3) {
-      auto wire = number(words[2]);
+      auto wire = parse_number<int>(words[2]);
       if (!wire) return error(fmt::format("\"{}\" is not a field number", words[2]));
       field.number = *wire;
     }
@@ -292,7 +293,7 @@ class TableParser {
     if (words.size() < 3) return error("NAME TYPE NUMBER expected");
     Field field;
     field.name = words[0];
-    auto wire = number(words[2]);
+    auto wire = parse_number<int>(words[2]);
     if (!wire || *wire < 1) return error(fmt::format("\"{}\" is not a field number", words[2]));
     field.number = *wire;
     for (const Field& other : type_->fields) {
@@ -464,13 +465,6 @@ class TableParser {
       field.shape = Shape::kMap;
       text.erase(0, kMap.size());
     }
-  }
-
-  static std::optional<int> number(const std::string& text) {
-    int value = 0;
-    auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (failed != std::errc() || end != text.data() + text.size()) return std::nullopt;
-    return value;
   }
 
   ParsedTables tables_;

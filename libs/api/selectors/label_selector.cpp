@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -105,17 +104,6 @@ std::unexpected<Status> bad_label_selector(std::string message) {
 
 std::string joined(const Messages& messages) {
   return fmt::format("{}", fmt::join(messages, "; "));
-}
-
-std::optional<std::int64_t> parse_operand(std::string_view text) {
-  if (text.starts_with('+')) {
-    text.remove_prefix(1);
-    if (text.starts_with('-')) return std::nullopt;
-  }
-  std::int64_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
 }
 
 class Parser {
@@ -220,7 +208,7 @@ class Parser {
     for (std::size_t i = 0; i < requirement.values.size(); ++i) {
       const std::string& value = requirement.values[i];
       if (requirement.op == LabelOperator::kGreaterThan || requirement.op == LabelOperator::kLessThan) {
-        auto number = parse_operand(value);
+        auto number = parse_go_integer(value);
         if (number) {
           requirement.number = *number;
         } else {
@@ -308,7 +296,7 @@ bool LabelRequirement::matches(std::optional<std::string_view> value) const {
       return !value;
     case LabelOperator::kGreaterThan:
     case LabelOperator::kLessThan: {
-      auto held = value ? parse_operand(*value) : std::nullopt;
+      auto held = value ? parse_go_integer(*value) : std::nullopt;
       return held && (op == LabelOperator::kGreaterThan ? *held > number : *held < number);
     }
   }

@@ -5,14 +5,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
+
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 
 std::uint64_t ObjectMeta::revision() const {
-  std::uint64_t value = 0;
-  std::from_chars(resourceVersion.data(), resourceVersion.data() + resourceVersion.size(), value);
-  return value;
+  return leading_number<std::uint64_t>(resourceVersion);
 }
 
 const Condition* find_condition(const std::vector<Condition>& conditions, std::string_view type) {

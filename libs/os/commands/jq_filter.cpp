@@ -1,7 +1,7 @@
 // Runs the filters of jq. Each passes its results, one after the other, to what follows it.
 #include "libs/os/commands/jq_filter.hpp"
 
-#include <charconv>
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::jq {
 
@@ -22,11 +22,8 @@ bool Runner::run_form(const Filter& filter, const Item& input, const Binding* sc
   switch (filter.form) {
     case kString:
       return emit({string(filter.text)});
-    case kNumber: {
-      double value = 0;
-      std::from_chars(filter.text.data(), filter.text.data() + filter.text.size(), value);
-      return emit({number(value)});
-    }
+    case kNumber:
+      return emit({number(leading_number<double>(filter.text))});
     case kVariable:
       for (; scope->name != filter.text; scope = scope->outer) shell.scan(1);
       return scope->filter ? run(*scope->filter, input, scope->scope, emit) : emit({scope->value});

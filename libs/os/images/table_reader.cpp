@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <span>
 #include <utility>
@@ -181,7 +180,7 @@ class TableReader {
     int amounts = 0;
     for (auto word : words) {
       if (word.starts_with("uid=")) {
-        std::from_chars(word.data() + 4, word.data() + word.size(), image.user);
+        image.user = leading_number(word.substr(4), image.user);
         image.is_user_known = true;
       } else if (const auto work = word.starts_with("work=") ? parse_go_duration(word.substr(5)) : std::nullopt) {
         image.request_work = *work;
@@ -203,7 +202,7 @@ class TableReader {
       if (word == "none" || word == "declared") continue;
       if (is_digit(word.front())) {
         ServedPort port;
-        std::from_chars(word.data(), word.data() + word.size(), port.port);
+        port.port = leading_number(word, port.port);
         image.ports.push_back(std::move(port));
       } else if (image.ports.empty()) {
         return "a path needs a port before it";

@@ -1,8 +1,8 @@
 // Reads the syntax that only bash has: [[ ]], for ((;;)), subscripts, lists of elements and extended patterns.
 #include <algorithm>
 #include <array>
-#include <charconv>
 
+#include "libs/base/text.hpp"
 #include "libs/os/shell/parser.hpp"
 #include "libs/os/shell/scanning.hpp"
 
@@ -201,7 +201,7 @@ void ScriptParser::take_descriptor(Redirect& redirect) {
   const auto text = reserved_word();
   if (next(text.size()) != '<' && next(text.size()) != '>') return;
   if (text.size() <= kMaxDigits && std::ranges::all_of(text, is_digit)) {
-    std::from_chars(text.data(), text.data() + text.size(), redirect.from);
+    redirect.from = leading_number(text, redirect.from);
   } else if (text.starts_with('{') && text.ends_with('}') && is_variable_name(text.substr(1, text.size() - 2))) {
     redirect.variable = text.substr(1, text.size() - 2);
   } else {

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "libs/base/text.hpp"
 
@@ -18,9 +17,7 @@ bool is_plain_word_part(const WordPart& part) {
 }
 
 std::optional<std::int64_t> number_in_braces(std::string_view text) {
-  int value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional<std::int64_t>(value) : std::nullopt;
+  return parse_number<int>(text);
 }
 
 // "1..5" or "a..e..2". Empty for other texts.

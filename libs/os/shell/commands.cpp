@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -169,17 +167,12 @@ std::string_view option_value(const Words& line, std::initializer_list<std::stri
 }
 
 std::int64_t whole_number(std::string_view text) {
-  std::int64_t value = 0;
-  if (text.starts_with('+')) text.remove_prefix(1);
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
+  return leading_number<std::int64_t>(text.starts_with('+') ? text.substr(1) : text);
 }
 
 std::int64_t first_number(std::string_view text) {
-  std::int64_t value = 0;
   auto at = text.find_first_of("0123456789");
-  if (at != std::string_view::npos) std::from_chars(text.data() + at, text.data() + text.size(), value);
-  return value;
+  return at == std::string_view::npos ? 0 : leading_number<std::int64_t>(text.substr(at));
 }
 
 }  // namespace kubeloop::kubelet_sim

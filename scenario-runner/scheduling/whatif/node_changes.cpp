@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/quantity.hpp"
@@ -129,8 +128,8 @@ bool read_node_setting(std::string_view setting, NodeAddition& addition) {
 Result<NodeAddition> parse_node_addition(std::string_view text) {
   NodeAddition addition;
   const std::string_view count = text.substr(0, text.find(':'));
-  const auto [end, error] = std::from_chars(count.begin(), count.end(), addition.count);
-  bool is_valid = error == std::errc() && end == count.end() && addition.count >= 1 && addition.count <= kMaxAddedNodes;
+  addition.count = parse_number<decltype(addition.count)>(count).value_or(0);
+  bool is_valid = addition.count >= 1 && addition.count <= kMaxAddedNodes;
   if (count.size() < text.size()) {
     for (const auto setting : split(text.substr(count.size() + 1), ',')) {
       is_valid = is_valid && read_node_setting(setting, addition);

@@ -3,11 +3,10 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/schema/schema.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/language/object_state.hpp"
 #include "scenario-runner/views/stage/cards.hpp"
 #include "scenario-runner/views/stage/write_words.hpp"
@@ -68,7 +67,7 @@ StageStep Director::step_of(const FlowEvent& event, const char* kind, const std:
   if (step.actor.empty()) step.actor = "apiserver";
   if (event.kind == FlowKind::kCommit) step.revision = event.revision;
   const std::string& cause = event.cause();
-  if (!is_client(step.actor)) std::from_chars(cause.data(), cause.data() + cause.size(), step.cause);
+  if (!is_client(step.actor)) step.cause = leading_number(cause, step.cause);
   if (!is_client(step.actor) && cause == "timer") step.details["timer"] = true;
   return step;
 }

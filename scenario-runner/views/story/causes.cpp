@@ -1,10 +1,10 @@
 // Finds the commits in the flow log that caused another commit, and the last commit before a time. Declared in
 // story.hpp.
+#include "libs/base/text.hpp"
 #include "scenario-runner/views/story/story.hpp"
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <ranges>
 
 namespace kubeloop::simulator {
@@ -15,12 +15,6 @@ const FlowEvent* find_commit(std::span<const FlowEvent> events, std::uint64_t re
     if (event.kind == FlowKind::kCommit && event.revision == revision) return &event;
   }
   return nullptr;
-}
-
-std::uint64_t to_revision(const std::string& cause) {
-  std::uint64_t revision = 0;
-  std::from_chars(cause.data(), cause.data() + cause.size(), revision);
-  return revision;
 }
 
 }  // namespace
@@ -35,7 +29,7 @@ std::vector<std::string> causes_of(std::span<const FlowEvent> events, std::uint6
     lines.push_back(fmt::format("{:.3f}s {} {} {} -> rev {}{}", at, commit->actor(), commit->verb(),
                                 commit->object_name(), commit->revision,
                                 commit->cause() == "timer" ? " (because of a timer)" : ""));
-    std::uint64_t cause = to_revision(commit->cause());
+    std::uint64_t cause = leading_number<std::uint64_t>(commit->cause());
     revision = cause < revision ? cause : 0;
   }
   return lines;

@@ -2,8 +2,6 @@
 // and the profiles of seccomp and AppArmor. Source: ValidatePodSpecificAnnotations of Kubernetes.
 #include <fmt/format.h>
 
-#include <charconv>
-
 #include "apiserver/kinds/strategies/annotation_lists.hpp"
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
@@ -26,9 +24,7 @@ std::string keyed(const std::string& path, std::string_view key) {
 }
 
 bool is_deletion_cost(const std::string& text) {
-  std::int32_t cost = 0;
-  const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), cost);
-  return failed == std::errc() && end == text.data() + text.size() && (text == "0" || text[0] != '0');
+  return parse_number<std::int32_t>(text) && (text == "0" || text[0] != '0');
 }
 
 // The field seccompProfile that means the same as the annotation; null when there is none.

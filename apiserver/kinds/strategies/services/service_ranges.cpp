@@ -4,7 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
+
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -12,11 +13,9 @@ namespace {
 constexpr int kSmallestPrefix = 8, kLargestPrefix = 29;
 
 // Parses a decimal number without sign or leading zeros, not above `most`.
-std::optional<std::uint32_t> parse_number(std::string_view text, std::uint32_t most) {
-  std::uint32_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  bool is_whole = error == std::errc() && end == text.data() + text.size() && !text.empty();
-  if (!is_whole || value > most || (text.size() > 1 && text[0] == '0')) return std::nullopt;
+std::optional<std::uint32_t> parse_range_number(std::string_view text, std::uint32_t most) {
+  const auto value = parse_number<std::uint32_t>(text);
+  if (!value || *value > most || (text.size() > 1 && text[0] == '0')) return std::nullopt;
   return value;
 }
 
@@ -27,7 +26,7 @@ std::optional<std::uint32_t> parse_ipv4(std::string_view text) {
   for (int part = 0; part < 4; ++part) {
     auto dot = part == 3 ? text.size() : text.find('.');
     if (dot == std::string_view::npos) return std::nullopt;
-    auto byte = parse_number(text.substr(0, dot), 255);
+    auto byte = parse_range_number(text.substr(0, dot), 255);
     if (!byte) return std::nullopt;
     address = address << 8 | *byte;
     text.remove_prefix(part == 3 ? dot : dot + 1);
@@ -51,7 +50,7 @@ std::string parse_network(std::string_view text, ServiceRanges& ranges) {
   auto slash = text.find('/');
   if (slash == std::string_view::npos) return "an IPv4 network such as 10.96.0.0/12 is needed";
   auto address = parse_ipv4(text.substr(0, slash));
-  auto bits = parse_number(text.substr(slash + 1), 32);
+  auto bits = parse_range_number(text.substr(slash + 1), 32);
   if (!address || !bits) return "an IPv4 network such as 10.96.0.0/12 is needed";
   int prefix = static_cast<int>(*bits);
   if (prefix < kSmallestPrefix || prefix > kLargestPrefix) return "the prefix must be between /8 and /29";
@@ -65,8 +64,8 @@ std::string parse_ports(std::string_view text, ServiceRanges& ranges) {
   constexpr std::uint32_t kLargestPort = 65535;
   auto dash = text.find('-');
   if (dash == std::string_view::npos) return "a range such as 30000-32767 is needed";
-  auto first = parse_number(text.substr(0, dash), kLargestPort);
-  auto last = parse_number(text.substr(dash + 1), kLargestPort);
+  auto first = parse_range_number(text.substr(0, dash), kLargestPort);
+  auto last = parse_range_number(text.substr(dash + 1), kLargestPort);
   if (!first || !last || *first == 0) return "a range such as 30000-32767 is needed";
   if (*last < *first) return "the range ends before it begins";
   ranges.first_port = static_cast<int>(*first);
