@@ -1,6 +1,8 @@
 // Decodes, encodes, counts and cuts UTF-8. Pure.
 #pragma once
 #include <algorithm>
+#include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -36,7 +38,19 @@ constexpr Utf8Character decode_utf8(std::string_view text) {
   return {code, length};
 }
 
-constexpr bool is_valid_utf8(std::string_view text) {
+// How many bytes at the start are ASCII.
+inline std::size_t ascii_prefix(std::string_view text) {
+  std::size_t at = 0;
+  for (std::uint64_t word = 0; at + sizeof word <= text.size(); at += sizeof word) {
+    std::memcpy(&word, text.data() + at, sizeof word);
+    if ((word & 0x8080808080808080) != 0) break;
+  }
+  while (at < text.size() && static_cast<unsigned char>(text[at]) < 0x80) ++at;
+  return at;
+}
+
+inline bool is_valid_utf8(std::string_view text) {
+  text.remove_prefix(ascii_prefix(text));
   while (!text.empty()) {
     const std::size_t length = static_cast<unsigned char>(text.front()) < 0x80 ? 1 : decode_utf8(text).length;
     if (length == 0) return false;

@@ -1,9 +1,6 @@
 // Decodes, counts and encodes UTF-8.
 #include "libs/cel/text/characters.hpp"
 
-#include <cstdint>
-#include <cstring>
-
 #include "libs/base/utf8.hpp"
 
 namespace kubeloop::cel {
@@ -13,17 +10,6 @@ bool is_unicode_space(char32_t c) {
   if (c < 0x80) return c == ' ' || (c >= '\t' && c <= '\r');
   if (c >= 0x2000 && c <= 0x200a) return true;
   return std::u32string_view(U"\u0085\u00a0\u1680\u2028\u2029\u202f\u205f\u3000").contains(c);
-}
-
-// How many bytes at the start are ASCII.
-std::size_t ascii_prefix(std::string_view text) {
-  std::size_t at = 0;
-  for (std::uint64_t word = 0; at + sizeof word <= text.size(); at += sizeof word) {
-    std::memcpy(&word, text.data() + at, sizeof word);
-    if ((word & 0x8080808080808080) != 0) break;
-  }
-  while (at < text.size() && static_cast<unsigned char>(text[at]) < 0x80) ++at;
-  return at;
 }
 
 }  // namespace
