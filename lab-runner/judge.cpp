@@ -23,8 +23,7 @@ using simulator::ClusterView;
 std::string trimmed_lines(std::string_view text) {
   std::string result;
   for (auto line : split(text, '\n')) {
-    while (!line.empty() && is_space(line.front())) line.remove_prefix(1);
-    while (!line.empty() && is_space(line.back())) line.remove_suffix(1);
+    line = trim(line);
     if (!line.empty()) result.append(result.empty() ? "" : "\n").append(line);
   }
   return result;

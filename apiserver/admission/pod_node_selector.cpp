@@ -10,12 +10,6 @@
 namespace kubeloop::apiserver {
 namespace {
 
-std::string selector_part(std::string_view text) {
-  while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  return std::string(text);
-}
-
 Result<NodeSelector> configured_node_selector(const AdmissionContext& context, std::string_view key) {
   const auto& all = context.options.admission->node_selectors;
   const auto found = all.find(key);
@@ -81,8 +75,8 @@ Result<NodeSelector> parse_node_selector(std::string_view text) {
     const auto sides = split(pair, '=');
     if (sides.size() != 2)
       return failure(api::plain_error(fmt::format("invalid selector: [{}]", fmt::join(sides, " "))));
-    const auto key = selector_part(sides[0]);
-    const auto value = selector_part(sides[1]);
+    const std::string key(trim(sides[0]));
+    const std::string value(trim(sides[1]));
     if (const auto wrong = api::check_qualified_name(key); !wrong.empty()) return refuse("<nil>", key, wrong);
     if (const auto wrong = api::check_label_value(value); !wrong.empty()) return refuse("[" + key + "]", value, wrong);
     selector[key] = value;

@@ -29,13 +29,6 @@ std::optional<std::vector<std::string>> csv_fields(std::string_view line) {
   return fields;
 }
 
-// People put spaces after commas, and a name with a space at its edge would match no role binding.
-std::string_view without_outer_spaces(std::string_view field) {
-  while (!field.empty() && is_space(field.front())) field.remove_prefix(1);
-  while (!field.empty() && is_space(field.back())) field.remove_suffix(1);
-  return field;
-}
-
 // The headings of a spreadsheet would otherwise become a user with the token "token".
 bool are_column_headings(const std::vector<std::string>& fields) {
   const std::string second = to_lower(fields[1]);
@@ -55,7 +48,7 @@ Result<std::vector<std::string>> token_columns(std::string_view line) {
   if (!fields) return refuse("quotes must enclose a whole column");
   if (fields->size() < 3) return refuse("must have at least 3 columns (token, user name, user uid)");
   for (auto& field : *fields) {
-    field = std::string(without_outer_spaces(field));
+    field = std::string(trim(field));
     if (const auto* edge = find_invisible_edge(field))
       return refuse(fmt::format("a column has {} at its edge", edge->name));
   }
@@ -98,7 +91,7 @@ Result<StaticTokens> parse_token_file(std::string_view text, const std::string& 
     if (fields->front().empty() || (tokens.empty() && are_column_headings(*fields))) continue;
     User user{.name = (*fields)[1], .uid = (*fields)[2]};
     if (fields->size() > 3 && !(*fields)[3].empty()) {
-      for (auto group : split((*fields)[3], ',')) user.groups.emplace_back(without_outer_spaces(group));
+      for (auto group : split((*fields)[3], ',')) user.groups.emplace_back(trim(group));
     }
     tokens[fields->front()] = std::move(user);
   }

@@ -14,23 +14,17 @@ constexpr std::array kFormats{std::pair{Format::kJson, std::string_view("applica
                               std::pair{Format::kYaml, std::string_view("application/yaml")},
                               std::pair{Format::kProtobuf, api::kProtobufMediaType}};
 
-std::string_view trim(std::string_view text) {
-  while (text.starts_with(' ')) text.remove_prefix(1);
-  while (text.ends_with(' ')) text.remove_suffix(1);
-  return text;
-}
-
 // Nothing when it is no media type.
 std::optional<MediaClause> read_clause(std::string_view text) {
   MediaClause clause;
   const auto parts = split(text, ';');
-  const auto type = trim(parts[0]);
+  const auto type = trim(parts[0], " ");
   if (std::ranges::count(type, '/') > 1 || (type != "*" && !type.contains('/'))) return std::nullopt;
   clause.type = type == "*" ? "*/*" : type;
   for (std::size_t i = 1; i < parts.size(); ++i) {
     const auto equals = parts[i].find('=');
     if (equals == std::string_view::npos) continue;
-    const auto name = trim(parts[i].substr(0, equals)), value = trim(parts[i].substr(equals + 1));
+    const auto name = trim(parts[i].substr(0, equals), " "), value = trim(parts[i].substr(equals + 1), " ");
     if (value.empty() || value.contains('=')) continue;
     if (name != "q") {
       clause.params[std::string(name)] = value;
@@ -80,7 +74,7 @@ std::optional<OutputFormat> fit(const MediaClause& clause, Format format, bool m
 template <class Matches>
 bool names_type(std::string_view header, Matches matches) {
   return std::ranges::any_of(split(header, ','),
-                             [&](std::string_view part) { return matches(trim(part.substr(0, part.find(';')))); });
+                             [&](std::string_view part) { return matches(trim(part.substr(0, part.find(';')), " ")); });
 }
 
 }  // namespace
@@ -88,7 +82,7 @@ bool names_type(std::string_view header, Matches matches) {
 std::vector<MediaClause> parse_accept(std::string_view header) {
   std::vector<MediaClause> clauses;
   for (auto part : split(header.empty() ? "*/*" : header, ',')) {
-    auto clause = read_clause(trim(part));
+    auto clause = read_clause(trim(part, " "));
     if (!clause) continue;
     clauses.push_back(std::move(*clause));
     for (auto i = clauses.size() - 1; i > 0 && goes_before(clauses[i], clauses[i - 1]); --i) {

@@ -7,6 +7,7 @@
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/node_mode.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/http/url.hpp"
 
@@ -71,12 +72,11 @@ void add_scheme(api::KubeConfig& config) {
 }  // namespace
 
 Result<std::string> read_bearer_token(const std::string& path) {
-  constexpr const char* kSpaces = " \t\r\n";
   const auto text = read_user_file(path);
   if (!text) return failure(text.error());
-  const auto begin = text->find_first_not_of(kSpaces);
-  if (begin == std::string::npos) return failure(400, "BadRequest", path + ": has no token");
-  return text->substr(begin, text->find_last_not_of(kSpaces) + 1 - begin);
+  const auto token = trim(*text);
+  if (token.empty()) return failure(400, "BadRequest", path + ": has no token");
+  return std::string(token);
 }
 
 Result<WebhookKubeconfig> load_webhook_kubeconfig(const std::string& path) {

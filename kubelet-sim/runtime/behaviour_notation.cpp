@@ -12,16 +12,10 @@ namespace {
 constexpr int kMaxRepeats = 100;
 constexpr std::size_t kMaxEntries = 1000;
 
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
-}
-
 std::vector<std::string_view> parts_of(std::string_view text, char at) {
   std::vector<std::string_view> parts;
   for (auto part : split(text, at)) {
-    if (part = trimmed(part); !part.empty()) parts.push_back(part);
+    if (part = trim(part, " "); !part.empty()) parts.push_back(part);
   }
   return parts;
 }
@@ -38,7 +32,7 @@ std::optional<std::vector<T>> parse_attempts(std::string_view text,
       if (auto count = parse_number<int>(entry.substr(space + 2))) {
         if (*count < 1 || *count > kMaxRepeats) return std::nullopt;
         times = *count;
-        entry = trimmed(entry.substr(0, space));
+        entry = trim(entry.substr(0, space), " ");
       }
     }
     auto one = parse_one(entry);
@@ -83,7 +77,7 @@ std::optional<TimedExit> parse_timed_exit(std::string_view text) {
 std::optional<RunBehaviour> parse_run(std::string_view text) {
   RunBehaviour run;
   if (text.ends_with(" oom")) {
-    run.exit_after = parse_go_duration(trimmed(text.substr(0, text.size() - 4)));
+    run.exit_after = parse_go_duration(trim(text.substr(0, text.size() - 4), " "));
     run.is_oom = true;
     run.exit_code = 137;
     return run.exit_after ? std::optional(run) : std::nullopt;
@@ -97,7 +91,7 @@ std::optional<RunBehaviour> parse_run(std::string_view text) {
 
 std::optional<StopBehaviour> parse_stop(std::string_view text) {
   StopBehaviour stop;
-  stop.ignores_sigterm = trimmed(text) == "ignore";
+  stop.ignores_sigterm = trim(text, " ") == "ignore";
   if (stop.ignores_sigterm) return stop;
   auto exit = parse_timed_exit(text);
   if (!exit || !exit->after) return std::nullopt;
@@ -125,7 +119,7 @@ std::optional<ProbeScript> parse_probe(std::string_view text) {
   constexpr std::array kWords = {std::pair("fail", Kind::kFails), std::pair("hang", Kind::kHangs),
                                  std::pair("closed", Kind::kRefuses)};
   ProbeScript script;
-  text = trimmed(text);
+  text = trim(text, " ");
   if (text == "ok") return script;
   std::string_view word = text.substr(0, text.find(' '));
   auto found = std::ranges::find(kWords, word, [](const auto& one) { return std::string_view(one.first); });
@@ -140,8 +134,8 @@ std::optional<ProbeScript> parse_probe(std::string_view text) {
   for (auto one : spans) {
     auto dash = one.find('-');
     if (dash == std::string_view::npos) return std::nullopt;
-    auto from = parse_go_duration(trimmed(one.substr(0, dash)));
-    auto rest = trimmed(one.substr(dash + 1));
+    auto from = parse_go_duration(trim(one.substr(0, dash), " "));
+    auto rest = trim(one.substr(dash + 1), " ");
     auto to = rest.empty() ? std::optional(Duration::max()) : parse_go_duration(rest);
     if (!from || !to) return std::nullopt;
     span.from = *from;

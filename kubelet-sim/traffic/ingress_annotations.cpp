@@ -12,12 +12,6 @@
 namespace kubeloop::kubelet_sim::traffic {
 namespace {
 
-std::string_view without_outer_spaces(std::string_view text) {
-  while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  return text;
-}
-
 int nginx_number(const api::Ingress& ingress, std::string_view name) {
   return parse_number<int>(nginx_annotation(ingress, name)).value_or(0);
 }
@@ -42,7 +36,7 @@ std::optional<IngressRoute> redirect_by_annotation(const api::Ingress& ingress, 
 // `ranges`: addresses and networks, with commas between them.
 bool is_in_source_ranges(const std::string& ip, const std::string& ranges) {
   return std::ranges::any_of(split(ranges, ','), [&](std::string_view one) {
-    one = without_outer_spaces(one);
+    one = trim(one);
     return one == ip || is_in_network(ip, one);
   });
 }
@@ -50,7 +44,7 @@ bool is_in_source_ranges(const std::string& ip, const std::string& ranges) {
 std::string_view cookie_value(const http::Headers& headers, const std::string& name) {
   for (const auto header : headers.all("Cookie")) {
     for (auto cookie : split(header, ';')) {
-      cookie = without_outer_spaces(cookie);
+      cookie = trim(cookie);
       if (cookie.starts_with(name + "=")) return cookie.substr(name.size() + 1);
     }
   }
@@ -76,7 +70,7 @@ std::optional<bool> header_asks_for_canary(const api::Ingress& canary, const std
 std::string nginx_annotation(const api::Ingress& ingress, std::string_view name) {
   const auto& annotations = ingress.metadata.annotations;
   const auto found = annotations.find(concatenated({api::kNginxAnnotationPrefix, name}));
-  return found == annotations.end() ? "" : std::string(without_outer_spaces(found->second));
+  return found == annotations.end() ? "" : std::string(trim(found->second));
 }
 
 bool nginx_flag(const api::Ingress& ingress, std::string_view name, bool otherwise) {

@@ -150,8 +150,7 @@ class PathParser {
   bool add_union(std::string_view inside) {
     Step& step = add(Step::Kind::kUnion);
     for (auto part : split(inside, ',')) {
-      while (part.starts_with(' ')) part.remove_prefix(1);
-      while (part.ends_with(' ')) part.remove_suffix(1);
+      part = trim(part, " ");
       if (!PathParser(concatenated({"[", part, "]"}), nesting_ + 1, step.parts.emplace_back()).run()) return false;
     }
     return true;

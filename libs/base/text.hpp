@@ -23,6 +23,15 @@ constexpr bool is_space(char c) {
 
 std::string to_lower(std::string_view text);
 
+// `text` without leading and trailing `characters`, by default those of is_space(). Points into `text`.
+constexpr std::string_view trim(std::string_view text, std::string_view characters = " \t\r\n") {
+  while (!text.empty() && characters.contains(text.front())) text.remove_prefix(1);
+  while (!text.empty() && characters.contains(text.back())) text.remove_suffix(1);
+  return text;
+}
+// The ASCII characters that Go's strings.TrimSpace removes.
+constexpr std::string_view kGoSpaces = " \t\n\v\f\r";
+
 // The parts one after the other, several times faster than with + or fmt::format.
 std::string concatenated(std::initializer_list<std::string_view> parts);
 // The separator that belongs before `part`, unless that is empty.

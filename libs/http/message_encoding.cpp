@@ -9,6 +9,8 @@
 #include <charconv>
 #include <stdexcept>
 
+#include "libs/base/text.hpp"
+
 namespace kubeloop::http {
 
 namespace {
@@ -29,18 +31,12 @@ void append_clean(std::string& out, std::string_view text) {
   std::replace_if(out.end() - std::ssize(text), out.end(), ends_line, ' ');
 }
 
-std::string_view trim(std::string_view text) {
-  while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
-  while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
-  return text;
-}
-
 // Removes and returns the part of `rest` before the next `separator`.
 std::string_view next_part(std::string_view& rest, char separator) {
   auto end = rest.find(separator);
   std::string_view part = rest.substr(0, end);
   rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + 1);
-  return trim(part);
+  return trim(part, " \t");
 }
 
 // Whether the parameters refuse the encoding, as in "gzip;q=0.000".

@@ -67,8 +67,7 @@ std::vector<std::string_view> offered_protocols(const Headers& headers, std::str
   std::vector<std::string_view> offered;
   for (const auto list : headers.all(field)) {
     for (auto name : split(list, ',')) {
-      while (!name.empty() && is_space(name.front())) name.remove_prefix(1);
-      while (!name.empty() && is_space(name.back())) name.remove_suffix(1);
+      name = trim(name);
       if (!name.empty()) offered.push_back(name);
     }
   }

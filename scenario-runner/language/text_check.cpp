@@ -19,13 +19,6 @@ constexpr std::size_t kMaxCommandShown = 120;
 constexpr std::size_t kMaxQuotedBytes = 300;
 constexpr std::size_t kLongTextBytes = 8192;
 
-// Without newlines at the beginning and the end.
-std::string_view trimmed(std::string_view text) {
-  while (text.ends_with('\n')) text.remove_suffix(1);
-  while (text.starts_with('\n')) text.remove_prefix(1);
-  return text;
-}
-
 std::string in_quotes(std::string_view text) {
   return json(text).dump(-1, ' ', false, json::error_handler_t::replace);
 }
@@ -40,7 +33,8 @@ bool has_match(std::string_view text, const Pattern& pattern) {
 }  // namespace
 
 std::string check_text(const TextCheck& check, const std::string& text, const std::string& name) {
-  if (check.equals && trimmed(text) != trimmed(*check.equals)) return name + " is not " + in_quotes(*check.equals);
+  if (check.equals && trim(text, "\n") != trim(*check.equals, "\n"))
+    return name + " is not " + in_quotes(*check.equals);
   for (const auto& part : check.contains) {
     if (!text.contains(part)) return name + " does not contain " + in_quotes(part);
   }
@@ -79,7 +73,7 @@ std::string describe(const CommandCheck& check) {
 }
 
 std::string end_of_text(std::string_view text, std::size_t bytes) {
-  text = trimmed(text);
+  text = trim(text, "\n");
   bool is_cut = text.size() > bytes;
   if (is_cut) text.remove_prefix(text.size() - bytes);
   return (is_cut ? "..." : "") + json::parse(in_quotes(text)).get<std::string>();

@@ -9,6 +9,12 @@
 namespace kubeloop {
 namespace {
 
+TEST_CASE("trim removes only the given characters, and only at the ends") {
+  CHECK(std::string(trim("\t a b\v\r\n")) == "a b\v");
+  CHECK(std::string(trim("\fa\v", kGoSpaces)) == "a");
+  CHECK(trim("  ").empty());
+}
+
 TEST_CASE("numbers are parsed as by strtoll, apart from leading spaces and plus signs") {
   for (const std::string sign : {"", "-", "+", "+-", "++", " "}) {
     for (const char* rest : {"", "0", "010", "7x", "7 ", "1.5", "9223372036854775807", "9223372036854775808"}) {

@@ -5,6 +5,7 @@
 
 #include "apiserver/kinds/strategies/expression_rules.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -24,7 +25,7 @@ PolicyJudgement failed_judgement(std::string message) {
 std::string usable_policy_message(const cel::Value& value) {
   constexpr std::size_t kMaxMessageBytes = 5 * 1024;
   if (!value.is(cel::Kind::kString)) return "";
-  const auto text = without_blanks(value.as_string());
+  const auto text = trim(value.as_string(), kGoSpaces);
   return text.size() > kMaxMessageBytes || text.contains('\n') ? "" : std::string(text);
 }
 
@@ -59,7 +60,7 @@ void add_policy_annotations(const CompiledPolicy& policy, ExpressionRun& run, Po
     if (value.is_error()) {
       judgement.annotation_errors.emplace_back(value.as_string());
     } else if (value.is(cel::Kind::kString)) {
-      const auto text = without_blanks(value.as_string());
+      const auto text = trim(value.as_string(), kGoSpaces);
       if (!text.empty()) judgement.annotations.emplace_back(key, text.substr(0, kMaxAnnotationBytes));
     } else if (!value.is(cel::Kind::kNull)) {
       judgement.annotation_errors.push_back(
@@ -106,8 +107,8 @@ CompiledPolicy::CompiledPolicy(const Json& policy) : name(text_at(member(policy,
     if (const auto& message = text_at(given, "messageExpression"); !message.empty()) {
       validation.message_expression = noted(compiler.compile(message, Purpose::kMessage));
     }
-    validation.message = without_blanks(text_at(given, "message"));
-    if (validation.message.empty()) validation.message = fmt::format("failed expression: {}", without_blanks(text));
+    validation.message = trim(text_at(given, "message"), kGoSpaces);
+    if (validation.message.empty()) validation.message = fmt::format("failed expression: {}", trim(text, kGoSpaces));
     validation.reason = text_at(given, "reason").empty() ? "Invalid" : text_at(given, "reason");
     validations.push_back(std::move(validation));
   }

@@ -9,6 +9,7 @@
 #include "libs/api/status.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
@@ -57,9 +58,7 @@ std::string message_of_code(int code, std::string_view content_type, std::string
   }
   std::string text = "unknown";
   if (content_type.empty() || content_type.starts_with("text/")) {
-    text = body.substr(0, kMaxQuotedBytes);
-    text.erase(text.find_last_not_of(kBlanks) + 1);
-    text.erase(0, text.find_first_not_of(kBlanks));
+    text = trim(body.substr(0, kMaxQuotedBytes), kBlanks);
   }
   if (code == 406 && (text.empty() || text == "unknown")) {
     return "the server was unable to respond with a content type that the client supports";

@@ -7,6 +7,7 @@
 
 #include "apiserver/kinds/printers/cells.hpp"
 #include "apiserver/kinds/printers/table.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -55,13 +56,6 @@ std::string source(const json& event) {
   return instance.empty() ? component : component + ", " + instance;
 }
 
-std::string trimmed(std::string text) {
-  constexpr const char* kSpaces = " \t\r\n\v\f";
-  auto first = text.find_first_not_of(kSpaces);
-  if (first == std::string::npos) return "";
-  return text.substr(first, text.find_last_not_of(kSpaces) - first + 1);
-}
-
 TableRow print_event(const json& event, WallTime now) {
   std::string first = either_text(event, "firstTimestamp", "deprecatedFirstTimestamp");
   if (first.empty()) first = cells::text(event, {"eventTime"});
@@ -82,7 +76,7 @@ TableRow print_event(const json& event, WallTime now) {
   row.push_back(target(event));
   row.push_back(cells::text(either(event, "involvedObject", "regarding"), {"fieldPath"}));
   row.push_back(source(event));
-  row.push_back(trimmed(either_text(event, "message", "note")));
+  row.push_back(std::string(trim(either_text(event, "message", "note"), kGoSpaces)));
   row.push_back(cells::since(first, now));
   row.push_back(count);
   row.push_back(cells::name(event));

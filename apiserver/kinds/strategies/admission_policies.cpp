@@ -96,7 +96,7 @@ void check_policy_message(const api::FieldValue& message, api::Findings& finding
   if (text.empty()) return;
   if (is_blank(text)) {
     findings.errors.push_back(field::invalid(message.path(), text, "must be non-empty if specified"));
-  } else if (without_blanks(text).find_first_of("\r\n") != std::string::npos) {
+  } else if (trim(text, kGoSpaces).find_first_of("\r\n") != std::string::npos) {
     findings.errors.push_back(field::invalid(message.path(), text, "must not contain line breaks"));
   }
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "libs/admission/compiler.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -20,7 +21,7 @@ void add_compile_error(const admission::Expression& expression, const std::strin
 // Whether there is something to compile. The schema's rules refuse "", but not blanks.
 bool has_expression(const std::string& text, const std::string& path, std::string_view lack, FieldErrors& errors) {
   if (errors.size() >= api::field::kEnoughErrors || text.empty()) return false;
-  if (!without_blanks(text).empty()) return true;
+  if (!trim(text, kGoSpaces).empty()) return true;
   errors.push_back(api::field::required(path, lack));
   return false;
 }
@@ -32,7 +33,7 @@ void check_match_conditions(const admission::Compiler& compiler, const Json& own
     const auto path = fmt::format("{}.matchConditions[{}].expression", owner_path, i);
     const auto& text = text_at(conditions[i], "expression");
     if (!has_expression(text, path, "", errors)) continue;
-    const auto expression = compiler.compile(without_blanks(text), Purpose::kCondition);
+    const auto expression = compiler.compile(trim(text, kGoSpaces), Purpose::kCondition);
     add_compile_error(expression, expression.text, path, errors);
   }
 }
@@ -45,7 +46,7 @@ void check_policy_validation(const admission::Compiler& compiler, const Json& va
   }
   const auto& message = text_at(validation, "messageExpression");
   if (message.empty()) return;
-  if (without_blanks(message).empty()) {
+  if (trim(message, kGoSpaces).empty()) {
     errors.push_back(api::field::invalid(path + ".messageExpression", message, "must be non-empty if specified"));
   } else {
     add_compile_error(compiler.compile(message, Purpose::kMessage), message, path + ".messageExpression", errors);
@@ -56,10 +57,10 @@ void check_annotation_value(const admission::Compiler& compiler, const std::stri
                             FieldErrors& errors) {
   constexpr std::size_t kMaxBytes = 5 * 1024;
   if (!has_expression(text, path, "valueExpression is not specified", errors)) return;
-  if (without_blanks(text).size() > kMaxBytes) {
+  if (trim(text, kGoSpaces).size() > kMaxBytes) {
     errors.push_back(api::field::required(path, fmt::format("must not exceed {} bytes in length", kMaxBytes)));
   } else {
-    add_compile_error(compiler.compile(without_blanks(text), Purpose::kAnnotation), text, path, errors);
+    add_compile_error(compiler.compile(trim(text, kGoSpaces), Purpose::kAnnotation), text, path, errors);
   }
 }
 
@@ -112,12 +113,6 @@ void check_policy_expressions(const Json& spec, bool checks_conditions, FieldErr
 StatusCause expression_error(const std::string& path, const std::string& expression, const std::string& problem) {
   if (!problem.starts_with("program instantiation failed")) return api::field::invalid(path, expression, problem);
   return {.reason = "InternalError", .message = "Internal error: " + problem, .field = path};
-}
-
-std::string_view without_blanks(std::string_view text) {
-  constexpr std::string_view kBlanks = " \t\n\v\f\r";
-  const auto first = text.find_first_not_of(kBlanks);
-  return first == std::string_view::npos ? "" : text.substr(first, text.find_last_not_of(kBlanks) + 1 - first);
 }
 
 void validate_policy_expressions(const Json& policy, FieldErrors& errors) {

@@ -17,7 +17,5 @@ void validate_changed_device_expressions(const Json& object, const Json& old, Fi
 
 // The error for an expression that does not compile, for the reason `problem`.
 StatusCause expression_error(const std::string& path, const std::string& expression, const std::string& problem);
-// The text without the white space around it.
-std::string_view without_blanks(std::string_view text);
 
 }  // namespace kubeloop::apiserver

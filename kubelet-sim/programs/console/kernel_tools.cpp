@@ -76,12 +76,6 @@ void add_setting_files(File& folder, const std::weak_ptr<NetworkNamespace>& netw
   }
 }
 
-std::string trimmed_setting(std::string_view text) {
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-  return std::string(text);
-}
-
 struct Sysctl {
   Shell& shell;
   CommandLine options;
@@ -89,12 +83,12 @@ struct Sysctl {
   // `setting` is "NAME" or "NAME=VALUE".
   int apply(std::string_view setting, bool ignores_errors) {
     const auto equals = setting.find('=');
-    const std::string name = trimmed_setting(setting.substr(0, equals));
+    const std::string name(trim(setting.substr(0, equals)));
     const std::string path = path_below("/proc/sys", replace_all(name, ".", "/"));
     const auto file = shell.find_file(path);
     if (!file) return ignores_errors ? 0 : shell.fail(fmt::format("sysctl: cannot stat {}: {}", path, kNoSuchFile));
     if (equals == setting.npos) return show(path), 0;
-    const std::string value = trimmed_setting(setting.substr(equals + 1));
+    const std::string value(trim(setting.substr(equals + 1)));
     if (!is_root(shell)) return shell.fail(fmt::format("sysctl: permission denied on key \"{}\"", name));
     const bool is_valid = name == "kernel.hostname" || value.find_first_not_of("-0123456789 \t") == std::string::npos;
     if (value.empty() || !is_valid || file->is_folder())
@@ -119,7 +113,7 @@ struct Sysctl {
     int code = 0, number = 0;
     for (auto row : split(text, '\n')) {
       ++number;
-      const std::string line = trimmed_setting(row);
+      const std::string line(trim(row));
       if (!shell.take_step() || line.empty() || line[0] == '#' || line[0] == ';') continue;
       const bool is_optional = line[0] == '-';
       code |= line.contains('=')

@@ -15,12 +15,6 @@ constexpr std::size_t kMaxOpensslInputBytes = 1 << 20, kMaxOpensslWords = 200, k
 // OpenSSL computes on the event loop. Each run is charged about ten times that, so that a loop leaves time for others.
 constexpr Duration kOpensslCost = 20ms, kRsaKeyPause = 500ms, kLongRsaKeyPause = 5s;
 
-std::string without_blanks_around(std::string_view text) {
-  while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  return std::string(text);
-}
-
 }  // namespace
 
 OpensslRun::OpensslRun(Shell& in, const Words& line, std::string_view known) : shell(in) {
@@ -111,15 +105,14 @@ std::string OpensslRun::make_key(const std::string& kind, std::int64_t bits) con
 OpensslConfiguration::OpensslConfiguration(std::string_view text) {
   std::string section;
   for (const auto whole : split(text, '\n')) {
-    const std::string line = without_blanks_around(whole.substr(0, whole.find('#')));
+    const std::string line(trim(whole.substr(0, whole.find('#'))));
     const auto equals = line.find('=');
     if (line.starts_with('[')) {
-      section = without_blanks_around(line.substr(1, line.find(']') - 1));
+      section = trim(line.substr(1, line.find(']') - 1));
       sections_[section];
     } else if (equals != std::string::npos) {
       if (sections_[section].size() == kMaxSectionEntries) give_up("kubeloop: a section has more than 200 entries");
-      sections_[section].emplace_back(without_blanks_around(line.substr(0, equals)),
-                                      without_blanks_around(line.substr(equals + 1)));
+      sections_[section].emplace_back(trim(line.substr(0, equals)), trim(line.substr(equals + 1)));
     }
   }
 }

@@ -4,6 +4,7 @@
 
 #include "kubelet-sim/programs/kubectl/invocation.hpp"
 #include "libs/api/json_path.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
@@ -50,8 +51,7 @@ std::vector<TemplatePart> take_template_parts(std::string_view& rest, int depth)
     const auto end = closing_brace(rest);
     auto action = rest.substr(1, end - 1);
     rest.remove_prefix(end + 1);
-    while (action.starts_with(' ')) action.remove_prefix(1);
-    while (action.ends_with(' ')) action.remove_suffix(1);
+    action = trim(action, " ");
     if (action == "end" && depth > 0) break;
     const bool is_range = action.starts_with("range ");
     parts.push_back(template_path(action.substr(is_range ? 6 : 0)));

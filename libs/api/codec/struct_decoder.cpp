@@ -16,6 +16,7 @@
 #include "libs/api/schema/either.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -399,9 +400,7 @@ class StructDecoder {
     if (node.kind == Kind::kInteger) {
       text = std::to_string(node.integer);
     } else if (node.kind == Kind::kString || node.kind == Kind::kNumber) {
-      text = std::move(node.text);
-      const auto start = text.find_first_not_of(" \t\n\r");
-      text = start == std::string::npos ? "" : text.substr(start, text.find_last_not_of(" \t\n\r") - start + 1);
+      text = trim(node.text);
     } else {
       text = json_kind_name(node);
     }

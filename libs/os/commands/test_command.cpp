@@ -156,9 +156,7 @@ class Condition {
 
   std::int64_t number(const std::string& word) {
     if (is_double()) return shell_.calculated(word);
-    auto text = std::string_view(word);
-    while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-    while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
+    auto text = trim(word);
     if (text.starts_with('+')) text.remove_prefix(1);
     std::int64_t value = 0;
     bool is_whole = std::from_chars(text.data(), text.data() + text.size(), value).ptr == text.data() + text.size();

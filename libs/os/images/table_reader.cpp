@@ -14,12 +14,6 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-std::string_view stripped(std::string_view text) {
-  while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  return text;
-}
-
 std::vector<std::string_view> table_words(std::string_view text) {
   auto words = split(text, ' ');
   std::erase(words, std::string_view());
@@ -45,7 +39,7 @@ class TableReader {
     int number = 0;
     for (auto line : split(table.text, '\n')) {
       ++number;
-      std::string error = stripped(line).empty() || line.starts_with('#') ? "" : read_line(line);
+      std::string error = trim(line).empty() || line.starts_with('#') ? "" : read_line(line);
       if (!error.empty()) out_.errors.push_back(fmt::format("{}:{}: {}", table.name, number, error));
     }
   }
@@ -89,7 +83,7 @@ class TableReader {
       out_.mirrors.emplace_back(names[0], names[1]);
       return "";
     }
-    return line.starts_with(' ') ? read_need(stripped(line)) : read_image(line);
+    return line.starts_with(' ') ? read_need(trim(line)) : read_image(line);
   }
 
   std::string read_system(const std::vector<std::string_view>& names) {
@@ -130,7 +124,7 @@ class TableReader {
     auto columns = split(line, '|');
     if (columns.size() < 3 || columns.size() > 7) return "an image has three to seven columns";
     columns.resize(7);
-    for (auto& column : columns) column = stripped(column);
+    for (auto& column : columns) column = trim(column);
     KnownImage image;
     auto names = table_words(columns[0]);
     image.name = names.front();

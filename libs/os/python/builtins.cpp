@@ -24,8 +24,7 @@ std::optional<Number> whole_text_as(std::string_view text, Base... base) {
 
 // Without spaces around it, a plus sign and underscores.
 std::string bare_number(std::string text) {
-  text.erase(0, text.find_first_not_of(" \t\r\n"));
-  text.erase(text.find_last_not_of(" \t\r\n") + 1);
+  text = std::string(trim(text));
   if (text.starts_with('+')) text.erase(0, 1);
   if (!text.starts_with('_') && !text.ends_with('_')) std::erase(text, '_');
   return text;

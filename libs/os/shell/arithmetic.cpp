@@ -215,8 +215,7 @@ class Expression {
       if (base >= 2 && base <= 36)
         return std::strtoll(std::string(word.substr(sign + 1)).c_str(), nullptr, static_cast<int>(base));
     }
-    while (!word.empty() && is_space(word.front())) word.remove_prefix(1);
-    while (!word.empty() && is_space(word.back())) word.remove_suffix(1);
+    word = trim(word);
     auto digits = word;
     bool is_negative = digits.starts_with('-');
     if (is_negative || digits.starts_with('+')) digits.remove_prefix(1);

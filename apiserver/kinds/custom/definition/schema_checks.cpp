@@ -136,9 +136,9 @@ void check_merge_types(const FieldValue& at, FieldErrors& errors) {
 }
 
 void check_rule_texts(const FieldValue& at, FieldErrors& errors) {
-  const auto rule = without_margins(text_at(*at.value, "rule"));
+  const auto rule = trim(text_at(*at.value, "rule"), kGoSpaces);
   const auto& given = text_at(*at.value, "message");
-  const auto message = without_margins(given);
+  const auto message = trim(given, kGoSpaces);
   if (rule.empty()) {
     errors.push_back(field::required(at.path("rule"), "rule is not specified"));
   } else if (!given.empty() && message.empty()) {
@@ -149,7 +149,7 @@ void check_rule_texts(const FieldValue& at, FieldErrors& errors) {
     errors.push_back(field::required(at.path("message"), "message must be specified if rule contains line breaks"));
   }
   const auto& expression = text_at(*at.value, "messageExpression");
-  if (!expression.empty() && without_margins(expression).empty()) {
+  if (!expression.empty() && trim(expression, kGoSpaces).empty()) {
     errors.push_back(field::required(at.path("messageExpression"), "messageExpression must be non-empty if specified"));
   }
   if (at.value->contains("reason")) {
@@ -163,7 +163,7 @@ void check_rule_path(const FieldValue& at, const Json& schema, FieldErrors& erro
   const auto& path = text_at(*at.value, "fieldPath");
   if (path.empty()) return;
   auto refuse = [&](std::string_view why) { errors.push_back(field::invalid(at.path("fieldPath"), path, why)); };
-  if (without_margins(path).empty()) refuse("must be non-empty if specified");
+  if (trim(path, kGoSpaces).empty()) refuse("must be non-empty if specified");
   if (has_line_breaks(path)) refuse("must not contain line breaks");
   if (!find_field(path, schema, Brackets::kAllowed) && find_unsupported(schema).empty()) refuse("must be a valid path");
 }
@@ -254,13 +254,6 @@ class KeywordChecker {
 };
 
 }  // namespace
-
-// A write of the status is validated by the schema of `status` alone, so the root must not say anything about it.
-std::string_view without_margins(std::string_view text) {
-  constexpr std::string_view kSpaces = " \t\n\v\f\r";
-  text.remove_prefix(std::min(text.find_first_not_of(kSpaces), text.size()));
-  return text.substr(0, text.find_last_not_of(kSpaces) + 1);
-}
 
 void check_root_with_status(const Json& schema, const std::string& path, FieldErrors& errors) {
   static constexpr std::array<std::string_view, 22> kAllowed{"description",

@@ -15,12 +15,6 @@ namespace {
 namespace form = service_form;
 namespace field = api::field;
 
-std::string_view without_padding(std::string_view text) {
-  while (!text.empty() && is_space(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  return text;
-}
-
 void validate_node_ports(const Json& spec, FieldErrors& errors) {
   const auto& ports = form::ports(spec);
   if (form::type(spec) == "ClusterIP") {
@@ -66,11 +60,11 @@ void check_source_ranges(const api::FieldValue& at, api::Findings& findings) {
     findings.errors.push_back(field::forbidden(path, "may only be used when `type` is 'LoadBalancer'"));
   }
   auto ranges = form::texts(*at.value);
-  if (const auto listed = without_padding(text_at(annotations, kAnnotation)); !is_field && !listed.empty()) {
+  if (const auto listed = trim(text_at(annotations, kAnnotation)); !is_field && !listed.empty()) {
     for (const auto range : split(listed, ',')) ranges.emplace_back(range);
   }
   for (std::size_t i = 0; i < ranges.size() && findings.errors.size() < field::kEnoughErrors; ++i) {
-    const std::string range(without_padding(ranges[i]));
+    const std::string range(trim(ranges[i]));
     add_errors(findings.errors, is_field ? indexed(path, i) : path, range,
                api::check_cidr(api::without_leading_zeros(range)));
   }
