@@ -1,8 +1,12 @@
-// Implements to_lower(), concatenated(), split() and read_text_file().
+// Implements to_lower(), concatenated(), split(), aligned_rows() and read_text_file().
 #include "libs/base/text.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <map>
 
 namespace kubeloop {
 
@@ -30,6 +34,19 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
     if (end == text.npos) return parts;
     text.remove_prefix(end + 1);
   }
+}
+
+std::string aligned_rows(const std::vector<std::vector<std::string>>& rows) {
+  std::map<std::size_t, std::size_t> widths;
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
+  }
+  std::string text;
+  for (const auto& row : rows) {
+    for (std::size_t i = 0; i + 1 < row.size(); ++i) text += fmt::format("{:{}}   ", row[i], widths[i]);
+    text += row.empty() ? "\n" : row.back() + "\n";
+  }
+  return text;
 }
 
 Result<std::string> read_text_file(const std::string& path) {

@@ -49,6 +49,9 @@ constexpr std::uint64_t fnv1a(std::string_view text, std::uint64_t hash = kFnvSt
 // The parts between separators, including empty ones; they point into `text`.
 std::vector<std::string_view> split(std::string_view text, char separator);
 
+// One line for each row, with left-aligned columns that are three spaces apart.
+std::string aligned_rows(const std::vector<std::vector<std::string>>& rows);
+
 // The decimal number that is all of `text`; nothing if it is none or does not fit. A "+" or a space is not accepted.
 template <typename Number>
 std::optional<Number> parse_number(std::string_view text) {

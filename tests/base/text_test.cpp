@@ -9,6 +9,10 @@
 namespace kubeloop {
 namespace {
 
+TEST_CASE("aligned rows pad every cell but the last") {
+  CHECK(aligned_rows({{"NAME", "UP", "AGE"}, {"a", "yes", "1s"}, {}}) == "NAME   UP    AGE\na      yes   1s\n\n");
+}
+
 TEST_CASE("trim removes only the given characters, and only at the ends") {
   CHECK(std::string(trim("\t a b\v\r\n")) == "a b\v");
   CHECK(std::string(trim("\fa\v", kGoSpaces)) == "a");

@@ -42,19 +42,6 @@ CommandLine read_node_options(const Words& line, std::string_view with_value, Lo
   return CommandLine(words, with_value);
 }
 
-std::string aligned_rows(const std::vector<Words>& rows) {
-  std::map<std::size_t, std::size_t> widths;
-  for (const auto& row : rows) {
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
-  }
-  std::string text;
-  for (const auto& row : rows) {
-    for (std::size_t i = 0; i + 1 < row.size(); ++i) text += fmt::format("{:{}}   ", row[i], widths[i]);
-    text += row.back() + "\n";
-  }
-  return text;
-}
-
 std::string service_name(std::string unit) {
   if (unit.ends_with(".service")) unit.resize(unit.rfind('.'));
   return unit;

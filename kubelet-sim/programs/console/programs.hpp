@@ -24,9 +24,6 @@ NodeProgram run_service, run_daemon_by_hand;
 using LongOptions = std::initializer_list<std::pair<std::string_view, char>>;
 CommandLine read_node_options(const Words& line, std::string_view with_value, LongOptions long_options);
 
-// Pads each cell to the width of its column. All rows must have the same length.
-std::string aligned_rows(const std::vector<Words>& rows);
-
 // "kubelet.service" and "kubelet" -> "kubelet".
 std::string service_name(std::string unit);
 

@@ -8,6 +8,7 @@
 #include "libs/base/crypto/aes.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 namespace {

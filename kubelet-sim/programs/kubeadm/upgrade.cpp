@@ -7,6 +7,7 @@
 #include "kubelet-sim/programs/kubeadm/objects.hpp"
 #include "kubelet-sim/programs/kubeadm/static_pods.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 namespace {

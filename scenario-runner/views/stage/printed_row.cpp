@@ -7,6 +7,7 @@
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/language/kubectl_table.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
 
@@ -60,14 +61,10 @@ PrintedRow printed_row(const ObjectParts& name, const json& object, const json& 
 }
 
 std::string kubectl_get_text(const ObjectParts& name, const PrintedRow& row) {
-  std::string headings, cells;
-  for (std::size_t i = 0; i < row.cells.size(); ++i) {
-    const bool is_last = i + 1 == row.cells.size();
-    const std::size_t width = is_last ? 0 : std::max(row.columns[i].size(), row.cells[i].size()) + 3;
-    headings += fmt::format("{:<{}}", row.columns[i], width);
-    cells += fmt::format("{:<{}}", row.cells[i], width);
-  }
-  return fmt::format("{}\n{}\n{}", get_command(name), headings, cells);
+  const std::vector<std::string> headings(row.columns.begin(), row.columns.begin() + std::ssize(row.cells));
+  std::string text = get_command(name) + "\n" + aligned_rows({headings, row.cells});
+  text.pop_back();  // the last newline
+  return text;
 }
 
 std::string kubectl_miss_text(const ObjectParts& name) {
