@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
@@ -22,15 +23,10 @@ std::optional<std::uint32_t> parse_range_number(std::string_view text, std::uint
 }  // namespace
 
 std::optional<std::uint32_t> parse_ipv4(std::string_view text) {
+  const auto ip = api::parse_ip(text);
+  if (!ip || !ip->is_v4 || text.contains('\0')) return std::nullopt;
   std::uint32_t address = 0;
-  for (int part = 0; part < 4; ++part) {
-    auto dot = part == 3 ? text.size() : text.find('.');
-    if (dot == std::string_view::npos) return std::nullopt;
-    auto byte = parse_range_number(text.substr(0, dot), 255);
-    if (!byte) return std::nullopt;
-    address = address << 8 | *byte;
-    text.remove_prefix(part == 3 ? dot : dot + 1);
-  }
+  for (std::size_t i = 0; i < 4; ++i) address = address << 8 | ip->bytes[i];
   return address;
 }
 
