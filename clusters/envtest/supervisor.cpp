@@ -8,14 +8,13 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "clusters/envtest/plan.hpp"
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/crypto/certificates.hpp"
-#include "libs/base/crypto/encoding.hpp"
 #include "libs/base/user_file.hpp"
 
 namespace kubeloop::simulator {
@@ -27,13 +26,11 @@ constexpr int kMostComponentStarts = 5;  // a start fails if another process has
 
 // The suite does not say who has signed the hub's certificate, so the components cannot check it.
 std::string unverified_kubeconfig(const std::string& server, const crypto::Credential& user) {
-  nlohmann::json config = {{"apiVersion", "v1"}, {"kind", "Config"}, {"current-context", "envtest"}};
-  for (const char* list : {"clusters", "users", "contexts"}) config[list][0]["name"] = "envtest";
-  config["clusters"][0]["cluster"] = {{"server", server}, {"insecure-skip-tls-verify", true}};
-  config["users"][0]["user"] = {{"client-certificate-data", crypto::base64_encode(user.certificate_pem)},
-                                {"client-key-data", crypto::base64_encode(user.key_pem)}};
-  config["contexts"][0]["context"] = {{"cluster", "envtest"}, {"user", "envtest"}};
-  return config.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
+  api::KubeConfig config{.server = server, .skips_tls_verify = true};
+  config.client_certificate_pem = user.certificate_pem;
+  config.client_key_pem = user.key_pem;
+  config.cluster_name = config.user_name = config.context_name = "envtest";
+  return api::write_kubeconfig(config);
 }
 
 // The suite keeps the key of its CA to itself, so the hub has to trust a second one.

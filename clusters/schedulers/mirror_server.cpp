@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
-#include <nlohmann/json.hpp>
 
 #include <map>
 #include <optional>
@@ -12,9 +11,8 @@
 
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
-#include "libs/api/codec/yaml.hpp"
+#include "libs/api/kubeconfig.hpp"
 #include "libs/base/crypto/certificates.hpp"
-#include "libs/base/crypto/encoding.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/server.hpp"
@@ -30,13 +28,7 @@ apiserver::HubOptions mirror_hub_options() {
 }
 
 std::string mirror_kubeconfig(int port, const std::string& ca_pem, const std::string& token) {
-  nlohmann::json config = {{"apiVersion", "v1"}, {"kind", "Config"}, {"current-context", "kubeloop"}};
-  config["clusters"][0]["name"] = config["users"][0]["name"] = config["contexts"][0]["name"] = "kubeloop";
-  config["clusters"][0]["cluster"] = {{"server", fmt::format("https://127.0.0.1:{}", port)},
-                                      {"certificate-authority-data", crypto::base64_encode(ca_pem)}};
-  config["users"][0]["user"]["token"] = token;
-  config["contexts"][0]["context"] = {{"cluster", "kubeloop"}, {"user", "kubeloop"}};
-  return api::to_yaml(config);
+  return api::write_kubeconfig({.server = fmt::format("https://127.0.0.1:{}", port), .ca_pem = ca_pem, .token = token});
 }
 
 template <class T>

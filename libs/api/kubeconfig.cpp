@@ -162,7 +162,9 @@ std::string write_kubeconfig(const KubeConfig& config) {
   json cluster = json::object();
   cluster["server"] = config.server;
   set_data(cluster, "certificate-authority-data", config.ca_pem);
+  if (config.skips_tls_verify) cluster["insecure-skip-tls-verify"] = true;
   json user = json::object();
+  if (!config.token.empty()) user["token"] = config.token;
   set_data(user, "client-certificate-data", config.client_certificate_pem);
   set_data(user, "client-key-data", config.client_key_pem);
   json context = json::object();

@@ -24,9 +24,8 @@ struct KubeConfig {
   std::string client_key_pem;
   std::string cluster_name, user_name, context_name;
   std::string namespace_;  // of the context
-  // These are read, but not written.
-  std::string token;  // a bearer token
-  std::string tls_server_name;
+  std::string token;       // a bearer token
+  std::string tls_server_name;  // read, but not written
   bool skips_tls_verify = false;
 };
 
