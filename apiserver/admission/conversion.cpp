@@ -3,11 +3,9 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 
 #include "apiserver/admission/webhooks/conversion_webhook.hpp"
 #include "apiserver/kinds/custom/schema/structural.hpp"
-#include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"
@@ -31,7 +29,7 @@ void make_whole_numbers_integers(Json& value) {
   } else if (value.is_number_float()) {
     const double number = value.get<double>();
     if (std::abs(number) < 0x1p63 && number == std::trunc(number)) value = static_cast<std::int64_t>(number);
-  } else if (value.is_number_unsigned() && value > std::uint64_t{std::numeric_limits<std::int64_t>::max()}) {
+  } else if (value.is_number_unsigned() && value > std::uint64_t{INT64_MAX}) {
     value = value.get<double>();
   }
 }

@@ -21,7 +21,7 @@
 namespace kubeloop::apiserver {
 
 class AdmissionPolicies;  // admission/policies/
-class Definitions;        // custom/definitions.hpp
+class Definitions;        // definitions.hpp
 class Metrics;            // metrics.hpp
 class RemoteApis;         // aggregation/remote_apis.hpp
 class Webhooks;           // admission/webhooks/

@@ -34,7 +34,7 @@ struct Endpoint {
   void from_stored(nlohmann::json& object) const;
 };
 
-// A custom kind counts as stored in its own version: custom/conversion.hpp converts at the edge of the store.
+// A custom kind counts as stored in its own version: admission/conversion.hpp converts at the edge of the store.
 Endpoint endpoint_of_custom(const api::KindInfo& kind);
 
 // 422. It names the object as it is after admission.

@@ -1,4 +1,4 @@
-// Helpers for the events of the hub's flow log (apiserver/request/flow_event.hpp), for the story and the reports: split an
+// Helpers for the events of the hub's flow log (flow_event.hpp), for the story and the reports: split an
 // object's name into its parts, show an event as a line of text, and recognise background writes. Also parses events
 // that the hub of another process sends as lines of JSON.
 #pragma once

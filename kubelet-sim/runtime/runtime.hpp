@@ -40,7 +40,8 @@ inline constexpr const char* kLoadedImagesAnnotation = "kubeloop.dev/images";
 class Runtime {
  public:
   // `clock` runs the processes of the containers.
-  Runtime(Clock& clock, const Programs& programs, Rng rng, Timings timings, ImageRules rules = {}, RuntimeLinks links = {});
+  Runtime(Clock& clock, const Programs& programs, Rng rng, Timings timings, ImageRules rules = {},
+          RuntimeLinks links = {});
   ~Runtime();
 
   // How the container behaves, from all sources (behaviour.hpp).

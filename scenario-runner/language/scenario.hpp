@@ -130,7 +130,7 @@ struct HealStep {
   Duration within{};
 };
 
-// An operation of a workload of scheduler_perf (simulator/perf/).
+// An operation of a workload of scheduler_perf (workload.hpp).
 struct PerfOperation;
 struct PerfStep {
   std::shared_ptr<const PerfOperation> operation;

@@ -59,7 +59,7 @@ struct VirtualRunOptions {
   scheduler::Steering steering;
   Observer* commit_observer = nullptr;               // like `observer`, but cheaper: it gets only the changes
   std::function<void(VirtualCluster&)> after_steps;  // may be null
-  // false: runs without the checkers of simulator/observe/; for benchmarks.
+  // false: runs without the checkers of clusters/observe/; for benchmarks.
   bool has_checkers = true;
   // The run is aborted as timed out when the virtual clock reaches this.
   Duration horizon = std::chrono::hours(24);

@@ -1,6 +1,6 @@
 // Runs the steps of a scenario against a cluster, one after the other, and returns the outcome of each. Also defines
 // the verdicts of runs, which are the exit codes of the command line. The same code runs in real and in virtual time;
-// simulator/run/ calls it.
+// scenario-runner/run/ calls it.
 #pragma once
 #include <algorithm>
 #include <functional>

@@ -91,8 +91,9 @@ TEST_CASE("number pool: a number that was taken twice must be released twice") {
 TEST_CASE("service addresses follow the stored services") {
   ServiceAddresses addresses(small_ranges(), Rng(1), Rng(2));
   count_addresses(addresses, change_of("a", R"({"clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1"],)"
-                                 R"("ports":[{"nodePort":30001},{"nodePort":30001},{"port":80}]})"));
-  count_addresses(addresses, change_of("b", R"({"clusterIP":"None","clusterIPs":["None"],"healthCheckNodePort":30002})"));
+                                            R"("ports":[{"nodePort":30001},{"nodePort":30001},{"port":80}]})"));
+  count_addresses(addresses,
+                  change_of("b", R"({"clusterIP":"None","clusterIPs":["None"],"healthCheckNodePort":30002})"));
   CHECK(addresses.taken_ips() == 1);
   CHECK(addresses.taken_ports() == 2);
   auto other = change_of("a", R"({"clusterIP":"10.0.0.2"})");
@@ -101,7 +102,8 @@ TEST_CASE("service addresses follow the stored services") {
   other.header = header;
   count_addresses(addresses, other);
   CHECK(addresses.taken_ports() == 2);
-  count_addresses(addresses, change_of("a", R"({"clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1"],"ports":[{"port":80}]})"));
+  count_addresses(addresses,
+                  change_of("a", R"({"clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1"],"ports":[{"port":80}]})"));
   CHECK(addresses.taken_ips() == 1);
   CHECK(addresses.taken_ports() == 1);
   count_addresses(addresses, change_of("a", "{}", Change::Kind::kDelete));

@@ -1,4 +1,4 @@
-// For tests: runs the pod state machine (kubelet-sim/lifecycle) alone, in virtual time, and records its actions, one
+// For tests: runs the pod state machine (kubelet/lifecycle/) alone, in virtual time, and records its actions, one
 // per line. The fixture stands in for the pod worker and the API server: a status write succeeds at once unless the
 // test sets fails_status_writes, and DELETE removes the pod.
 #pragma once
@@ -20,7 +20,9 @@ namespace kubeloop::kubelet_sim {
 class LifecycleBench {
  public:
   explicit LifecycleBench(api::Pod pod)
-      : runtime(loop, kAllPrograms, Rng(1), timings_without_jitter(), {}, links()), state(Rng(2)), pod_(std::move(pod)) {
+      : runtime(loop, kAllPrograms, Rng(1), timings_without_jitter(), {}, links()),
+        state(Rng(2)),
+        pod_(std::move(pod)) {
     timings = timings_without_jitter();
     if (pod_.metadata.name.empty()) pod_.metadata.name = "web";
     pod_.metadata.namespace_ = "default";

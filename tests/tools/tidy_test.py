@@ -46,6 +46,34 @@ class TidyTest(unittest.TestCase):
             with self.subTest(path=path, include=include):
                 self.expect(path, f"int a;\n#include {include}\n", f"{path}:2: include:")
 
+    def test_includes_against_the_inner_order(self):
+        for lower, upper in [("libs/os/kernel", "libs/os/shell"), ("apiserver/admission/webhooks", "apiserver/registry"),
+                             ("apiserver/kinds/strategies/pods", "apiserver/kinds/custom"),
+                             ("kubelet-sim/kubelet/node", "kubelet-sim/programs"), ("clusters/spec", "clusters/flow"),
+                             ("scenario-runner/language", "scenario-runner/run")]:
+            with self.subTest(lower=lower):
+                self.expect(f"{lower}/a.cpp", f'#include "{upper}/b.hpp"\n', f"{lower}/a.cpp:1: order:")
+                self.clean(f"{upper}/a.cpp", f'#include "{lower}/b.hpp"\n')
+
+    def test_libraries_in_any_spelling(self):
+        for include in ['"libs/api/views/pod.hpp"', "<kubelet-sim/a.hpp>", '"libs/os/../api/time.hpp"']:
+            self.expect("libs/os/shell/a.cpp", f"#include {include}\n", "libs/os/shell/a.cpp:1: include:")
+        self.expect("clusters/spec/a.cpp", '#include "scenario-runner/run/a.hpp"\n', "clusters/spec/a.cpp:1: include:")
+
+    def test_a_loose_header_is_no_way_around_the_order(self):
+        lines = tidy({"clusters/spec/a.cpp": '#include "clusters/loose.hpp"\n',
+                      "clusters/loose.hpp": HEAD + '#include "clusters/flow/b.hpp"\n'})
+        self.assertEqual([line.split(" order:")[0] for line in lines], ["clusters/spec/a.cpp:1:"])
+
+    def test_a_new_directory_needs_a_place_in_the_order(self):
+        self.expect("clusters/extra/a.cpp", "int a;\n", "clusters/extra/a.cpp:1: order:")
+
+    def test_cycles_where_no_order_is_given(self):
+        files = {f"scheduler/{a}/x.cpp": f'#include "scheduler/{b}/x.hpp"\n' for a, b in ["ab", "bc"]}
+        self.assertEqual(tidy(files), [])
+        files["scheduler/c/x.cpp"] = '#include "scheduler/a/x.hpp"\n'
+        self.assertEqual(sorted(line.split(":1: order: a cycle")[0] for line in tidy(files)), sorted(files))
+
     def test_allowed_includes(self):
         self.clean("apiserver/storage/sqlite_store.cpp", "#include <sqlite3.h>\n")
         self.clean("libs/base/command_line.cpp", "#include <CLI/CLI.hpp>\n")

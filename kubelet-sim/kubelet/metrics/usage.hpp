@@ -1,12 +1,12 @@
 // The CPU and memory that containers and nodes use. Nothing is measured in the background: a sample is computed when
-// somebody asks for it, which the API server does for `kubectl top`. Also plans the OOM kill of a container whose
-// memory will pass its limit.
+// somebody asks for it, which the API server does for `kubectl top`.
 #pragma once
 #include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "kubelet-sim/runtime/container_usage.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
 #include "libs/http/message.hpp"
@@ -14,19 +14,7 @@
 namespace kubeloop::kubelet_sim {
 
 class KubeletSim;
-class Runtime;
 struct NodeProfile;
-
-struct ResourceUsage {
-  std::int64_t millicores = 0;
-  std::int64_t bytes = 0;
-
-  ResourceUsage& operator+=(const ResourceUsage& other) {
-    millicores += other.millicores;
-    bytes += other.bytes;
-    return *this;
-  }
-};
 
 struct ContainerSample {
   std::shared_ptr<const api::Pod> pod;
@@ -41,14 +29,6 @@ struct NodeSample {
   std::vector<ContainerSample> containers;  // the running ones; those of a pod follow each other
 };
 NodeSample sample_usage(const KubeletSim& sim, const NodeProfile& node);
-
-// What the container uses now, within its limits; zero if it does not run.
-ResourceUsage container_usage(const Runtime& runtime, const api::Pod& pod, const api::Container& container,
-                              Instant now);
-
-// Lets each container of the pod end as OOMKilled when the memory of its behaviour passes its limit. Call it again when
-// a container has started, or limits or annotations have changed.
-void plan_oom_kills(const Runtime& runtime, const api::Pod& pod, Instant now);
 
 // GET /kubeloop/v1/usage?nodes=A,B. The answer has a sample for each of these nodes whose kubelet runs, with the
 // running containers of its pods:

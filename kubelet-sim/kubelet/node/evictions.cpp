@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/kubelet/metrics/usage.hpp"
 #include "kubelet-sim/kubelet/node/scratch_space.hpp"
+#include "kubelet-sim/runtime/container_usage.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "kubelet-sim/kubelet/lifecycle/lifecycle.hpp"
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
-#include "kubelet-sim/kubelet/metrics/usage.hpp"
+#include "kubelet-sim/runtime/container_usage.hpp"
 #include "libs/api/codec/json_writer.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/time.hpp"

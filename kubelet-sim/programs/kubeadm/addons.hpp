@@ -1,5 +1,5 @@
 // The add-ons of a kubeadm cluster as objects: kube-proxy, CoreDNS and a network plugin. Their manifests are in
-// kubelet-sim/addons/manifests/.
+// kubelet-sim/programs/addons/manifests/.
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 #include <string>

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/programs/kubeadm/openssl_run.hpp"
-#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/describing.hpp"

@@ -3,7 +3,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/test-images/programs.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/http/url.hpp"

@@ -60,7 +60,7 @@ Result<Decoded> decode_struct(const Type& type, JsonNode value, Wording wording 
 bool decode_clean(const Type& type, nlohmann::json& value);
 
 // Adds the schema's defaults to `value`, an object of `type`, at every level: for absent fields, and in absent structs
-// that are not pointers in Kubernetes. Defaults that depend on other fields are set by apiserver/strategies.
+// that are not pointers in Kubernetes. Defaults that depend on other fields are set by apiserver/kinds.
 void apply_defaults(const Type& type, nlohmann::json& value);
 
 // The error for a body that cannot be decoded as `expected`. `kind` and `version` are those in the body. Source:

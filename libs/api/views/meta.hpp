@@ -44,7 +44,7 @@ struct ObjectMeta {
 BOOST_DESCRIBE_STRUCT(ObjectMeta, (),
                       (name, generateName, uid, resourceVersion, creationTimestamp, deletionTimestamp, namespace_,
                        generation, deletionGracePeriodSeconds, labels, annotations, finalizers, ownerReferences))
-// Compiled once, in codec/view_types.cpp.
+// Compiled once, in views/view_types.cpp.
 extern template const ViewType& view_detail::view_type<ObjectMeta>();
 
 struct Condition {

@@ -58,7 +58,7 @@ struct Lease {
 };
 BOOST_DESCRIBE_STRUCT(Lease, (), (metadata, spec))
 
-// Compiled once, in codec/view_types.cpp.
+// Compiled once, in views/view_types.cpp.
 extern template const ViewType& view_detail::view_type<Node>();
 
 }  // namespace kubeloop::api

@@ -323,7 +323,7 @@ struct Pod {
 };
 BOOST_DESCRIBE_STRUCT(Pod, (), (metadata, spec, status))
 
-// Compiled once, in codec/view_types.cpp.
+// Compiled once, in views/view_types.cpp.
 extern template const ViewType& view_detail::view_type<Pod>();
 extern template const ViewType& view_detail::view_type<PodSpec>();
 

@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <span>
 #include <utility>
 
-#include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -169,6 +169,15 @@ class TableReader {
     }
   }
 
+  static std::optional<std::int64_t> read_bytes(std::string_view word) {
+    constexpr std::pair<std::string_view, double> kUnits[] = {{"k", 1e3}, {"M", 1e6}, {"Mi", 1 << 20}};
+    for (const auto& [unit, bytes] : kUnits) {
+      const auto count = parse_number<double>(word.substr(0, word.size() - unit.size()));
+      if (count && word.ends_with(unit)) return std::llround(*count * bytes);
+    }
+    return std::nullopt;
+  }
+
   // "72M 5Mi 100ms uid=101"
   static std::string read_numbers(KnownImage& image, const std::vector<std::string_view>& words) {
     int amounts = 0;
@@ -178,8 +187,8 @@ class TableReader {
         image.is_user_known = true;
       } else if (const auto work = word.starts_with("work=") ? parse_go_duration(word.substr(5)) : std::nullopt) {
         image.request_work = *work;
-      } else if (auto amount = api::parse_quantity(word)) {
-        (amounts++ == 0 ? image.size_bytes : image.memory) = amount->value();
+      } else if (auto amount = read_bytes(word)) {
+        (amounts++ == 0 ? image.size_bytes : image.memory) = *amount;
       } else if (auto time = parse_go_duration(word)) {
         image.ready_after = *time;
       } else {

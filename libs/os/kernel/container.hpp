@@ -115,7 +115,7 @@ class Container {
   std::shared_ptr<ProcessNamespace> processes = std::make_shared<ProcessNamespace>();
   ContainerLog log;
   StreamPointer input;        // null: it has no stdin, or that is closed
-  ProcessPointer oom_killer;  // begins when the memory of its behaviour passes the limit (metrics/usage.hpp)
+  ProcessPointer oom_killer;  // begins when the memory of its behaviour passes the limit
   bool is_removed = false;    // by `crictl rm`
 
  private:

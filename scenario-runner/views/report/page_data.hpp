@@ -1,5 +1,5 @@
 // Provides the parts of the HTML page of a run: its data as JSON (the story with its lanes, the phases of the pods, the
-// changes of the objects), and the embedded frame, style and scripts from simulator/report/page/. Equal runs give equal
+// changes of the objects), and the embedded frame, style and scripts from report/page/. Equal runs give equal
 // bytes. Pure.
 #pragma once
 #include <string>
@@ -28,7 +28,7 @@ std::string_view page_html();
 std::string_view page_css();
 // All scripts of the tables and diagrams, joined in the order of their file names.
 std::string_view page_js();
-// The stage (simulator/stage/page/): its style, and its modules joined for a recording and for a running cluster.
+// The stage (stage/page/): its style, and its modules joined for a recording and for a running cluster.
 std::string_view stage_css();
 std::string_view recording_js();
 std::string_view live_js();

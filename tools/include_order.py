@@ -1,0 +1,105 @@
+"""Which directories may include which, for tools/tidy. ARCHITECTURE.md shows the same order."""
+import collections.abc
+import graphlib
+import posixpath
+import re
+
+API = ["libs/base", "libs/http", "libs/api"]
+CLIENT = [*API, "libs/client", "libs/cel"]
+COMPONENTS = [*CLIENT, "libs/etcd", "libs/os", "apiserver", "scheduler", "controller-manager", "kubelet-sim"]
+
+# Each library, and the others that it may include. None: all.
+LAYERS: dict[str, list[str] | None] = {
+    "libs/base": [],
+    "libs/http": ["libs/base"],
+    "libs/api": ["libs/base", "libs/http"],
+    "libs/etcd": API,  # of libs/api, only the header with protobuf's wire format
+    "libs/cel": API,
+    "libs/client": API,
+    "libs/admission": [*API, "libs/cel"],
+    "libs/os": ["libs/base"],
+    "apiserver": [*API, "libs/cel", "libs/admission", "libs/etcd"],
+    "scheduler": CLIENT,
+    "controller-manager": [*CLIENT, "libs/admission"],
+    "kubelet-sim": [*CLIENT, "libs/os"],
+    "clusters": COMPONENTS,
+    "scenario-runner": [*COMPONENTS, "clusters"],
+    "lab-runner": [*CLIENT, "libs/os", "kubelet-sim", "apiserver", "clusters", "scenario-runner"],
+    "kubeloop": [*COMPONENTS, "clusters", "scenario-runner", "lab-runner"],
+    "tests": None,
+}
+
+# The subdirectories of a directory. Each may include only those before it. Where no order is given, any will do, as
+# long as there is no cycle.
+INNER_ORDER = {
+    "libs/os": "images kernel terminal shell commands python",
+    "apiserver": "request kinds storage hub authentication authorization audit fairness admission registry system "
+                 "aggregation endpoints filters server",
+    "apiserver/kinds": "strategies printers custom",
+    "controller-manager": "framework controllers",
+    "kubelet-sim": "runtime traffic kubelet programs",
+    "kubelet-sim/programs": "clients servers console kubectl addons test-images control-plane kubeadm",
+    "clusters": "spec flow import launcher balancer envtest faults observe cluster schedulers",
+    "scenario-runner": "language lint checks steps views run sweep scheduling",
+}
+
+INCLUDE = re.compile(r'\s*#\s*include\s*["<]([^">]+)[">]')
+Includes = dict[str, list[tuple[int, str]]]  # of each file: the line, and the included path
+
+
+def layer_of(path: str) -> str:
+    """The library of a file; "" if it is in none."""
+    return next((layer for layer in LAYERS if path.startswith(layer + "/")), "")
+
+
+def read_includes(text: str) -> list[tuple[int, str]]:
+    matches = enumerate(map(INCLUDE.match, text.split("\n")), 1)
+    return [(line, posixpath.normpath(match[1])) for line, match in matches if match and layer_of(match[1])]
+
+
+def siblings_of(path: str, included: str) -> tuple[str, str, str] | None:
+    """The directory at which the two paths part, and the subdirectory of each. None if one is a file of it."""
+    ours, theirs = path.split("/")[:-1], included.split("/")[:-1]
+    for depth, (one, other) in enumerate(zip(ours, theirs)):
+        if one != other:
+            return "/".join(ours[:depth]), one, other
+    return None
+
+
+def reached_headers(path: str, included: str, includes: Includes) -> list[str]:
+    """The header, and what it brings along if it lies loose in an ordered directory above the file."""
+    reached = [included]
+    for header in reached:
+        directory = posixpath.dirname(header)
+        if directory in INNER_ORDER and posixpath.dirname(path).startswith(directory + "/"):
+            reached.extend(further for _, further in includes.get(header, []) if further not in reached)
+    return reached
+
+
+def check_include_order(texts: dict[str, str]) -> collections.abc.Iterator[str]:
+    """Yields a line for each violation within a library. texts: path -> text."""
+    includes = {path: read_includes(text) for path, text in texts.items()}
+    uses: dict[str, dict[str, dict[str, str]]] = {}  # directory -> subdirectory -> included sibling -> first place
+    for path, lines in includes.items():
+        for parent, names in INNER_ORDER.items():
+            name, is_below, _ = path.removeprefix(parent + "/").partition("/")
+            if path.startswith(parent + "/") and is_below and name not in names.split():
+                yield f"{path}:1: order: {parent}/{name} needs a place in INNER_ORDER of tools/include_order.py"
+        for line, included in lines:
+            for header in reached_headers(path, included, includes):
+                siblings = siblings_of(path, header)
+                if not siblings or layer_of(path) != layer_of(header):
+                    continue
+                parent, ours, theirs = siblings
+                order = INNER_ORDER.get(parent, "").split()
+                if not order:
+                    uses.setdefault(parent, {}).setdefault(ours, {}).setdefault(theirs, f"{path}:{line}")
+                elif ours in order and theirs in order[order.index(ours):]:
+                    yield f"{path}:{line}: order: {parent}/{ours} comes before {theirs}, and may not include {header}"
+    for parent, graph in uses.items():
+        try:
+            graphlib.TopologicalSorter(graph).prepare()
+        except graphlib.CycleError as error:
+            cycle = error.args[1][::-1]
+            for ours, theirs in zip(cycle, cycle[1:]):
+                yield f"{graph[ours][theirs]}: order: a cycle of includes in {parent}: {' -> '.join(cycle)}"
