@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "libs/api/node_rules.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/base/planted.hpp"
 #include "scheduler/framework/plugin.hpp"
 
@@ -203,14 +204,15 @@ void Cache::forget(const std::string& uid) {
 }
 
 void Cache::insert_pod(PodInfoPtr pod, const std::string& node, bool is_assumed) {
-  CachedPod cached;
+  const auto [entry, is_new] = pods_.try_emplace(pod->uid());
+  must_hold(is_new, "the scheduler's cache counts a pod only once");
+  CachedPod& cached = entry->second;
   cached.pod = pod;
   cached.node = overlooked_.contains(pod->uid()) ? "" : node;
   cached.is_assumed = is_assumed;
   auto& info = node_info(cached.node);
   snapshot_.pods.add(pod, info.slot);
   info.add_pod(std::move(pod));
-  pods_[cached.pod->uid()] = cached;
 }
 
 void Cache::erase_pod(std::map<std::string, CachedPod>::iterator it) {
@@ -221,7 +223,9 @@ void Cache::erase_pod(std::map<std::string, CachedPod>::iterator it) {
   if (const auto planned = snapshot_.assumed_devices.extract(it->first)) {
     for (const auto& step : planned.mapped().steps) objects().devices.hold(step.allocation, -1);
   }
+  const std::size_t pods_before = info.pods.size();
   info.remove_pod(it->first);
+  must_hold(info.pods.size() + 1 == pods_before, "a cached pod is among the pods of its node");
   // A pod that came with a nodeName may have had the same host port as one that stays.
   if (!it->second.pod->host_ports.empty()) {
     for (const auto& other : info.pods) info.used_ports.insert(other->host_ports.begin(), other->host_ports.end());
@@ -263,12 +267,15 @@ const Snapshot& Cache::snapshot(const Nominator* nominator) {
       std::any_of(changed_nodes_.begin(), changed_nodes_.end(), [](const auto& entry) { return entry.second != 0; });
   if (has_changed) order_ = tree_.order();
   changed_nodes_.clear();
+  must_hold(order_.size() == tree_.size(), "the search order has every node of the tree");
   if (is_stale_) {
     snapshot_.nodes.clear();
     snapshot_.by_name.clear();
     std::vector<const NodeInfo*> by_slot(nodes_.size() + free_slots_.size());
     for (const auto& name : order_) {
       const NodeInfo* info = nodes_.at(name).get();
+      must_hold(info->node != nullptr, "a deleted node is not searched");
+      must_hold(info->slot < by_slot.size() && !by_slot[info->slot], "each node has a slot of its own");
       snapshot_.nodes.push_back(info);
       snapshot_.by_name.emplace(info->name, info);
       by_slot[info->slot] = info;

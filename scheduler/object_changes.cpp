@@ -55,6 +55,8 @@ void ObjectChanges::on_assigned(const PodInfoPtr& before, const PodInfoPtr& afte
 void ObjectChanges::on_pending(const PodInfoPtr& before, const PodInfoPtr& after, Instant now, std::uint64_t revision) {
   // The pod has been assumed on a node: do not schedule it a second time.
   if (cache_.is_assumed(after->uid())) return;
+  // A restored backup can take a binding back.
+  if (const auto bound = cache_.find_pod(after->uid())) on_deleted(bound, now, revision);
   if (before) {
     queue_.update(before, after, now, revision);
   } else {

@@ -173,10 +173,10 @@ awaitable<void> Scheduler::schedule_pods() {
   }
 }
 
-// Whether the pod must not be scheduled: it is already assumed on a node, or is being deleted.
+// Whether the pod must not be scheduled: it is already on a node, or is being deleted.
 bool Scheduler::should_skip(const QueuedPod& queued) {
   const auto& pod = *queued.pod->pod;
-  if (cache_.is_assumed(pod.metadata.uid)) return true;
+  if (cache_.find_pod(pod.metadata.uid)) return true;
   if (pod.metadata.deletionTimestamp.empty()) return false;
   PodEvent event(pod, "Warning", "FailedScheduling", "Scheduling", "skip schedule deleting pod: " + queued.pod->key);
   client::Cause cause;

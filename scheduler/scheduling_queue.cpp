@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "libs/base/invariant.hpp"
+
 namespace kubeloop::scheduler {
 namespace {
 
@@ -104,9 +106,15 @@ void SchedulingQueue::insert(const PodPtr& pod, SubQueue sub_queue) {
   if (sub_queue == SubQueue::kActive) active_.insert(pod);
   if (sub_queue == SubQueue::kBackoff) backoff_.insert(pod);
   if (sub_queue == SubQueue::kErrorBackoff) error_backoff_.insert(pod);
-  if (sub_queue != SubQueue::kUnschedulable) return;
-  unschedulable_.insert(pod);
-  count_rejections(*pod, 1);
+  if (sub_queue == SubQueue::kUnschedulable && unschedulable_.insert(pod).second) count_rejections(*pod, 1);
+  check_invariants();
+}
+
+// The sets are sorted by fields of the pods, so they lose track of a pod that is changed while it is in one.
+void SchedulingQueue::check_invariants() const {
+  must_hold(entries_.size() == active_.size() + backoff_count() + unschedulable_.size(),
+            "a queued pod is in exactly one part of the queue");
+  must_hold(!unschedulable_.empty() || rejections_.empty(), "only unschedulable pods count as rejected");
 }
 
 void SchedulingQueue::count_rejections(const QueuedPod& pod, int change) {
@@ -126,6 +134,7 @@ SchedulingQueue::PodPtr SchedulingQueue::extract(const std::string& uid) {
   if (sub_queue == SubQueue::kBackoff) backoff_.erase(pod);
   if (sub_queue == SubQueue::kErrorBackoff) error_backoff_.erase(pod);
   if (sub_queue == SubQueue::kUnschedulable && unschedulable_.erase(pod) > 0) count_rejections(*pod, -1);
+  check_invariants();
   return pod;
 }
 
@@ -148,6 +157,7 @@ void SchedulingQueue::add(const PodInfoPtr& pod, Instant now, std::uint64_t caus
   auto queued = std::make_shared<QueuedPod>();
   queued->pod = pod;
   queued->profile = find_profile(profiles_, pod->pod->spec.schedulerName);
+  must_hold(queued->profile != nullptr, "a queued pod has a profile");
   queued->timestamp = now;
   queued->sequence = ++last_sequence_;
   queued->cause_revision = cause;
@@ -290,6 +300,7 @@ SchedulingQueue::Strategy SchedulingQueue::judge(const QueuedPod& pod, const Clu
 SchedulingQueue::Strategy SchedulingQueue::judge_missed_events(QueuedPod& pod) const {
   auto it = in_flight_.find(pod.pod->uid());
   if (it == in_flight_.end()) return Strategy::kSkip;
+  must_hold(it->second >= first_event_, "the events that a pod in flight has missed are kept");
   Strategy strategy = Strategy::kSkip;
   for (std::size_t i = it->second - first_event_; i < events_.size(); ++i) {
     auto found = judge(pod, events_[i]);

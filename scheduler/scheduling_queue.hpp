@@ -130,6 +130,7 @@ class SchedulingQueue {
   void count_rejections(const QueuedPod& pod, int change);
   void record(const ClusterEvent& event);
   void trim_events();
+  void check_invariants() const;
 
   std::span<const Profile> profiles_;
   QueueOptions options_;

@@ -1,6 +1,8 @@
 // Counts the unseen writes of each key down as their events arrive.
 #include "controller-manager/framework/expectations.hpp"
 
+#include "libs/base/invariant.hpp"
+
 namespace kubeloop::controller_manager {
 
 void Expectations::expect(const std::string& uid, Expected write) {
@@ -26,6 +28,7 @@ std::vector<std::string> Expectations::expire(Instant now, const IsLost& is_lost
 }
 
 Expectations::Writes::iterator Expectations::drop(Writes::iterator write, std::vector<std::string>& freed) {
+  must_hold(is_waiting(write->second.key), "every unseen write is counted for its key");
   if (--counts_[write->second.key] == 0) freed.push_back(std::move(counts_.extract(write->second.key).key()));
   return by_uid_.erase(write);
 }

@@ -6,6 +6,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/patch/apply_patch.hpp"
+#include "libs/base/invariant.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -125,6 +126,7 @@ awaitable<void> Runner::expire_expectations() {
     return informer.revision() >= write.revision && !(shown && shown->uid == uid);
   };
   while (true) {
+    must_hold(held_.empty() || !expectations_.is_empty(), "a key is held back only for an unseen write");
     while (expectations_.is_empty()) co_await expected_.wait();
     co_await sleep_for(context_.env, 1s);
     for (const auto& key : expectations_.expire(context_.env.clock.now(), is_lost)) {
@@ -135,6 +137,7 @@ awaitable<void> Runner::expire_expectations() {
 }
 
 awaitable<Result<void>> Runner::carry_out(std::string key, Effects effects, client::Cause cause) {
+  must_hold(!expectations_.is_waiting(key), "a plan is carried out only when the writes of the last one are seen");
   Turn turn{std::move(key), cause};
   Result<void> result;
   if (effects.absent && !effects.writes.empty()) result = co_await confirm(*effects.absent, false, cause);

@@ -5,6 +5,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "libs/base/invariant.hpp"
 #include "libs/client/list_watch.hpp"
 
 namespace kubeloop::client {
@@ -36,14 +37,25 @@ struct AnyInformer::State final : ListWatch {
     if (known && known->revision() >= entry.revision) return;
     if (known && known->uid != after.metadata->uid) erase(entry.key, entry.revision);
     const Copy before = std::exchange(copies[entry.key], after);
-    for (const auto& handler : handlers) handler(entry.key, before, after, entry.revision);
+    notify(entry.key, before, after, entry.revision);
   }
 
   void erase(const std::string& key, std::uint64_t revision) override {
     const auto* known = find(key).metadata;
     if (!known || known->revision() > revision) return;
     const Copy before = std::move(copies.extract(key).mapped());
-    for (const auto& handler : handlers) handler(key, before, none, revision);
+    notify(key, before, none, revision);
+  }
+
+  void notify(const std::string& key, const Copy& before, const Copy& after, std::uint64_t changed_at) const {
+    must_hold(changed_at <= revision(), "an informer's revision covers all that it has delivered");
+    must_hold(!before.metadata || !after.metadata || before.metadata->uid == after.metadata->uid,
+              "a replaced object is delivered as a deletion and a creation");
+    const std::size_t count = handlers.size();
+    for (const auto& handler : handlers) {
+      handler(key, before, after, changed_at);
+      must_hold(handlers.size() == count, "a handler adds no handler to its own informer");
+    }
   }
 
   std::vector<std::string> keys() const override {
