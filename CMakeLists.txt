@@ -14,6 +14,7 @@ endif()
 project(kubeloop CXX C)
 
 option(KUBELOOP_TESTS "build the tests too" OFF)
+option(KUBELOOP_COVERAGE "count which lines run; needs clang" OFF)
 set(KUBELOOP_UNIT 48 CACHE STRING "how many source files are compiled at once, at most")
 
 set(CMAKE_CXX_STANDARD 23)
@@ -39,6 +40,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wno-subobject-linkage>)
 endif()
 add_link_options(LINKER:--gc-sections)
+if(KUBELOOP_COVERAGE)
+  include(cmake/coverage.cmake)
+endif()
 # Makes Asio allocate its own memory with operator new, like all other code.
 add_compile_definitions(BOOST_ASIO_DISABLE_STD_ALIGNED_ALLOC BOOST_ASIO_DISABLE_BOOST_ALIGN
                         BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
@@ -128,7 +132,7 @@ kubeloop_library(kubeloop_api libs/api kubeloop_http nlohmann_json::nlohmann_jso
 kubeloop_library(kubeloop_etcd libs/etcd kubeloop_http ${NGHTTP2_LIBRARY})
 kubeloop_library(kubeloop_cel libs/cel kubeloop_api kubeloop_re2)
 kubeloop_library(kubeloop_client libs/client kubeloop_api)
-kubeloop_library(kubeloop_os libs/os kubeloop_api ZLIB::ZLIB)
+kubeloop_library(kubeloop_os libs/os kubeloop_base nlohmann_json::nlohmann_json ZLIB::ZLIB)
 kubeloop_library(kubeloop_admission libs/admission kubeloop_cel)
 kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQLite::SQLite3 ZLIB::ZLIB
                  kubeloop_etcd)
@@ -156,8 +160,11 @@ kubeloop_program(kubeloop kubeloop_cli kubeloop_malloc)
 
 include(cmake/install.cmake)
 
+enable_testing()
 if(KUBELOOP_TESTS)
-  enable_testing()
   kubeloop_precompile(tests tests/support/precompiled.hpp -O0)
   add_subdirectory(tests)
+else()
+  # Without any test, ctest would report success.
+  add_test(NAME "no tests were built: configure with -DKUBELOOP_TESTS=ON" COMMAND ${CMAKE_COMMAND} -E false)
 endif()

@@ -56,8 +56,8 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   check_linker_flag(CXX -fuse-ld=lld KUBELOOP_HAS_LLD)
   if(KUBELOOP_HAS_LLD)
     add_link_options(-fuse-ld=lld)
-    # The sanitizers' own libraries lack the tables for it, and lld would warn about each of their files.
-    if(NOT has_sanitizers)
+    # The compiler's runtime libraries lack the tables for it, and lld would warn about each of their files.
+    if(NOT has_sanitizers AND NOT KUBELOOP_COVERAGE)
       add_link_options(LINKER:--icf=safe)
     endif()
   endif()

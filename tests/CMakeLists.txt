@@ -66,6 +66,8 @@ kubeloop_test(http kubeloop_http kubeloop_sim_loop)
 kubeloop_test(etcd kubeloop_etcd)
 kubeloop_long_test(api kubeloop_api)
 kubeloop_test(cel kubeloop_cel)
+kubeloop_test(os kubeloop_os kubeloop_sim_loop)
+target_link_options(test_os PRIVATE LINKER:--no-gc-sections)  # so that all of libs/os must link by itself
 kubeloop_test(client kubeloop_client kubeloop_sim_loop)
 kubeloop_long_test(apiserver kubeloop_apiserver kubeloop_sim_loop)
 kubeloop_test(storage kubeloop_apiserver kubeloop_power_loss kubeloop_sim_loop)
@@ -80,7 +82,6 @@ kubeloop_test(kubeloop kubeloop_cli)
 kubeloop_long_test(simulation kubeloop_scenario_runner kubeloop_malloc)
 kubeloop_link_with_mistakes(test_simulation)
 kubeloop_long_test(e2e kubeloop_scenario_runner)
-set_tests_properties(e2e/every_lab PROPERTIES RUN_SERIAL ON TIMEOUT 1800)  # it fills the machine
 add_executable(kubeloop-with-mistakes ${CMAKE_SOURCE_DIR}/kubeloop/main.cpp)
 target_link_libraries(kubeloop-with-mistakes PRIVATE kubeloop_cli kubeloop_malloc)
 kubeloop_use_precompiled(kubeloop-with-mistakes unoptimised)
@@ -144,6 +145,7 @@ foreach(file IN LISTS tool_tests)
   string(REPLACE "_test" "" suite ${suite})
   add_test(NAME tools/${suite} COMMAND ${python_tests} ${file})
 endforeach()
+set_tests_properties(tools/lint tools/coverage PROPERTIES LABELS ci)  # they need `tools/install_packages --ci`
 add_custom_target(test_tools)
 
 add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
@@ -179,6 +181,32 @@ endforeach()
 add_custom_target(test_stage)
 add_dependencies(test_stage apiserver scheduler controller-manager kubelet-sim kubeloop)
 
+file(GLOB labs CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/labs/[a-z]*/lab.yaml)
+list(TRANSFORM labs REPLACE /lab.yaml "")
+foreach(lab IN LISTS labs)
+  add_test(NAME ${lab} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/lint_lab ${CMAKE_SOURCE_DIR}/${lab})
+endforeach()
+set_tests_properties(${labs} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+add_custom_target(test_labs)
+add_dependencies(test_labs apiserver scheduler controller-manager kubelet-sim kubeloop)
+
+file(GLOB released_tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/released/*_test.py)
+foreach(file IN LISTS released_tests)
+  string(REGEX REPLACE ".*/(.*)_test.py" "released/\\1" suite ${file})
+  add_test(NAME ${suite} COMMAND ${python_tests} ${file})
+  set_tests_properties(${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+endforeach()
+add_custom_target(test_released)
+add_dependencies(test_released apiserver scheduler controller-manager kubelet-sim kubeloop)
+
 # A suite that could not run all of its tests ends with this code (support/skip.hpp).
 get_directory_property(suites TESTS)
 set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77)
+
+# Where tools/install_packages puts the programs that the machine lacks.
+set(user_cache "$ENV{XDG_CACHE_HOME}")
+if(NOT user_cache)
+  set(user_cache $ENV{HOME}/.cache)
+endif()
+set_tests_properties(${suites} PROPERTIES ENVIRONMENT_MODIFICATION
+                     PATH=path_list_prepend:${user_cache}/kubeloop/tools/bin)
