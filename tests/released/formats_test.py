@@ -1,0 +1,273 @@
+"""Opens each file in 8b4fe0c.tar.gz with today's programs, and compares with what the release showed of it.
+
+KUBELOOP names the program. RELEASED_ARCHIVE may name another archive of make_archive.py, or a damaged copy.
+"""
+import os
+import pathlib
+import re
+import shutil
+import sys
+import tempfile
+import time
+import unittest
+
+import certificates
+from home import RELEASED_ROOT, Home, free_ports, object_key, wait_until
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / "tools"))
+import suite  # noqa: E402
+
+ARCHIVE = pathlib.Path(os.environ.get("RELEASED_ARCHIVE", HERE / "8b4fe0c.tar.gz")).resolve()
+IMPOSSIBLE_PID = 5_000_000  # Linux counts up to 4,194,304
+PORT = re.compile(r'(127\.0\.0\.1:|port=|"port": )([1-9]\d*)')
+SERVED_AT = "kubeloop.dev/served-at"
+WIDGETS = "/apis/example.com/v1/namespaces/shop/widgets"
+# These are compared for equality. Other built-in kinds may gain default fields in a later release.
+EXACT_KINDS = {"Widget", "Region", "ConfigMap", "Secret"}
+# The kubelets and the controllers write these fields again when a cluster starts.
+LIVE_FIELDS = {"Node": ["status"], "Pod": ["status"], "Deployment": ["status"], "ReplicaSet": ["status"],
+               "DaemonSet": ["status"], "APIService": ["status"], "Endpoints": ["subsets"],
+               "EndpointSlice": ["endpoints", "ports"]}
+LIVE_ANNOTATIONS = [SERVED_AT, "endpoints.kubernetes.io/last-change-trigger-time"]
+needs_etcd = unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
+needs_openssl = unittest.skipUnless(shutil.which("openssl"), "there is no openssl")
+
+
+def differences(released, today, path=""):
+    """Describes each value of `released` that `today` lacks or has changed. A map may have gained keys."""
+    if isinstance(released, dict) and isinstance(today, dict):
+        for key, value in released.items():
+            yield from differences(value, today[key], f"{path}/{key}") if key in today else [f"{path}/{key} is missing"]
+    elif isinstance(released, list) and isinstance(today, list) and len(released) == len(today):
+        for index, value in enumerate(released):
+            yield from differences(value, today[index], f"{path}/{index}")
+    elif released != today:
+        yield f"{path} was {released!r}, and is {today!r}"
+
+
+def is_maintained(key, item):
+    """Whether the control plane updates the object to match its version, port or certificates."""
+    metadata = item["metadata"]
+    return (any("autoupdate" in name for name in metadata.get("annotations", {}))
+            or key == "Service/default/kubernetes"
+            or key.endswith(("/kube-root-ca.crt", "/extension-apiserver-authentication", "/cluster-info")))
+
+
+def stored_content(objects):
+    """Reduces `objects` to what a restart must not change, and returns them."""
+    for key, item in objects.items():
+        metadata = item["metadata"]
+        del metadata["resourceVersion"]
+        if is_maintained(key, item):
+            objects[key] = {"metadata": {"uid": metadata["uid"]}}
+        elif live_fields := LIVE_FIELDS.get(key.split("/")[0]):
+            for field in live_fields:
+                item.pop(field, None)
+            for field in ("managedFields", "generation"):
+                metadata.pop(field, None)
+            metadata["annotations"] = {name: value for name, value in metadata.get("annotations", {}).items()
+                                       if name not in LIVE_ANNOTATIONS}
+    return objects
+
+
+class Released(unittest.TestCase):
+    maxDiff = None
+
+    def unpack(self, *members):
+        """Unpacks those members, so that nothing in them names a directory, port or process of somebody else."""
+        root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.home = Home(root)
+        self.home.run("tar", "--no-same-owner", "-xzf", ARCHIVE, "--wildcards", "./expected", "./keys.json",
+                      *(f"./{member}" for member in members))
+        (root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).resolve().parent)
+        for pattern in ("exam.json", "*/attempt.json", "*/cluster.json", "*/daemons.json"):
+            for path in root.glob(f"state/{pattern}"):
+                text = path.read_text().replace(RELEASED_ROOT, str(root))
+                path.write_text(re.sub(r'"pid": [1-9]\d*', f'"pid": {IMPOSSIBLE_PID}', text))
+        self.renewed = {}
+        for record in root.glob("state/*/cluster.json"):
+            self.renewed |= certificates.renew(record.parent)
+        self.move_ports()
+        self.addCleanup(self.home.remove_clusters)
+        return self.home
+
+    def move_ports(self):
+        patterns = ("cluster.json", "daemons.json", "kubeconfig", "credentials/*.conf", "data/etcd-peers")
+        texts = {path: path.read_text() for pattern in patterns for path in self.home.root.glob(f"state/*/{pattern}")}
+        old = {port for text in texts.values() for _, port in PORT.findall(text)}
+        new = dict(zip(old, free_ports(len(old))))
+        for path, text in texts.items():
+            path.write_text(PORT.sub(lambda match: f"{match[1]}{new[match[2]]}", text))
+
+    def assert_kept(self, released, today):
+        self.assertTrue(released)
+        found = list(differences(released, today))
+        if found:
+            self.fail("\n".join(found))
+
+    def assert_objects(self, cluster, listing=None):
+        released = stored_content(self.home.read(f"expected/{listing or cluster}.json"))
+        today = stored_content(self.home.objects(cluster))
+        self.assert_kept(released, today)
+        for key in released:
+            if key.split("/")[0] in EXACT_KINDS:
+                self.assertEqual(today[key], released[key], key)
+        self.assertEqual([key for key in today.keys() - released.keys() if "/shop/" in key], [])
+
+    def assert_shop(self, cluster, listing=None):
+        """The objects of shop.yaml are there, and its CRDs still default, validate and convert."""
+        self.assert_objects(cluster, listing)
+        widget = {"apiVersion": "example.com/v1", "kind": "Widget", "metadata": {"name": "new"}}
+        refusal = self.home.request(cluster, WIDGETS, {**widget, "spec": {"size": 0}})
+        self.assertIn("the size must be positive", refusal["message"])
+        created = self.home.request(cluster, WIDGETS, {**widget, "spec": {"size": 1}})
+        self.assertEqual(created["spec"], {"size": 1, "colour": "green"})
+        region = self.home.request(cluster, "/apis/example.com/v1beta1/regions/north")
+        self.assertEqual(region["spec"], {"zones": ["a", "b"]})
+
+    def wait_for_kubelets(self, cluster):
+        port = self.home.read(f"state/{cluster}/cluster.json")["daemons"]["kubelet-sim"]["port"]
+        wait_until("the kubelets have reported", lambda: all(
+            node["metadata"]["annotations"][SERVED_AT] == f"127.0.0.1:{port}"
+            for node in self.home.request(cluster, "/api/v1/nodes")["items"]))
+
+    def wait_for_pods(self, cluster, namespace):
+        """Waits until as many pods are Ready as the release had."""
+        self.wait_for_kubelets(cluster)
+        count = sum(key.startswith(f"Pod/{namespace}/") for key in self.home.read(f"expected/{cluster}.json"))
+        check = {"name": "ready", "objects": "pods", "namespace": namespace, "condition": "Ready", "count": count}
+        self.home.write("checks.yaml", {"apiVersion": "kubeloop.dev/v1", "kind": "Checks",
+                                        "metadata": {"name": "released"}, "spec": {"checks": [check]}})
+        self.home.kubeloop("check", "checks.yaml", "--on", cluster, "--watch")
+
+
+@needs_openssl
+class Clusters(Released):
+    def resume(self, cluster, directory_format):
+        home = self.unpack(f"state/{cluster}")
+        self.assertEqual(home.read(f"state/{cluster}/cluster.json")["format"], directory_format)
+        home.kubeloop("up", "--name", cluster)
+        self.assert_shop(cluster)
+        self.wait_for_pods(cluster, "shop")
+        return home
+
+    def test_plain_cluster_that_was_killed(self):
+        self.resume("plain", 1)
+
+    @needs_etcd
+    def test_etcd_cluster(self):
+        home = self.resume("etcd", 2)
+        daemons = home.kubeloop_json("status", "--name=etcd")["daemons"]
+        self.assertLess({"apiserver-1", "apiserver-2"}, {daemon["name"] for daemon in daemons})
+        service = {"metadata": {"name": "second"}, "spec": home.read("expected/etcd.json")["Service/shop/web"]["spec"]}
+        self.assertIn("already allocated", home.request("etcd", "/api/v1/namespaces/shop/services", service)["message"])
+
+    def test_kubeadm_cluster(self):
+        home = self.resume("kubeadm", 3)
+        for node, files in home.read("expected/node-files.json").items():
+            for file in files.values():
+                content = file["content"].encode("latin-1")
+                file["content"] = certificates.replace(content, self.renewed).decode("latin-1")
+            self.assert_kept(files, home.node_files("kubeadm", node))
+        self.assertEqual(home.ssh("kubeadm", "node-1", "cat /root/link"), "my notes\n")
+        self.assertNotIn("os-release", home.ssh("kubeadm", "node-1", "ls /etc").split())
+        self.assertEqual(home.ssh("kubeadm", "controlplane", "kubectl -n shop exec box -- cat /orders/monday"),
+                         "three widgets\n")
+
+        # The snapshot of etcdctl lacks the Widget that assert_shop() has created.
+        home.ssh("kubeadm", "controlplane",
+                 "etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored && "
+                 "mv /var/lib/restored/member/snap/db /var/lib/etcd/member/snap/db && "
+                 "until kubectl -n shop get widget new 2>&1 | grep -q NotFound; do sleep 0.2; done")
+        home.kubeloop("up", "--name=kubeadm")
+        self.assert_shop("kubeadm")
+
+
+class Snapshots(Released):
+    def restore_into(self, store):
+        home = self.unpack("plain.snapshot")
+        home.create_cluster("new", f"--store={store}", "--without=scheduler", "--without=controller-manager",
+                            "--without=kubelet-sim", "--apiserver-flag=encryption-provider-config=keys.json")
+        home.kubeloop("snapshot", "restore", "plain.snapshot", "--name=new")
+        self.assert_shop("new", "plain")
+        statuses = {key: {"status": item["status"]} for key, item in home.read("expected/plain.json").items()
+                    if key.startswith(("Pod/", "Node/", "Deployment/", "ReplicaSet/"))}
+        self.assert_kept(statuses, home.objects("new"))  # no component runs that could change them
+
+    def test_restore_into_sqlite(self):
+        self.restore_into("sqlite")
+
+    @needs_etcd
+    def test_restore_into_etcd(self):
+        self.restore_into("etcd")
+
+
+class Scheduling(Released):
+    def test_import(self):
+        home = self.unpack("imported")
+        self.assertEqual(home.read("imported/state.json")["format"], 2)
+        home.create_cluster("imported", "--config=imported/cluster.yaml")
+        listing = home.read("expected/imported.json")
+        keys = [object_key(item["kind"], item["metadata"]) for item in home.read("imported/state.json")["items"]]
+        self.assertEqual({key for key in listing if key.startswith(("Pod/", "Node/", "Widget/"))} - set(keys), set())
+        released = stored_content({key: listing[key] for key in keys})
+        for item in released.values():  # UIDs and times are assigned when the cluster is created
+            metadata = item["metadata"]
+            item["metadata"] = {field: metadata[field] for field in ("labels", "annotations") if field in metadata}
+            item.get("status", {}).pop("conditions", None)
+        self.assert_kept(released, stored_content(home.objects("imported")))
+
+    def test_recording(self):
+        home = self.unpack("imported", "recording.json")
+        diff = home.kubeloop_json("sched", "diff", "recording.json", "imported/replay.yaml", "--lockstep")
+        self.assert_kept({"differs": False, "runs": [{"scenario": "imported-replay", "pods": 4, "changed": []}]}, diff)
+        home.kubeloop("sched", "record", "imported/replay.yaml", "-o", "today.json")
+        self.assert_kept(home.read("recording.json")["runs"], home.read("today.json")["runs"])
+
+
+@needs_openssl
+class Labs(Released):
+    def assert_same_grade(self, released_file, today):
+        released = self.home.read(released_file)
+        self.assertTrue(0 < released["percent"] < 100)
+        for field in ("format", "finished", "seconds", "checksum"):
+            del released[field]
+        for task in released["tasks"]:
+            for check in task["checks"]:
+                check["detail"] = check["detail"].replace(RELEASED_ROOT, str(self.home.root))
+        self.assert_kept(released, today)
+
+    def test_lab_in_progress(self):
+        home = self.unpack("state/lab-small", "labs", "results")
+        home.kubeloop("lab", "task", "small")
+        home.kubeloop("up", "--name=lab-small")  # waits for the control plane
+        self.assert_objects("lab-small")
+        self.wait_for_pods("lab-small", "store")
+        self.assert_same_grade("results/lab.json", home.kubeloop_json("lab", "check", "small", "--learner=ada", code=4))
+        (home.root / "state/lab-small/work/cause.txt").write_text("selector")
+        self.assertEqual(home.kubeloop_json("lab", "check", "small")["percent"], 90)  # the hint costs 1 of 10 points
+
+    def test_exam_in_progress(self):
+        home = self.unpack("state/exam*", "state/built-in.*", "results")
+        exam = home.read("state/exam.json")
+        elapsed = int(time.time()) - exam["started"]
+        home.write("state/exam.json", {**exam, "started": exam["started"] + elapsed, "ends": exam["ends"] + elapsed})
+        released, today = home.read("expected/exam-status.json"), home.kubeloop_json("exam", "status")
+        self.assertAlmostEqual(released.pop("secondsLeft"), today["secondsLeft"], delta=120)
+        self.assert_kept(released, today)
+        for number in (1, 2):
+            home.kubeloop("exam", "task", number)
+            self.wait_for_kubelets(f"exam-{number}")
+            self.assert_objects(f"exam-{number}")
+        self.assertEqual(home.first_log_lines("exam-2"), home.read("expected/logs.json"))
+        self.assert_same_grade("results/exam.json", home.kubeloop_json("exam", "finish", "--learner=ada", code=4))
+
+    def test_results(self):
+        home = self.unpack("results")
+        self.assertEqual([home.read(f"results/{name}.json")["format"] for name in ("lab", "exam")], [1, 2])
+        self.assert_kept(home.read("expected/results.json"), home.kubeloop_json("lab", "results", "results"))
+
+
+if __name__ == "__main__":
+    suite.main()
