@@ -15,6 +15,7 @@ MOCKS = ["tools/install_packages", "tools/configure", "tools/tidy", "tools/lint"
 SUITES = ["api/json", "api/json_writer", "apiserver/pods", "clusters/etcd", "scenario-runner/story", "labs/a-b"]
 SKIPS = ('add_test(skips sh -c "seq 9999; echo skipped: no kubectl; exit 77")\n'
          "set_tests_properties(skips PROPERTIES SKIP_RETURN_CODE 77)\n")
+LABELS = "set_tests_properties(labs/a-b PROPERTIES LABELS not-in-dev)\n"
 PRESETS = {"release": "build", "dev": "build-dev"}
 
 
@@ -27,12 +28,13 @@ class RootScriptsTest(unittest.TestCase):
             shutil.copy(suite.ROOT / path, self.root / path)
         tests = "".join(f'add_test({name} sh -c "echo ran {name} >>../calls")\n' for name in SUITES)
         for directory in PRESETS.values():
-            self.write(f"{directory}/CTestTestfile.cmake", tests + SKIPS)
+            self.write(f"{directory}/CTestTestfile.cmake", tests + SKIPS + LABELS)
         self.write("build/CMakeCache.txt", "CMAKE_BUILD_TYPE:STRING=Debug\n")
         self.write("CMakePresets.json", json.dumps({
             "version": 3,
             "configurePresets": [{"name": name, "binaryDir": directory} for name, directory in PRESETS.items()],
-            "testPresets": [{"name": name, "configurePreset": name} for name in PRESETS]}))
+            "testPresets": [{"name": name, "configurePreset": name, "filter": {"exclude": {"label": f"not-in-{name}"}}}
+                            for name in PRESETS]}))
 
     def write(self, path, text):
         (self.root / path).parent.mkdir(parents=True, exist_ok=True)
