@@ -7,6 +7,7 @@
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/runtime/snapshot.hpp"
+#include "libs/base/processes.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
@@ -16,11 +17,13 @@ using namespace kubeloop;
 namespace {
 
 constexpr std::size_t kMaxPodWrites = 256;  // enough to keep all connections busy
+constexpr int kPortInUseCode = 7;           // the exit code, as in the other daemons
 
 struct KubeadmFlags {
   std::string folder;
   int api_port = 0;
   std::optional<kubelet_sim::KubeadmOptions> options;
+  Result<std::shared_ptr<PortReservation>> api_port_reservation;
 
   void add_to(CommandLine& line) {
     line.add("--kubeadm", folder, "the folder of a cluster whose control plane runs in static pods");
@@ -35,6 +38,13 @@ struct KubeadmFlags {
     if (!found) return failure(400, "BadRequest", "--kubeadm: " + found.error().message);
     options = std::move(*found);
     return {};
+  }
+  // The API server comes and goes with its static pod, and must find its port free each time.
+  bool reserve_api_port() {
+    if (api_port == 0) return true;
+    api_port_reservation = reserve_port(api_port);
+    if (!api_port_reservation) fmt::print(stderr, "kubelet-sim: {}\n", api_port_reservation.error().message);
+    return api_port_reservation.has_value();
   }
 };
 
@@ -85,6 +95,7 @@ int main(int argc, char** argv) {
   }
   const auto snapshot = kubelet_sim::read_snapshot(snapshot_path);
   if (!snapshot) return line.refuse("--resume: " + snapshot.error().message);
+  if (!kubeadm.reserve_api_port()) return kPortInUseCode;
   if (const auto read = kubeadm.read(options.secure_port); !read) return line.refuse(read.error().message);
 
   return client::run_component(options, [&](Env env, http::Transport& hub) {

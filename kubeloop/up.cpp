@@ -11,7 +11,6 @@
 
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
-#include "clusters/launcher/port_check.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "kubeloop/command_runtime.hpp"
@@ -155,7 +154,7 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   UpOptions options = std::move(*described);
   auto directory = ClusterDirectory::of(command.name);
   if (directory && !directory->exists() && command.ingress_port != 0) {
-    auto checked = co_await simulator::check_port_is_free(env, context, command.ingress_port);
+    const auto checked = reserve_port(command.ingress_port);
     if (!checked) co_return terminal.fail(checked.error());
   }
   if (directory) {

@@ -125,6 +125,10 @@ awaitable<Result<void>> ProcessCluster::start_process(std::string name) {
     auto dead = co_await wait_until_dead(name);
     if (!dead) co_return dead;
   }
+  if (record_.is_kubeadm && name == "kubelet-sim") {
+    const auto current = directory_.read();
+    if (current) co_await stop_daemons(env_, *current);  // its API server may still hold the port
+  }
   dying_.erase(name);
   killed_.erase(name);
   auto process = restart_daemon(directory_, record_, name, owns_daemons_);

@@ -312,18 +312,27 @@ class ClusterStarter {
     return has_balancer(record) ? start_balanced(first_hub()) : start_front();
   }
 
+  awaitable<Result<void>> start_front_at(int port) {
+    const ProcessId predecessor = record.daemons[front()].process;
+    co_await wait_until_gone(env_, predecessor, kKillLimit);
+    // Nothing listens on the port of a kubeadm cluster while its API server is down, but that port is reserved.
+    const auto reservation = reserve_port(port);
+    if (!reservation && reservation.error().reason == "AddressInUse") co_return failure(reservation.error());
+    record.port = port;
+    auto written = write_component_configs(directory_, server_url(record), record.is_insecure);
+    if (!written) co_return written;
+    auto argv = has_balancer(record) ? balancer_argv(directory_, record, options_)
+                                     : apiserver_argv(directory_, record, options_, port);
+    auto begun = co_await start(front(), std::move(argv), port);
+    if (!begun) co_return begun;
+    co_return co_await connect_and_wait(front(), kStartLimit);
+  }
+
   awaitable<Result<void>> start_front() {
     Status last(500, "InternalError", "no port");
     const int known_port = record.port;
     for (int port : ports()) {
-      record.port = port;
-      auto written = write_component_configs(directory_, server_url(record), record.is_insecure);
-      if (!written) co_return written;
-      auto argv = has_balancer(record) ? balancer_argv(directory_, record, options_)
-                                       : apiserver_argv(directory_, record, options_, port);
-      auto begun = co_await start(front(), std::move(argv), port);
-      if (!begun) co_return begun;
-      auto ready = co_await connect_and_wait(front(), kStartLimit);
+      auto ready = co_await start_front_at(port);
       if (ready && known_port > 0 && port != known_port) {
         progress_(fmt::format("Moving from port {} to {}", known_port, port));
         co_return publish_address(directory_, record);

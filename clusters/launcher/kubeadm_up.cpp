@@ -5,7 +5,6 @@
 
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
-#include "clusters/launcher/port_check.hpp"
 #include "clusters/launcher/running_cluster.hpp"
 #include "clusters/spec/kubeadm_objects.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
@@ -21,24 +20,48 @@ class KubeadmStarter {
  public:
   KubeadmStarter(const KubeadmStart& start, ClusterRecord& record) : start_(start), record_(record) {}
 
-  awaitable<Result<void>> start_kubelets() {
+  awaitable<Result<void>> run() {
+    if (is_daemon_alive(record_, kKubelets)) co_return co_await wait_until_ready();
+    co_await stop_daemons(start_.env, record_);
+    const auto up = co_await start_at(preferred_port());
+    if (up || up.error().reason != "AddressInUse" || start_.options.port > 0) co_return up;
+    co_return co_await start_at(find_free_port());
+  }
+
+ private:
+  int preferred_port() const {
+    const UpOptions& options = start_.options;
+    if (options.port > 0) return options.port;
+    if (record_.port > 0) return record_.port;
+    return options.dies_with_parent ? find_free_port() : options.preferred_port;
+  }
+
+  // Of clusters that start at the same time, the one whose kubelet-sim reserves the port first gets it. Each other
+  // kubelet-sim exits before it has done anything.
+  awaitable<Result<void>> start_at(int port) {
+    auto up = start_kubelets(port);
+    if (up) up = co_await wait_until_ready();
+    const bool is_taken = !up && up.error().reason == kEnded && up.error().message.contains("Address already in use");
+    if (is_taken) co_return failure(409, "AddressInUse", up.error().message);
+    co_return up;
+  }
+
+  Result<void> start_kubelets(int port) {
     const auto& [env, context, directory, options, progress, is_new] = start_;
-    co_await stop_daemons(env, record_);
-    const int known_port = record_.port;
-    const auto port = co_await choose_port();
-    if (!port) co_return failure(port.error());
-    record_.port = *port;
+    // The kubeconfigs are not changed for a port that is taken already.
+    if (const auto is_free = reserve_port(port); !is_free) return failure(is_free.error());
+    const int known_port = std::exchange(record_.port, port);
     auto done = write_component_configs(directory, server_url(record_), false);
-    if (done && known_port > 0 && known_port != *port) done = publish_address(directory, record_);
-    if (!done) co_return done;
+    if (done && !is_new && known_port != port) done = publish_address(directory, record_);
+    if (!done) return done;
     progress("Starting the nodes and the control plane");
     Daemon& daemon = record_.daemons[kKubelets] = Daemon();
     daemon.port = find_free_port();
     daemon.argv = component_argv(directory, kKubelets, record_, options, daemon.port);
     daemon.argv.push_back("--kubeadm=" + directory.path());
-    daemon.argv.push_back(fmt::format("--kubeadm-port={}", *port));
+    daemon.argv.push_back(fmt::format("--kubeadm-port={}", port));
     const auto process = restart_daemon(directory, record_, kKubelets, options.dies_with_parent);
-    co_return process ? Result<void>() : failure(process.error());
+    return process ? Result<void>() : failure(process.error());
   }
 
   awaitable<Result<void>> wait_until_ready() {
@@ -55,16 +78,6 @@ class KubeadmStarter {
       if (env.clock.now() >= deadline) co_return failure(504, "Timeout", obstacle + advice());
       co_await sleep_for(env, kKubeadmPoll);
     }
-  }
-
- private:
-  awaitable<Result<int>> choose_port() {
-    const UpOptions& options = start_.options;
-    if (options.port <= 0 && record_.port <= 0 && options.dies_with_parent) co_return find_free_port();
-    const int wanted = options.port > 0 ? options.port : record_.port > 0 ? record_.port : options.preferred_port;
-    const auto is_free = co_await check_port_is_free(start_.env, start_.context, wanted);
-    if (is_free) co_return wanted;
-    co_return options.port > 0 ? Result<int>(failure(is_free.error())) : find_free_port();
   }
 
   awaitable<std::string> next_obstacle(http::Transport& hub) {
@@ -140,8 +153,7 @@ awaitable<Result<void>> start_kubeadm_cluster(KubeadmStart start, ClusterRecord&
   if (start.options.nodes.value_or(0) > record.nodes)
     up = co_await grow_cluster(start.env, start.context, start.directory, record, *start.options.nodes);
   if (start.is_new) started.insert(std::begin(kDaemons), std::end(kDaemons));
-  if (up && !is_daemon_alive(record, kKubelets)) up = co_await starter.start_kubelets();
-  if (up) up = co_await starter.wait_until_ready();
+  if (up) up = co_await starter.run();
   co_return up;
 }
 

@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 
 #include <cerrno>
@@ -156,19 +157,60 @@ void kill_child(const ProcessId& process) {
   waitpid(process.pid, nullptr, 0);
 }
 
-int find_free_port() {
-  int socket_fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof address;
-  int port = 0;
-  if (bind(socket_fd, reinterpret_cast<sockaddr*>(&address), size) == 0 &&
-      getsockname(socket_fd, reinterpret_cast<sockaddr*>(&address), &size) == 0) {
-    port = ntohs(address.sin_port);
+// Closes its socket when it is destroyed. If there is no socket to be had, each call on `fd` fails.
+struct HostSocket {
+  explicit HostSocket(int family) : fd(socket(family, SOCK_STREAM | SOCK_CLOEXEC, 0)) {}
+  HostSocket(const HostSocket&) = delete;
+  ~HostSocket() { close(fd); }
+
+  bool bind_to_loopback(int port) const {
+    const int on = 1;
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    address.sin_port = htons(static_cast<std::uint16_t>(port));
+    return setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
+           bind(fd, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
   }
-  close(socket_fd);
-  return port;
+
+  // Like a port, an abstract name belongs to the network namespace, and is released when its process ends.
+  bool bind_to_abstract_name(const std::string& name) const {
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    name.copy(address.sun_path + 1, sizeof address.sun_path - 1);
+    return bind(fd, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
+  }
+
+  int fd;
+};
+
+int find_free_port() {
+  const HostSocket server(AF_INET);
+  sockaddr_in address{};
+  auto* generic = reinterpret_cast<sockaddr*>(&address);
+  socklen_t size = sizeof address;
+  if (!server.bind_to_loopback(0) || getsockname(server.fd, generic, &size) != 0) return 0;
+  // A connection that the server closes first leaves its port in TIME_WAIT.
+  const HostSocket client(AF_INET);
+  if (listen(server.fd, 1) == 0 && connect(client.fd, generic, size) == 0) {
+    close(accept4(server.fd, nullptr, nullptr, SOCK_CLOEXEC));
+  }
+  return ntohs(address.sin_port);
+}
+
+struct PortReservation {
+  HostSocket lock{AF_UNIX};  // excludes other reservations, which could bind the port just as the server can
+  HostSocket port{AF_INET};
+};
+
+Result<std::shared_ptr<PortReservation>> reserve_port(int port) {
+  const std::string address = "127.0.0.1:" + std::to_string(port);
+  const std::string name = "kubeloop/" + address;
+  auto reservation = std::make_shared<PortReservation>();
+  if (reservation->lock.bind_to_abstract_name(name) && reservation->port.bind_to_loopback(port)) return reservation;
+  const int error = errno;
+  const std::string message = "bind " + address + ": " + std::strerror(error);
+  return error == EADDRINUSE ? failure(409, "AddressInUse", message) : failure(500, "InternalError", message);
 }
 
 }  // namespace kubeloop

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -59,7 +60,15 @@ int exit_code_of(const ProcessId& process);
 // Sends SIGKILL to a child, and blocks until it has ended.
 void kill_child(const ProcessId& process);
 
-// Returns a TCP port that is free on 127.0.0.1 right now, or 0 when there is none.
+// Returns a TCP port that is free on 127.0.0.1, or 0 when there is none. For a minute, the kernel does not choose it
+// for any other socket. The server that binds it must set SO_REUSEADDR, as ours and those written in Go do.
 int find_free_port();
+
+// Keeps a port of 127.0.0.1 for a server that has not started yet, or is restarting. While the reservation exists, no
+// process can reserve the port, and the kernel does not choose it for any socket. A server that sets SO_REUSEADDR can
+// listen on it; until one does, connections are refused.
+// 409 AddressInUse if the port is reserved or has a server, 500 if it cannot be bound for another reason.
+struct PortReservation;
+Result<std::shared_ptr<PortReservation>> reserve_port(int port);
 
 }  // namespace kubeloop
