@@ -93,6 +93,7 @@ awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int si
 
 // Starts only the nodes, and gives their control plane some time. That may be broken, which is no error.
 awaitable<Result<void>> revive_nodes(Host host, ClusterDirectory directory, simulator::ClusterRecord record) {
+  co_await simulator::stop_daemons(host.env, record);  // the last API server may still hold its port
   const auto process = simulator::restart_daemon(directory, record, "kubelet-sim", false);
   if (!process) co_return failure(process.error());
   auto hub = simulator::connect_to_cluster(host.env, host.context, directory.name());
@@ -154,18 +155,22 @@ Result<Attempt> load_attempt(const std::string& cluster) {
   if (!is_attempt(cluster))
     return failure(404, "NotFound",
                    cluster + " is not running; paste the export line of the lab that you mean, or add its id");
-  const std::string path = ClusterDirectory::of(cluster)->file("attempt.json");
-  Progress progress;
+  auto progress = load_progress(*ClusterDirectory::of(cluster));
+  if (!progress) return failure(progress.error());
+  auto attempt = plan_attempt(cluster, progress->folder, progress->seed);
+  if (attempt) attempt->progress = std::move(*progress);
+  return attempt;
+}
+
+Result<Progress> load_progress(const ClusterDirectory& directory) {
+  const std::string path = directory.file("attempt.json");
   try {
     const auto file = nlohmann::json::parse(simulator::read_file(path).value_or(""));
     if (auto known = api::check_format_mark(file, path, kAttemptFormat); !known) return failure(known.error());
-    progress = file;
+    return file.get<Progress>();
   } catch (const nlohmann::json::exception&) {
     return failure(500, "InternalError", path + " is damaged; run `kubeloop lab stop`, and start the lab again");
   }
-  auto attempt = plan_attempt(cluster, progress.folder, progress.seed);
-  if (attempt) attempt->progress = std::move(progress);
-  return attempt;
 }
 
 std::vector<std::string> attempt_names() {
@@ -194,9 +199,13 @@ bool is_attempt(const std::string& cluster) {
 }
 
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
-  const ClusterDirectory& directory = attempt.directory;
-  auto situation = run_setup(attempt.lab, attempt.progress.seed, host.env.clock.wall());
+  const auto situation = run_setup(attempt.lab, attempt.progress.seed, host.env.clock.wall());
   if (!situation) co_return failure(situation.error());
+  co_return co_await begin_attempt(host, attempt, *situation);
+}
+
+awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situation& situation) {
+  const ClusterDirectory& directory = attempt.directory;
   if (auto made = directory.create(); !made) co_return made;
   const auto lock = simulator::DirectoryLock::acquire(directory);
   if (!lock) co_return failure(lock.error());
@@ -206,9 +215,9 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   if (progress.started == 0) progress.started = host.env.clock.wall().time_since_epoch() / 1s;
   progress.answers.clear();
   progress.saw_solution |= std::exchange(progress.saw_play, false);
-  if (auto written = write_situation(attempt, *situation); !written) co_return written;
+  if (auto written = write_situation(attempt, situation); !written) co_return written;
 
-  simulator::UpOptions options = situation->cluster;
+  simulator::UpOptions options = situation.cluster;
   options.store = simulator::StoreOptions();  // the situation has been written into SQLite
   options.preferred_port = before ? before->port : simulator::find_free_port();
   options.bin_dir = host.bin_dir;
@@ -224,7 +233,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {
   if (auto written = directory.write(*record); !written) co_return written;
   const auto config = simulator::admin_kubeconfig(directory, simulator::server_url(*record), false);
   if (!config) co_return failure(config.error());
-  auto ready = co_await wait_for_kubelets(host, directory.name(), situation->silent_nodes);
+  auto ready = co_await wait_for_kubelets(host, directory.name(), situation.silent_nodes);
   if (ready) ready = co_await prepare_nodes(host, attempt);
   if (ready) co_return simulator::write_file(attempt.kubeconfig(), *config);  // last: now the attempt has begun
   co_await kill_daemons(host.env, *record);

@@ -20,6 +20,8 @@ namespace kubeloop::lab {
 inline constexpr const char* kLabPrefix = "lab-";
 inline constexpr const char* kExamPrefix = "exam-";
 
+struct Situation;
+
 // What the functions here need of the running program.
 struct Host {
   const Env& env;
@@ -59,6 +61,8 @@ Result<Attempt> plan_attempt(const std::string& cluster, const std::string& fold
                              const Tracks* tracks = nullptr);
 // 404 when that cluster is no attempt.
 Result<Attempt> load_attempt(const std::string& cluster);
+// Reads only attempt.json, not the lab. 500 when it is missing or damaged.
+Result<Progress> load_progress(const simulator::ClusterDirectory& directory);
 // The clusters of all attempts, sorted.
 std::vector<std::string> attempt_names();
 // The attempt whose kubeconfig $KUBECONFIG names, which may have ended; "" if there is none.
@@ -70,6 +74,8 @@ std::string state_folder();
 // Runs the setup, starts the cluster and prepares its nodes. If that exists, it begins anew with the same port and
 // credentials; the work folder and the answers are cleared, the hints stay taken. `attempt` must outlive the call.
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt);
+// The same with the result of a setup that has just run. `situation` must outlive the call.
+awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situation& situation);
 // Begins the attempt if it has not begun. Starts its daemons again, with their data, after a restart of the machine.
 awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt);
 // A line for each daemon of the attempt's cluster that does not run, with the command that starts it.

@@ -98,7 +98,7 @@ class Grader {
       co_return failure(503, "ServiceUnavailable",
                         "the cluster of the lab does not answer (" + down + "); `kubeloop lab reset` begins anew");
     }
-    if (auto fresh = load_attempt(attempt_.directory.name())) attempt_.progress = fresh->progress;
+    if (auto fresh = load_progress(attempt_.directory)) attempt_.progress = std::move(*fresh);
     if (down.empty()) {
       const auto followed = co_await runner_.follow_history(about_past_);
       if (!followed) co_return failure(followed.error());

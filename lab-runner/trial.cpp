@@ -10,6 +10,7 @@
 #include <filesystem>
 
 #include "lab-runner/handover.hpp"
+#include "libs/base/crypto/signing.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/syntax.hpp"
@@ -67,8 +68,8 @@ class Trial {
     for (auto& check : attempt_.lab.checks) check.explains = true;
   }
 
-  awaitable<Result<void>> run() {
-    auto done = co_await begin_attempt(host_, attempt_);
+  awaitable<Result<void>> run(const Situation& situation) {
+    auto done = co_await begin_attempt(host_, attempt_, situation);
     if (done && is_own()) done = co_await check_start();
     const Instant began = now();
     if (done) done = co_await run_script();
@@ -225,20 +226,48 @@ class Trial {
   Pace& pace_;
 };
 
-// The trials of one lab. Several workers take them in their order.
+// The trials of one lab, in batches that share one run of the setup. The setup blocks the event loop, so it must not
+// run while a trial waits for a response with a deadline.
 class Trials {
  public:
-  Trials(Host host, const Lab& lab, const TrialPlan& plan)
-      : host_(std::move(host)), lab_(lab), plan_(plan), problems_(plan.solutions.size()) {}
+  Trials(Host host, const Lab& lab, const TrialPlan& plan, std::string token_key)
+      : host_(std::move(host)),
+        lab_(lab),
+        plan_(plan),
+        token_key_(std::move(token_key)),
+        problems_(plan.solutions.size()) {}
 
-  awaitable<void> work() {
+  awaitable<Result<void>> run() {
     while (next_ < problems_.size() && !pace_.has_failed) {
-      const std::size_t index = next_++;
-      const auto tried = co_await try_one(index);
-      if (tried) continue;
-      problems_[index] = tried.error().message;
-      pace_.has_failed |= plan_.solutions[index].file == kOwnSolution;
+      const auto situation = run_setup(lab_, plan_.seed, host_.env.clock.wall());
+      if (!situation) co_return failure(situation.error());
+      co_await run_batch(*situation);
     }
+    co_return result();
+  }
+
+ private:
+  awaitable<void> run_batch(const Situation& situation) {
+    TaskGroup batch(host_.env, TaskGroup::OnException::kEnd);
+    for (int i = 0; i < plan_.jobs && next_ < problems_.size(); ++i) batch.spawn("trial", record(next_++, situation));
+    std::exception_ptr error;
+    try {
+      co_await batch.join();
+    } catch (...) {
+      error = std::current_exception();
+    }
+    co_await asio::this_coro::throw_if_cancelled(false);
+    co_await batch.stop_and_join();
+    co_await asio::this_coro::throw_if_cancelled(true);
+    if (error) std::rethrow_exception(error);
+    if (batch.failures() > 0) co_await batch.until_stopped();  // throws what a trial has thrown
+  }
+
+  awaitable<void> record(std::size_t index, const Situation& situation) {
+    const auto tried = co_await try_one(index, situation);
+    if (tried) co_return;
+    problems_[index] = tried.error().message;
+    pace_.has_failed |= plan_.solutions[index].file == kOwnSolution;
   }
 
   Result<void> result() const {
@@ -251,13 +280,15 @@ class Trials {
     return failure(400, "BadRequest", fmt::format("{}", fmt::join(lines, "\n")));
   }
 
- private:
-  awaitable<Result<void>> try_one(std::size_t index) {
+  awaitable<Result<void>> try_one(std::size_t index, const Situation& situation) {
     const std::string cluster = fmt::format("lint-{}-{}", getpid(), index);
     auto attempt = plan_attempt(cluster, lab_.folder, plan_.seed);
     if (!attempt) co_return failure(attempt.error());
+    auto prepared = attempt->directory.create();
+    if (prepared) prepared = simulator::write_file(attempt->directory.file("pki/sa.key"), token_key_);
+    if (!prepared) co_return prepared;
     Trial trial(host_, std::move(*attempt), plan_.solutions[index], plan_, pace_);
-    const auto tried = co_await trial.run();
+    const auto tried = co_await trial.run(situation);
     const auto ended = co_await end_attempt(host_, cluster);
     co_return tried ? ended : tried;
   }
@@ -265,6 +296,7 @@ class Trials {
   Host host_;
   const Lab& lab_;
   const TrialPlan& plan_;
+  std::string token_key_;              // one for all clusters: making an RSA key is the slowest part of a start
   std::vector<std::string> problems_;  // for each solution; "": none
   std::size_t next_ = 0;
   Pace pace_;
@@ -306,21 +338,12 @@ awaitable<Result<void>> try_lab(Host host, const Lab& lab, const TrialPlan& plan
     const bool is_left_over = name.starts_with("lint-") && kill(std::atoi(name.c_str() + 5), 0) != 0;  // by Ctrl-C
     if (is_left_over) co_await end_attempt(host, name);
   }
-  Trials trials(host, lab, plan);
-  TaskGroup workers(host.env, TaskGroup::OnException::kEnd);
-  for (int i = 0; i < plan.jobs; ++i) workers.spawn("trials", trials.work());
-  std::exception_ptr error;
-  try {
-    co_await workers.join();
-  } catch (...) {
-    error = std::current_exception();
-  }
-  co_await asio::this_coro::throw_if_cancelled(false);
-  co_await workers.stop_and_join();
-  co_await asio::this_coro::throw_if_cancelled(true);
-  if (error) std::rethrow_exception(error);
-  if (workers.failures() > 0) co_await workers.until_stopped();  // throws what a worker has thrown
-  co_return trials.result();
+  const auto key = crypto::SigningKey::make();
+  if (!key) co_return failure(key.error());
+  auto token_key = key->private_pem();
+  if (!token_key) co_return failure(token_key.error());
+  Trials trials(host, lab, plan, std::move(*token_key));
+  co_return co_await trials.run();
 }
 
 }  // namespace kubeloop::lab
