@@ -80,6 +80,8 @@ class Released(unittest.TestCase):
         self.home = Home(root)
         self.home.run("tar", "--no-same-owner", "-xzf", ARCHIVE, "--wildcards", "./expected", "./keys.json",
                       *(f"./{member}" for member in members))
+        if (root / "state").exists() and time.time() < (root / "expected/results.json").stat().st_mtime:
+            self.skipTest("the clock is earlier than the archive, and pods do not start before their recorded start")
         (root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).resolve().parent)
         for pattern in ("exam.json", "*/attempt.json", "*/cluster.json", "*/daemons.json"):
             for path in root.glob(f"state/{pattern}"):
