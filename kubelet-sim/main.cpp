@@ -48,6 +48,12 @@ struct KubeadmFlags {
   }
 };
 
+Result<kubelet_sim::Options> read_config_file(const std::string& path) {
+  const auto text = read_user_file(path);
+  if (!text) return failure(text.error());
+  return kubelet_sim::parse_config(*text);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -88,8 +94,7 @@ int main(int argc, char** argv) {
   if (auto code = line.parse(argc, argv)) return *code;
   std::optional<kubelet_sim::Options> config;
   if (!config_path.empty()) {
-    auto text = read_user_file(config_path);
-    auto parsed = text ? kubelet_sim::parse_config(*text) : std::unexpected(text.error());
+    auto parsed = read_config_file(config_path);
     if (!parsed) return line.refuse("--config: " + config_path + ": " + parsed.error().message);
     config = std::move(*parsed);
   }
