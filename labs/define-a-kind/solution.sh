@@ -22,7 +22,7 @@ spec:
               partitions: {type: integer, minimum: 1, maximum: {{most}}}
               delivery: {type: string, enum: [AtLeastOnce, AtMostOnce]}
 END
-kubectl wait --for=condition=Established crd/queues.messaging.example.com
+kubectl wait --for=condition=Established crd/queues.messaging.example.com --timeout=2m
 kubectl create --dry-run=server -f example.yaml
 kubectl -n {{ns}} create role queues --verb=get,list,create,delete --resource=queues.messaging.example.com
 kubectl -n {{ns}} create rolebinding queues --role=queues --group={{ns}}-team

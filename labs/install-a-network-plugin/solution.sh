@@ -1,4 +1,4 @@
-kubectl wait nodes --all --for=condition=Ready=false
+kubectl wait nodes --all --for=condition=Ready=false --timeout=2m
 kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'
 # The plugin must run on nodes with any taint.
 kubectl apply -f network-plugin.yaml

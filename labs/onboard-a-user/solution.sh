@@ -5,6 +5,7 @@ sed "s|REQUEST|$(base64 -w0 {{user}}.csr)|; s|SIGNER|kubernetes.io/kube-apiserve
 kubectl certificate approve {{user}}
 until [ -s {{user}}.crt ]; do
   kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d > {{user}}.crt
+  sleep 0.2
 done
 kubectl config view --minify --raw > {{user}}.conf
 kubectl --kubeconfig {{user}}.conf config unset users

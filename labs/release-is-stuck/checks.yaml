@@ -24,6 +24,7 @@ checks:
   matches:
     spec: {template: {spec: {containers: [{image: "nginx:1.26"}]}}}
     status: {updatedReplicas: 2, readyReplicas: 2}
+  expr: self.status.observedGeneration == self.metadata.generation
 - name: It was not uninstalled
   say: The Deployment {{app}} was deleted.
   history: {kept: "deployment/{{ns}}/{{app}}"}

@@ -5,6 +5,7 @@ checks:
   matches:
     spec: {template: {spec: {containers: [{image: "acme/{{app}}:1.1", env: [{name: PRICE_RULES, value: classic}]}]}}}
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
+  expr: self.status.observedGeneration == self.metadata.generation
 - name: The Service was never down
   say: For a moment, the Service {{app}} had no ready pod.
   history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}

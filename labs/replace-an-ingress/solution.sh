@@ -42,5 +42,5 @@ spec:
     - type: RequestRedirect
       requestRedirect: {scheme: https, statusCode: 301}
 EOF
-kubectl -n {{ns}} wait gateway edge --for=condition=Programmed
+kubectl -n {{ns}} wait gateway edge --for=condition=Programmed --timeout=2m
 kubectl -n {{ns}} delete ingress site

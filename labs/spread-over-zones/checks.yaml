@@ -11,6 +11,7 @@ checks:
     status: {replicas: 3, updatedReplicas: 3, availableReplicas: 3}
   # The constraint must count the pods of this Deployment.
   expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
     [self.spec.template.metadata.labels].all(labels, self.spec.template.spec.topologySpreadConstraints.exists(c,
       c.topologyKey == 'topology.kubernetes.io/zone' && has(c.labelSelector) &&
       c.labelSelector.?matchLabels.orValue({}).all(key, key in labels && labels[key] == c.labelSelector.matchLabels[key]) &&

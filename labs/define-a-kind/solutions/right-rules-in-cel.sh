@@ -22,6 +22,6 @@ spec:
               partitions: {type: integer, x-kubernetes-validations: [{rule: self > 0 && self <= {{most}}}]}
               delivery: {type: string, pattern: "^At(Least|Most)Once$", default: AtLeastOnce}
 END
-kubectl wait --for=condition=Established crd/queues.messaging.example.com
+kubectl wait --for=condition=Established crd/queues.messaging.example.com --timeout=2m
 kubectl create clusterrole queues --verb=get,list,create,delete --resource=queues.messaging.example.com
 kubectl -n {{ns}} create rolebinding queues --clusterrole=queues --group={{ns}}-team

@@ -2,7 +2,7 @@
 kubectl create namespace operators
 kubectl apply -f cache-operator
 kubectl -n operators set env deployment/cache-operator WATCH_NAMESPACE={{ns}}
-kubectl wait --for=condition=Established crd/caches.store.example.com
+kubectl wait --for=condition=Established crd/caches.store.example.com --timeout=2m
 kubectl -n {{ns}} create role operator --verb=get,list,create,patch --resource=caches,deployments
 kubectl -n {{ns}} create rolebinding operator --role=operator --serviceaccount=operators:cache-operator
 kubectl -n {{ns}} apply -f - <<END

@@ -29,5 +29,5 @@ spec:
     backendRefs: [{name: api, port: {{port}}}]
   - backendRefs: [{name: pages, port: 80}]
 EOF
-kubectl -n {{ns}} wait gateway edge --for=condition=Programmed
+kubectl -n {{ns}} wait gateway edge --for=condition=Programmed --timeout=2m
 kubectl -n {{ns}} delete ingress site

@@ -4,3 +4,5 @@ apt-get install -y --allow-downgrades --allow-change-held-packages kube{adm,let,
 apt-mark hold kubeadm kubelet kubectl
 echo 'imageMinimumGCAge: 1h' >> /var/lib/kubelet/config.yaml
 systemctl restart kubelet
+# The Node shows the old version only when the restarted kubelet has reported.
+until ssh controlplane kubectl get node node-1 | grep -q v1.34; do sleep 0.1; done
