@@ -51,7 +51,7 @@ awaitable<Result<CommandEnd>> call_console(const Host& host, const simulator::Cl
   const std::string path = simulator::node_control_path(directory, daemon.port, call.node);
   const auto request = simulator::exec_request(path + "/console?input=1&output=1&error=1", call.command);
   const auto code = co_await with_deadline(host.env, call.within, run_exec(host.env, **transport, request, streams));
-  if (!code) co_return failure(504, "Timeout", "it does not end within " + simulator::format_duration(call.within));
+  if (!code) co_return failure(504, "Timeout", "it does not end within " + format_duration(call.within));
   if (!*code) co_return failure(code->error());
   end.exit_code = **code;
   co_return end;

@@ -71,7 +71,6 @@ struct HubState {
 };
 
 using HubPtr = std::shared_ptr<HubState>;
-using RequestPtr = std::shared_ptr<RequestContext>;
 
 // Waits until the object map has reached `revision`. False after `limit`, or when the hub stops.
 awaitable<bool> wait_until_applied(HubPtr hub, Revision revision, Duration limit);

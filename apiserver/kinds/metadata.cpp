@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "libs/api/status.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/planted.hpp"
 

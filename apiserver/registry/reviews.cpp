@@ -9,6 +9,7 @@
 #include "apiserver/admission/chain.hpp"
 #include "apiserver/authentication/authentication.hpp"
 #include "apiserver/hub/output.hpp"
+#include "apiserver/kinds/metadata.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
 #include "apiserver/registry/body.hpp"
 #include "apiserver/registry/managers.hpp"

@@ -86,6 +86,8 @@ struct RequestContext {
   mutable NotCopied flow_request_;
 };
 
+using RequestPtr = std::shared_ptr<RequestContext>;
+
 // The context for a write by the hub itself. The resource is in core/v1 unless the caller sets another group; `part` is
 // the actor in the flow log.
 RequestPtr make_internal_request(std::string verb, std::string resource, std::string namespace_, const char* part);

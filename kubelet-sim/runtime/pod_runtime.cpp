@@ -34,11 +34,6 @@ const ContainerRecord* PodRuntime::previous(const std::string& container) const 
   return it == containers.end() || it->second.size() < 2 ? nullptr : &it->second[it->second.size() - 2];
 }
 
-bool PodRuntime::has_running(Instant now) const {
-  return std::ranges::any_of(
-      containers, [&](const auto& entry) { return !entry.second.empty() && !entry.second.back().has_exited(now); });
-}
-
 const api::Container* find_container(const api::Pod& pod, std::string_view name) {
   for (const auto* list : {&pod.spec.containers, &pod.spec.initContainers, &pod.spec.ephemeralContainers}) {
     auto it = std::ranges::find(*list, name, &api::Container::name);

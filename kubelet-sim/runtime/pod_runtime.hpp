@@ -104,7 +104,6 @@ struct PodRuntime {
   const ContainerRecord* latest(const std::string& container) const;
   // The one before it, or null.
   const ContainerRecord* previous(const std::string& container) const;
-  bool has_running(Instant now) const;
 };
 
 // The operations that a pod worker requests from the runtime.

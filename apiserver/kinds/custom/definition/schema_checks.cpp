@@ -255,6 +255,7 @@ class KeywordChecker {
 
 }  // namespace
 
+// A write of the status is validated by the schema of `status` alone, so the root must not say anything about it.
 void check_root_with_status(const Json& schema, const std::string& path, FieldErrors& errors) {
   static constexpr std::array<std::string_view, 22> kAllowed{"description",
                                                              "type",

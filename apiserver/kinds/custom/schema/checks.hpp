@@ -49,9 +49,6 @@ void for_each_schema(const Json& schema, const std::function<void(const Json&)>&
 void for_each_under(const api::FieldValue& schema, std::string_view keyword, const FieldErrors& errors,
                     const std::function<void(const api::FieldValue&)>& visit);
 
-// A rule or a message without the white space around it.
-std::string_view without_margins(std::string_view text);
-
 // A path such as ".spec.size", followed through a schema.
 struct FoundField {
   std::vector<std::string> steps;

@@ -2,6 +2,7 @@
 #include "apiserver/kinds/custom/schema/checks.hpp"
 #include "apiserver/kinds/custom/schema/rules.hpp"
 #include "libs/admission/authorizer.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver::structural {
 namespace {
@@ -58,7 +59,7 @@ void compile_own_rules(RuleTree& tree) {
   for (const RuleText& text : tree.node->rules) {
     CompiledRule& rule = tree.rules.emplace_back();
     rule.text = &text;
-    if (definition_checks::without_margins(text.rule).empty()) continue;
+    if (trim(text.rule, kGoSpaces).empty()) continue;
     const cel::Environment& environment = text.optional_old_self.value_or(false) ? optional : plain;
     rule.program = compile_in_role(environment, text.rule, kRuleRole, tree.self, rule.error);
     if (!rule.program) continue;

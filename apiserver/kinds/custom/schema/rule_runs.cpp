@@ -7,11 +7,10 @@
 #include "apiserver/kinds/custom/schema/correlation.hpp"
 #include "apiserver/kinds/custom/schema/rules.hpp"
 #include "libs/api/field_error.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver::structural {
 namespace {
-
-using definition_checks::without_margins;
 
 // The nearest value, at or above a rule's own, that has an old version. It decides whether a failure is ratcheted.
 struct Correlated {
@@ -35,7 +34,7 @@ struct RuleSubject {
 };
 
 std::string_view rule_label(const RuleText& text) {
-  return without_margins(text.message.empty() ? text.rule : text.message);
+  return trim(text.message.empty() ? text.rule : text.message, kGoSpaces);
 }
 
 std::string rule_field(const RuleSubject& subject, const RuleText& text) {
@@ -74,7 +73,7 @@ std::string evaluation_error(const cel::Outcome& outcome, const RuleText& text) 
 // The result of a messageExpression if it can be the message, otherwise "".
 std::string_view usable_message(const cel::Value& result) {
   if (!result.is(cel::Kind::kString)) return "";
-  const std::string_view message = without_margins(result.as_string());
+  const std::string_view message = trim(result.as_string(), kGoSpaces);
   return message.size() > kMaxRuleMessageBytes || message.find('\n') != std::string_view::npos ? "" : message;
 }
 
