@@ -145,7 +145,8 @@ foreach(file IN LISTS tool_tests)
   string(REPLACE "_test" "" suite ${suite})
   add_test(NAME tools/${suite} COMMAND ${python_tests} ${file})
 endforeach()
-set_tests_properties(tools/lint tools/coverage PROPERTIES LABELS ci)  # they need `tools/install_packages --ci`
+# These need `tools/install_packages --ci`.
+set_tests_properties(tools/benchmark tools/coverage tools/lint PROPERTIES LABELS ci)
 add_custom_target(test_tools)
 
 add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
@@ -198,6 +199,10 @@ foreach(file IN LISTS released_tests)
 endforeach()
 add_custom_target(test_released)
 add_dependencies(test_released apiserver scheduler controller-manager kubelet-sim kubeloop)
+
+# These start clusters on the default port, which another one could take while their API server restarts.
+set_tests_properties(e2e/cluster_life e2e/commands e2e/kubeconfig e2e/ports e2e/restart etcd/cluster
+                     PROPERTIES RESOURCE_LOCK port-6443)
 
 # A suite that could not run all of its tests ends with this code (support/skip.hpp).
 get_directory_property(suites TESTS)

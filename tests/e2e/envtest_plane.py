@@ -5,15 +5,13 @@ import http.client
 import json
 import pathlib
 import signal
-import socket
 import ssl
 import subprocess
+import sys
 import time
 
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        return probe.getsockname()[1]
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
+from ports import free_port  # noqa: E402
 
 
 def certify(folder, name, subject, issuer=None):

@@ -6,7 +6,6 @@ import json
 import os
 import pathlib
 import shutil
-import socket
 import subprocess
 import sys
 import tempfile
@@ -14,16 +13,11 @@ import time
 import unittest
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
+from ports import free_port  # noqa: E402
 from suite import main  # noqa: E402, F401
 
 ETCD = shutil.which(os.environ.get("KUBELOOP_ETCD", "etcd"))
 PATIENCE = 90  # seconds; nothing depends on it unless it fails
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 def eventually(condition, what):

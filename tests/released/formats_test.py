@@ -12,7 +12,7 @@ import time
 import unittest
 
 import certificates
-from home import RELEASED_ROOT, Home, free_ports, object_key, wait_until
+from home import RELEASED_ROOT, Home, free_port, object_key, wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "tools"))
@@ -98,7 +98,7 @@ class Released(unittest.TestCase):
         patterns = ("cluster.json", "daemons.json", "kubeconfig", "credentials/*.conf", "data/etcd-peers")
         texts = {path: path.read_text() for pattern in patterns for path in self.home.root.glob(f"state/*/{pattern}")}
         old = {port for text in texts.values() for _, port in PORT.findall(text)}
-        new = dict(zip(old, free_ports(len(old))))
+        new = {port: free_port() for port in old}
         for path, text in texts.items():
             path.write_text(PORT.sub(lambda match: f"{match[1]}{new[match[2]]}", text))
 

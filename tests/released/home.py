@@ -4,21 +4,19 @@ import contextlib
 import http.client
 import json
 import os
-import socket
+import pathlib
 import ssl
 import subprocess
+import sys
 import time
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
+from ports import free_port  # noqa: E402
 
 RELEASED_ROOT = "/tmp/kubeloop-released"  # where the release runs; its files contain this path
 TIMEOUT_SECONDS = 120
 NODE_DIRECTORIES = "/etc/kubernetes /etc/cni /var/lib/kubelet/pki /var/lib/kubelet/config.yaml /root"
 TRANSIENT_KINDS = {"Event", "Lease", "ComponentStatus", "NodeMetrics", "PodMetrics"}
-
-
-def free_ports(count):
-    """Returns distinct ports that are free on 127.0.0.1."""
-    with contextlib.ExitStack() as stack:
-        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
 
 
 def object_key(kind, metadata):
@@ -57,7 +55,7 @@ class Home:
         return json.loads(self.kubeloop(*words, "-o", "json", code=code))
 
     def create_cluster(self, name, *options):
-        self.kubeloop("up", "--name", name, "--port", *free_ports(1), *options)
+        self.kubeloop("up", "--name", name, "--port", free_port(), *options)
 
     def ssh(self, cluster, node, command):
         return self.kubeloop("ssh", "--name", cluster, node, "--", command)

@@ -178,7 +178,7 @@ test("a pod's life ends at an earlier pod with its name", () => {
     at(4, 'new', 'pulling'),
     at(5, 'new', 'pulling'),
   ];
-  assert.deepEqual(lifeOf(steps.toReversed(), 'pods/a/b', 'new').stretches, [
+  assert.deepEqual(lifeOf([...steps].reverse(), 'pods/a/b', 'new').stretches, [
     {phase: 'waiting', from: 3},
     {phase: 'pulling', from: 4},
   ]);

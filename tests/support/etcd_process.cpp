@@ -1,42 +1,21 @@
 // Starts the members of an etcd for a test, and reads from their logs that they serve.
 #include "tests/support/etcd_process.hpp"
 
-#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <algorithm>
 #include <poll.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
-#include <unistd.h>
 
 #include <cstdlib>
 #include <stdexcept>
 
 #include "libs/base/crypto/peer_certificate.hpp"
+#include "libs/base/processes.hpp"
 #include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
 namespace {
-
-// All different, because they are held together.
-std::vector<int> free_ports(int count) {
-  std::vector<int> sockets;
-  std::vector<int> ports;
-  for (int i = 0; i < count; ++i) {
-    sockets.push_back(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    auto* general = reinterpret_cast<sockaddr*>(&address);
-    if (bind(sockets.back(), general, size) != 0 || getsockname(sockets.back(), general, &size) != 0) {
-      throw std::runtime_error("there is no free port");
-    }
-    ports.push_back(ntohs(address.sin_port));
-  }
-  for (const int held : sockets) close(held);
-  return ports;
-}
 
 }  // namespace
 
@@ -50,7 +29,8 @@ std::unique_ptr<EtcdProcess> EtcdProcess::start(const EtcdOptions& options) {
   auto etcd = std::make_unique<EtcdProcess>();
   if (options.has_tls) etcd->make_certificates();
   const std::string& folder = etcd->folder_.path();
-  const auto ports = free_ports(2 * options.members);
+  std::vector<int> ports(2 * static_cast<std::size_t>(options.members));
+  std::ranges::generate(ports, find_free_port);
   std::vector<std::string> peers;
   peers.reserve(options.members);
   for (int i = 0; i < options.members; ++i) {

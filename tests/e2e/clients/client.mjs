@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 
 // The driver installs the client in a folder of its own.
-const k8s = createRequire(`${process.env.CLIENT_FOLDER}/`)("@kubernetes/client-node");
+const k8s = await import(createRequire(`${process.env.CLIENT_FOLDER}/`).resolve("@kubernetes/client-node"));
 
 const config = new k8s.KubeConfig();
 config.loadFromDefault();
