@@ -15,7 +15,7 @@ project(kubeloop CXX C)
 
 option(KUBELOOP_TESTS "build the tests too" OFF)
 option(KUBELOOP_COVERAGE "count which lines run; needs clang" OFF)
-set(KUBELOOP_UNIT 48 CACHE STRING "how many source files are compiled at once, at most")
+set(KUBELOOP_UNIT 72 CACHE STRING "how many source files are compiled at once, at most")
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
