@@ -3,7 +3,6 @@ import json
 import os
 import pathlib
 import signal
-import socket
 import subprocess
 import sys
 import tempfile
@@ -15,6 +14,7 @@ import urllib.request
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "tests" / "e2e"), str(ROOT / "tests" / "tools")]
 from browser import Browser, find_chromium  # noqa: E402
+from ports import free_port  # noqa: E402
 
 KUBELOOP = os.environ.get("KUBELOOP", str(ROOT / "build" / "bin" / "kubeloop"))
 SIZES = [(1280, 720), (1920, 1080)]
@@ -134,10 +134,7 @@ class Home:
 
     def up(self, *words):
         # Not 6443: the cluster of another test would take that port as soon as this one's API server is killed.
-        with socket.socket() as probe:
-            probe.bind(("127.0.0.1", 0))
-            port = probe.getsockname()[1]
-        self.kubeloop("up", "--port", port, *words)
+        self.kubeloop("up", "--port", free_port(), *words)
 
     def serve(self, *words):
         """Starts `kubeloop ui` or `run --ui`, and returns the URL that it prints."""
