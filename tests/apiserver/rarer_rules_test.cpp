@@ -79,6 +79,23 @@ TEST_CASE("dropDisabledPodStatusFields: the stop signal is kept; the health of d
   CHECK_FALSE(written.json()["status"]["containerStatuses"][0].contains("allocatedResourcesStatus"));
 }
 
+TEST_CASE("ValidateTolerations, ValidatePodResize, ValidatePodStatusUpdate: rules that depend on feature gates") {
+  HubFixture hub;
+  hub.make_default_account();
+  Json pod = HubFixture::pod("p");
+  pod["spec"]["tolerations"] = Json::parse(R"([{"key":"a","operator":"Lt","value":"1"}])");
+  CHECK(causes_of(hub.post(kPods, pod)).ends_with(R"("Lt": supported values: "Equal", "Exists", "Lt", "Gt")"));
+  pod["spec"].erase("tolerations");
+  pod["spec"]["nodeName"] = "a";
+  pod["spec"]["resources"]["requests"]["cpu"] = "3";
+  REQUIRE(hub.post(kPods, pod).code == 201);
+  pod["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2";
+  CHECK(causes_of(hub.patch(kPods + "/p/resize", pod, "merge-patch"))
+            .contains("resize of pods with pod-level resources is forbidden"));
+  CHECK(causes_of(merge_into(hub, kPods + "/p/status", R"({"status":{"nominatedNodeName":"b"}})")) ==
+        "status.nominatedNodeName: Forbidden: may not be set on pods that are already bound to a node");
+}
+
 TEST_CASE("ValidateTolerationsInPodAnnotations, ValidateTaintsInNodeAnnotations: lists in annotations") {
   HubFixture hub;
   hub.make_default_account();
@@ -157,6 +174,18 @@ constexpr const char* kDeviceClaim = R"({"metadata":{"name":"c","finalizers":["a
     "spec":{"devices":{"requests":[{"name":"r","exactly":{"deviceClassName":"gpu"}}]}}})";
 constexpr const char* kOneDeviceAllocated = R"({"status":{"allocation":{"devices":{
     "results":[{"request":"r","driver":"a.io","pool":"p","device":"d"}]}}}})";
+
+TEST_CASE("validateFullyQualifiedName: the attribute of a constraint needs a domain") {
+  HubFixture hub;
+  auto matching = [&](const char* attribute) {
+    Json claim = Json::parse(kDeviceClaim);
+    claim["spec"]["devices"]["constraints"][0]["matchAttribute"] = attribute;
+    return hub.post(kDeviceClaims, claim);
+  };
+  CHECK(causes_of(matching("/a")).ends_with(R"(Invalid value: "": the domain must not be empty)"));
+  CHECK(causes_of(matching("a")).ends_with("must be a domain and a name separated by a slash"));
+  CHECK(matching("a.io/a").code == 201);
+}
 
 TEST_CASE("AuthorizedForAdmin: adminAccess needs a label on the namespace") {
   HubFixture hub;

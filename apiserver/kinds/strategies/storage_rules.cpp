@@ -99,7 +99,7 @@ void check_inline_volume(const FieldValue& spec, Findings& findings) {
   auto refuse = [&](const char* name, const std::string& why) {
     findings.errors.push_back(field::forbidden(spec.path(name), why + " in the context of inline volumes"));
   };
-  for (const char* name : {"claimRef", "capacity", "nodeAffinity", "storageClassName"}) {
+  for (const char* name : {"claimRef", "capacity"}) {
     if (spec.value->contains(name)) refuse(name, "may not be specified");
   }
   if (!spec.value->contains("csi")) {
@@ -108,6 +108,9 @@ void check_inline_volume(const FieldValue& spec, Findings& findings) {
   }
   const auto& policy = text_at(*spec.value, "persistentVolumeReclaimPolicy");
   if (!policy.empty() && policy != "Retain") refuse("persistentVolumeReclaimPolicy", "may only be Retain");
+  for (const char* name : {"nodeAffinity", "storageClassName"}) {
+    if (spec.value->contains(name)) refuse(name, "may not be specified");
+  }
   if (spec.value->value("volumeMode", "Filesystem") != "Filesystem") {
     refuse("volumeMode", "may not specify volumeMode other than Filesystem");
   }
