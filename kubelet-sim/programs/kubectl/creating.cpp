@@ -42,6 +42,7 @@ std::map<std::string, std::string> data_from_flags(Invocation& run) {
     run.shell.use_memory(static_cast<std::size_t>(std::ranges::count(text, '\n')) * sizeof(std::string_view));
     for (auto line : split(text, '\n')) {
       line.remove_prefix(std::min(line.find_first_not_of(" \t\r"), line.size()));
+      if (line.ends_with('\r')) line.remove_suffix(1);
       if (line.empty() || line[0] == '#') continue;
       line.contains('=') ? add_pair(line) : add(line, run.shell.variable(line));
     }

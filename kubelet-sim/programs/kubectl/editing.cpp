@@ -7,6 +7,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
@@ -58,7 +59,7 @@ void decide_requests(Invocation& run, Words words, const std::string& type, cons
       conditions.push_back({{"type", type},
                             {"status", "True"},
                             {"reason", "Kubectl" + verb},
-                            {"message", fmt::format("This CSR was {} with kubectl.", done)},
+                            {"message", "This CSR was " + done + " by kubectl certificate " + to_lower(verb) + "."},
                             {"lastUpdateTime", api::format_time(run.shell.process().wall())}});
       request = run.api.write("PUT", target.path() + "/approval", request);
     }
@@ -142,6 +143,7 @@ void show_rollout_history(Invocation& run, const Words& words) {
       const Json& cause = api::member_of(json_at(set, "metadata.annotations"), "kubernetes.io/change-cause");
       run.shell.print(fmt::format("{:<10}{}\n", revision, cause.is_string() ? cause.get<std::string>() : "<none>"));
     }
+    run.shell.print("\n");
   });
 }
 
@@ -157,6 +159,9 @@ void undo_rollouts(Invocation& run, const Words& words) {
     Json wanted = target.manifest;
     wanted["spec"]["template"] = json_at(set, "spec.template");
     wanted["spec"]["template"]["metadata"]["labels"].erase("pod-template-hash");
+    if (wanted == target.manifest)
+      return run.report(target, wanted,
+                        fmt::format("skipped rollback (current template already matches revision {})", revision));
     wanted["metadata"]["annotations"]["kubernetes.io/change-cause"] =
         api::member_of(json_at(set, "metadata.annotations"), "kubernetes.io/change-cause");
     const Json patch = merge_difference(target.manifest, wanted);

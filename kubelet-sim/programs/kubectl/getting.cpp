@@ -6,18 +6,15 @@
 
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/api/quantity.hpp"
 #include "libs/http/url.hpp"
 #include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/quoting.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
 constexpr const char* kAcceptTable = "application/json;as=Table;v=v1;g=meta.k8s.io";
-
-std::string in_capitals(std::string text) {
-  for (char& c : text) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  return text;
-}
 
 std::string shown_pairs(const Json& pairs, std::string_view separator) {
   Words texts;
@@ -32,8 +29,9 @@ void sort_as_asked(Invocation& run, Json& items, const std::string& inner) {
   for (Json& item : items) {
     const auto values = values_at(run.shell, run.flags.value("sort-by"), inner.empty() ? item : item[inner]);
     const std::string key = values.empty() ? "" : values[0];
-    const bool is_number = !key.empty() && key.find_first_not_of("0123456789") == key.npos;
-    keyed.emplace_back(is_number ? Json(whole_number(key)) : Json(key), std::move(item));
+    const auto amount = api::parse_quantity(key);
+    const bool is_number = amount && key.find_first_of("0123456789") != key.npos;
+    keyed.emplace_back(is_number ? Json(static_cast<double>(amount->nano())) : Json(key), std::move(item));
   }
   std::ranges::stable_sort(keyed, [](const auto& one, const auto& other) { return one.first < other.first; });
   for (std::size_t i = 0; i < keyed.size(); ++i) items[i] = std::move(keyed[i].second);
@@ -49,7 +47,7 @@ std::vector<Words> table_rows(Invocation& run, const Target& target, Json table,
       row.push_back(item ? text_at(*item, "object.metadata.namespace") : "NAMESPACE");
     for (std::size_t i = 0; i < columns.size(); ++i) {
       if (integer_at(columns[i], "priority") > 0 && run.flags.value("output") != "wide") continue;
-      const Json cell = item ? item->at("cells").at(i) : Json(in_capitals(text_at(columns[i], "name")));
+      const Json cell = item ? item->at("cells").at(i) : Json(with_case(text_at(columns[i], "name"), true));
       row.push_back(cell.is_string() ? cell.get<std::string>() : cell.is_null() ? "" : json_text(cell));
       if (item && shows_kind && text_at(columns[i], "format") == "name")
         row.back() = Target{target.kind, "", row.back()}.label();
