@@ -21,6 +21,7 @@ class AwkRun {
     variables_["FS"] = AwkValue(" ");
     variables_["OFS"] = AwkValue(" ");
     variables_["ORS"] = AwkValue("\n");
+    variables_["SUBSEP"] = AwkValue("\x1c");
     variables_["NR"] = AwkValue(0.0);
     variables_["NF"] = AwkValue(0.0);
     for (const auto& [name, one] : shell.scope().variables) {
@@ -32,11 +33,18 @@ class AwkRun {
     variables_[name] = AwkValue::from_input(with_escapes(value, true).text);
   }
 
+  // "awk PROGRAM OFS=, FILE" sets a variable for the files that follow.
+  bool is_assignment(const std::string& operand) { return operand.contains('=') && !shell_.has_file(operand); }
+
   int run(const Words& line, const Words& files) {
     run_rules(AwkRule::When::kBegin);
     bool reads = std::ranges::any_of(program_.rules, [](const auto& one) { return one.when != AwkRule::When::kBegin; });
     int status = 0;
-    for (const auto& file : files.empty() ? Words{"-"} : files) {
+    for (const auto& file : files) {
+      if (is_assignment(file)) {
+        set(file.substr(0, file.find('=')), file.substr(file.find('=') + 1));
+        continue;
+      }
       variables_["FILENAME"] = AwkValue(file);
       if (reads) status |= for_each_input(shell_, line, {file}, [&](Stream& stream) { read(stream); });
     }
@@ -318,7 +326,9 @@ class AwkRun {
 
   std::optional<RegularExpression> expression_of(const AwkNode& node) {
     if (node.kind == Kind::kExpression) return node.expression;
-    return RegularExpression::parse(value(node).as_text(), true, false, &shell_.process());
+    auto expression = RegularExpression::parse(value(node).as_text(), true, false, &shell_.process());
+    if (!expression) shell_.process().exit(shell_.fail("awk: regular expression compile failed", 2));
+    return expression;
   }
 
   bool matches(const AwkNode& node, const std::string& text) {
@@ -402,6 +412,7 @@ class AwkRun {
     if (name == "systime") return AwkValue::from_input(format_date(shell_.process().wall(), "%s"));
     if (name == "strftime" && node.parts.size() == 1) return AwkValue(format_date(shell_.process().wall(), text(0)));
     if (name == "system") return AwkValue(shell_.run({"sh", "-c", text(0)}) * 1.0);
+    if (name == "close") written_.erase(shell_.absolute(text(0)));
     if (name != "srand" && name != "fflush" && name != "close") refuse(name);
     return AwkValue(0.0);
   }
@@ -475,12 +486,7 @@ int play_awk(Shell& shell, const Words& line) {
   for (auto [one, end] = options.options.equal_range('v'); one != end; ++one) {
     run.set(one->second.substr(0, one->second.find('=')), one->second.substr(one->second.find('=') + 1));
   }
-  // "awk PROGRAM OFS=, FILE" sets a variable.
-  for (const auto& file : files) {
-    if (file.contains('=') && !shell.has_file(file))
-      run.set(file.substr(0, file.find('=')), file.substr(file.find('=') + 1));
-  }
-  std::erase_if(files, [&](const std::string& file) { return file.contains('=') && !shell.has_file(file); });
+  if (std::ranges::all_of(files, [&](const auto& file) { return run.is_assignment(file); })) files.emplace_back("-");
   return run.run(line, files);
 }
 
