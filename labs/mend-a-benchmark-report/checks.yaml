@@ -35,5 +35,5 @@ checks:
         ! grep -q '^readOnlyPort: *[1-9]' /var/lib/kubelet/config.yaml
 - name: etcd keeps its data
   say: The data of etcd is no longer in /var/lib/etcd.
-  onNode: {node: controlplane, run: test -d /var/lib/etcd/member}
-  brokenBy: kubeloop ssh controlplane -- mv /var/lib/etcd/member /tmp
+  onNode: {node: controlplane, run: test -f /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal}
+  brokenBy: kubeloop ssh controlplane -- 'cd /var/lib/etcd; mv member /tmp; until test -d member; do sleep 1; done'
