@@ -48,7 +48,7 @@ struct AnyInformer::State final : ListWatch {
   }
 
   void notify(const std::string& key, const Copy& before, const Copy& after, std::uint64_t changed_at) const {
-    must_hold(changed_at <= revision(), "an informer's revision covers all that it has delivered");
+    must_hold(!before.metadata || before.metadata->revision() <= changed_at, "no handler sees an object go back");
     must_hold(!before.metadata || !after.metadata || before.metadata->uid == after.metadata->uid,
               "a replaced object is delivered as a deletion and a creation");
     const std::size_t count = handlers.size();

@@ -11,6 +11,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/http/url.hpp"
 #include "tests/client/scripted_server.hpp"
+#include "tests/support/aborts.hpp"
 
 using namespace kubeloop;
 using namespace kubeloop::client;
@@ -282,4 +283,20 @@ TEST_CASE("wait_until_synced returns after the first list; nothing is delivered 
   CHECK(world.changes == Strings{});
   CHECK(world.tasks.live() == 0);
   CHECK_FALSE(stream->is_open);
+}
+
+TEST_CASE("a handler that adds another one to its informer breaks an invariant") {
+  InformerWorld world;
+  world.informer.add_metadata_handler([&](auto...) { world.informer.add_metadata_handler([](auto...) {}); });
+  world.server.reply(200, list_json(9, {map_json("a", 8)}));
+  world.server.reply_stream();
+  CHECK(tests::abort_message([&] { world.start(); }).contains("a handler adds no handler"));
+}
+
+TEST_CASE("a list with an item that is newer than the list itself breaks no invariant") {
+  InformerWorld world;
+  world.server.reply(200, list_json(5, {map_json("a", 6)}));
+  world.server.reply_stream();
+  world.start();
+  CHECK(world.changes == Strings{"+a@6"});
 }
