@@ -73,7 +73,8 @@ TEST_CASE("the mistakes have unique names and existing scenarios, and none needs
 std::map<std::string, int> names_in_sources() {
   const std::string kCall = "is_planted(\"";
   std::map<std::string, int> names;
-  for (const char* folder : {"apiserver", "controller-manager", "kubelet-sim", "libs", "scheduler", "simulator"}) {
+  for (const char* folder :
+       {"apiserver", "controller-manager", "kubelet-sim", "libs", "scheduler", "clusters", "scenario-runner"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path(folder))) {
       auto extension = entry.path().extension();
       if (extension != ".cpp" && extension != ".hpp") continue;
