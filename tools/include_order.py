@@ -54,7 +54,7 @@ def layer_of(path: str) -> str:
 
 def read_includes(text: str) -> list[tuple[int, str]]:
     matches = enumerate(map(INCLUDE.match, text.split("\n")), 1)
-    return [(line, posixpath.normpath(match[1])) for line, match in matches if match and layer_of(match[1])]
+    return [(line, match[1]) for line, match in matches if match and layer_of(match[1])]
 
 
 def siblings_of(path: str, included: str) -> tuple[str, str, str] | None:
@@ -67,11 +67,11 @@ def siblings_of(path: str, included: str) -> tuple[str, str, str] | None:
 
 
 def reached_headers(path: str, included: str, includes: Includes) -> list[str]:
-    """The header, and what it brings along if it lies loose in an ordered directory above the file."""
+    """The header, and what it brings along if it lies loose in a directory above the file."""
     reached = [included]
     for header in reached:
         directory = posixpath.dirname(header)
-        if directory in INNER_ORDER and posixpath.dirname(path).startswith(directory + "/"):
+        if posixpath.dirname(path).startswith(directory + "/"):
             reached.extend(further for _, further in includes.get(header, []) if further not in reached)
     return reached
 
@@ -81,6 +81,8 @@ def check_include_order(texts: dict[str, str]) -> collections.abc.Iterator[str]:
     includes = {path: read_includes(text) for path, text in texts.items()}
     uses: dict[str, dict[str, dict[str, str]]] = {}  # directory -> subdirectory -> included sibling -> first place
     for path, lines in includes.items():
+        if not layer_of(path):
+            yield f"{path}:1: order: its library needs a place in LAYERS of tools/include_order.py"
         for parent, names in INNER_ORDER.items():
             name, is_below, _ = path.removeprefix(parent + "/").partition("/")
             if path.startswith(parent + "/") and is_below and name not in names.split():

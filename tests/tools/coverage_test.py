@@ -46,6 +46,9 @@ class CoverageTest(unittest.TestCase):
         self.expect(["daemon", "--depth=2", "--minimum=75"], 0, r"serve.cpp: 5\n.*\n.*\ndaemon/serving +4 +1 +75.0 %")
         self.expect(["--minimum=76"], 1, "below 76 %: daemon")
         self.expect(["demon"], 1, "no code in demon")
+        (self.root / "extra").mkdir()
+        (self.root / "extra/unbuilt.cpp").touch()
+        self.expect(["--minimum=0"], 1, "no counters for extra")
 
 
 if __name__ == "__main__":

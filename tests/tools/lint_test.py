@@ -212,6 +212,11 @@ class ChoiceOfFilesTest(RepositoryTest):
         for name in ("clang-tidy-19", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"):
             self.assertIn(f"{name} is not installed", run.stdout)
 
+    def test_every_listed_old_file_exists(self):
+        """Without git's history, a listed file that is gone exempts all files with its name."""
+        listed = (suite.ROOT / files.OLDER_FILES).read_text().splitlines()
+        self.assertEqual([path for path in listed if not (suite.ROOT / path).is_file()], [])
+
     def test_units_are_bounded_and_even(self):
         paths = [f"libs/file_{i:03}.cpp" for i in range(300)]
         units = cpp.plan_units([*paths, "main.cpp"], {"main.cpp"}, jobs=2)

@@ -56,7 +56,7 @@ class TidyTest(unittest.TestCase):
                 self.clean(f"{upper}/a.cpp", f'#include "{lower}/b.hpp"\n')
 
     def test_libraries_in_any_spelling(self):
-        for include in ['"libs/api/views/pod.hpp"', "<kubelet-sim/a.hpp>", '"libs/os/../api/time.hpp"']:
+        for include in ['"libs/api/views/pod.hpp"', "<kubelet-sim/a.hpp>", "<./kubelet-sim/a.hpp>", '"libs/os/../api/time.hpp"']:
             self.expect("libs/os/shell/a.cpp", f"#include {include}\n", "libs/os/shell/a.cpp:1: include:")
         self.expect("clusters/spec/a.cpp", '#include "scenario-runner/run/a.hpp"\n', "clusters/spec/a.cpp:1: include:")
 
@@ -67,12 +67,14 @@ class TidyTest(unittest.TestCase):
 
     def test_a_new_directory_needs_a_place_in_the_order(self):
         self.expect("clusters/extra/a.cpp", "int a;\n", "clusters/extra/a.cpp:1: order:")
+        self.expect("libs/extra/a.h", "int a;\n", "libs/extra/a.h:1: order:")
 
     def test_cycles_where_no_order_is_given(self):
         files = {f"scheduler/{a}/x.cpp": f'#include "scheduler/{b}/x.hpp"\n' for a, b in ["ab", "bc"]}
         self.assertEqual(tidy(files), [])
-        files["scheduler/c/x.cpp"] = '#include "scheduler/a/x.hpp"\n'
-        self.assertEqual(sorted(line.split(":1: order: a cycle")[0] for line in tidy(files)), sorted(files))
+        files["scheduler/c/x.cpp"] = '#include "scheduler/loose.hpp"\n'
+        lines = tidy({**files, "scheduler/loose.hpp": HEAD + '#include "scheduler/a/x.hpp"\n'})
+        self.assertEqual(sorted(line.split(":1: order: a cycle")[0] for line in lines), sorted(files))
 
     def test_allowed_includes(self):
         self.clean("apiserver/storage/sqlite_store.cpp", "#include <sqlite3.h>\n")
