@@ -119,7 +119,7 @@ target_link_libraries(fuzz_apiserver PRIVATE kubeloop_api kubeloop_malloc)
 kubeloop_compile_optimised(fuzz_apiserver base)
 add_dependencies(fuzz_apiserver apiserver)
 
-# The fuzzer of the simulated shell; .ci/run and .ci/nightly build it with the sanitizers.
+# The fuzzer of the simulated shell; .ci/run builds it, and .ci/nightly with the sanitizers.
 add_executable(fuzz_shell EXCLUDE_FROM_ALL fuzz-shell/main.cpp)
 target_link_libraries(fuzz_shell PRIVATE kubeloop_kubelet_sim kubeloop_sim_loop)
 kubeloop_compile_optimised(fuzz_shell base)
@@ -145,8 +145,6 @@ foreach(file IN LISTS tool_tests)
   string(REPLACE "_test" "" suite ${suite})
   add_test(NAME tools/${suite} COMMAND ${python_tests} ${file})
 endforeach()
-# These need `tools/install_packages --ci`.
-set_tests_properties(tools/benchmark tools/coverage tools/lint PROPERTIES LABELS ci)
 add_custom_target(test_tools)
 
 add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
@@ -199,6 +197,10 @@ foreach(file IN LISTS released_tests)
 endforeach()
 add_custom_target(test_released)
 add_dependencies(test_released apiserver scheduler controller-manager kubelet-sim kubeloop)
+
+# These need a browser, Go or the linters, which only `tools/install_packages --ci` installs.
+set_property(TEST e2e/html_page stage/live stage/recording tools/benchmark tools/coverage tools/lint
+             APPEND PROPERTY LABELS ci)
 
 # These start clusters on the default port, which another one could take while their API server restarts.
 set_tests_properties(e2e/cluster_life e2e/commands e2e/kubeconfig e2e/ports e2e/restart etcd/cluster
