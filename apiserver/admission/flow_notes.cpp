@@ -11,7 +11,7 @@
 namespace kubeloop::apiserver {
 namespace {
 
-constexpr std::size_t kMaxDiffLines = 8, kMaxDiffValueBytes = 60, kMaxNoteBytes = 512;
+constexpr std::size_t kMaxDiffLines = 8, kMaxDiffValueBytes = 60, kMaxNoteTextBytes = 512;
 
 // Does not cut within a character.
 std::string cut_for_note(std::string_view text, std::size_t most) {
@@ -89,7 +89,7 @@ class SmallDiff {
   }
 
   void add(const std::string& line) {
-    if (++count_ <= kMaxDiffLines) lines_.push_back(cut_for_note(line, kMaxNoteBytes));
+    if (++count_ <= kMaxDiffLines) lines_.push_back(cut_for_note(line, kMaxNoteTextBytes));
   }
 
   bool shows_values_;
@@ -101,7 +101,7 @@ void add_admission_note(HubState& hub, const AdmissionAttributes& attributes, co
                         std::string_view plugin, std::string_view rule, Json data) {
   if (attributes.request->id.empty()) return;
   data["plugin"] = plugin;
-  if (!rule.empty()) data["rule"] = cut_for_note(rule, kMaxNoteBytes);
+  if (!rule.empty()) data["rule"] = cut_for_note(rule, kMaxNoteTextBytes);
   FlowEvent event;
   event.kind = FlowKind::kStage;
   event.request = attributes.request->flow_request();
@@ -126,19 +126,19 @@ void note_change(HubState& hub, const AdmissionAttributes& attributes, std::stri
 }
 
 void note_refusal(HubState& hub, const AdmissionAttributes& attributes, std::string_view plugin, const Status& status) {
-  const Json data{{"message", cut_for_note(status.message, kMaxNoteBytes)}};
+  const Json data{{"message", cut_for_note(status.message, kMaxNoteTextBytes)}};
   add_admission_note(hub, attributes, "admission/refused", plugin, attributes.refusing_rule, data);
 }
 
 void note_warning(HubState& hub, const AdmissionAttributes& attributes, std::string_view plugin, std::string_view rule,
                   std::string_view message) {
-  const Json data{{"message", cut_for_note(message, kMaxNoteBytes)}};
+  const Json data{{"message", cut_for_note(message, kMaxNoteTextBytes)}};
   add_admission_note(hub, attributes, "admission/warned", plugin, rule, data);
 }
 
 void note_ignored_failure(HubState& hub, const AdmissionAttributes& attributes, std::string_view plugin,
                           std::string_view rule, std::string_view message) {
-  const Json data{{"message", cut_for_note(message, kMaxNoteBytes)}};
+  const Json data{{"message", cut_for_note(message, kMaxNoteTextBytes)}};
   add_admission_note(hub, attributes, "admission/ignored", plugin, rule, data);
 }
 

@@ -76,6 +76,11 @@ class TidyTest(unittest.TestCase):
         lines = tidy({**files, "scheduler/loose.hpp": HEAD + '#include "scheduler/a/x.hpp"\n'})
         self.assertEqual(sorted(line.split(":1: order: a cycle")[0] for line in lines), sorted(files))
 
+    def test_equal_name_later_in_a_declaration(self):
+        lines = tidy({"scheduler/a.cpp": "namespace {\nconstexpr int kOne = 1, kTwo = 2;\n}\n",
+                      "scheduler/b.cpp": "namespace {\nconstexpr int kTwo = 2;\n}\n"})
+        self.assertEqual(["equal-name: `kTwo`" in line for line in lines], [True, True])
+
     def test_allowed_includes(self):
         self.clean("apiserver/storage/sqlite_store.cpp", "#include <sqlite3.h>\n")
         self.clean("libs/base/command_line.cpp", "#include <CLI/CLI.hpp>\n")
