@@ -20,7 +20,7 @@ AdmissionNote read_admission_note(const FlowEvent& event) {
   if (stage == "admission/ignored") note.kind = AdmissionNote::Kind::kIgnored;
   if (stage == "admission/warned") note.kind = AdmissionNote::Kind::kWarned;
   note.plugin = api::text_at(data, "plugin");
-  const std::string rule = api::text_at(data, "rule");
+  const std::string& rule = api::text_at(data, "rule");
   note.who = "the admission plugin " + note.plugin;
   if (rule.starts_with("webhook ") || rule.starts_with("policy ")) {
     note.who = "the " + rule;

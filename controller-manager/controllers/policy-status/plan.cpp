@@ -23,9 +23,9 @@ class SchemaTypes {
     constexpr int kMaxDepth = 64;
     if (depth > kMaxDepth) return cel::dyn_type();
     const auto& parts = member_of(schema, "allOf");
-    const auto reference = api::text_at(parts.is_array() && parts.size() == 1 ? parts[0] : schema, "$ref");
+    const auto& reference = api::text_at(parts.is_array() && parts.size() == 1 ? parts[0] : schema, "$ref");
     if (!reference.empty()) return named_type(reference.substr(reference.rfind('/') + 1), depth);
-    const auto type = api::text_at(schema, "type");
+    const auto& type = api::text_at(schema, "type");
     if (type == "boolean") return cel::bool_type();
     if (type == "integer") return cel::int_type();
     if (type == "number") return cel::double_type();
@@ -108,7 +108,7 @@ nlohmann::json expression_warnings(const nlohmann::json& spec, const std::vector
   const auto& validations = member_of(spec, "validations");
   for (std::size_t i = 0; i < validations.size(); ++i) {
     for (const char* field : {"expression", "messageExpression"}) {
-      const auto expression = api::text_at(validations[i], field);
+      const auto& expression = api::text_at(validations[i], field);
       std::string warning;
       for (std::size_t k = 0; !expression.empty() && k < kinds.size(); ++k) {
         const auto errors = compilers[k].type_errors(expression);

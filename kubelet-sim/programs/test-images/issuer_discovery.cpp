@@ -36,7 +36,7 @@ int play_issuer_discovery(Shell& shell, const Words& line) {
   const nlohmann::json wanted = option_value(line, {"--audience"});
   if (std::find(audiences.begin(), audiences.end(), wanted) == audiences.end())
     return shell.fail("oidc: the token is for another audience");
-  const std::string issuer = api::text_at(claims, "iss");
+  const std::string& issuer = api::text_at(claims, "iss");
   const auto discovery = published_by_issuer(shell, issuer + "/.well-known/openid-configuration");
   if (issuer.empty() || api::text_at(discovery, "issuer") != issuer)
     return shell.fail("oidc: the issuer cannot be discovered");

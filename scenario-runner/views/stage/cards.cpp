@@ -62,7 +62,7 @@ void add_pod_fields(json& card, const json& pod) {
   set_word(card, "node", api::text_at(spec, "nodeName"));
   set_word(card, "nominated", api::text_at(status, "nominatedNodeName"));
   if (!member_of(spec, "schedulingGates").empty()) card["held"] = "is gated";
-  if (const auto name = api::text_at(spec, "schedulerName"); name != "default-scheduler" && !name.empty())
+  if (const auto& name = api::text_at(spec, "schedulerName"); name != "default-scheduler" && !name.empty())
     card["held"] = "for " + name;
   set_word(card, "address", api::text_at(status, "podIP"));
   const json& disruption = element_with(member_of(status, "conditions"), "type", "DisruptionTarget");

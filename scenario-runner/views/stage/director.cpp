@@ -228,7 +228,8 @@ void Director::take_lease(const FlowEvent& commit) {
 void Director::take_event(const FlowEvent& commit, const json& event) {
   const json& involved = api::member_of(event, "involvedObject");
   StageStep step = step_of(commit, "write", involved_key(involved));
-  const std::string reason = api::text_at(event, "reason"), message = api::text_at(event, "message");
+  const std::string& reason = api::text_at(event, "reason");
+  const std::string& message = api::text_at(event, "message");
   if (told_warnings_.size() >= kMaxTopics) told_warnings_.clear();
   // The scheduler's notes say more than its Events.
   const bool is_news = api::text_at(event, "type") == "Warning" && step.actor != "scheduler" &&

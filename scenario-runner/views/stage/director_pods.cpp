@@ -111,7 +111,7 @@ void Director::tell_probes(const StageStep& report, const Write& write) {
   if (is_terminating(write.after)) return;
   const std::string pod = short_name(write.name);
   for (const auto& container : api::member_of(api::member_of(write.after, "spec"), "containers")) {
-    const std::string name = api::text_at(container, "name");
+    const std::string& name = api::text_at(container, "name");
     const json &was = container_status(write.before, name), &is = container_status(write.after, name);
     const bool is_ready = api::member_of(is, "ready") == true;
     const bool has_turned = is_ready != (api::member_of(was, "ready") == true) && at(is, {"state", "running"});
@@ -134,7 +134,7 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
   Known& pod = known->second;
   const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
   for (const auto& entry : note["steps"]) {
-    const std::string said = api::text_at(entry, "step");
+    const std::string& said = api::text_at(entry, "step");
     const KubeletDeed deed = kubelet_step_in_words(said, name);
     const std::string_view part = deed.part;
     if (part == "admit" && std::exchange(pod.is_accepted, true)) continue;

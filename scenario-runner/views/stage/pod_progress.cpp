@@ -48,7 +48,7 @@ void PodProgress::take_pod(const json& pod) {
 
 void PodProgress::take_event(const json& event) {
   if (!is_before_start(by_status_)) return;
-  const std::string reason = api::text_at(event, "reason");
+  const std::string& reason = api::text_at(event, "reason");
   const bool is_init = text_at(event, {"involvedObject", "fieldPath"}).starts_with("spec.initContainers");
   if (reason == "Pulling") by_event_ = "pulling";
   if (reason == "Pulled") by_event_ = by_status_ == "blocked" ? "" : "preparing";

@@ -104,7 +104,7 @@ class StageRecorder {
 
   void note_stretches(const StageStep& step) {
     for (const auto& [key, card] : step.sets) {
-      const std::string phase = api::text_at(card, "phase");
+      const std::string& phase = api::text_at(card, "phase");
       if (phase.empty()) continue;
       auto& stretches = recording_.stretches[api::text_at(card, "uid")];
       if (stretches.empty() || stretches.back().phase != phase) stretches.push_back({step.time, phase});

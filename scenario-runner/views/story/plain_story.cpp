@@ -317,7 +317,7 @@ class Narrator {
   }
 
   void tell_binding(const FlowEvent& event, const ObjectParts& object, const json& pod) {
-    const std::string node = api::text_at(member_of(pod, "spec"), "nodeName");
+    const std::string& node = api::text_at(member_of(pod, "spec"), "nodeName");
     if (!is_lead(object_key(event.object_name(), &objects_))) {
       say(event, fmt::format("binds {} to {}", short_name(object), node));
       return;
@@ -333,7 +333,7 @@ class Narrator {
     const json note = data_of(event);
     const std::string key = "pods/" + api::text_at(note, "pod");
     const std::string pod = short_name(object_parts(key));
-    if (const auto verdict = api::text_at(note, "verdict"); !verdict.empty()) {
+    if (const auto& verdict = api::text_at(note, "verdict"); !verdict.empty()) {
       say_if_new(event, "verdict " + key, fmt::format("finds no node for {}: {}", pod, verdict));
     }
     for (const auto& step : member_of(note, "steps")) {

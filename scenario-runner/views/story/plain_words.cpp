@@ -64,12 +64,13 @@ std::map<std::string, const json*> conditions_by_type(const json& object) {
 // "Available is now True". A change of Ready stands for all the others.
 std::vector<std::string> status_changes_in_words(const json& before, const json& after) {
   std::vector<std::string> changes;
-  const std::string phase = api::text_at(member_of(after, "status"), "phase");
+  const std::string& phase = api::text_at(member_of(after, "status"), "phase");
   if (!phase.empty() && phase != api::text_at(member_of(before, "status"), "phase"))
     changes.push_back("it is " + phase);
   const auto earlier = conditions_by_type(before);
   for (const auto& [type, condition] : conditions_by_type(after)) {
-    const std::string status = api::text_at(*condition, "status"), reason = api::text_at(*condition, "reason");
+    const std::string& status = api::text_at(*condition, "status");
+    const std::string& reason = api::text_at(*condition, "reason");
     const auto known = earlier.find(type);
     const bool is_new = known == earlier.end();
     if (is_new ? status == "False" || type == "Progressing" : api::text_at(*known->second, "status") == status)
@@ -102,7 +103,7 @@ std::string first_changes(std::vector<std::string> changes) {
 std::string filtering_in_words(const json& note) {
   std::map<std::string, std::vector<std::string>> nodes_by_reason;
   for (const auto& entry : member_of(note, "filtered")) {
-    const std::string node = api::text_at(entry, "node");
+    const std::string& node = api::text_at(entry, "node");
     nodes_by_reason[api::text_at(entry, "reason")].push_back(
         node.empty() ? counted_noun(integer_at(entry, "count"), "node", "nodes") : node);
   }
@@ -228,9 +229,9 @@ std::string object_in_words(const ObjectParts& object) {
 std::string container_trouble(const json& status) {
   for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
     for (const auto& container : member_of(status, list)) {
-      const std::string name = api::text_at(container, "name");
+      const std::string& name = api::text_at(container, "name");
       const json& state = member_of(container, "state");
-      const std::string waits = api::text_at(member_of(state, "waiting"), "reason");
+      const std::string& waits = api::text_at(member_of(state, "waiting"), "reason");
       if (!waits.empty() && !is_usual_wait(waits)) return fmt::format("{}: {}", name, waits);
       const json& end = member_of(state, "terminated");
       const bool should_run =

@@ -36,7 +36,8 @@ awaitable<Result<std::string>> fetch_text(http::Transport& hub, http::Request re
     text += std::move(*chunk).text();
   }
   if (response->code < 300) co_return text;
-  const std::string message = api::text_at(nlohmann::json::parse(text, nullptr, false), "message");
+  const auto status = nlohmann::json::parse(text, nullptr, false);
+  const std::string& message = api::text_at(status, "message");
   co_return failure(response->code, "", message.empty() ? text : message);
 }
 

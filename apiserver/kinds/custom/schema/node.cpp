@@ -105,7 +105,7 @@ void read_extensions(const Json& schema, Node& node) {
   node.is_int_or_string = flag_keyword(schema, "x-kubernetes-int-or-string");
   node.keeps_unknown = flag_keyword(schema, "x-kubernetes-preserve-unknown-fields");
   node.is_embedded = flag_keyword(schema, "x-kubernetes-embedded-resource");
-  const std::string list_type = api::text_at(schema, "x-kubernetes-list-type");
+  const std::string& list_type = api::text_at(schema, "x-kubernetes-list-type");
   if (list_type == "set") node.list_type = ListType::kSet;
   if (list_type == "map") node.list_type = ListType::kMap;
   node.list_map_keys = names_keyword(schema, "x-kubernetes-list-map-keys");
