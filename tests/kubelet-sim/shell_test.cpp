@@ -53,6 +53,12 @@ TEST_CASE("scripts print what they print in busybox, and end with the same code"
   compare_scripts("busybox", programs.path(), "# dash only");
 }
 
+// The real shells cannot judge this, because they run as whoever runs the tests.
+TEST_CASE("a container runs as root by default") {
+  for (const char* image : {"debian", "busybox"})
+    CHECK(PodBench(pod_with_script("whoami; id -u", image)).run_for(1s).log() == "root\n0\n");
+}
+
 TEST_CASE("more bytes than a container may keep pass through a pipe") {
   const std::size_t bytes = kMaxMemoryBytes + 1;
   CHECK(

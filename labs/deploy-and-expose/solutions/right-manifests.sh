@@ -1,5 +1,6 @@
 # Writes manifests, with labels of its own and a named port.
 kubectl apply -f - <<END
+---
 {apiVersion: v1, kind: Namespace, metadata: {name: {{ns}}}}
 ---
 apiVersion: apps/v1

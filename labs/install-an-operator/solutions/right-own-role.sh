@@ -6,6 +6,7 @@ kubectl wait --for=condition=Established crd/caches.store.example.com --timeout=
 kubectl -n {{ns}} create role operator --verb=get,list,create,patch --resource=caches,deployments
 kubectl -n {{ns}} create rolebinding operator --role=operator --serviceaccount=operators:cache-operator
 kubectl -n {{ns}} apply -f - <<END
+---
 {apiVersion: store.example.com/v1alpha2, kind: Cache, metadata: {name: {{cache}}},
  spec: {cluster: {members: {{members}}}}}
 END
