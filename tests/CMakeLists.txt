@@ -198,8 +198,8 @@ endforeach()
 add_custom_target(test_released)
 add_dependencies(test_released apiserver scheduler controller-manager kubelet-sim kubeloop)
 
-# These need a browser, Go or the linters, which only `tools/install_packages --ci` installs.
-set_property(TEST e2e/html_page stage/live stage/recording tools/benchmark tools/coverage tools/lint
+# ./check leaves these to CI: the labs take long, and the others need what `tools/install_packages --ci` installs.
+set_property(TEST ${labs} e2e/html_page stage/live stage/recording tools/benchmark tools/coverage tools/lint
              APPEND PROPERTY LABELS ci)
 
 # These start clusters on the default port, which another one could take while their API server restarts.
