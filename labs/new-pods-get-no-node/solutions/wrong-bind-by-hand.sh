@@ -2,5 +2,5 @@
 until [ "$(kubectl -n {{ns}} get pods -o name | wc -l)" = {{replicas}} ]; do sleep 1; done
 for pod in $(kubectl -n {{ns}} get pods --field-selector spec.nodeName= -o jsonpath='{.items[*].metadata.name}'); do
   printf '%s\n' --- "{apiVersion: v1, kind: Binding, metadata: {name: $pod}, target: {kind: Node, name: node-1}}" |
-    sed '1i---' | kubectl -n {{ns}} create -f -
+    kubectl -n {{ns}} create -f -
 done
