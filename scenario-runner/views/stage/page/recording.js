@@ -1,4 +1,4 @@
-// Where the page of a report begins: it puts a recorded run on the stage. scenario-runner/views/report/page/90_page.js calls it.
+// Where the page of a report begins: it puts a recorded run on the stage. report/page/90_page.js calls it.
 /** @import {Source, Step} from './model/types.js' */
 import {Player} from './model/player.js';
 import {Timeline} from './model/timeline.js';

@@ -1,4 +1,4 @@
-// The data that the page gets (scenario-runner/views/stage/step.hpp and cards.cpp), and what its modules share. Only types.
+// The data that the page gets (stage/step.hpp and cards.cpp), and what its modules share. Only types.
 // Times are microseconds since 1970.
 
 /**
