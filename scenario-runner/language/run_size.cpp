@@ -131,9 +131,21 @@ std::optional<Oversize> find_oversize(const Scenario& scenario) {
     std::visit([&demand](const auto& action) { demand.take(action); }, step.action);
     if (demand.total() <= kMaxRunPods) continue;
     return Oversize{i, fmt::format("with this step the scenario asks for {} pods; a run can have at most {}",
-                                   demand.total(), kMaxRunPods)};
+                                   demand.total(), kMaxRunPods),
+                    demand.total()};
   }
   return std::nullopt;
+}
+
+Duration least_duration(const Scenario& scenario) {
+  constexpr Duration kMost = Duration::max() / 2;
+  Duration sum{};
+  for (const Step& step : scenario.steps) {
+    if (step.time == StepTime::kReal) continue;
+    sum = std::min(std::max(sum, step.at.value_or(Duration(0))), kMost);
+    if (const auto* sleep = std::get_if<SleepStep>(&step.action)) sum += std::min(sleep->duration, kMost);
+  }
+  return sum;
 }
 
 }  // namespace kubeloop::simulator

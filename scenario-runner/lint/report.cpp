@@ -82,6 +82,8 @@ std::string to_line(const LintFinding& finding) {
   if (finding.line > 0) text += ":" + std::to_string(finding.line) + ":" + std::to_string(finding.column);
   text += ": " + finding.message + " (" + finding.code + ")";
   if (finding.suggestion.empty()) return text;
+  if (finding.message.ends_with('"' + finding.suggestion + '"')) return text + ": remove the quotes";
+  if (finding.suggestion.starts_with('"')) return text + ": did you mean " + finding.suggestion + "?";
   bool is_word = finding.suggestion.find(' ') == std::string::npos;
   return text + ": " + (is_word ? "did you mean \"" + finding.suggestion + "\"?" : finding.suggestion);
 }

@@ -1,6 +1,7 @@
 // Lint pass for time limits and sleeps of zero, and for a horizon that is shorter than the sleeps.
 #include "scenario-runner/lint/lint_passes.hpp"
 
+#include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
 namespace kubeloop::simulator {
@@ -39,6 +40,11 @@ void check_timing(Source& source, const std::vector<ListedStep>& steps) {
   }
   const json* horizon = find_in_spec(source, "horizon");
   auto end = horizon ? duration_of(*horizon) : std::nullopt;
+  if (!horizon && sum >= kDefaultHorizon) {
+    source.warn("KL307", "/spec/steps",
+                "the horizon is " + format_duration(kDefaultHorizon) + ", the sleeps alone take " +
+                    format_duration(sum) + "; set spec.horizon");
+  }
   if (!end || sum < *end) return;
   source.fail("KL307", "/spec/horizon",
               "the horizon is " + format_duration(*end) + ", the sleeps alone take " + format_duration(sum),

@@ -103,12 +103,21 @@ RunReport with_error(RunReport report, const Status& error) {
   return report;
 }
 
+RunReport beyond_horizon(RunReport report, const Scenario& scenario, Duration horizon) {
+  report.verdict = Verdict::kTimeout;
+  report.message = fmt::format("the steps take at least {}, but the horizon is {}; raise spec.horizon",
+                               format_duration(least_duration(scenario)), format_duration(horizon));
+  return report;
+}
+
 RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   RunReport report = empty_report(scenario, options);
   const bool is_imported = !scenario.state.path.empty();
   auto start = start_state_of(scenario);
   if (!start) return with_error(std::move(report), start.error());
   Timeline timeline(std::move(start->timeline));
+  const auto limit = scenario.horizon.value_or(options.horizon) * options.patience + options.lasts + timeline.length();
+  if (least_duration(scenario) >= limit) return beyond_horizon(std::move(report), scenario, limit);
   SimLoop loop(options.shuffle_seed);
   if (start->taken_at > loop.wall() || timeline.length() > Duration::zero()) loop.begin_at(start->taken_at);
   if (options.begins_at) loop.begin_at(*options.begins_at);
@@ -138,8 +147,7 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
     VirtualRun run(loop, env, cluster, checkers, recording.objects, scenario, options, report, std::move(at_end));
     run.set_timeline(timeline);
     driver.spawn("scenario", run.drive());
-    Instant horizon = Instant{} + scenario.horizon.value_or(options.horizon) * options.patience + options.lasts;
-    horizon += timeline.length();
+    const Instant horizon = Instant{} + limit;
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
     auto is_over = [&] {
       if (options.spectator.has_quit && options.spectator.has_quit()) return true;

@@ -10,6 +10,7 @@
 #include "clusters/cluster/virtual_options.hpp"
 #include "clusters/faults/fault.hpp"
 #include "clusters/launcher/cluster_directory.hpp"
+#include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/views/report/run_report.hpp"
 #include "scheduler/review.hpp"
@@ -62,7 +63,7 @@ struct VirtualRunOptions {
   // false: runs without the checkers of clusters/observe/; for benchmarks.
   bool has_checkers = true;
   // The run is aborted as timed out when the virtual clock reaches this.
-  Duration horizon = std::chrono::hours(24);
+  Duration horizon = kDefaultHorizon;
   Detail detail = Detail::kStory;
   // For labs, whose setup must end at the present. The cluster runs on after the last step until `lasts` has passed.
   std::optional<WallTime> begins_at;

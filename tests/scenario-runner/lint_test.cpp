@@ -114,6 +114,10 @@ TEST_CASE("a finding is shown like a compiler error: the position, the line and 
         "        ^\n"
         "    meant: condition\n");
   CHECK(to_line(finding) == "x.yaml:2:5: unknown key \"conditon\" in a wait step (KL101): did you mean \"condition\"?");
+  LintFinding quoted = finding;
+  quoted.message = "it is \"2\"";
+  quoted.suggestion = "2";
+  CHECK(to_line(quoted).ends_with("it is \"2\" (KL101): remove the quotes"));
   finding.is_warning = true;
   finding.suggestion.clear();
   // The caret counts characters, not bytes; a tab or an invalid byte is one character wide.

@@ -56,6 +56,7 @@ class WhatIf(Case):
         for words, cause in ((["--remove-node", "x"], 'no node "x"'), (["--remove-zone", "north"], "north"),
                              (["--add-nodes", "1:x"], '"x"'), (["--add-nodes", "many"], "many"), ([], "needs a change"),
                              (["--apply", self.write("bad.yaml", deployment("bad", -1, "1"))], "spec.replicas"),
+                             (["--apply", self.write("big.yaml", deployment("big", 10**7, "1"))], "10000000 pods"),
                              (["--apply", self.write("kind.yaml", {**pod("p"), "kind": "pod"})], 'no kind "pod"'),
                              (["--apply", self.write("field.yaml", pod("p", afinity={}))], 'unknown field "spec.afinity"')):
             self.assertIn(cause, kubeloop("whatif", self.dump(self.objects), *words, codes=(1, 2)))

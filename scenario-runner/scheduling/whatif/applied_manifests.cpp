@@ -12,6 +12,7 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/volume_rules.hpp"
+#include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
@@ -135,6 +136,10 @@ Result<std::vector<json>> run_controllers(const Dump& surroundings, std::vector<
     scenario.steps.push_back({.text = "sleep", .action = SleepStep{kQuiet}});
   }
   scenario.steps.push_back({.text = "barrier", .action = BarrierStep{kQuiet, kLongest}});
+  if (const auto oversize = find_oversize(scenario)) {
+    return failure(400, "BadRequest",
+                   fmt::format("--apply: the manifests ask for {} pods; the limit is {}", oversize->pods, kMaxRunPods));
+  }
   VirtualRunOptions options;
   options.has_checkers = false;
   options.detail = Detail::kSteps;
