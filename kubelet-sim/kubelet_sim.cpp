@@ -14,6 +14,7 @@
 #include "kubelet-sim/kubelet/node/pods_by_node.hpp"
 #include "kubelet-sim/kubelet/node/token_request.hpp"
 #include "kubelet-sim/object_watch.hpp"
+#include "kubelet-sim/persistence.hpp"
 #include "kubelet-sim/programs/console/machine.hpp"
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
@@ -72,6 +73,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         client(cluster && o.kubeadm->host ? cluster->transport : transport, process_identity()),
         objects(env, client),
         runtime(env.clock, kAllPrograms, env.rng.fork("runtime"), timings, std::move(o.image_rules), runtime_links()),
+        persistence(env, runtime, o.persistence ? std::move(*o.persistence) : PersistenceOptions()),
         tasks(env, TaskGroup::OnException::kEnd),
         pods(env, client, api::kPods, bound_pods()),
         nodes(env, client, api::kNodes, client::ListOptions()),
@@ -88,7 +90,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       cluster->plane.node_network = [this](const std::string& address) { return host_network(address); };
     }
     for (auto& profile : o.nodes) add_profile(std::move(profile));
-    if (!o.snapshot.empty()) resume_from(nlohmann::json::from_cbor(o.snapshot));
+    if (!persistence.saved_kubelets().is_null()) resume_from(persistence.saved_kubelets());
+    persistence.describe_kubelets = [this] { return describe_kubelets(); };
   }
   void resume_from(nlohmann::json saved) {
     began = WallTime(Duration(saved.at("began").get<std::int64_t>()));
@@ -96,7 +99,16 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       silent.insert(name);
       if (auto* node = find(name)) node->stopped_at = WallTime(Duration(since.get<std::int64_t>()));
     }
-    runtime.resume_from(std::move(saved));
+  }
+  nlohmann::json describe_kubelets() const {
+    nlohmann::json saved = {{"began", began.time_since_epoch().count()}};
+    for (const auto& name : silent) {
+      if (!find(name)) saved["silent"][name] = 0;  // it has not been adopted yet
+    }
+    for (const auto& [name, node] : all_nodes) {
+      if (!node->agent) saved["silent"][name] = node->stopped_at.time_since_epoch().count();
+    }
+    return saved;
   }
 
   Node& add_profile(NodeProfile profile) {
@@ -128,9 +140,10 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     return machine && machine->node.role != NodeProfile::Role::kPlain ? machine->system->network : nullptr;
   }
 
-  // The kubelet of a node that kubeadm has set up begins only when its service does.
+  // The kubelet of a node that kubeadm has set up, or whose files were saved, begins only when its service does.
   void power_on(Node& node) {
-    if (!node.is_plain()) return void(runtime.machine(node.profile.name));
+    if (!node.is_plain() || !persistence.saved_machine(node.profile.name).is_null())
+      return void(runtime.machine(node.profile.name));
     if (!silent.contains(node.profile.name)) start(node);
   }
   std::shared_ptr<NodeAgent> make_agent(Node& node) {
@@ -146,7 +159,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   void start(Node& node) {
     if (node.agent) return;
     node.agent = make_agent(node);
-    node.agent->start(runtime.has_snapshot() || node.profile.is_adopted, node.lives == 1);
+    const bool resumes_lab = !is_synced && !persistence.saved_kubelets().is_null();
+    node.agent->start(resumes_lab || node.profile.is_adopted, node.lives == 1);
     if (!node.is_plain()) pass_manifests(node);
     if (is_synced) start_pods(node);
   }
@@ -170,7 +184,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     }
     if (!wants_kubelet(before)) {
       node = &add_profile(adopted_profile(*after));
-      if (is_running && !silent.contains(name)) start(*node);
+      if (is_running) power_on(*node);
     } else if (!after->status.allocatable.empty()) {
       node->profile.capacity = after->status.allocatable;
     }
@@ -188,13 +202,16 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     node.machine = std::make_shared<Machine>(node.profile, runtime, [this, &node] { follow_machine(node); });
     node.machine->find_machine = [this](const std::string& host) { return find_machine(host); };
     node.bare = node.profile;
-    const bool is_stopped = node.is_plain() ? !node.agent : silent.contains(node.profile.name);
+    const nlohmann::json& saved = persistence.saved_machine(node.profile.name);
+    const bool is_stopped = node.is_plain() && saved.is_null() ? !node.agent : silent.contains(node.profile.name);
     std::function<void()> install;
     if (!node.is_plain()) install = [&] { cluster->install(*node.machine); };
     const auto stopped_at = is_stopped ? std::optional(std::max(node.stopped_at, began)) : std::nullopt;
-    node.machine->boot(began, stopped_at, add_node_programs, install);
+    node.machine->boot(began, stopped_at, add_node_programs, install, saved);
+    if (!node.is_plain() && !saved.contains("images")) KubeadmCluster::add_images(*node.machine);
     node.kubelet_pid = node.machine->kubelet().pid;
-    node.machine->copy_manifests(objects.manifests(node.profile.name));
+    if (saved.is_null() || is_synced) node.machine->copy_manifests(objects.manifests(node.profile.name));
+    persistence.follow(*node.machine);
   }
   // Makes the node's kubelet what its service is.
   void follow_machine(Node& node) {
@@ -218,22 +235,23 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     stopping.push_back(std::exchange(node.agent ? node.agent : node.alone, nullptr));
     tasks.spawn("leaving " + node.profile.name, wait_until_stopped(shared_from_this(), stopping.back()));
   }
-  // Adopts all pods, those of silent nodes too. Restores the snapshot when their commands have caught up, or have had
-  // enough time for it.
+  // Adopts the saved pods, those of silent nodes too. Restores their files when their commands have caught up, or have
+  // had enough time for it.
   static awaitable<void> restore(std::shared_ptr<State> state) {
+    state->persistence.phase = Persistence::Phase::kCatchingUp;
     state->runtime.restore_claims();
     for (const auto& [key, pod] : state->pods.objects()) {
       auto* node = state->find(pod->spec.nodeName);
-      if (!node || pod->status.startTime.empty() || (is_mirror(*pod) && !node->is_plain())) continue;
+      if (!node || pod->status.startTime.empty() || !state->runtime.is_saved(identity_of(*pod))) continue;
       state->runtime.follow(node->profile.name, pod);
       state->runtime.adopt(node->profile.name, *pod, state->env.clock.now(), state->env.clock.wall());
       node->last_seen[identity_of(*pod)] = pod;
     }
-    const Instant deadline = state->env.clock.now() + 300ms;
+    const Instant deadline = state->env.clock.now() + state->runtime.catch_up_limit();
     const auto& steps = state->runtime.kernel().catch_up_steps;
     for (auto seen = steps - 1; std::exchange(seen, steps) != steps && state->env.clock.now() < deadline;)
       co_await sleep_for(state->env, 5ms);
-    state->runtime.restore_adopted();
+    if (state->runtime.has_snapshot()) state->runtime.restore_adopted();
   }
   static awaitable<void> wait_until_stopped(std::shared_ptr<State> state, std::shared_ptr<NodeAgent> agent) {
     co_await agent->join();
@@ -257,7 +275,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     return links;
   }
   void stop_all() {
-    if (std::exchange(is_running, false) && cluster) cluster->save(runtime);
+    if (std::exchange(is_running, false)) persistence.finish();
     for (auto& [name, node] : all_nodes) {
       stop(*node);
       if (node->machine) node->machine->power_off();
@@ -291,7 +309,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     traffic.start(tasks);
     if (ingress_port != 0)
       tasks.spawn("serve", serve_on_loopback(env, network, traffic.services_changed, ingress_port));
-    if (cluster) tasks.spawn("saving files", cluster->keep_saving(&runtime));
+    if (persistence.has_directory()) tasks.spawn("saving files", persistence.keep_saving());
     tasks.spawn("first pods", start_pods_when_synced(shared_from_this()));
   }
   static awaitable<void> start_pods_when_synced(std::shared_ptr<State> state) {
@@ -299,10 +317,11 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     co_await state->pods.wait_until_synced();
     co_await state->objects.wait_until_synced();
     co_await state->traffic.wait_until_synced();
-    if (state->cluster) state->cluster->restore_claims(state->runtime, state->objects.objects());
     if (state->runtime.has_snapshot()) co_await restore(state);
     state->is_synced = true;
+    state->persistence.phase = Persistence::Phase::kRunning;
     for (auto& [name, node] : state->all_nodes) {
+      if (node->machine) node->machine->copy_manifests(state->objects.manifests(name));
       if (node->agent) state->start_pods(*node);
     }
   }
@@ -314,6 +333,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   WriteSlots write_slots = std::make_shared<WriteSlot::Pool>();
   ObjectWatch objects;
   Runtime runtime;
+  Persistence persistence;
   TaskGroup tasks;
   client::Informer<api::Pod> pods;
   PodsByNode pods_by_node;
@@ -389,6 +409,14 @@ bool KubeletSim::is_node_running(std::string_view name) const {
   return node && node->agent;
 }
 
+bool KubeletSim::has_node_reported(std::string_view name) const {
+  return is_node_running(name) && state_->find(name)->agent->has_reported();
+}
+
+Persistence& KubeletSim::persistence() {
+  return state_->persistence;
+}
+
 const NodeProfile* KubeletSim::find_node(std::string_view name) const {
   auto* node = state_->find(name);
   return node ? &node->profile : nullptr;
@@ -430,10 +458,7 @@ const Runtime& KubeletSim::runtime() const {
 
 std::string KubeletSim::snapshot() const {
   auto saved = state_->runtime.snapshot();
-  saved["began"] = state_->began.time_since_epoch().count();
-  for (const auto& [name, node] : state_->all_nodes) {
-    if (!node->agent) saved["silent"][name] = node->stopped_at.time_since_epoch().count();
-  }
+  saved.update(state_->describe_kubelets());
   std::string bytes;
   nlohmann::json::to_cbor(saved, bytes);
   return bytes;

@@ -26,7 +26,9 @@ struct Cluster;
 }
 
 class Machine;
+class Persistence;
 struct KubeadmOptions;
+struct PersistenceOptions;
 
 // The address of the node with that number, counted from 1.
 std::string node_address(std::size_t number);
@@ -36,7 +38,7 @@ struct Options {
   std::string served_at;         // where the API server reaches this process: "127.0.0.1:PORT/KEY"; "" = nowhere
   int ingress_port = 0;          // on 127.0.0.1, where node ports are served too; 0 = no such sockets
   std::set<std::string> silent;  // nodes that are not started until start_node()
-  std::string snapshot;          // of another process, whose containers and silent nodes this one resumes
+  std::shared_ptr<PersistenceOptions> persistence;  // may be null; the kubelets move its content away
   ImageRules image_rules;
   Timings timings;
   std::size_t max_pod_writes = SIZE_MAX;          // under way at once, of all nodes: statuses, deletions and notes
@@ -72,6 +74,8 @@ class KubeletSim {
   // Adds and starts a node with the default capacity. Returns 409 when the name is taken.
   Result<void> add_node(std::string name);
   bool is_node_running(std::string_view name) const;
+  // Whether its kubelet runs, and has registered the node since it started.
+  bool has_node_reported(std::string_view name) const;
   const NodeProfile* find_node(std::string_view name) const;  // null when it is not simulated here
   // The operating system of the node, which is made at the first call. Null for an unknown node.
   Machine* machine(std::string_view name);
@@ -86,8 +90,9 @@ class KubeletSim {
   // Which containers run where, and every container start so far. For the simulator's checkers.
   const Runtime& runtime() const;
 
-  // For Options::snapshot.
+  // The CBOR of PersistenceOptions::handover.
   std::string snapshot() const;
+  Persistence& persistence();
 
   // Whether the watches for pods and nodes have delivered their first lists.
   bool is_synced() const;
@@ -100,8 +105,8 @@ class KubeletSim {
 };
 
 // Handles POST /kubeloop/v1/nodes/NAME/stop and .../start (which adds an unknown node), GET /kubeloop/v1/nodes (names,
-// and whether they run), and what is asked of containers (serve_log, serve_command, ...). Any other path is answered
-// 404. `sim` must outlive the handler and its responses.
+// and whether they run), POST /kubeloop/v1/save (Persistence::save_now), and what is asked of containers (serve_log,
+// serve_command, ...). Any other path is answered 404. `sim` must outlive the handler and its responses.
 // With a `key`, every path must begin with "/KEY", or the answer is 401.
 http::Handler node_control_handler(KubeletSim& sim, std::string key = "");
 // GET /containerLogs/NAMESPACE/POD/CONTAINER, with the query parameters of the kubelet. `may_follow`: the answer to

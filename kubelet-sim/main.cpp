@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/persistence.hpp"
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/runtime/snapshot.hpp"
 #include "libs/base/processes.hpp"
@@ -29,12 +30,12 @@ struct KubeadmFlags {
     line.add("--kubeadm", folder, "the folder of a cluster whose control plane runs in static pods");
     line.add("--kubeadm-port", api_port, "the port of its API server on 127.0.0.1").in_range(1, 65535);
   }
-  Result<void> read(int own_port) {
+  Result<void> read(int own_port, bool is_lab) {
     if (folder.empty()) return {};
     std::error_code ignored;
     const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
-    auto found =
-        kubelet_sim::local_kubeadm_options(std::filesystem::absolute(folder, ignored), programs, api_port, own_port);
+    auto found = kubelet_sim::local_kubeadm_options(std::filesystem::absolute(folder, ignored), programs, api_port,
+                                                    own_port, is_lab);
     if (!found) return failure(400, "BadRequest", "--kubeadm: " + found.error().message);
     options = std::move(*found);
     return {};
@@ -48,10 +49,40 @@ struct KubeadmFlags {
   }
 };
 
+Result<void> read_saved_state(kubelet_sim::PersistenceOptions& saved, const KubeadmFlags& kubeadm) {
+  if (saved.directory.empty() && !kubeadm.folder.empty()) saved.directory = kubeadm.folder + "/data/disks";
+  const auto snapshot = kubelet_sim::read_snapshot(saved.handover_path);
+  if (!snapshot) return failure(400, "BadRequest", "--resume: " + snapshot.error().message);
+  if (!snapshot->empty()) saved.handover = nlohmann::json::from_cbor(*snapshot);
+  saved.is_lab = !saved.handover_path.empty();
+  if (saved.directory.empty()) {
+    if (!snapshot->empty()) std::remove(saved.handover_path.c_str());
+    return {};
+  }
+  auto records = kubelet_sim::read_records(saved.directory);
+  if (!records) return failure(records.error());
+  if (!records->damaged.empty())
+    return failure(500, "InternalError", kubelet_sim::damage_message(saved.directory, records->damaged));
+  saved.records = std::move(records->sound);
+  return {};
+}
+
 Result<kubelet_sim::Options> read_config_file(const std::string& path) {
   const auto text = read_user_file(path);
   if (!text) return failure(text.error());
   return kubelet_sim::parse_config(*text);
+}
+
+client::Component as_component(const std::shared_ptr<kubelet_sim::KubeletSim>& sim, int port, const std::string& key) {
+  client::Component component;
+  component.run = [sim, announced = announce_server(port, key)] { return sim->run(); };
+  component.stop = [sim] { return sim->stop(); };
+  component.is_ready = [sim] { return sim->is_synced(); };
+  component.storage_problem = [sim] { return sim->persistence().problem(); };
+  component.metrics = [sim] { return sim->metrics(); };
+  component.handler = kubelet_sim::node_control_handler(*sim, key);
+  component.owner = sim;
+  return component;
 }
 
 }  // namespace
@@ -78,8 +109,9 @@ int main(int argc, char** argv) {
   line.add("--config", config_path, "JSON file with the nodes and the behaviour of images")
       .excludes(nodes)
       .excludes(named);
-  std::string snapshot_path;
-  line.add("--resume", snapshot_path, "a lab's snapshot of containers; it is used once, and removed");
+  const auto saved = std::make_shared<kubelet_sim::PersistenceOptions>();
+  line.add("--data-dir", saved->directory, "directory in which the files of nodes and volumes are kept");
+  line.add("--resume", saved->handover_path, "a lab's snapshot of containers; it is used once, and removed");
   line.add("--node-status-update-frequency", timings.node_status_update,
            "how often a node computes its status (default 10s)");
   line.add("--node-lease-renew-interval", timings.lease_renew,
@@ -98,10 +130,10 @@ int main(int argc, char** argv) {
     if (!parsed) return line.refuse("--config: " + config_path + ": " + parsed.error().message);
     config = std::move(*parsed);
   }
-  const auto snapshot = kubelet_sim::read_snapshot(snapshot_path);
-  if (!snapshot) return line.refuse("--resume: " + snapshot.error().message);
   if (!kubeadm.reserve_api_port()) return kPortInUseCode;
-  if (const auto read = kubeadm.read(options.secure_port); !read) return line.refuse(read.error().message);
+  auto read = read_saved_state(*saved, kubeadm);
+  if (read) read = kubeadm.read(options.secure_port, saved->is_lab);
+  if (!read) return line.refuse(read.error().message);
 
   return client::run_component(options, [&](Env env, http::Transport& hub) {
     auto chosen = names.empty() ? kubelet_sim::Options::with_nodes(count) : kubelet_sim::Options::with_names(names);
@@ -109,20 +141,12 @@ int main(int argc, char** argv) {
     if (kubeadm.options) chosen.add_control_plane(*kubeadm.options);
     chosen.timings = timings;
     chosen.max_pod_writes = kMaxPodWrites;
-    chosen.snapshot = *snapshot;
-    if (!chosen.snapshot.empty()) std::remove(snapshot_path.c_str());
+    chosen.persistence = saved;
     chosen.ingress_port = ingress_port;
     const std::string key = api::access_key(options.kubeconfig, options.secure_port);
     if (options.secure_port > 0)
       chosen.served_at = fmt::format("127.0.0.1:{}{}", options.secure_port, hides_key ? "" : "/" + key);
     auto sim = std::make_shared<kubelet_sim::KubeletSim>(std::move(env), hub, std::move(chosen));
-    client::Component component;
-    component.run = [sim] { return sim->run(); };
-    component.stop = [sim] { return sim->stop(); };
-    component.is_ready = [sim] { return sim->is_synced(); };
-    component.metrics = [sim] { return sim->metrics(); };
-    component.handler = kubelet_sim::node_control_handler(*sim, key);
-    component.owner = sim;
-    return component;
+    return as_component(sim, options.secure_port, key);
   });
 }

@@ -8,6 +8,7 @@
 #include "kubelet-sim/kubelet/requests/guesses.hpp"
 #include "kubelet-sim/kubelet/webhooks/pod_port.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/persistence.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
@@ -32,6 +33,8 @@ http::Response list_nodes(const KubeletSim& sim) {
     nlohmann::json one = nlohmann::json::object();
     one["name"] = name;
     one["running"] = sim.is_node_running(name);
+    one["reported"] = sim.has_node_reported(name);
+    one["adopted"] = sim.find_node(name)->is_adopted;
     list.push_back(std::move(one));
   }
   nlohmann::json body = nlohmann::json::object();
@@ -49,6 +52,8 @@ http::Response route(KubeletSim& sim, const http::Request& request) {
   if (request.target.starts_with("/reach/")) return traffic::serve_reach(sim.cluster(), request);
   auto url = http::parse_url(request.target);
   if (url.path == "/kubeloop/v1/usage") return serve_usage(sim, request);
+  if (url.path == "/kubeloop/v1/save" && request.method == "POST")
+    return answer(sim.persistence().save_now(url.has("all")), "saved");
   const auto& parts = url.segments;
   bool is_ours = parts.size() >= 3 && parts[0] == "kubeloop" && parts[1] == "v1" && parts[2] == "nodes";
   if (!is_ours || (parts.size() != 3 && parts.size() != 5)) return answer(404, "no such path: " + url.path);

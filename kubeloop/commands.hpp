@@ -41,6 +41,7 @@ int run_down(const DownCommand& command);
 
 struct StopCommand {
   std::string name;
+  bool is_forced = false;
 };
 int run_stop(const StopCommand& command);
 

@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 
 #include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/node_disks.hpp"
+#include "clusters/launcher/restore_journal.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
@@ -45,6 +47,10 @@ awaitable<Result<void>> remove_context(const Env& env, DownCommand command, Clus
 }
 
 awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
+  if (const auto directory = ClusterDirectory::of(command.name); directory && directory->has_leftovers()) {
+    const auto lock = DirectoryLock::acquire(*directory);
+    if (lock && directory->has_leftovers() && directory->remove(ClusterRecord())) co_return 0;
+  }
   const auto cluster = lock_cluster(command.name);
   if (!cluster) co_return terminal.fail(cluster.error());
   const ClusterRecord& record = cluster->record;
@@ -78,7 +84,7 @@ awaitable<int> down_all(const Env& env, DownCommand command, Terminal& terminal)
   co_return code;
 }
 
-awaitable<int> stop_cluster(const Env& env, StopCommand command, Terminal& terminal) {
+awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, StopCommand command, Terminal& terminal) {
   const auto cluster = lock_cluster(command.name);
   if (!cluster) co_return terminal.fail(cluster.error());
   if (cluster->record.store == "memory") {
@@ -89,7 +95,21 @@ awaitable<int> stop_cluster(const Env& env, StopCommand command, Terminal& termi
     co_return 1;
   }
   terminal.begin("Stopping cluster \"" + command.name + "\"");
-  co_await stop_daemons(env, cluster->record);
+  const ClusterRecord& record = cluster->record;
+  const bool has_kubelets = is_daemon_alive(record, "kubelet-sim");
+  auto saved = co_await save_disks(env, context, cluster->directory, record);
+  const bool is_older = !saved && saved.error().code == 404;
+  if (!saved && !is_older && !command.is_forced) {
+    saved.error().message += "\nThe cluster keeps running, so nothing is lost. Remove the cause, or add --force.";
+    co_return terminal.fail(saved.error());
+  }
+  co_await stop_daemons(env, record);
+  std::string problem = RestoreJournal(record.data_dir).is_open() ? "" : find_disk_problem(record);
+  if (problem.empty() && has_kubelets && !is_older && !are_disks_closed(record))
+    problem = "kubelet-sim ended without its last save; see " + cluster->directory.file("logs/kubelet-sim.log");
+  if (!problem.empty()) co_return terminal.fail(Status(500, "InternalError", "the cluster is stopped, but " + problem));
+  if (is_older && !record.is_kubeadm)
+    terminal.line("warning: its kubelets ran an older release, which does not keep the files of nodes and volumes");
   terminal.line("Its data is kept; kubeloop up --name " + command.name + " resumes it");
   co_return 0;
 }
@@ -105,7 +125,8 @@ int run_down(const DownCommand& command) {
 
 int run_stop(const StopCommand& command) {
   Terminal terminal;
-  return run_real([&](const Env& env, boost::asio::io_context&) { return stop_cluster(env, command, terminal); });
+  return run_real(
+      [&](const Env& env, boost::asio::io_context& context) { return stop_cluster(env, context, command, terminal); });
 }
 
 }  // namespace kubeloop::cli

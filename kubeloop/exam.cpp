@@ -89,8 +89,16 @@ Result<lab::Attempt> attempt_of_task(const Exam& exam, int number) {
                            exam.seed + static_cast<std::uint64_t>(number));
 }
 
-// A task that cannot be graded gets no points and says why, so that the exam can still end.
-awaitable<lab::TaskResult> grade_exam_task(LabCall& call, const Exam& exam, int number) {
+bool is_passing_error(const Status& error) {
+  const auto is_named = [&error](const char* cause) { return error.message.contains(cause); };
+  return error.reason == "AddressInUse" ||
+         std::ranges::any_of(std::array{"No space left", "quota exceeded", "disk is full", "disk full", "I/O error"},
+                             is_named);
+}
+
+// A task that cannot be graded gets no points and says why, so that the exam can still end. A full disk or another
+// command that holds the cluster is an error instead: that passes, and the work must not be thrown away for it.
+awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& exam, int number) {
   const ExamTask& task = exam.tasks[static_cast<std::size_t>(number - 1)];
   lab::TaskResult result{.id = task.id, .title = task.title, .domain = task.domain, .max_points = task.points};
   auto attempt = attempt_of_task(exam, number);
@@ -100,7 +108,9 @@ awaitable<lab::TaskResult> grade_exam_task(LabCall& call, const Exam& exam, int 
   }
   if (!lab::is_attempt(cluster_of_task(number))) co_return result;
   Result<lab::TaskResult> graded = failure(attempt ? Status() : attempt.error());
-  if (attempt) co_await lab::revive_attempt(call.host, *attempt);  // if that fails, so does the grading
+  Result<void> revived;  // if that fails, so does the grading
+  if (attempt) revived = co_await lab::revive_attempt(call.host, *attempt);
+  if (!revived && is_passing_error(revived.error())) co_return failure(revived.error());
   const Instant deadline = call.host.env.clock.now() + kTimeToRestart;
   const lab::GoesOn waits = [&call, deadline](const lab::TaskResult& now, Instant) {
     return now.is_api_down && call.host.env.clock.now() < deadline;
@@ -111,6 +121,8 @@ awaitable<lab::TaskResult> grade_exam_task(LabCall& call, const Exam& exam, int 
     result.checks = graded->checks;
     result.is_api_down = graded->is_api_down;
   } else {
+    if (is_passing_error(graded.error())) co_return failure(graded.error());
+    if (!revived || graded.error().reason == lab::kStateLost) result.max_points = 0;  // not the learner's fault
     result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message});
   }
   co_return result;
@@ -210,6 +222,7 @@ awaitable<Result<int>> exam_flag(LabCall& call) {
 
 awaitable<Result<int>> exam_finish(LabCall& call) {
   const auto exam = load_exam();
+  if (!path_exists(exam_file())) co_await end_exam_clusters(call);  // those that an interruption has left
   if (!exam) co_return failure(exam.error());
   const auto late = seconds_now(call) - exam->ends;
   lab::Outcome outcome{.id = "exam-" + exam->track,
@@ -219,14 +232,18 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
                        .pass_percent = exam->pass_percent};
   for (int number = 1; number <= std::ssize(exam->tasks); ++number) {
     auto result = co_await grade_exam_task(call, *exam, number);
-    outcome.tasks.push_back(std::move(result));
+    if (!result) co_return failure(result.error());
+    outcome.tasks.push_back(std::move(*result));
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
   call.terminal.line(
       "Practise a task with `kubeloop lab start ID`. To use your own clusters again: unset KUBECONFIG; cd");
-  const auto ended = co_await end_exam_clusters(call);
-  if (!ended) co_return failure(ended.error());
+  // The exam ends before its clusters do. Otherwise an interruption would leave one whose solved tasks are gone.
+  std::fflush(stdout);
   std::filesystem::remove(exam_file());
+  auto ended = sync_path(lab::state_folder());
+  if (ended) ended = co_await end_exam_clusters(call);
+  if (!ended) co_return failure(ended.error());
   co_return outcome.is_passed() ? 0 : kNotPassed;
 }
 

@@ -59,6 +59,15 @@ std::filesystem::path report_path(const std::filesystem::path& given) {
   return path;
 }
 
+// A link, such as /dev/stdout, or a pipe cannot be replaced.
+Result<void> write_report(const std::string& path, const std::string& text) {
+  std::error_code ignored;
+  const auto status = std::filesystem::symlink_status(path, ignored);
+  if (!std::filesystem::exists(status) || std::filesystem::is_regular_file(status)) return write_file(path, text, 0666);
+  if (std::ofstream(path) << text << std::flush) return {};
+  return failure(500, "InternalError", path + ": " + std::strerror(errno));
+}
+
 std::string for_shell(const std::string& path) {
   std::string word;
   for (char c : path)
@@ -82,9 +91,15 @@ std::string next_steps(const Attempt& attempt) {
                      hint);
 }
 
+// "" if they are read with the built-in labs anyway.
+std::string built_in_tracks() {
+  return own_labs_folder() == built_in_folder("labs") ? "" : built_in_folder("labs") + "/tracks.yaml";
+}
+
 void print_debrief(const Attempt& attempt) {
   print_text(fmt::format("\n{}\n", paragraph(attempt.lab.debrief)));
-  auto catalogue = lab::load_catalogue({own_labs_folder(), attempt.lab.folder + "/.."}).value_or(lab::Catalogue());
+  auto catalogue = lab::load_catalogue({own_labs_folder(), attempt.lab.folder + "/.."}, built_in_tracks())
+                       .value_or(lab::Catalogue());
   for (const auto& [exam, name, objective] : attempt.lab.objectives) {
     auto& domain = catalogue.tracks[exam].domains[name];
     if (const std::string key = domain.present_key(objective); !key.empty())
@@ -131,12 +146,10 @@ std::string own_labs_folder() {
 }
 
 Result<lab::Catalogue> catalogue_of(const LabCommand& command) {
-  if (own_labs_folder() == built_in_folder("labs")) {
-    if (auto unpacked = unpack_built_in("labs"); !unpacked) return failure(unpacked.error());
-  }
+  if (auto unpacked = unpack_built_in("labs"); !unpacked) return failure(unpacked.error());
   std::vector<std::string> folders = command.labs;
   folders.insert(folders.begin(), own_labs_folder());
-  auto catalogue = lab::load_catalogue(folders);
+  auto catalogue = lab::load_catalogue(folders, built_in_tracks());
   if (!catalogue || command.track.empty() || catalogue->tracks.contains(command.track)) return catalogue;
   return unknown_name("track", command.track, names_of_entries(catalogue->tracks));
 }
@@ -182,6 +195,7 @@ void print_task(const Attempt& attempt) {
 }
 
 Result<int> enter(LabCall& call, const Attempt& attempt, const std::string& next) {
+  if (const std::string loss = lab::describe_loss(attempt); !loss.empty()) print_text("\nWarning: " + loss + "\n");
   if (!lab::is_in_path("kubectl"))
     call.terminal.line(
         "\nkubectl is not in your PATH; https://kubernetes.io/docs/tasks/tools/ says how to install it.");
@@ -214,10 +228,9 @@ Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started)
   }
   for (const auto& report : call.command.reports) {
     const auto path = report_path(report.substr(5));
-    std::ofstream file(path);
-    file << (report.starts_with("json") ? to_json_text(outcome) : to_html(outcome)) << std::flush;
-    if (!file) return failure(500, "InternalError", "cannot write " + path.string() + ": " + std::strerror(errno));
     std::fflush(stdout);
+    const auto written = write_report(path, report.starts_with("json") ? to_json_text(outcome) : to_html(outcome));
+    if (!written) return failure(500, "InternalError", "cannot write " + written.error().message);
     call.terminal.line("The result is in " + path.string());
   }
   if (outcome.saw_solution() || outcome.percent() <= best_percent(outcome.id).value_or(-1)) return {};

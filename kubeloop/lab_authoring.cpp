@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "kubeloop/built_in_files.hpp"
 #include "kubeloop/lab_commands.hpp"
 #include "lab-runner/handed_in.hpp"
 #include "lab-runner/trial.hpp"
@@ -85,7 +86,8 @@ awaitable<Result<int>> lab_new(LabCall& call) {
   std::error_code error;
   if (fs::exists(folder, error)) co_return failure(409, "Conflict", folder.string() + " exists already");
   fs::create_directories(folder, error);
-  if (!error) fs::copy(own_labs_folder() + "/_template", folder, fs::copy_options::recursive, error);
+  const std::string labs = path_exists(own_labs_folder() + "/_template") ? own_labs_folder() : built_in_folder("labs");
+  if (!error) fs::copy(labs + "/_template", folder, fs::copy_options::recursive, error);
   if (error) co_return failure(500, "InternalError", folder.string() + ": " + error.message());
   fmt::print(
       "{0} is a small lab that works; docs/labs.md explains its files. Next:\n  kubeloop lab lint {0}\n  kubeloop lab "

@@ -331,6 +331,7 @@ void define_cluster_commands(CommandLine& line, Commands& commands) {
   auto stop = line.add_command("stop", "stop a cluster and keep its data; `up` resumes it");
   stop.set_examples("kubeloop stop --name two");
   add_changed_cluster(stop, commands.stop.name);
+  stop.add("--force", commands.stop.is_forced, "stop even if the files of nodes and volumes cannot be saved");
   auto down = line.add_command("down", "stop a cluster and remove what `up` created");
   down.set_examples("kubeloop down --name two");
   const auto name = add_changed_cluster(down, commands.down.name);

@@ -1,49 +1,111 @@
-// `kubeloop repair`: rebuilds the damaged database of a stopped cluster from what can still be read.
+// `kubeloop repair`: recovers what can still be read of a cluster's database, cluster.json and node files.
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
+#include <filesystem>
 
 #include "apiserver/storage/sqlite_repair.hpp"
+#include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/node_disks.hpp"
+#include "clusters/launcher/snapshot_files.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 
 namespace kubeloop::cli {
+namespace {
+
+using namespace simulator;
+
+struct Repairs {
+  apiserver::RepairReport database;
+  bool has_read_database = false;
+  std::vector<std::string> mended;      // without a loss
+  std::vector<std::string> lost_files;  // of nodes and volumes
+};
+
+Result<void> repair_store(const std::string& store, Repairs& repairs, Terminal& terminal) {
+  terminal.begin("Reading " + store);
+  auto report = apiserver::repair_database(store);
+  if (!report) return failure(report.error());
+  repairs.database = std::move(*report);
+  repairs.has_read_database = true;
+  return {};
+}
+
+awaitable<Result<void>> repair_cluster(const Env& env, boost::asio::io_context& context, std::string name,
+                                       Repairs& repairs, Terminal& terminal) {
+  auto record = read_cluster(name);
+  if (!record && record.error().reason != kDamagedRecord) co_return failure(record.error());
+  const ClusterDirectory directory = *ClusterDirectory::of(name);
+  const auto lock = DirectoryLock::acquire(directory);
+  if (!lock) co_return failure(lock.error());
+  auto done = record ? Result<void>() : directory.restore_record();
+  if (done && !record) repairs.mended.emplace_back("cluster.json is restored from its copy");
+  const Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
+  if (done) done = co_await undo_unfinished_restore(env, directory, progress);
+  record = done ? directory.read() : failure(done.error());
+  if (!record) co_return failure(record.error());
+  if (!is_daemon_alive(*record, "kubelet-sim")) {
+    auto losses = repair_disks(directory, *record);
+    if (!losses) co_return failure(losses.error());
+    repairs.lost_files = std::move(*losses);
+  } else if (!find_disk_problem(*record).empty()) {
+    done = co_await save_disks(env, context, directory, *record);
+    const std::string problem = done ? find_disk_problem(*record) : done.error().message;
+    if (!problem.empty()) co_return failure(500, "InternalError", "stop the cluster first: " + problem);
+    repairs.mended.emplace_back("the running kubelets have saved the damaged files of nodes and volumes again");
+  }
+  const bool has_helped = !repairs.mended.empty() || !repairs.lost_files.empty();
+  if (has_helped && (record->store != "sqlite" || is_daemon_alive(*record, "apiserver"))) co_return Result<void>();
+  if (record->plane.has_etcd) {
+    co_return failure(
+        500, "InternalError",
+        "cluster \"" + name + "\" has --store etcd, and `repair` is for SQLite; see docs/high-availability.md");
+  }
+  done = repair_store(store_in_use(*record), repairs, terminal);
+  if (!done || repairs.database.losses.empty()) co_return done;
+  // If a PersistentVolume is among the losses, kubelet-sim will delete its files.
+  std::error_code absent;
+  std::filesystem::copy(disks_directory(*record), repairs.database.originals + "/disks", absent);
+  co_return note_losses(directory, {"the database was damaged"});
+}
+
+awaitable<int> repair(const Env& env, boost::asio::io_context& context, RepairCommand command, Terminal& terminal) {
+  Repairs repairs;
+  auto done = command.data_dir.empty() ? Result<void>() : repair_store(command.data_dir, repairs, terminal);
+  if (command.data_dir.empty()) done = co_await repair_cluster(env, context, command.name, repairs, terminal);
+  done ? terminal.done() : terminal.failed();
+  const auto& database = repairs.database;
+  auto losses = repairs.lost_files;
+  losses.insert(losses.end(), database.losses.begin(), database.losses.end());
+  const bool was_damaged = database.was_damaged || !losses.empty() || !repairs.mended.empty();
+  if (command.output == "json") {
+    if (!done) co_return terminal.fail(done.error());
+    print_json({{"damaged", was_damaged},
+                {"objects", database.objects},
+                {"losses", losses},
+                {"originals", database.originals}});
+    co_return 0;
+  }
+  for (const auto& line : repairs.mended) print_text(line + "\n");
+  for (const auto& line : losses) print_text(line + "\n");
+  if (!done) co_return terminal.fail(done.error());
+  if (database.was_damaged) {
+    fmt::print("{} objects are kept; the damaged files are in {}\n", database.objects, database.originals);
+  } else if (repairs.has_read_database) {
+    fmt::print("{}: {} objects\n", was_damaged ? "the database is sound" : "nothing is damaged", database.objects);
+  }
+  if (was_damaged && command.data_dir.empty())
+    terminal.line("kubeloop up --name " + command.name + " starts the cluster again");
+  co_return 0;
+}
+
+}  // namespace
 
 int run_repair(const RepairCommand& command) {
   Terminal terminal;
-  std::string data = command.data_dir;
-  if (data.empty()) {
-    auto record = simulator::read_cluster(command.name);
-    if (!record) return terminal.fail(record.error());
-    if (record->plane.has_etcd) {
-      terminal.error("cluster \"" + command.name +
-                     "\" has --store etcd, and `repair` is for SQLite; see docs/high-availability.md");
-      return 1;
-    }
-    data = record->data_dir;
-  }
-  terminal.begin("Reading " + data);
-  auto report = apiserver::repair_database(data);
-  if (!report) {
-    terminal.failed();
-    return terminal.fail(report.error());
-  }
-  terminal.done();
-  if (command.output == "json") {
-    print_json({{"damaged", report->was_damaged},
-                {"objects", report->objects},
-                {"losses", report->losses},
-                {"originals", report->originals}});
-    return 0;
-  }
-  if (!report->was_damaged) {
-    fmt::print("nothing is damaged: {} objects\n", report->objects);
-    return 0;
-  }
-  for (const auto& loss : report->losses) print_text(loss + "\n");
-  fmt::print("{} objects are kept; the damaged files are in {}\n", report->objects, report->originals);
-  if (command.data_dir.empty()) terminal.line("kubeloop up --name " + command.name + " starts the cluster again");
-  return 0;
+  return run_real(
+      [&](const Env& env, boost::asio::io_context& context) { return repair(env, context, command, terminal); });
 }
 
 }  // namespace kubeloop::cli

@@ -5,8 +5,10 @@
 #include <nlohmann/json.hpp>
 
 #include "clusters/launcher/cluster_snapshot.hpp"
+#include "clusters/launcher/restore_journal.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/options.hpp"
+#include "lab-runner/attempt.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -21,7 +23,8 @@ awaitable<int> snapshot(const Env& env, boost::asio::io_context& context, Snapsh
   const auto lock = DirectoryLock::acquire(directory);
   if (!lock) co_return terminal.fail(lock.error());
   const Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
-  const SnapshotJob job = {env, context, directory, program_folder(), command.file, progress};
+  const SnapshotJob job = {env, context, directory, program_folder(), command.file, progress,
+                           lab::is_attempt(command.name)};
   auto work = is_restore ? restore_cluster(job) : save_cluster(job);
   const auto count = co_await std::move(work);
   if (!count) co_return terminal.fail(count.error());
@@ -46,11 +49,11 @@ int run_snapshot(const SnapshotCommand& command, bool is_restore) {
 }  // namespace
 
 void define_snapshot(CommandLine& line, SnapshotCommand& command) {
-  auto both = line.add_command("snapshot", "save all objects of a cluster in a file, or bring them back");
+  auto both = line.add_command("snapshot", "save a cluster's objects, node files and volumes, or restore them");
   both.set_examples("kubeloop snapshot save monday.snapshot\nkubeloop snapshot restore monday.snapshot");
-  auto save = both.add_command("save", "save all objects of a cluster, which may go on running");
+  auto save = both.add_command("save", "save a snapshot of a running or stopped cluster");
   save.set_examples("kubeloop snapshot save monday.snapshot");
-  auto restore = both.add_command("restore", "replace all objects of a cluster; the file may come from another store");
+  auto restore = both.add_command("restore", "replace a cluster's objects and files with those of a snapshot");
   restore.set_examples("kubeloop snapshot restore monday.snapshot --name two");
   for (auto* verb : {&save, &restore}) {
     verb->add("FILE", command.file, "the snapshot").required();

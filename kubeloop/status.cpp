@@ -11,8 +11,11 @@
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/etcd_members.hpp"
 #include "clusters/launcher/kubeadm_up.hpp"
+#include "clusters/launcher/node_disks.hpp"
+#include "clusters/launcher/restore_journal.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "lab-runner/attempt.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop::cli {
@@ -143,6 +146,16 @@ nlohmann::ordered_json status_json(const ClusterRecord& record, const std::vecto
   return result;
 }
 
+// "" if there is none.
+std::string find_data_problem(const ClusterDirectory& directory, const ClusterRecord& record) {
+  if (RestoreJournal(record.data_dir).is_open())
+    return "a `snapshot restore` has not finished; if it was interrupted, `kubeloop up` puts the previous data back";
+  const bool is_lab_unfinished = lab::is_attempt(record.name) && !path_exists(directory.file("kubeconfig"));
+  if (is_lab_unfinished || path_exists(directory.file(kUnfinishedMark)))
+    return "its first start has not finished; if that was interrupted, `kubeloop up` completes it";
+  return find_disk_problem(record);
+}
+
 awaitable<int> status(const Env& env, boost::asio::io_context& context, StatusCommand command, Terminal& terminal) {
   const auto record = read_cluster(command.name);
   if (!record) co_return terminal.fail(record.error());
@@ -161,10 +174,13 @@ awaitable<int> status(const Env& env, boost::asio::io_context& context, StatusCo
     daemons.push_back(std::move(daemon));
   }
   const auto has_no_problem = [](const auto& part) { return part.problem.empty(); };
-  const bool is_well = std::ranges::all_of(daemons, has_no_problem) && std::ranges::all_of(members, has_no_problem);
+  const std::string problem = find_data_problem(directory, *record);
+  const bool is_well =
+      problem.empty() && std::ranges::all_of(daemons, has_no_problem) && std::ranges::all_of(members, has_no_problem);
   if (command.output == "json") {
     auto result = status_json(*record, daemons, is_well);
     for (const auto& member : members) result["etcdMembers"].push_back(member_json(member));
+    if (!problem.empty()) result["problem"] = problem;
     print_json(result);
   } else {
     print_text(fmt::format("cluster {} ({}), {} nodes, {}{}\n", record->name, server_url(*record), all_nodes(*record),
@@ -173,6 +189,7 @@ awaitable<int> status(const Env& env, boost::asio::io_context& context, StatusCo
       if (is_etcd_foreign) print_text(fmt::format("etcd {}  {}\n", member.endpoint, member_detail(member)));
     }
     for (const auto& daemon : daemons) print_text(daemon_line(daemon));
+    if (!problem.empty()) print_text(problem + "\n");
   }
   if (record->is_kubeadm && cluster_state(*record) == "degraded" && is_daemon_alive(*record, "kubelet-sim"))
     terminal.line(kubeadm_advice(*record));

@@ -11,11 +11,13 @@
 
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
+#include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run.hpp"
+#include "lab-runner/attempt.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -147,6 +149,34 @@ awaitable<Result<void>> publish_context(const Env& env, UpCommand command, Clust
   co_return directory.write(record);
 }
 
+Result<void> tell_unsaved_files(const ClusterDirectory& directory, Terminal& terminal) {
+  const auto record = directory.exists() ? directory.read() : failure(Status());
+  if (!record || is_daemon_alive(*record, "kubelet-sim")) return {};
+  const auto losses = note_unsaved_disks(directory, *record);
+  if (!losses) return failure(losses.error());
+  for (const auto& loss : *losses) terminal.line("warning: " + loss);
+  return {};
+}
+
+// The cluster of a lab that is stopped continues as it was. Only in one that runs does `up` start the dead daemons.
+awaitable<Result<void>> resume_lab(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
+                                   UpOptions& options, Terminal& terminal) {
+  auto attempt = lab::load_attempt(directory.name());
+  if (!attempt) co_return Result<void>();
+  const auto record = directory.read();
+  const bool is_stopped = !attempt->has_begun() || (record && living_daemons(*record).empty());
+  const lab::Host host{env, context, program_folder()};
+  Result<void> done;
+  if (!attempt->has_begun()) done = co_await lab::begin_attempt(host, *attempt);
+  if (done) done = co_await lab::recover_attempt(host, *attempt);
+  options.may_be_broken = is_stopped || !attempt->is_kubeadm();
+  if (is_stopped) options.stay_dead = lab::dead_from_start(*attempt);
+  for (const auto& name : options.stay_dead)
+    terminal.line("The " + name + " of this lab was down, and stays down; a second `kubeloop up` starts it.");
+  if (const std::string loss = lab::describe_loss(*attempt); !loss.empty()) terminal.line("warning: " + loss);
+  co_return done;
+}
+
 awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand command, Terminal& terminal) {
   Instant began = env.clock.now();
   auto described = describe_cluster(command);
@@ -162,6 +192,8 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
     if (!created) directory = std::unexpected(created.error());
   }
   if (!directory) co_return terminal.fail(directory.error());
+  const auto resumed = co_await resume_lab(env, context, *directory, options, terminal);
+  if (!resumed) co_return terminal.fail(resumed.error());
   auto lock = DirectoryLock::acquire(*directory);
   if (!lock) co_return terminal.fail(lock.error());
   auto files = kubeconfig_files(command.kubeconfig);
@@ -173,6 +205,7 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   options.bin_dir = program_folder();
   if (auto same = check_same_cluster(*directory, options); !same) co_return terminal.fail(same.error());
   if (auto added = add_serving(command, *directory, options); !added) co_return terminal.fail(added.error());
+  if (auto told = tell_unsaved_files(*directory, terminal); !told) co_return terminal.fail(told.error());
   Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
   auto record = co_await start_cluster(env, context, *directory, options, progress);
   if (!record) co_return terminal.fail(record.error());

@@ -9,6 +9,7 @@
 #include "clusters/import/import.hpp"
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
+#include "clusters/launcher/node_disks.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/node_console.hpp"
 #include "libs/api/codec/format_mark.hpp"
@@ -26,15 +27,6 @@ using simulator::ClusterDirectory;
 constexpr int kAttemptFormat = 1;
 constexpr Duration kProcessTimeout = 10s, kKubeletTimeout = 1min;
 const simulator::Progress kQuiet = [](const std::string&) {};
-
-// Their data is thrown away, so they need no time to stop.
-awaitable<void> kill_daemons(const Env& env, simulator::ClusterRecord record) {
-  for (const auto& [name, daemon] : record.daemons) simulator::send_signal(daemon.process, SIGKILL);
-  for (const auto& [name, daemon] : record.daemons) {
-    co_await simulator::wait_until_gone(env, daemon.process, kProcessTimeout);
-    simulator::exit_code_of(daemon.process);
-  }
-}
 
 // The folder itself stays, since a shell may be in it.
 void make_empty(const std::string& folder) {
@@ -56,10 +48,16 @@ Result<void> write_work_files(const Attempt& attempt) {
   return {};
 }
 
+// From now on, whatever an interruption leaves counts as an attempt that must begin anew.
+Result<void> mark_not_begun(const ClusterDirectory& directory) {
+  return std::remove(directory.file("kubeconfig").c_str()) == 0 ? sync_path(directory.path()) : Result<void>();
+}
+
 Result<void> write_situation(const Attempt& attempt, const Situation& situation) {
   const ClusterDirectory& directory = attempt.directory;
   std::error_code ignored;
-  for (const char* file : {"cluster.json", "kubeconfig"}) fs::remove(directory.file(file), ignored);
+  directory.remove_leftovers();
+  for (const char* file : {"cluster.json", simulator::kLossFile}) fs::remove(directory.file(file), ignored);
   for (const char* folder : {"data", "logs", "work"}) make_empty(directory.file(folder));
   std::map<std::string, std::string> files = {{"start.json", start_text(situation)}};
   if (!situation.containers.empty()) files["data/containers"] = situation.containers;
@@ -89,21 +87,6 @@ awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int si
     co_await sleep_for(host.env, 10ms);
   }
   co_return failure(504, "Timeout", "the kubelets of the lab do not report");
-}
-
-// Starts only the nodes, and gives their control plane some time. That may be broken, which is no error.
-awaitable<Result<void>> revive_nodes(Host host, ClusterDirectory directory, simulator::ClusterRecord record) {
-  co_await simulator::stop_daemons(host.env, record);  // the last API server may still hold its port
-  const auto process = simulator::restart_daemon(directory, record, "kubelet-sim", false);
-  if (!process) co_return failure(process.error());
-  auto hub = simulator::connect_to_cluster(host.env, host.context, directory.name());
-  if (!hub) co_return failure(hub.error());
-  for (const Instant deadline = host.env.clock.now() + kProcessTimeout; host.env.clock.now() < deadline;) {
-    const std::string down = co_await simulator::ask_server(host.env, **hub);
-    if (down.empty() || !is_alive(*process)) break;
-    co_await sleep_for(host.env, 50ms);
-  }
-  co_return co_await simulator::check_running(host.env, directory, *process, "kubelet-sim");
 }
 
 }  // namespace
@@ -210,6 +193,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
   const auto lock = simulator::DirectoryLock::acquire(directory);
   if (!lock) co_return failure(lock.error());
   const auto before = directory.read();
+  if (auto marked = mark_not_begun(directory); !marked) co_return marked;
   if (before) co_await kill_daemons(host.env, *before);
   Progress& progress = attempt.progress;
   if (progress.started == 0) progress.started = host.env.clock.wall().time_since_epoch() / 1s;
@@ -227,6 +211,9 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
   options.components["kubelet-sim"].flags.push_back({"resume", directory.file("data/containers")});
   options.components["apiserver"].flags.push_back({"etcd-compaction-interval", "24h"});  // the checks read the history
   options.components["apiserver"].flags.push_back({"call-webhook-urls", "false"});       // a lab calls no server
+  auto& hub_flags = options.components["apiserver"].flags;
+  if (std::ranges::none_of(hub_flags, [](const auto& flag) { return flag.first == "event-ttl"; }))
+    hub_flags.emplace_back("event-ttl", format_duration(kLabEventTime));
   auto record = co_await simulator::start_cluster(host.env, host.context, directory, options, kQuiet);
   if (!record) co_return failure(record.error());
   record->off.clear();  // to the learner they are dead, and `kubeloop up` starts them
@@ -235,24 +222,11 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
   if (!config) co_return failure(config.error());
   auto ready = co_await wait_for_kubelets(host, directory.name(), situation.silent_nodes);
   if (ready) ready = co_await prepare_nodes(host, attempt);
-  if (ready) co_return simulator::write_file(attempt.kubeconfig(), *config);  // last: now the attempt has begun
+  if (ready) ready = co_await simulator::save_disks(host.env, host.context, directory, *record);
+  if (ready) ready = simulator::write_file(attempt.kubeconfig(), *config);  // last: now the attempt has begun
+  if (ready) co_return sync_path(directory.path());
   co_await kill_daemons(host.env, *record);
   co_return ready;
-}
-
-awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {
-  if (!attempt.has_begun()) co_return co_await begin_attempt(host, attempt);
-  auto before = attempt.directory.read();
-  if (!before) co_return failure(before.error());
-  if (is_alive(before->daemons[attempt.is_kubeadm() ? "kubelet-sim" : "apiserver"].process)) co_return Result<void>();
-  const auto lock = simulator::DirectoryLock::acquire(attempt.directory);
-  if (!lock) co_return failure(lock.error());
-  if (attempt.is_kubeadm()) co_return co_await revive_nodes(host, attempt.directory, *before);
-  simulator::UpOptions options;
-  options.bin_dir = host.bin_dir;
-  const auto record = co_await simulator::start_cluster(host.env, host.context, attempt.directory, options, kQuiet);
-  if (!record) co_return failure(record.error());
-  co_return Result<void>();
 }
 
 std::string describe_down_components(const Attempt& attempt) {
@@ -282,11 +256,21 @@ awaitable<Result<void>> end_attempt(Host host, std::string cluster) {
   const auto lock = simulator::DirectoryLock::acquire(directory);
   if (!lock) co_return failure(lock.error());
   const auto record = directory.read();
+  if (auto marked = mark_not_begun(directory); !marked) co_return marked;
   if (record) co_await kill_daemons(host.env, *record);
+  if (auto removed = directory.remove(simulator::ClusterRecord()); !removed) co_return removed;
   std::error_code error;
   fs::remove_all(directory.path(), error);
   if (error) co_return failure(500, "InternalError", directory.path() + ": " + error.message());
   co_return Result<void>();
+}
+
+awaitable<void> kill_daemons(const Env& env, simulator::ClusterRecord record) {
+  for (const auto& [name, daemon] : record.daemons) simulator::send_signal(daemon.process, SIGKILL);
+  for (const auto& [name, daemon] : record.daemons) {
+    co_await simulator::wait_until_gone(env, daemon.process, kProcessTimeout);
+    simulator::exit_code_of(daemon.process);
+  }
 }
 
 }  // namespace kubeloop::lab

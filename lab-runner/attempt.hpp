@@ -76,12 +76,23 @@ std::string state_folder();
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt);
 // The same with the result of a setup that has just run. `situation` must outlive the call.
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situation& situation);
-// Begins the attempt if it has not begun. Starts its daemons again, with their data, after a restart of the machine.
-awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt);
+// Ends them all at once, as a crash of the machine does.
+awaitable<void> kill_daemons(const Env& env, simulator::ClusterRecord record);
 // A line for each daemon of the attempt's cluster that does not run, with the command that starts it.
 std::string describe_down_components(const Attempt& attempt);
 // Ends the cluster and removes its directory, with the work folder.
 awaitable<Result<void>> end_attempt(Host host, std::string cluster);
+
+// ---- resume.cpp
+// Begins the attempt if it has not begun. After a restart of the machine, lets it continue as it was.
+awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt);
+// Before its kubelet-sim starts again: sets damaged files aside, and notes what has been lost.
+awaitable<Result<void>> recover_attempt(Host host, const Attempt& attempt);
+// The daemons that the setup has killed, and the learner has not started yet.
+std::set<std::string> dead_from_start(const Attempt& attempt);
+// Why the attempt cannot be graded any more, and what to do; "" if nothing has been lost.
+std::string describe_loss(const Attempt& attempt);
+inline constexpr const char* kStateLost = "StateLost";  // the reason of grade()'s error then
 
 // Gets a result, and when an object was last seen to change, apart from heartbeats and events.
 using GoesOn = std::function<bool(const TaskResult&, Instant last_change)>;

@@ -303,6 +303,7 @@ class Grader {
 }  // namespace
 
 awaitable<Result<TaskResult>> grade(Host host, Attempt attempt, GoesOn goes_on) {
+  if (std::string loss = describe_loss(attempt); !loss.empty()) co_return failure(500, kStateLost, std::move(loss));
   auto start = parse_start(simulator::read_file(attempt.directory.file("start.json")).value_or(""));
   if (!start) co_return failure(start.error());
   auto hub = simulator::connect_to_cluster(host.env, host.context, attempt.directory.name());

@@ -10,6 +10,7 @@
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "scenario-runner/language/object_state.hpp"
+#include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::lab {
@@ -33,15 +34,6 @@ struct LatestChanges final : simulator::Observer {
   }
   std::map<std::string, Change> by_key;
 };
-
-Duration expected_length(const simulator::Scenario& scenario) {
-  Duration length{};
-  for (const auto& step : scenario.steps) {
-    length = std::max(length, step.at.value_or(Duration(0)));
-    if (const auto* sleep = std::get_if<simulator::SleepStep>(&step.action)) length += sleep->duration;
-  }
-  return length + kTimeForWaits;
-}
 
 // New leaders must not wait for the leases of the virtual ones. That of a dead component stays as a clue.
 bool is_lease_of_living(const apiserver::Header& header, const simulator::UpOptions& cluster) {
@@ -82,6 +74,7 @@ Situation take_situation(const simulator::Scenario& scenario, simulator::Virtual
     auto object = std::make_shared<api::Object>(std::move(document));
     object->set_revision(change.revision = change.create_revision = ++revision);
     change.previous = 0;
+    if (change.expires_at_ms != 0) change.expires_at_ms += kLabEventTime / 1ms;
     change.object = std::move(object);
   }
   situation.cluster.is_kubeadm = scenario.is_kubeadm;
@@ -152,7 +145,7 @@ Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
   options.has_checkers = false;
   options.detail = simulator::Detail::kSteps;
   // Whole seconds, because the times in objects have no more, and a run must not depend on when it begins.
-  options.lasts = std::chrono::ceil<std::chrono::seconds>(expected_length(*scenario));
+  options.lasts = std::chrono::ceil<std::chrono::seconds>(simulator::least_duration(*scenario) + kTimeForWaits);
   for (;;) {
     LatestChanges latest;
     Situation situation;

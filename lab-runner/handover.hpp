@@ -16,6 +16,9 @@ namespace kubeloop::lab {
 // Until its kubelet says where it answers, the API server is sent to a port on which nobody listens.
 inline constexpr const char* kNoKubelet = "127.0.0.1:1";
 
+// How long a lab keeps its Events. They are its clues, and checks count them, also after a weekend.
+inline constexpr Duration kLabEventTime = std::chrono::days(30);
+
 // A cluster at the end of a setup.
 struct Situation {
   std::vector<apiserver::Change> objects;  // with the revisions 1, 2, ...

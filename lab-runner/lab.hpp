@@ -153,7 +153,8 @@ struct Catalogue {
 };
 
 // All errors are one line that begins with the file and the place in it.
-Result<Catalogue> load_catalogue(const std::vector<std::string>& folders);
+// `tracks_file` has the exams to which the tracks.yaml of each folder adds; "": none.
+Result<Catalogue> load_catalogue(const std::vector<std::string>& folders, const std::string& tracks_file = "");
 // Without `tracks`, the objectives are not checked. A lab that reaches outside its folder (confinement.hpp) is refused,
 // with a line for each breach.
 Result<Lab> load_lab(const std::string& folder, std::uint64_t seed, const Tracks* tracks = nullptr);

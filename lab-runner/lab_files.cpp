@@ -371,18 +371,19 @@ Result<std::vector<Solution>> load_other_solutions(const LabInfo& lab) {
   return solutions;
 }
 
-Result<Catalogue> load_catalogue(const std::vector<std::string>& folders) {
+Result<Catalogue> load_catalogue(const std::vector<std::string>& folders, const std::string& tracks_file) {
   Catalogue catalogue;
   std::error_code ignored;
+  const auto add_tracks = [&](const std::string& path) -> Result<void> {
+    if (!fs::exists(path, ignored)) return {};
+    return parse_yaml_file(path, read_lab_file(path), [&](Source& source) { parse_tracks(source, catalogue.tracks); });
+  };
+  if (auto added = add_tracks(tracks_file); !added) return failure(added.error());
   for (const auto& folder : folders) {
     if (!fs::is_directory(folder, ignored))
       return failure(404, "NotFound", folder + ": there is no such folder of labs");
     if (auto named = check_file_names(folder, {"tracks.yaml"}); !named) return failure(named.error());
-    if (const std::string path = folder + "/tracks.yaml"; fs::exists(path, ignored)) {
-      const auto parsed =
-          parse_yaml_file(path, read_lab_file(path), [&](Source& source) { parse_tracks(source, catalogue.tracks); });
-      if (!parsed) return failure(parsed.error());
-    }
+    if (auto added = add_tracks(folder + "/tracks.yaml"); !added) return failure(added.error());
     for (const auto& one : lab_folders(folder)) {
       if (auto info = load_info(one, 1, &catalogue.tracks)) {
         catalogue.labs[info->id] = *info;

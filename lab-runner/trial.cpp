@@ -23,6 +23,8 @@ constexpr Duration kCommandTimeout = 3min, kSettleTimeout = 1min;
 // After a wrong solution: how long nothing must change, and how long that is waited for.
 constexpr Duration kRest = 2s, kLongRest = 6s, kLongestUnrest = 10s;
 
+constexpr Duration kMostLostByCrash = 1s;  // as docs/persistence.md promises
+
 struct ScriptCommand {
   int line = 0;
   std::string text;
@@ -71,6 +73,7 @@ class Trial {
   awaitable<Result<void>> run(const Situation& situation) {
     auto done = co_await begin_attempt(host_, attempt_, situation);
     if (done && is_own()) done = co_await check_start();
+    if (done && is_own()) done = co_await check_reboot("before");
     const Instant began = now();
     if (done) done = co_await run_script();
     if (!done) co_return done;
@@ -80,6 +83,7 @@ class Trial {
     if (!done || !is_own()) co_return done;
     pace_.in_all = now() - began;
     pace_.after_end = now() - ended;
+    done = co_await check_reboot("after");
     for (std::size_t i = 0; done && plan_.breaks_constraints && i < checks().size(); ++i) {
       if (!checks()[i].broken_by.empty()) done = co_await break_constraint(i);
     }
@@ -135,6 +139,35 @@ class Trial {
       }
       if (!check.holds) plan_.note("says: " + sentence_of(check));
     }
+    co_return Result<void>();
+  }
+
+  // Kills all daemons, and continues as `kubeloop lab task` does. `when` is "before" or "after" the solution.
+  awaitable<Result<void>> check_reboot(std::string_view when) {
+    co_await sleep_for(host_.env, kMostLostByCrash);
+    const auto record = attempt_.directory.read();
+    if (!record) co_return failure(record.error());
+    co_await kill_daemons(host_.env, *record);
+    const auto revived = co_await revive_attempt(host_, attempt_);
+    if (!revived)
+      co_return error_at("lab.yaml", 1, "the lab does not continue after a reboot: " + revived.error().message);
+    const auto has_changed = [when](const CheckResult& check) {
+      return check.holds != (check.is_constraint || when == "after");
+    };
+    // It must be the same at once, and stay so while the components find their objects again.
+    const GoesOn goes_on = [&, end = now() + kRest](const TaskResult& result, Instant) {
+      return std::ranges::none_of(result.checks, has_changed) && now() < end;
+    };
+    const auto result = co_await grade(host_, attempt_, goes_on);
+    if (!result) co_return failure(result.error());
+    for (std::size_t i = 0; i < checks().size(); ++i) {
+      const CheckResult& check = result->checks[i];
+      if (!has_changed(check)) continue;
+      co_return error_at("checks.yaml", checks()[i].line,
+                         fmt::format("a reboot {} the solution changes the grade: {}", when,
+                                     check.holds ? '"' + check.name + "\" gives points" : sentence_of(check)));
+    }
+    plan_.note(fmt::format("a reboot {} the solution keeps the grade", when));
     co_return Result<void>();
   }
 

@@ -1,6 +1,7 @@
 // Proves that a lab works, for `kubeloop lab lint`: it gives no points at the start, its solution earns all of them
-// step by step, each of its constraints can be broken, and its other solutions are graded as their names say. This is
-// the only part that runs a lab's programs on the host. Each line of an error names a file and a line.
+// step by step, a reboot changes neither grade, each of its constraints can be broken, and its other solutions are
+// graded as their names say. This is the only part that runs a lab's programs on the host.
+// Each line of an error names a file and a line.
 #pragma once
 #include <functional>
 #include <string>

@@ -198,9 +198,23 @@ endforeach()
 add_custom_target(test_released)
 add_dependencies(test_released apiserver scheduler controller-manager kubelet-sim kubeloop)
 
-# ./check leaves these to CI: the labs take long, and the others need what `tools/install_packages --ci` installs.
+add_library(faulty_disk MODULE persistence/faulty_disk.cpp)
+function(kubeloop_persistence_test suite file)
+  add_test(NAME persistence/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/persistence/${file} ${ARGN})
+  set_tests_properties(persistence/${suite} PROPERTIES LABELS e2e COST 100 ENVIRONMENT
+                       "KUBELOOP=$<TARGET_FILE:kubeloop>;FAULTY_DISK_LIBRARY=$<TARGET_FILE:faulty_disk>")
+endfunction()
+kubeloop_persistence_test(restart restart_test.py)
+kubeloop_persistence_test(crash_life crash_test.py Life)
+kubeloop_persistence_test(crash_snapshots crash_test.py Snapshots)
+kubeloop_persistence_test(crash_labs crash_test.py Labs)
+add_custom_target(test_persistence)
+add_dependencies(test_persistence faulty_disk apiserver scheduler controller-manager kubelet-sim kubeloop)
+
+# ./check leaves these to CI: the labs and the crash tests take long, and the others need what
+# `tools/install_packages --ci` installs.
 set_property(TEST ${labs} e2e/html_page stage/live stage/recording tools/benchmark tools/coverage tools/lint
-             APPEND PROPERTY LABELS ci)
+             persistence/crash_life persistence/crash_snapshots persistence/crash_labs APPEND PROPERTY LABELS ci)
 
 # These start clusters on the default port, which another one could take while their API server restarts.
 set_tests_properties(e2e/cluster_life e2e/commands e2e/kubeconfig e2e/ports e2e/restart etcd/cluster

@@ -32,6 +32,8 @@ struct HubOptions {
   Duration event_ttl = std::chrono::hours(1);
   Duration request_timeout = std::chrono::seconds(60);
   Duration compaction_interval = std::chrono::minutes(5);
+  // With an interval of an hour or more, the store is also compacted when its history has about this size.
+  std::size_t max_history_bytes = std::size_t{512} << 20;
   // The tolerations that the admission plugin DefaultTolerationSeconds gives to pods.
   int not_ready_toleration_seconds = 300;
   int unreachable_toleration_seconds = 300;

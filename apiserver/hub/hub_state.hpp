@@ -56,6 +56,11 @@ struct HubState {
   std::shared_ptr<Webhooks> webhooks;
   WatchHub watches;
   EncodedEvents encoded_events;
+  // The history is counted in halves of HubOptions::max_history_bytes. Only the last complete half must be kept.
+  struct {
+    std::size_t bytes = 0;  // since `half_end`
+    Revision half_start = 0, half_end = 0;
+  } history;
   Signal applied;         // after every batch of changes
   Signal conditions_due;  // an object has changed on which the conditions depend that the hub maintains
 

@@ -2,6 +2,7 @@
 #include "apiserver/hub/node_connections.hpp"
 
 #include "libs/api/kubeconfig.hpp"
+#include "libs/base/processes.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
@@ -18,15 +19,18 @@ awaitable<Result<http::Response>> NodeConnections::send(http::Request request) {
   std::string address = url.substr(kScheme.size(), path - kScheme.size());
   http::HttpTransportOptions options;
   options.port = leading_number(address.substr(kHost.size()), options.port);
-  auto& pool = pools_[address];
+  request.target = url.substr(path);
+  // Read each time: `kubeloop up` writes the file after the hub has started.
+  if (!key_file_.empty()) request.target.insert(0, "/" + api::access_key(key_file_, options.port));
+  // The port comes from an annotation, which anybody who may patch a Node can set.
+  const std::string key = request.target.substr(1, request.target.find('/', 1) - 1);
+  if (!is_server_announced(options.port, key)) co_return failure(503, "ServiceUnavailable", "");
+  auto& pool = pools_[options.port];
   if (!pool) {
     auto made = http::HttpTransport::make(context_, env_.child(address), options);
     if (!made) co_return std::unexpected(made.error());
     pool = std::move(*made);
   }
-  request.target = url.substr(path);
-  // Read each time: `kubeloop up` writes the file after the hub has started.
-  if (!key_file_.empty()) request.target.insert(0, "/" + api::access_key(key_file_, options.port));
   co_return co_await pool->send(std::move(request));
 }
 

@@ -17,14 +17,14 @@ class NodeConnections final : public http::Transport {
   // `key_file` is the kubeconfig of kubelet-sim, from which the key of its port is derived; "": the URLs have the key.
   NodeConnections(boost::asio::io_context& context, Env env, std::string key_file)
       : context_(context), env_(std::move(env)), key_file_(std::move(key_file)) {}
-  // 503 when nobody answers there, or the address is not on this machine.
+  // 503 unless a kubelet-sim on this machine has that port and key (is_server_announced()). Nothing else is dialled.
   awaitable<Result<http::Response>> send(http::Request request) override;
 
  private:
   boost::asio::io_context& context_;
   Env env_;
   std::string key_file_;
-  std::map<std::string, std::unique_ptr<http::HttpTransport>> pools_;  // by "127.0.0.1:PORT"
+  std::map<int, std::unique_ptr<http::HttpTransport>> pools_;  // by port
 };
 
 }  // namespace kubeloop::apiserver

@@ -65,6 +65,8 @@ awaitable<Result<void>> Hub::start() {
   hub->tasks.spawn("definitions", maintain_definitions(hub));
   hub->tasks.spawn("remote-apis", check_remote_apis(hub));
   hub->tasks.spawn("compaction", compact_store(hub));
+  if (!hub->store.shared() && hub->options.compaction_interval >= std::chrono::hours(1))
+    hub->tasks.spawn("history-limit", limit_history(hub));
   hub->tasks.spawn("loop-lag", measure_loop_lag(hub));
   hub->tasks.spawn("store-recovery", recover_store(hub));
   if (hub->store.shared()) hub->tasks.spawn("address-claims", repair_address_claims(hub));

@@ -59,6 +59,8 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   if (entry->before && entry->before->object) hub.decoded.put_away(*entry->before->object, change.header->resource);
   if (is_live && affects_conditions(change.key)) hub.conditions_due.notify();
   hub.watches.publish(entry);
+  hub.history.bytes += change.object ? change.object->weight() : 0;
+  if (hub.history.bytes >= hub.options.max_history_bytes / 2) hub.history = {0, hub.history.half_end, change.revision};
   hub.definitions->apply(hub, change);
   hub.remote_apis->apply(change);
 }

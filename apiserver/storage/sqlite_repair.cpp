@@ -12,6 +12,7 @@
 #include "apiserver/storage/sqlite_salvage.hpp"
 #include "apiserver/storage/sqlite_state.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -19,6 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kDatabase = "/kubeloop.db";
+constexpr const char* kRepairedDatabase = "/repaired.db";  // complete, and about to replace it
 
 // Reads everything once. Returns the number of objects, or the first error.
 Result<std::size_t> check_database(const std::string& directory) {
@@ -83,10 +85,10 @@ void Salvage::read(SqliteFile& file, Revision head) {
 Salvage salvage_copy(const std::string& originals, const std::string& work, const std::string& empty, Revision head) {
   Salvage out;
   for (int attempt = 0; attempt < 2 && out.rows.empty(); ++attempt) {
-    std::error_code ignored;
     for (const char* part : {"", "-wal"}) {
       const std::string name = std::string(kDatabase) + part;
-      fs::copy_file(originals + name, work + name, fs::copy_options::overwrite_existing, ignored);
+      if (fs::exists(originals + name))
+        fs::copy_file(originals + name, work + name, fs::copy_options::overwrite_existing);
     }
     accept_damaged_log(work + kDatabase + "-wal");
     if (attempt > 0) replace_first_page(work + kDatabase, empty + kDatabase);
@@ -159,9 +161,10 @@ Result<RepairReport> rebuild(const std::string& directory) {
   fs::create_directories(repaired);
   const Revision revision = std::max(head, salvage.newest()) + 1;
   if (auto written = write_database(repaired, states, revision); !written) return failure(written.error());
-  // The old log goes first: SQLite would apply it to the new database.
-  fs::remove(directory + "/kubeloop.db-wal");
-  fs::rename(repaired + kDatabase, directory + kDatabase);
+  auto done = sync_tree(report.originals);
+  if (done) done = rename_durably(repaired + kDatabase, directory + kRepairedDatabase);
+  if (done) done = finish_repair(directory);
+  if (!done) return failure(done.error());
   noted.write(revision);
   fs::remove_all(work);
   return report;
@@ -175,6 +178,7 @@ Result<RepairReport> repair_database(const std::string& directory) {
   }
   auto lock = DirectoryLock::take(directory);
   if (!lock) return failure(lock.error());
+  if (auto finished = finish_repair(directory); !finished) return failure(finished.error());
   auto sound = check_database(directory);
   if (sound) {
     RepairReport report;
@@ -187,6 +191,15 @@ Result<RepairReport> repair_database(const std::string& directory) {
   } catch (const fs::filesystem_error& error) {
     return failure(500, "InternalError", error.what());
   }
+}
+
+Result<void> finish_repair(const std::string& directory) {
+  if (!path_exists(directory + kRepairedDatabase)) return {};
+  // The old log goes first: SQLite would apply it to the new database.
+  std::error_code error;
+  fs::remove(directory + "/kubeloop.db-wal", error);
+  if (error) return failure(500, "InternalError", directory + ": " + error.message());
+  return rename_durably(directory + kRepairedDatabase, directory + kDatabase);
 }
 
 }  // namespace kubeloop::apiserver

@@ -21,4 +21,7 @@ struct RepairReport {
 // seconds for large databases. Errors: reason AddressInUse when a process uses the folder; 404 when there is no data.
 Result<RepairReport> repair_database(const std::string& directory);
 
+// Completes a repair that was interrupted after it had written the new database. The caller holds the lock.
+Result<void> finish_repair(const std::string& directory);
+
 }  // namespace kubeloop::apiserver

@@ -33,6 +33,8 @@ std::string write_ahead_header(const std::string& directory) {
 Result<void> copy_database(const std::string& directory, const std::string& work) {
   const std::string header = write_ahead_header(directory);
   std::error_code error;
+  // First, because it must not be newer than the database. It may be absent.
+  std::filesystem::copy_file(directory + "/head", work + "/head", error);
   std::filesystem::copy_file(directory + kStateDatabase, work + kStateDatabase, error);
   if (!error && !header.empty()) std::filesystem::copy_file(directory + kStateLog, work + kStateLog, error);
   if (error) return failure(500, "InternalError", "the store cannot be copied: " + error.message());
@@ -112,6 +114,15 @@ Result<void> write_database(const std::string& directory, const std::map<std::st
   if (done) done = (*file)->commit();
   if (done) done = (*file)->checkpoint();
   return done;
+}
+
+Result<void> copy_open_database(const std::string& directory, const std::string& work) {
+  for (int attempt = 1;; ++attempt) {
+    remove_copied_database(work);
+    auto copied = copy_database(directory, work);
+    if (copied || copied.error().code != 409 || attempt == kCopyAttempts) return copied;
+    std::this_thread::sleep_for(kCopyPause);
+  }
 }
 
 }  // namespace kubeloop::apiserver

@@ -23,4 +23,8 @@ Result<SqliteState> read_sqlite_state(const std::string& directory);
 Result<void> write_database(const std::string& directory, const std::map<std::string, const Change*>& states,
                             Revision revision);
 
+// Copies the database into the directory `work`, with every write that was answered before the call, and without
+// pausing a hub that has it open.
+Result<void> copy_open_database(const std::string& directory, const std::string& work);
+
 }  // namespace kubeloop::apiserver

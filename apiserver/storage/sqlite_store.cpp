@@ -13,6 +13,7 @@
 #include <filesystem>
 
 #include "apiserver/storage/disk_runners.hpp"
+#include "apiserver/storage/sqlite_repair.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -94,6 +95,7 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(asio::any_io_executor exe
                                                        const SqliteStoreOptions& options) {
   auto lock = DirectoryLock::take(options.directory);
   if (!lock) return failure(std::move(lock.error()));
+  if (auto finished = finish_repair(options.directory); !finished) return failure(std::move(finished.error()));
   DiskContents contents;
   std::set<Revision> stale;
   auto disk = open_disk(options, contents, stale);

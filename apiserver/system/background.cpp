@@ -67,6 +67,18 @@ awaitable<void> compact_store(HubPtr hub) {
   }
 }
 
+awaitable<void> limit_history(HubPtr hub) {
+  constexpr Duration kInterval = std::chrono::seconds(5);
+  for (;;) {
+    const Revision target = hub->history.half_start;
+    co_await sleep_for(hub->env, kInterval);  // so that readers can finish
+    if (target <= hub->objects.compacted()) continue;
+    const auto done = co_await hub->store.compact(target);
+    if (done) forget_revisions_before(*hub, target);
+    if (!done) hub->env.log.warning("compaction to revision {} failed: {}", target, done.error().message);
+  }
+}
+
 awaitable<void> repair_address_claims(HubPtr hub) {
   constexpr Duration kInterval = std::chrono::minutes(3);
   for (Revision settled = 0;;) {

@@ -18,6 +18,8 @@ void forget_revisions_before(HubState& hub, Revision revision);
 awaitable<void> expire_objects(HubPtr hub);
 // Endless. At each interval, drops the revisions that were already outdated at the previous interval.
 awaitable<void> compact_store(HubPtr hub);
+// Compacts a store that is not shared when its history exceeds HubOptions::max_history_bytes.
+awaitable<void> limit_history(HubPtr hub);
 // Endless, for a shared store. Makes the repairs of plan_claim_repairs(), at once and then every three minutes.
 awaitable<void> repair_address_claims(HubPtr hub);
 // Endless. After a disk error, tries every second to write again, and logs when the store fails and when it recovers.

@@ -1,16 +1,13 @@
 // Writes and reads snapshot files. One is a first line that names the format, a record for each object, and the CRC-32
 // of all that in eight hexadecimal digits. A record is the key, the resource, the time of expiry, and the encrypted
-// header and text, as pack() writes them.
+// header and text, as pack() writes them. In format 2, the number of files and the name and encrypted content of each
+// come before the records.
 #include "apiserver/system/snapshot.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <unistd.h>
+#include <filesystem>
 #include <zlib.h>
 
-#include <cerrno>
-#include <cstdio>
-#include <cstring>
 #include <map>
 
 #include "apiserver/registry/stored_addresses.hpp"
@@ -18,12 +15,14 @@
 #include "apiserver/storage/shared_store.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/task_group.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
-constexpr std::string_view kSnapshotLine = "kubeloop snapshot 1\n";
+constexpr std::string_view kSnapshotWords = "kubeloop snapshot ", kSnapshotLine = "kubeloop snapshot 2\n";
 constexpr std::size_t kChecksumDigits = 8;
 constexpr std::size_t kMaxSnapshotBytes = std::size_t{16} << 30;  // twice the largest etcd that is supported
 constexpr std::size_t kSnapshotChangesPerRead = 1000;
@@ -98,23 +97,6 @@ Result<void> append_record(std::string& out, const Change& change, const Encrypt
   return {};
 }
 
-Result<void> replace_file(const std::string& path, std::string_view bytes) {
-  std::string draft = path + ".XXXXXX";
-  const int file = ::mkostemp(draft.data(), O_CLOEXEC);
-  bool is_written = file >= 0;
-  while (is_written && !bytes.empty()) {
-    const ssize_t count = ::write(file, bytes.data(), bytes.size());
-    is_written = count > 0;
-    if (is_written) bytes.remove_prefix(static_cast<std::size_t>(count));
-  }
-  is_written = is_written && ::fsync(file) == 0 && std::rename(draft.c_str(), path.c_str()) == 0;
-  const int cause = errno;
-  if (file >= 0) ::close(file);
-  if (is_written) return {};
-  if (file >= 0) ::unlink(draft.c_str());
-  return failure(500, "InternalError", fmt::format("{}: cannot be written: {}", path, std::strerror(cause)));
-}
-
 Result<Write> read_record(Unpacker& reader, const EncryptionConfiguration& keys) {
   Write write;
   write.key = reader.text();
@@ -137,25 +119,6 @@ Result<Write> read_record(Unpacker& reader, const EncryptionConfiguration& keys)
   return write;
 }
 
-Result<std::vector<Write>> read_snapshot(const std::string& path, const EncryptionConfiguration& keys) {
-  const auto file = read_user_bytes(path, {.max_bytes = kMaxSnapshotBytes, .pipes = Pipes::kReadOnce});
-  if (!file) return failure(file.error());
-  std::string_view bytes = *file;
-  if (!bytes.starts_with(kSnapshotLine)) return failure(400, "BadRequest", path + ": is not a snapshot of kubeloop");
-  const bool has_checksum = bytes.size() >= kSnapshotLine.size() + kChecksumDigits;
-  if (has_checksum) bytes.remove_suffix(kChecksumDigits);
-  if (!has_checksum || !file->ends_with(snapshot_checksum(bytes))) {
-    return failure(400, "BadRequest", path + ": is damaged or incomplete: its checksum is wrong");
-  }
-  std::vector<Write> writes;
-  for (Unpacker reader(bytes.substr(kSnapshotLine.size())); !reader.rest().empty();) {
-    auto write = read_record(reader, keys);
-    if (!write) return failure(400, "BadRequest", path + ": " + write.error().message);
-    writes.push_back(std::move(*write));
-  }
-  return writes;
-}
-
 struct Restore {
   std::vector<Write> writes;
   std::size_t next = 0;
@@ -175,38 +138,108 @@ awaitable<void> restore_some(Store* store, std::shared_ptr<Restore> restore) {
 
 }  // namespace
 
-awaitable<Result<SnapshotSummary>> save_snapshot(const Env& env, Store& store, std::string path,
-                                                 EncryptionConfiguration keys) {
+awaitable<Result<PackedObjects>> pack_objects(const Env& env, Store& store, EncryptionConfiguration keys) {
   const auto contents = co_await read_store(env, store);
   if (!contents) co_return failure(contents.error());
-  std::string bytes(kSnapshotLine);
+  PackedObjects packed{"", {contents->objects.size(), contents->revision}};
   for (const auto& [key, change] : contents->objects) {
-    if (auto added = append_record(bytes, change, keys, env.clock.wall()); !added) co_return failure(added.error());
+    const auto added = append_record(packed.bytes, change, keys, env.clock.wall());
+    if (!added) co_return failure(added.error());
   }
-  bytes += snapshot_checksum(bytes);
-  if (auto written = replace_file(path, bytes); !written) co_return failure(written.error());
-  co_return SnapshotSummary{contents->objects.size(), contents->revision};
+  co_return packed;
 }
 
-awaitable<Result<SnapshotSummary>> restore_snapshot(const Env& env, Store& store, std::string path,
-                                                    EncryptionConfiguration keys) {
-  auto writes = read_snapshot(path, keys);
-  if (!writes) co_return failure(writes.error());
+Result<void> write_snapshot(const std::string& path, std::string_view objects, const SnapshotFiles& files,
+                            const EncryptionConfiguration& keys) {
+  std::string bytes(kSnapshotLine);
+  pack(bytes, files.size());
+  for (const auto& [name, content] : files) {
+    std::string plain;
+    pack(plain, content);
+    const auto sealed = keys.seal("secrets", std::move(plain), name);
+    if (!sealed) return failure(sealed.error());
+    pack(bytes, name);
+    pack(bytes, *sealed);
+  }
+  bytes += objects;
+  bytes += snapshot_checksum(bytes);
+  namespace fs = std::filesystem;
+  std::error_code absent;
+  if (path_exists(path) && !fs::is_regular_file(path, absent))
+    return failure(500, "InternalError", path + ": cannot be written: it is not a regular file");
+  fs::permissions(path, fs::perms::owner_read | fs::perms::owner_write, absent);  // the new file inherits them
+  auto written = write_file(path, bytes);
+  if (!written) written.error().message.insert(path.size(), ": cannot be written");
+  return written ? sync_path(fs::path(path).parent_path()) : written;
+}
+
+Result<SnapshotContents> read_snapshot(const std::string& path, const EncryptionConfiguration& keys) {
+  const auto refuse = [&path](const std::string& why) { return failure(400, "BadRequest", path + ": " + why); };
+  const auto file = read_user_bytes(path, {.max_bytes = kMaxSnapshotBytes, .pipes = Pipes::kReadOnce});
+  if (!file) return failure(file.error());
+  std::string_view bytes = *file;
+  if (!bytes.starts_with(kSnapshotWords)) return refuse("is not a snapshot of kubeloop");
+  const int format = leading_number(bytes.substr(kSnapshotWords.size()), 0);
+  if (format < 1) return refuse("is not a snapshot of kubeloop");
+  if (format > 2) return refuse(fmt::format("has format {}, and this kubeloop reads up to format 2", format));
+  const bool has_checksum = bytes.size() >= kSnapshotLine.size() + kChecksumDigits;
+  if (has_checksum) bytes.remove_suffix(kChecksumDigits);
+  if (!has_checksum || !file->ends_with(snapshot_checksum(bytes)))
+    return refuse("is damaged or incomplete: its checksum is wrong");
+  SnapshotContents snapshot;
+  Unpacker reader(bytes.substr(kSnapshotLine.size()));
+  SnapshotFiles files;
+  for (auto left = format == 2 ? reader.number() : 0; left > 0; --left) {
+    const std::string name(reader.text());
+    const auto opened = keys.unseal("secrets", reader.text(), name);
+    if (!reader.is_good()) return refuse("its files are malformed");
+    if (!opened) return refuse(fmt::format("{}: {}", printable_line(name), opened.error().message));
+    files[name] = Unpacker(opened->plain).text();
+  }
+  if (format == 2) snapshot.files = std::move(files);
+  while (!reader.rest().empty()) {
+    auto write = read_record(reader, keys);
+    if (!write) return refuse(write.error().message);
+    snapshot.objects.push_back(std::move(*write));
+  }
+  return snapshot;
+}
+
+awaitable<Result<void>> check_empty(const Env& env, Store& store) {
   const auto contents = co_await read_store(env, store);
   if (!contents) co_return failure(contents.error());
-  if (!contents->objects.empty()) {
-    co_return failure(409, "Conflict",
-                      fmt::format("the store is not empty: it has {} objects", contents->objects.size()));
-  }
+  if (contents->objects.empty()) co_return Result<void>();
+  co_return failure(409, "Conflict",
+                    fmt::format("the store is not empty: it has {} objects", contents->objects.size()));
+}
+
+awaitable<Result<SnapshotSummary>> restore_objects(const Env& env, Store& store, std::vector<Write> objects) {
+  const auto is_empty = co_await check_empty(env, store);
+  if (!is_empty) co_return failure(is_empty.error());
   const std::int64_t now_ms = env.clock.wall().time_since_epoch() / 1ms;
-  std::erase_if(*writes, [&](const Write& write) { return write.expires_at_ms != 0 && write.expires_at_ms <= now_ms; });
+  std::erase_if(objects, [&](const Write& write) { return write.expires_at_ms != 0 && write.expires_at_ms <= now_ms; });
   auto restore = std::make_shared<Restore>();
-  restore->writes = std::move(*writes);
+  restore->writes = std::move(objects);
   TaskGroup writers(env);
   for (std::size_t i = 0; i < kRestoringWriters; ++i) writers.spawn("restore", restore_some(&store, restore));
   co_await writers.join();
   if (!restore->outcome) co_return failure(restore->outcome.error());
   co_return SnapshotSummary{restore->writes.size(), store.current()};
+}
+
+awaitable<Result<SnapshotSummary>> save_snapshot(const Env& env, Store& store, std::string path,
+                                                 EncryptionConfiguration keys) {
+  const auto packed = co_await pack_objects(env, store, keys);
+  if (!packed) co_return failure(packed.error());
+  if (auto written = write_snapshot(path, packed->bytes, {}, keys); !written) co_return failure(written.error());
+  co_return packed->summary;
+}
+
+awaitable<Result<SnapshotSummary>> restore_snapshot(const Env& env, Store& store, std::string path,
+                                                    EncryptionConfiguration keys) {
+  auto snapshot = read_snapshot(path, keys);
+  if (!snapshot) co_return failure(snapshot.error());
+  co_return co_await restore_objects(env, store, std::move(snapshot->objects));
 }
 
 }  // namespace kubeloop::apiserver

@@ -26,4 +26,23 @@ awaitable<Result<SnapshotSummary>> save_snapshot(const Env& env, Store& store, s
 awaitable<Result<SnapshotSummary>> restore_snapshot(const Env& env, Store& store, std::string path,
                                                     EncryptionConfiguration keys);
 
+// ---- The steps of both, for a snapshot that also has files. Files may hold Secrets, and are encrypted like those.
+using SnapshotFiles = std::map<std::string, std::string>;
+struct PackedObjects {
+  std::string bytes;
+  SnapshotSummary summary;
+};
+struct SnapshotContents {
+  std::vector<Write> objects;
+  std::optional<SnapshotFiles> files;  // nothing in format 1
+};
+
+awaitable<Result<PackedObjects>> pack_objects(const Env& env, Store& store, EncryptionConfiguration keys);
+Result<void> write_snapshot(const std::string& path, std::string_view objects, const SnapshotFiles& files,
+                            const EncryptionConfiguration& keys);
+Result<SnapshotContents> read_snapshot(const std::string& path, const EncryptionConfiguration& keys);
+// 409 if the store has objects.
+awaitable<Result<void>> check_empty(const Env& env, Store& store);
+awaitable<Result<SnapshotSummary>> restore_objects(const Env& env, Store& store, std::vector<Write> objects);
+
 }  // namespace kubeloop::apiserver

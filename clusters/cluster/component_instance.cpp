@@ -5,6 +5,7 @@
 #include "clusters/spec/component_options.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/persistence.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 
@@ -53,11 +54,16 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     chosen.nodes.push_back(std::move(node));
   }
   chosen.silent = silent;
+  chosen.persistence = disks;
   kubelet_sim = std::make_unique<kubelet_sim::KubeletSim>(std::move(component_env), hub, std::move(chosen));
   return kubelet_sim->run();
 }
 
 awaitable<void> ComponentInstance::end() {
+  if (kubelet_sim) {
+    kubelet_sim->persistence().finish();  // at once, since its successor may start before this has ended
+    *disks = {.records = kubelet_sim->persistence().take_records()};
+  }
   if (scheduler) co_await scheduler->stop();
   if (controller_manager) co_await controller_manager->stop();
   if (kubelet_port) co_await kubelet_port->stop();

@@ -19,6 +19,7 @@ class ControllerManager;
 }
 namespace kubeloop::kubelet_sim {
 class KubeletSim;
+struct PersistenceOptions;
 }
 
 namespace kubeloop::simulator {
@@ -44,6 +45,8 @@ struct ComponentInstance {
   // Ends the component as SIGKILL would, and waits until it is gone.
   awaitable<void> end();
 
+  // Outlives the instance: kubelet-sim takes the files of nodes and volumes from it, and end() puts them back.
+  std::shared_ptr<kubelet_sim::PersistenceOptions> disks;
   InstanceLinks links;
   SimFaults faults;
   TaskGroup tasks;

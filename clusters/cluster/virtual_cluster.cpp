@@ -10,6 +10,7 @@
 #include "clusters/spec/component_options.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/persistence.hpp"
 #include "libs/http/wire_transport.hpp"
 #include "scheduler/scheduler.hpp"
 
@@ -161,6 +162,8 @@ void VirtualCluster::State::start_instance(const std::string& name) {
   if (options.throws_at.starts_with(name + "/")) {
     instance->faults.arm_exception(options.throws_at.substr(name.size() + 1));
   }
+  if (!disks) disks = std::make_shared<kubelet_sim::PersistenceOptions>();
+  instance->disks = disks;
   auto running = instance->create(name, base, options, added_nodes, stopped_by_scenario);
   if (instance->kubelet_sim) {
     // The sessions freeze with the component. Their timers do not: the hub's side of a connection uses them too.

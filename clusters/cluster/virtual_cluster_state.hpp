@@ -127,6 +127,7 @@ struct VirtualCluster::State {
   std::map<std::string, Duration> skews;
   std::set<std::string> killed_by_scenario;   // components that the scenario has killed
   std::vector<std::string> added_nodes;       // in addition to the initial nodes
+  std::shared_ptr<kubelet_sim::PersistenceOptions> disks;  // what a crash of kubelet-sim leaves
   std::set<std::string> stopped_by_scenario;  // nodes that the scenario has stopped
   std::map<std::uint64_t, Fault> active;
   std::uint64_t last_fault = 0;

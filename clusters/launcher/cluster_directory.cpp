@@ -25,6 +25,7 @@ constexpr int kFormat = 1;
 // A kubeloop that knows only the first format would leave etcd and further API servers running.
 constexpr int kFormatWithEtcd = 2;
 constexpr int kFormatWithKubeadm = 3;
+constexpr const char* kRecordCopy = "cluster.json.copy";
 
 bool is_dns_label(const std::string& name) {
   auto is_plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
@@ -115,6 +116,24 @@ ClusterRecord record_from(const json& value) {
   return record;
 }
 
+// "" if there is no sound one.
+std::string copy_of_record(const ClusterDirectory& directory) {
+  std::string text = read_file(directory.file(kRecordCopy)).value_or("");
+  return json::accept(text) ? text : "";
+}
+
+std::unexpected<Status> damaged_record(const ClusterDirectory& directory, const std::string& detail) {
+  const std::string files =
+      path_exists(directory.file(kUnfinishedMark)) ? "it and the file unfinished" : "this one file";
+  const std::string remedy =
+      copy_of_record(directory).empty()
+          ? "end its daemons, move " + files + " away, and run `kubeloop up --name " + directory.name() +
+                "` with the options that created the cluster"
+          : "`kubeloop repair --name " + directory.name() + "` restores the file from a copy";
+  return failure(500, kDamagedRecord,
+                 directory.file("cluster.json") + ": is damaged" + detail + ". The data is not affected: " + remedy);
+}
+
 }  // namespace
 
 Result<ClusterDirectory> ClusterDirectory::of(const std::string& name) {
@@ -157,8 +176,9 @@ Result<ClusterRecord> ClusterDirectory::read() const {
   }
   auto value = json::parse(*text, nullptr, false);
   std::string path = file("cluster.json");
-  if (!value.is_object()) return failure(500, "InternalError", path + ": is damaged; remove the folder to start again");
-  if (const int format = value.value("format", 0); format < kFormat || format > kFormatWithKubeadm) {
+  if (!value.is_object()) return damaged_record(*this, "");
+  if (!value["format"].is_number()) return damaged_record(*this, "");
+  if (const int format = value["format"]; format < kFormat || format > kFormatWithKubeadm) {
     return failure(500, "InternalError",
                    path + " has format " + value.value("format", json()).dump() + "; this kubeloop reads " +
                        std::to_string(kFormat) + " to " + std::to_string(kFormatWithKubeadm));
@@ -171,25 +191,67 @@ Result<ClusterRecord> ClusterDirectory::read() const {
     if (running.is_object()) add_daemons(running, record);
     return record;
   } catch (const json::exception& e) {
-    return failure(500, "InternalError", path + ": is damaged: " + e.what());
+    return damaged_record(*this, std::string(": ") + e.what());
   }
 }
 
 Result<void> ClusterDirectory::write(const ClusterRecord& record) const {
-  return write_file(file("cluster.json"), record_json(record).dump(2) + "\n");
+  const std::string text = record_json(record).dump(2) + "\n";
+  auto written = write_file(file("cluster.json"), text);
+  std::error_code ignored;  // the copy is only a help for `kubeloop repair`
+  if (written) fs::remove(file(kRecordCopy), ignored);
+  if (written) fs::copy_file(file("cluster.json"), file(kRecordCopy), ignored);
+  return written;
+}
+
+Result<void> ClusterDirectory::restore_record() const {
+  const std::string text = copy_of_record(*this);
+  return text.empty() ? damaged_record(*this, "") : write_file(file("cluster.json"), text);
 }
 
 Result<void> ClusterDirectory::remove(const ClusterRecord& record) const {
-  std::error_code ec;
-  for (const char* part : {"pki", "credentials", "logs"}) fs::remove_all(file(part), ec);
-  if (record.is_data_ours) fs::remove_all(file("data"), ec);
-  fs::remove(file("scheduler-config.yaml"), ec);
-  fs::remove(file("machines.json"), ec);
-  fs::remove(file(kubelet_sim::kRunningDaemonsFile), ec);
-  fs::remove(file("cluster.json"), ec);
-  fs::remove(file("lock"), ec);
-  fs::remove(path_, ec);  // fails if the user has put other files there, and then the directory stays
+  std::error_code ignored;
+  // With this one step the cluster ends, so that an interruption never leaves half of one.
+  if (!record.is_data_ours && path_exists(file("data"))) {
+    for (const char* part : {kUnfinishedMark, "cluster.json"}) fs::remove(file(part), ignored);
+    remove_settings();
+  } else if (exists()) {
+    if (auto ended = rename_durably(file("cluster.json"), file(kUnfinishedMark)); !ended) return ended;
+  }
+  remove_leftovers();
+  for (const char* part : {"pki", "credentials", "logs", "lock"}) fs::remove(file(part), ignored);
+  fs::remove(path_, ignored);  // fails if the user has put other files there, and then the directory stays
   return {};
+}
+
+void ClusterDirectory::remove_settings() const {
+  std::error_code ignored;
+  for (const char* part : {"pki/complete", "pki/front-proxy-client.crt", "pki", "credentials", "logs", kLossFile,
+                           "scheduler-config.yaml", "machines.json", kRecordCopy, kubelet_sim::kRunningDaemonsFile}) {
+    fs::remove_all(file(part), ignored);
+  }
+  for (const auto& entry : fs::directory_iterator(path_, ignored)) {
+    if (entry.path().filename().string().starts_with(kDraftPrefix)) fs::remove(entry.path(), ignored);
+  }
+}
+
+Result<void> ClusterDirectory::mark_finished() const {
+  if (std::remove(file(kUnfinishedMark).c_str()) != 0) return {};
+  for (const std::string& directory : {path_, file("pki"), file("credentials"), file("..")}) {
+    if (auto synced = sync_path(directory); !synced) return synced;
+  }
+  return {};
+}
+
+bool ClusterDirectory::has_leftovers() const {
+  return !exists() && path_exists(file(kUnfinishedMark));
+}
+
+void ClusterDirectory::remove_leftovers() const {
+  if (!has_leftovers()) return;
+  remove_settings();
+  std::error_code ignored;
+  for (const char* part : {"data", kUnfinishedMark}) fs::remove_all(file(part), ignored);
 }
 
 Result<ClusterRecord> read_cluster(const std::string& name) {

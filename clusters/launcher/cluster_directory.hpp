@@ -61,6 +61,13 @@ inline int all_nodes(const ClusterRecord& record) {
   return record.nodes + (record.is_kubeadm ? 1 : 0);
 }
 
+// Exists until the first `up` has succeeded, and again during `down`. Without cluster.json, it means that all else in
+// the directory is left over from one of these.
+inline constexpr const char* kUnfinishedMark = "unfinished";
+// A line for each loss of the files of nodes and volumes.
+inline constexpr const char* kLossFile = "lost.txt";
+inline constexpr const char* kDamagedRecord = "DamagedRecord";  // the reason of an error
+
 class ClusterDirectory {
  public:
   // The directory need not exist. 400 when the name is not a DNS label.
@@ -78,8 +85,16 @@ class ClusterDirectory {
   Result<void> write(const ClusterRecord& record) const;  // atomic
   // Removes all files that `up` created. Keeps the data when the user has given its directory.
   Result<void> remove(const ClusterRecord& record) const;
+  // Makes the directory of a new cluster durable, and removes kUnfinishedMark.
+  Result<void> mark_finished() const;
+  bool has_leftovers() const;  // see kUnfinishedMark
+  void remove_leftovers() const;
+  // Replaces a damaged cluster.json by its copy.
+  Result<void> restore_record() const;
 
  private:
+  void remove_settings() const;
+
   std::string name_, path_;
 };
 

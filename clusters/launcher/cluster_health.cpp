@@ -70,6 +70,20 @@ awaitable<std::string> find_missing_member(const Env& env, etcd::Client& client)
   co_return "";
 }
 
+// `text` is kubelet-sim's list of its nodes.
+std::string missing_kubelets(const std::string& text, const std::string& cluster, NodeGoal goal) {
+  const auto list = json::parse(text, nullptr, false);
+  std::string down;
+  for (const auto& node : list.is_object() ? list.value("nodes", json::array()) : json::array()) {
+    const std::string name = node.value("name", "");
+    const bool runs = node.value("running", true);
+    if (runs && !node.value("reported", true)) return "the kubelet of " + name + " has not registered";
+    if (!runs && !node.value("adopted", true)) down = name;
+  }
+  if (down.empty() || goal == NodeGoal::kReported) return "";
+  return fmt::format("{0}{1}; see `kubeloop ssh --name {2} {1} -- journalctl -u kubelet`", kKubeletDown, down, cluster);
+}
+
 }  // namespace
 
 std::string missing_nodes(const std::string& text, int expected) {
@@ -151,7 +165,7 @@ awaitable<Result<void>> wait_for_etcd(const Env& env, ClusterDirectory directory
 }
 
 awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
-                                     ClusterRecord record, http::Transport& hub, WallTime since) {
+                                     ClusterRecord record, http::Transport& hub, WallTime since, NodeGoal goal) {
   const auto names = daemon_names(record);
   for (const auto& name : names) {
     if (record.off.contains(name) || is_etcd_name(name)) continue;
@@ -164,6 +178,12 @@ awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& co
     // One that stands by is ready, but a new leader is not until its caches have synced: so ask again.
     reason = co_await ask_daemon(env, context, directory, record, name);
     if (!reason.empty()) co_return name + " is not ready: " + reason;
+  }
+  if (goal != NodeGoal::kReady && !record.off.contains("kubelet-sim")) {
+    const http::Request request("GET", "nodes");
+    const auto kubelets = co_await ask_kubelets(env, context, directory, record.daemons["kubelet-sim"].port, request);
+    std::string obstacle = kubelets ? missing_kubelets(*kubelets, record.name, goal) : kubelets.error().message;
+    if (!obstacle.empty() || goal == NodeGoal::kReported) co_return obstacle;
   }
   if (!gets_ready_nodes(record)) co_return "";
   auto nodes = co_await read_from_hub(env, hub, "/api/v1/nodes");

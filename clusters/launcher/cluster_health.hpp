@@ -31,10 +31,19 @@ std::string missing_nodes(const std::string& text, int expected);
 // Without kubelet-sim there are no nodes, and without the controller manager they never become ready.
 bool gets_ready_nodes(const ClusterRecord& record);
 
+// What `up` waits for on the nodes. After a restart, a Node is still Ready from before, whatever its kubelet does.
+enum class NodeGoal : std::uint8_t {
+  kReady,
+  kReportedAndReady,  // and each kubelet runs and has registered again
+  kReported           // only that those kubelets that run have registered again
+};
+// How an obstacle begins that waiting seldom removes.
+inline constexpr const char* kKubeletDown = "the kubelet does not work on ";
+
 // Returns "" when every daemon is ready, the scheduler and the controller manager have a leader, and all nodes are
 // Ready, otherwise what is missing. Ignores daemons that are off. `since` is when the caller began to ask.
 awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
-                                     ClusterRecord record, http::Transport& hub, WallTime since);
+                                     ClusterRecord record, http::Transport& hub, WallTime since, NodeGoal goal);
 
 // Whether the holder of the lease lives and has enough time to renew it again. `own` is the identity of a process that
 // is known to run; any other holder must have renewed the lease after `since`.
@@ -43,5 +52,9 @@ bool has_leader(const api::LeaseSpec& lease, const std::string& own, WallTime si
 // Releases the lease that the daemon's process holds, so that its successor need not wait until it expires. Does
 // nothing when another process holds it. The process must have ended.
 awaitable<void> release_lease_of(const Env& env, http::Transport& hub, std::string name, Daemon dead);
+
+inline NodeGoal node_goal(bool is_new, bool may_be_broken) {
+  return is_new ? NodeGoal::kReady : may_be_broken ? NodeGoal::kReported : NodeGoal::kReportedAndReady;
+}
 
 }  // namespace kubeloop::simulator

@@ -28,6 +28,7 @@ namespace {
 constexpr Duration kStartLimit = std::chrono::seconds(30);   // until a new API server is ready
 constexpr Duration kRecoverLimit = std::chrono::seconds(5);  // until one that was running already is ready
 constexpr Duration kServeLimit = std::chrono::seconds(60);   // without progress of the others
+constexpr Duration kKubeletLimit = std::chrono::seconds(12);  // systemd starts a failed kubelet again after 10 s
 constexpr Duration kStartPoll = std::chrono::milliseconds(5);
 constexpr int kRounds = 3;     // how often `up` starts what has ended in the meantime
 
@@ -39,9 +40,14 @@ class ClusterStarter {
 
   ClusterRecord record;
   std::set<std::string> started;
+  // Whether a failure removes the cluster. Not if it has found data in its directory.
+  bool is_disposable() const { return is_new_ && !has_found_data_; }
   bool is_new() const { return is_new_; }
 
   awaitable<Result<void>> run() {
+    Result<void> undone;
+    if (!options_.starts_only_etcd) undone = co_await undo_unfinished_restore(env_, directory_, progress_);
+    if (!undone) co_return undone;
     if (auto prepared = prepare(); !prepared) co_return prepared;
     if (record.is_kubeadm) {
       const KubeadmStart start{env_, context_, directory_, options_, progress_, is_new_};
@@ -63,7 +69,7 @@ class ClusterStarter {
   }
 
  private:
-  bool is_off(const std::string& name) const { return record.off.contains(name); }
+  bool is_off(const std::string& name) const { return record.off.contains(name) || options_.stay_dead.contains(name); }
   std::string first_hub() const { return apiserver_names(record.plane).front(); }
   // The daemon at the port that the kubeconfigs name.
   std::string front() const { return has_balancer(record) ? kBalancer : first_hub(); }
@@ -107,14 +113,16 @@ class ClusterStarter {
   std::string import_folder() const { return record.data_dir + (record.plane.has_etcd ? "/imported" : ""); }
 
   awaitable<Result<void>> load_imported_objects_into_etcd() {
-    if (!is_new_ || options_.state.path.empty() || !record.plane.has_etcd) co_return Result<void>();
+    if (!record.plane.has_etcd || !path_exists(import_folder() + "/kubeloop.db")) co_return Result<void>();
     const auto started = co_await start_etcd();
     if (!started) co_return started;
     co_return co_await move_into_etcd(env_, import_folder(), record);
   }
 
   Result<void> prepare() {
+    directory_.remove_leftovers();
     is_new_ = !directory_.exists();
+    has_found_data_ = path_exists(directory_.file("data"));
     if (is_new_) {
       record.name = directory_.name();
       record.version = kKubernetesVersion;
@@ -138,6 +146,10 @@ class ClusterStarter {
     }
     if (auto fits = record.is_kubeadm ? check_kubeadm_options(options_, record) : Result<void>(); !fits) return fits;
     if (auto made = directory_.create(); !made) return made;
+    if (is_disposable()) {
+      if (auto marked = write_file(directory_.file(kUnfinishedMark), "", 0600, Durability::kNone); !marked)
+        return marked;
+    }
     std::error_code ec;
     const bool is_made = std::filesystem::create_directories(record.data_dir, ec);
     if (is_made) std::filesystem::permissions(record.data_dir, std::filesystem::perms::owner_all, ec);
@@ -226,7 +238,7 @@ class ClusterStarter {
     const char* others = record.off.empty() ? "the scheduler, the controller manager and the kubelets" : "the rest";
     if (!is_complete) progress_(fmt::format("Starting {}", others));
     for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"}) {
-      if (is_daemon_alive(record, name)) continue;
+      if (is_daemon_alive(record, name) || options_.stay_dead.contains(name)) continue;
       int port = find_free_port();
       auto begun = co_await start(name, component_argv(directory_, name, record, options_, port), port);
       if (!begun) co_return begun;
@@ -288,7 +300,7 @@ class ClusterStarter {
       }
       if (hub_) co_await release_lease_of(env_, *hub_, name, daemon);
     }
-    daemon = Daemon();
+    daemon.identity.clear();  // its process stays, which shows that it has run
     daemon.argv = std::move(argv);
     daemon.port = port;
     if (is_off(name)) co_return directory_.write(record);
@@ -304,7 +316,7 @@ class ClusterStarter {
     if (options_.port > 0) return {options_.port};
     const auto is_behind = [](const std::string& name) { return is_etcd_name(name) || name.starts_with("apiserver-"); };
     if (record.port > 0 && !std::ranges::all_of(living_daemons(record), is_behind)) return {record.port};
-    if (options_.dies_with_parent) return {find_free_port(), find_free_port()};
+    if (options_.dies_with_parent && record.port == 0) return {find_free_port(), find_free_port()};
     return {record.port > 0 ? record.port : options_.preferred_port, find_free_port(), find_free_port()};
   }
 
@@ -389,11 +401,15 @@ class ClusterStarter {
     WallTime since = env_.clock.wall();
     Instant deadline = env_.clock.now() + kServeLimit;
     std::set<std::string> seen;  // a new obstacle is progress, such as one more node that is Ready
+    ClusterRecord needed = record;
+    needed.off.insert(options_.stay_dead.begin(), options_.stay_dead.end());
+    const NodeGoal goal = node_goal(is_new_, options_.may_be_broken);
     for (;;) {
       const Instant asked = env_.clock.now();
-      std::string obstacle = co_await find_obstacle(env_, context_, directory_, record, *hub_, since);
+      std::string obstacle = co_await find_obstacle(env_, context_, directory_, needed, *hub_, since, goal);
       const Duration took = env_.clock.now() - asked;
-      if (seen.insert(obstacle).second) deadline = env_.clock.now() + kServeLimit;
+      const bool is_node_broken = obstacle.starts_with(kKubeletDown);
+      if (seen.insert(obstacle).second) deadline = env_.clock.now() + (is_node_broken ? kKubeletLimit : kServeLimit);
       // Afterwards, because a daemon may have been killed since it answered.
       const auto names = daemon_names(record);
       for (const auto& name : names) {
@@ -403,6 +419,10 @@ class ClusterStarter {
       }
       if (obstacle.empty()) co_return Result<void>();
       if (env_.clock.now() >= deadline) {
+        if (is_node_broken) {
+          started.clear();  // the node can be mended only while they run
+          co_return failure(504, "Timeout", "the cluster runs, but " + obstacle);
+        }
         std::string logs = log_hint(names);
         co_return failure(504, "Timeout",
                           "the cluster is not ready, and nothing has changed for 60 s: " + obstacle + logs);
@@ -418,7 +438,7 @@ class ClusterStarter {
   const UpOptions& options_;
   const Progress& progress_;
   std::unique_ptr<http::Transport> hub_;
-  bool is_new_ = false;
+  bool is_new_ = false, has_found_data_ = false;
 };
 
 }  // namespace
@@ -448,12 +468,14 @@ awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_c
   } catch (...) {
     interruption = std::current_exception();
   }
+  if (up && !interruption && !options.starts_only_etcd) up = directory.mark_finished();
   if (up && !interruption) co_return starter.record;
   if (interruption) co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());
   ClusterRecord begun = starter.record;
   std::erase_if(begun.daemons, [&](const auto& entry) { return !starter.started.contains(entry.first); });
   co_await stop_daemons(env, begun);
-  if (starter.is_new()) {
+  if (starter.is_new() && !starter.is_disposable()) std::remove(directory.file("cluster.json").c_str());
+  if (starter.is_disposable()) {
     // A cluster that never started leaves nothing behind, not even its logs.
     auto removed = directory.remove(starter.record);
     if (!removed) env.log.warning("{}", removed.error().message);

@@ -29,6 +29,9 @@ struct UpOptions {
   bool starts_only_etcd = false;
   bool is_kubeadm = false;        // for a new cluster; `nodes` counts its workers, 2 by default
   bool has_objects = false;       // the store of a new cluster has been filled
+  // The cluster is that of a lab, in which anything may be broken on purpose: nodes need not become Ready.
+  bool may_be_broken = false;
+  std::set<std::string> stay_dead;  // daemons that this start leaves out
   bool rejoins_elections = true;  // false: a component that loses its lease ends, as in virtual time
   std::vector<Timing> timings;    // timeouts and periods of Kubernetes that differ from their defaults
   // For a new cluster only: nodes and image behaviours in the format of kubelet-sim's --config; "" = plain nodes.
@@ -66,6 +69,7 @@ awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_c
 // --- daemons.cpp
 
 inline constexpr Duration kKillLimit = std::chrono::seconds(10);  // until a process that was killed has ended
+inline constexpr Duration kSavingLimit = std::chrono::seconds(60);  // until kubelet-sim has written its files
 inline constexpr const char* kEnded = "Ended";  // the reason of an error when it may help to start the daemon again
 
 // The names of all daemons, in the order in which they start: the members of etcd, the API servers, the balancer if
@@ -83,7 +87,8 @@ std::vector<std::string> living_daemons(const ClusterRecord& record);
 awaitable<Result<void>> check_running(const Env& env, ClusterDirectory directory, ProcessId process, std::string name);
 std::string last_log_line(const ClusterDirectory& directory, const std::string& daemon);
 
-// Stops all daemons, from last to first: SIGTERM, then SIGKILL after 5 s. Returns when their ports and files are free.
+// Stops all daemons, from last to first: SIGTERM, then SIGKILL after 5 s or kSavingLimit. Returns when their ports and
+// files are free.
 awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record);
 
 // Starts one daemon of an existing cluster again, with its recorded arguments and a new identity. Its process is in

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <vector>
+#include <nlohmann/json.hpp>
 
 #include "clusters/launcher/cluster_directory.hpp"
 #include "clusters/launcher/kubeadm_up.hpp"
@@ -208,6 +209,22 @@ awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_
   if (!response) co_return failure(response.error());
   if (response->code != 200) co_return failure(response->code, "", response->text());
   co_return response->text();
+}
+
+awaitable<Result<std::string>> ask_kubelets(const Env& env, boost::asio::io_context& context,
+                                            ClusterDirectory directory, int port, http::Request request) {
+  auto transport = connect_to_daemon(env, context, port);
+  if (!transport) co_return failure(transport.error());
+  const std::string key = api::access_key(directory.file("credentials/kubelet-sim.conf"), port);
+  request.target.insert(0, "/" + key + "/kubeloop/v1/");
+  const Instant deadline = env.clock.now() + kSavingLimit;
+  auto sending = (*transport)->send(std::move(request));
+  const auto response = co_await with_deadline(env, kSavingLimit, std::move(sending));
+  if (!response || env.clock.now() >= deadline) co_return failure(504, "Timeout", "kubelet-sim does not answer");
+  if (!*response) co_return failure(503, kNotListening, response->error().message);
+  if ((*response)->code == 200) co_return (*response)->text();
+  const auto body = nlohmann::json::parse((*response)->text(), nullptr, false);
+  co_return failure((*response)->code, "", body.is_object() ? body.value("message", "") : (*response)->text());
 }
 
 }  // namespace kubeloop::simulator

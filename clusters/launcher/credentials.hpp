@@ -46,4 +46,9 @@ std::string node_control_path(const ClusterDirectory& directory, int port, const
 awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_context& context,
                                                 const ClusterDirectory& directory, http::Request request);
 
+// Sends a request to the kubelet-sim at `port`, and returns the body. Its target is relative to /kubeloop/v1/.
+awaitable<Result<std::string>> ask_kubelets(const Env& env, boost::asio::io_context& context,
+                                            ClusterDirectory directory, int port, http::Request request);
+inline constexpr const char* kNotListening = "NotListening";  // the reason of its error when the connection fails
+
 }  // namespace kubeloop::simulator

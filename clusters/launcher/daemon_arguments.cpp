@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "clusters/launcher/cluster_up.hpp"
+#include "clusters/launcher/node_disks.hpp"
 
 namespace kubeloop::simulator {
 
@@ -148,6 +149,7 @@ std::vector<std::string> component_argv(const ClusterDirectory& directory, const
   }
   if (name == "kubelet-sim") {
     argv.push_back("--hide-key");
+    argv.push_back("--data-dir=" + disks_directory(record));
     argv.push_back(record.has_machines ? "--config=" + directory.file(kMachinesFile)
                                        : fmt::format("--nodes={}", record.nodes));
     add_timing(argv, record, options, "node-lease-renew-interval");

@@ -81,7 +81,8 @@ awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record) {
     ProcessId process = it->second.process;
     send_signal(process, SIGTERM);
     send_signal(process, SIGCONT);  // a frozen process cannot stop
-    bool is_gone = co_await wait_until_gone(env, process, kTermLimit);
+    const Duration limit = name == "kubelet-sim" ? kSavingLimit : kTermLimit;
+    bool is_gone = co_await wait_until_gone(env, process, limit);
     if (!is_gone) {
       send_signal(process, SIGKILL);
       co_await wait_until_gone(env, process, kKillLimit);

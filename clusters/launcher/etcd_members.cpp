@@ -166,4 +166,18 @@ std::string etcd_failure_in(const std::string& line) {
   return text("msg") + std::string(before_any(": ", text("error"))) + text("error");
 }
 
+awaitable<Result<void>> probe_etcd_writes(const Env& env, EtcdAccess access) {
+  constexpr Duration kLimit = std::chrono::seconds(10);
+  const auto client = connect_to_etcd(env, access);
+  if (!client) co_return failure(client.error());
+  constexpr std::array kSteps = {etcd::Operation::Kind::kPut, etcd::Operation::Kind::kDelete};
+  for (const auto kind : kSteps) {
+    etcd::Transaction probe;
+    probe.on_success.push_back({kind, "health"});
+    const auto done = co_await (*client)->transact(std::move(probe), env.clock.now() + kLimit);
+    if (!done) co_return failure(503, "ServiceUnavailable", done.error().message);
+  }
+  co_return Result<void>();
+}
+
 }  // namespace kubeloop::simulator

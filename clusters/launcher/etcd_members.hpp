@@ -29,4 +29,7 @@ awaitable<Result<void>> erase_etcd_keys(const Env& env, EtcdAccess access);
 // What a line of etcd's log says, if it tells why etcd ends; otherwise "".
 std::string etcd_failure_in(const std::string& line);
 
+// Writes and deletes a key. That fails in an etcd that has reached its quota, although deletions work there.
+awaitable<Result<void>> probe_etcd_writes(const Env& env, EtcdAccess access);
+
 }  // namespace kubeloop::simulator

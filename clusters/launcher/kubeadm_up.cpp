@@ -13,7 +13,7 @@ namespace kubeloop::simulator {
 namespace {
 
 constexpr const char* kKubelets = "kubelet-sim";
-constexpr Duration kNewClusterPatience = 60s, kOldClusterPatience = 20s;  // without progress
+constexpr Duration kNewClusterPatience = 60s, kOldClusterPatience = 20s, kLabPatience = 10s;  // without progress
 constexpr Duration kKubeadmPoll = 15ms;
 
 class KubeadmStarter {
@@ -68,7 +68,9 @@ class KubeadmStarter {
     const Env& env = start_.env;
     auto hub = connect_to_apiserver(env, start_.context, start_.directory, server_url(record_));
     if (!hub) co_return failure(hub.error());
-    const Duration patience = start_.is_new ? kNewClusterPatience : kOldClusterPatience;
+    const Duration patience = is_first_start_                ? kNewClusterPatience
+                              : start_.options.may_be_broken ? kLabPatience
+                                                             : kOldClusterPatience;
     std::set<std::string> seen;
     for (Instant deadline;;) {
       const std::string obstacle = co_await next_obstacle(**hub);
@@ -84,18 +86,22 @@ class KubeadmStarter {
     const std::string silence = co_await ask_server(start_.env, hub);
     if (!silence.empty()) co_return "the API server is not ready: " + silence;
     const client::ApiClient client(hub, client::ClientIdentity{"kubeadm"});
-    if (start_.is_new && !has_objects_) {
+    if (is_first_start_ && !has_objects_) {
       const auto added = co_await add_objects(client);
       if (!added) co_return added.error().message;
       has_objects_ = true;
       start_.progress(fmt::format("Waiting for {} nodes and their add-ons to be Ready", all_nodes(record_)));
     }
     if (auto read = start_.directory.read()) record_.daemons = std::move(read->daemons);
+    ClusterRecord needed = record_;
+    if (start_.options.may_be_broken) needed.off = {"scheduler", "controller-manager"};
     for (const char* name : kDaemons) {
-      if (!is_daemon_alive(record_, name)) co_return fmt::format("the {} does not run", name);
+      if (!needed.off.contains(name) && !is_daemon_alive(needed, name))
+        co_return fmt::format("the {} does not run", name);
     }
-    std::string obstacle = co_await find_obstacle(start_.env, start_.context, start_.directory, record_, hub, began_);
-    if (obstacle.empty() && start_.is_new && !start_.options.has_objects)
+    const NodeGoal goal = node_goal(is_first_start_, start_.options.may_be_broken);
+    auto obstacle = co_await find_obstacle(start_.env, start_.context, start_.directory, needed, hub, began_, goal);
+    if (obstacle.empty() && is_first_start_ && !start_.options.has_objects)
       obstacle = co_await find_missing_addon(client);
     co_return obstacle;
   }
@@ -116,6 +122,7 @@ class KubeadmStarter {
   const KubeadmStart& start_;
   ClusterRecord& record_;
   WallTime began_ = start_.env.clock.wall();
+  bool is_first_start_ = start_.is_new || path_exists(start_.directory.file(kUnfinishedMark));
   bool has_objects_ = false;
 };
 

@@ -11,33 +11,16 @@
 #include "libs/base/cancellable.hpp"
 
 namespace kubeloop::simulator {
-namespace {
-
-constexpr Duration kAddNodeLimit = std::chrono::seconds(30);
-
-awaitable<Result<void>> start_plain_node(const Env& env, http::Transport& kubelets, std::string path) {
-  http::Request request("POST", path + "/start");
-  auto sending = kubelets.send(std::move(request));
-  const auto response = co_await with_deadline(env, kAddNodeLimit, std::move(sending));
-  if (!response) co_return failure(504, "Timeout", "kubelet-sim does not answer");
-  if (!*response) co_return failure(response->error());
-  if ((*response)->code >= 300) co_return failure(500, "InternalError", "kubelet-sim: " + (*response)->text());
-  co_return Result<void>();
-}
-
-}  // namespace
 
 awaitable<Result<void>> grow_cluster(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
                                      ClusterRecord& record, int count) {
   const auto daemon = record.daemons.find("kubelet-sim");
   if (daemon != record.daemons.end() && is_alive(daemon->second.process)) {
     const int port = daemon->second.port;
-    auto kubelets = connect_to_daemon(env, context, port);
-    if (!kubelets) co_return failure(kubelets.error());
     for (int number = record.nodes + 1; number <= count; ++number) {
-      auto path = node_control_path(directory, port, fmt::format("node-{}", number));
-      auto started = co_await start_plain_node(env, **kubelets, std::move(path));
-      if (!started) co_return started;
+      const http::Request request("POST", fmt::format("nodes/node-{}/start", number));
+      const auto started = co_await ask_kubelets(env, context, directory, port, request);
+      if (!started) co_return failure(started.error());
     }
   }
   record.nodes = count;

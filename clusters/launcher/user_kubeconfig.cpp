@@ -1,6 +1,7 @@
 // Adds and removes our context in the user's kubeconfig files, with the same lock files as client-go.
 #include "clusters/launcher/user_kubeconfig.hpp"
 
+#include <csignal>
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -16,6 +17,7 @@
 #include "clusters/launcher/cluster_directory.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 
 namespace kubeloop::simulator {
@@ -42,15 +44,28 @@ class KubeconfigLocks {
       auto folder = fs::path(file).parent_path();
       if (!folder.empty()) fs::create_directories(folder, ec);
       std::string path = file + ".lock";
-      int fd = open(path.c_str(), O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-      if (fd < 0) return refusal(file, errno);
-      close(fd);
+      if (!create(path)) return refusal(file, errno);
       held_.push_back(path);
     }
     return {};
   }
 
  private:
+  // Ours is a link that names our process, so that the lock of a kubeloop that was killed can be taken over.
+  static bool create(const std::string& path) {
+    std::array<char, 256> host{};
+    gethostname(host.data(), host.size() - 1);
+    const std::string prefix = std::string("kubeloop@") + host.data() + ":";
+    std::error_code no_link;
+    const std::string holder = fs::read_symlink(path, no_link);
+    const int pid = holder.starts_with(prefix) ? leading_number(holder.substr(prefix.size()), 0) : 0;
+    if (pid > 0 && kill(pid, 0) != 0 && errno == ESRCH && fs::read_symlink(path, no_link) == holder)
+      unlink(path.c_str());
+    if (symlink((prefix + std::to_string(getpid())).c_str(), path.c_str()) == 0) return true;
+    const int file = errno == EEXIST ? -1 : open(path.c_str(), O_CREAT | O_EXCL | O_CLOEXEC, 0600);  // no links here
+    return file >= 0 && close(file) == 0;
+  }
+
   static Result<void> refusal(const std::string& file, int error) {
     if (error != EEXIST) return failure(500, "InternalError", file + ": " + std::strerror(error));
     return failure(

@@ -38,9 +38,10 @@ Process::Body described_program(Words line) {
 // A command that runs again may take another way, since it finds the present cluster. It must not end in the past.
 Process::Body known_to_run(Process::Body body) {
   return [body = std::move(body)](Process& self) {
-    constexpr Duration kHandoverTime = 5s;
+    constexpr Duration kHandoverTime = 5s, kResumeTime = 200ms;
     const int code = body(self);
-    if (self.lag > kHandoverTime) self.linger();
+    if (self.session->is_held ? self.lag > kResumeTime && !self.container().is_meant_to_end : self.lag > kHandoverTime)
+      self.linger();
     return code;
   };
 }
@@ -238,6 +239,7 @@ void Runtime::record_exit(PodRuntime& pod, ContainerRecord& record, int code) {
   Container& inside = *record.inside;
   const auto message = inside.files->is_used() ? inside.files->find(inside.message_path) : nullptr;
   if (message && record.message.empty()) record.message = last_bytes(message->text(), kMaxMessageBytes);
+  pod.has_own_files |= inside.files->has_used_volume;
   inside.files = nullptr;
   const Instant now = kernel_.clock.now();
   if (record.has_exited(now)) return;  // as it was planned

@@ -69,4 +69,10 @@ void ContainerRecord::set_exit(Instant at, int code, bool is_oom) {
   reason = is_oom ? "OOMKilled" : code == 0 ? "Completed" : "Error";
 }
 
+bool ends_with_pod(const api::Pod& pod, const std::string& volume) {
+  const auto found = std::ranges::find(pod.spec.volumes, volume, &api::Volume::name);
+  return found != pod.spec.volumes.end() && !found->hostPath && !found->nfs && !found->persistentVolumeClaim &&
+         !found->ephemeral;
+}
+
 }  // namespace kubeloop::kubelet_sim

@@ -25,6 +25,8 @@ bool is_mirror(const api::Pod& pod);
 
 // Finds a container in the spec, including init containers. Returns null when there is none.
 const api::Container* find_container(const api::Pod& pod, std::string_view name);
+// Whether the files of that volume end with the pod, as those of an emptyDir do.
+bool ends_with_pod(const api::Pod& pod, const std::string& volume);
 // As its containers see it.
 std::string host_name_of(const api::Pod& pod);
 std::string termination_path(const api::Container& container);
@@ -37,6 +39,7 @@ struct ContainerRecord {
   int attempt = 0;         // 0 for the first start; equals restartCount
   Instant started_at{};
   WallTime started_wall{};
+  Duration paused{};                  // how long its processes have stood still while kubelet-sim did not run
   Instant exits_at = Instant::max();  // at the latest; its process may end earlier
   int exit_code = 0;
   std::string reason;                   // why it ended: Completed, Error, OOMKilled, StartError
@@ -80,6 +83,7 @@ struct PodRuntime {
   std::string node, namespace_, name;
   std::string uid;          // identity_of(pod)
   bool is_resumed = false;  // from a snapshot, so that its back-offs go on
+  bool has_own_files = false;  // a container that has ended had used a writable volume
   std::optional<Sandbox> sandbox;
   std::optional<PullRecord> pull;
   std::string sandbox_error, create_error;  // of the last try to create a sandbox, or a container; "" = it succeeded

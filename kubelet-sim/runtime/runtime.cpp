@@ -96,10 +96,11 @@ void Runtime::add_node(const std::string& name, const std::string& address) {
   entry.images[pause] = CachedImage{pause, image_digest(pause), 320'000, Instant{}};
 }
 
-void Runtime::add_image(const std::string& name, const std::string& image) {
+void Runtime::add_image(const std::string& name, const std::string& image, std::optional<std::int64_t> bytes) {
   const std::string full = normalized_image(image);
   const auto* known = find_known_image(image);
-  node(name).images[full] = CachedImage{full, image_digest(full), known ? known->size_bytes : 0, Instant{}};
+  node(name).images[full] =
+      CachedImage{full, image_digest(full), bytes.value_or(known ? known->size_bytes : 0), Instant{}};
 }
 
 void Runtime::set_pod_cidr(const std::string& name, const std::string& cidr) {
@@ -313,7 +314,7 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
   };
   auto set_start = [&](ContainerRecord& record, const std::string& text) {
     record.started_wall = api::parse_time(text).value_or(wall);
-    record.started_at = now - (wall - record.started_wall);
+    record.started_at = now - std::max(wall - record.started_wall, Duration(0));  // the clock may have been set back
   };
   auto& records = pod_runtime.containers[container.name];
   int attempt = static_cast<int>(status.restartCount);
@@ -344,6 +345,7 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
     auto record = record_of(status.containerID, attempt);
     set_start(record, status.state.running->startedAt);
     if (!launch(pod_runtime, spec, container, record, described).empty()) record.set_exit(now, 128);
+    hold_at_saved_time(pod_runtime, record);
     plan_end(record, described, now);
     records.push_back(std::move(record));
   }

@@ -50,7 +50,7 @@ class Runtime {
   // Adds a node, with the images that are present from the start. `address` is used by pods with hostNetwork.
   void add_node(const std::string& node, const std::string& address);
   // The node has the image without a pull.
-  void add_image(const std::string& node, const std::string& image);
+  void add_image(const std::string& node, const std::string& image, std::optional<std::int64_t> bytes = std::nullopt);
   // Sets the range for pod addresses, for example "10.128.1.0/24". Empty: the network is not ready.
   void set_pod_cidr(const std::string& node, const std::string& cidr);
   // Whether the node's network plugin works.
@@ -79,7 +79,14 @@ class Runtime {
   void resume_from(nlohmann::json snapshot);
   bool has_snapshot() const { return saved_ != nullptr; }
   void restore_claims();  // before the pods, whose commands may need what earlier pods have left
+  Duration catch_up_limit() const;
   void restore_adopted();
+  // The part of a snapshot about one pod, without the volumes that outlive it. If such parts are resumed with the time
+  // of their saving as "at", the commands catch up only until then.
+  nlohmann::json saved_pod(const PodRuntime& pod) const;
+  bool is_saved(const std::string& uid) const;
+  // Leaves out the static pods of a kubeadm cluster, which start from their manifests.
+  void for_each_resumable_pod(const std::function<void(const PodRuntime&)>& visit) const;
 
   const Timings& timings() const { return timings_; }
   Kernel& kernel() { return kernel_; }
@@ -133,7 +140,7 @@ class Runtime {
                      const Behaviour& behaviour);
   void record_exit(PodRuntime& pod, ContainerRecord& record, int code);
   // snapshot.cpp
-  bool is_saved(const std::string& uid) const;
+  void hold_at_saved_time(const PodRuntime& pod, ContainerRecord& record) const;
   std::optional<Variables> saved_variables(const std::string& id) const;
   // handler_runs.cpp
   void run_handler(PodRuntime& pod, const api::Pod& spec, const RunHandler& op);
@@ -145,6 +152,7 @@ class Runtime {
   Kernel kernel_;
   Volumes volumes_;
   std::shared_ptr<nlohmann::json> saved_;  // until it is restored
+  std::vector<std::function<void()>> undo_;  // what commands do to shared volumes while they catch up
   std::map<std::string, Node> nodes_;
   std::unordered_map<std::string_view, Node*> node_index_;
   std::deque<StartEntry> starts_;

@@ -1,4 +1,4 @@
-// The part of Runtime that hands containers over to another process, as labs need it. A process cannot be saved, so
+// The part of Runtime that hands containers over to another process or a later one. A process cannot be saved, so
 // each command runs again until it has caught up (Process::lag); then the saved logs and files replace what that has
 // made.
 #include "kubelet-sim/runtime/snapshot.hpp"
@@ -8,8 +8,10 @@
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/kernel/saved_files.hpp"
 
 #include <array>
+#include <ranges>
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -26,11 +28,16 @@ json saved_container(const Container& inside) {
   const auto root = inside.files ? inside.files->mounts().at("/").root : nullptr;
   return {{"log", std::move(log)},
           {"variables", inside.variables.unpacked()},
+          {"hasEveryProgram", inside.has_every_program},
+          {"isRemoved", inside.is_removed},
+          {"knownPaths", inside.known_paths},
           {"files", root ? saved_file(*root) : json()}};
 }
 
 void restore_container(Container& inside, const json& saved) {
-  for (const auto& [id, process] : inside.processes->by_id) process->lag = Duration(0);
+  inside.has_every_program |= saved.value("hasEveryProgram", false);
+  inside.is_removed = saved.value("isRemoved", false);
+  for (const auto& path : saved.value("knownPaths", json::array())) inside.known_paths.insert(path.get<std::string>());
   const std::string repeated = inside.log.text();
   inside.log.clear();
   for (const auto& piece : saved.at("log")) {
@@ -54,40 +61,6 @@ bool may_have_certificates(const api::Pod& pod, const std::string& volume) {
 
 }  // namespace
 
-bool is_kept(const File& file, int depth) {
-  constexpr int kMaxKeptDepth = 64;
-  return !file.fill && !file.refresh && !file.load && depth <= kMaxKeptDepth;
-}
-
-json saved_file(File& file, int depth) {
-  if (!is_kept(file, depth)) return nullptr;
-  json entries = json::object();
-  for (const auto& [name, entry] : file.entries()) entries[name] = saved_file(*entry, depth + 1);
-  return {{"kind", file.kind},
-          {"mode", file.mode},
-          {"user", file.user},
-          {"group", file.group},
-          {"modified", file.modified.time_since_epoch().count()},
-          {"text", file.text()},
-          {"entries", std::move(entries)}};
-}
-
-void restore_file(File& file, const json& saved) {
-  if (saved.is_null()) return;
-  file.kind = saved.at("kind");
-  file.mode = saved.at("mode");
-  file.user = saved.at("user");
-  file.group = saved.at("group");
-  file.set_text(saved.at("text"), WallTime(Duration(saved.at("modified").get<std::int64_t>())));
-  const json& entries = saved.at("entries");
-  std::erase_if(file.entries(), [&](const auto& entry) { return !entries.contains(entry.first); });
-  for (const auto& [name, entry] : entries.items()) {
-    if (entry.is_null()) continue;
-    restore_file(file.entries().contains(name) ? *file.entries().at(name) : *file.add(name, File::Kind::kRegular),
-                 entry);
-  }
-}
-
 Result<std::string> read_snapshot(const std::string& path) {
   std::string bytes = read_text_file(path).value_or("");
   if (bytes.empty()) return bytes;
@@ -99,21 +72,39 @@ Result<std::string> read_snapshot(const std::string& path) {
   return bytes;
 }
 
+void Runtime::for_each_resumable_pod(const std::function<void(const PodRuntime&)>& visit) const {
+  for (const auto& [name, entry] : nodes_) {
+    for (const auto& [uid, pod] : entry.pods) {
+      if (!(kernel_.control_plane && pod.spec && is_mirror(*pod.spec))) visit(pod);
+    }
+  }
+}
+
+json Runtime::saved_pod(const PodRuntime& pod) const {
+  json saved = {{"containers", json::object()}};
+  json& volumes = saved["volumes"][pod.uid] = json::object();
+  for (const auto& [volume, root] : pod.volumes) {
+    if (ends_with_pod(*pod.spec, volume)) volumes[volume] = saved_file(*root);
+  }
+  for (const auto& [container, records] : pod.containers) {
+    for (const auto& record : records) {
+      json& one = saved["containers"][record.id] = saved_container(*record.inside);
+      one["began"] = (record.started_wall + record.paused).time_since_epoch().count();
+    }
+  }
+  return saved;
+}
+
 json Runtime::snapshot() const {
   json saved = {{"containers", json::object()}, {"volumes", json::object()}, {"claims", json::array()}};
   saved["format"] = kSnapshotFormat;
-  for (const auto& [name, entry] : nodes_) {
-    for (const auto& [uid, pod] : entry.pods) {
-      if (kernel_.control_plane && pod.network && is_mirror(*pod.spec)) continue;  // it starts from its manifest
-      json& volumes = saved["volumes"][uid] = json::object();
-      for (const auto& [volume, root] : pod.volumes) {
-        if (!kernel_.control_plane || !may_have_certificates(*pod.spec, volume)) volumes[volume] = saved_file(*root);
-      }
-      for (const auto& [container, records] : pod.containers) {
-        for (const auto& record : records) saved["containers"][record.id] = saved_container(*record.inside);
-      }
+  for_each_resumable_pod([&](const PodRuntime& pod) {
+    saved.update(saved_pod(pod), /*merge_objects=*/true);
+    for (const auto& [volume, root] : pod.volumes) {
+      if (!ends_with_pod(*pod.spec, volume) && !(kernel_.control_plane && may_have_certificates(*pod.spec, volume)))
+        saved["volumes"][pod.uid][volume] = saved_file(*root);
     }
-  }
+  });
   for (const auto& [name, content] : volumes_.contents())
     saved["claims"].push_back(json::array({name, saved_file(*content.root), content.node}));
   return saved;
@@ -132,15 +123,43 @@ std::optional<Variables> Runtime::saved_variables(const std::string& id) const {
   return saved_->at("containers").at(id).at("variables").get<Variables>();
 }
 
+void Runtime::hold_at_saved_time(const PodRuntime& pod, ContainerRecord& record) const {
+  const auto& first = record.inside->main();
+  if (!first || !is_saved(pod.uid) || !saved_->contains("at")) return;
+  const json& containers = saved_->at("containers");
+  const std::int64_t at = saved_->at("at");
+  const std::int64_t began = containers.contains(record.id) ? containers[record.id].value("began", at) : at;
+  const Duration age = first->lag;
+  first->lag = Duration(std::max<std::int64_t>(at - began, 0));
+  record.paused = kernel_.clock.wall() - first->lag - record.started_wall;
+  first->session->ends_ago = std::max(age - first->lag, Duration(1));
+  first->session->is_held = true;
+}
+
 void Runtime::restore_claims() {
+  if (saved_->contains("at")) {
+    volumes_.before_shared_mount = [this, seen = std::set<FilePointer>()](const FilePointer& root) mutable {
+      if (!seen.insert(root).second) return;
+      undo_.emplace_back([root, before = saved_file(*root)] { restore_file(*root, before); });
+    };
+  }
   for (const auto& claim : saved_->at("claims")) {
     const std::string at = claim.size() > 2 ? claim.at(2).get<std::string>() : "";
     if (auto root = volumes_.persistent(claim.at(0), nodes_.contains(at) ? at : "")) restore_file(*root, claim.at(1));
   }
 }
 
+// A command that is stopped short does some of its writes a second time. That is worse for a user's data than for the
+// setup of a lab, whose start should be quick.
+Duration Runtime::catch_up_limit() const {
+  return saved_->contains("at") ? 10s : 300ms;
+}
+
 void Runtime::restore_adopted() {
   restore_claims();
+  volumes_.before_shared_mount = nullptr;
+  for (const auto& undo : std::views::reverse(undo_)) undo();
+  undo_.clear();
   json &volumes = saved_->at("volumes"), &containers = saved_->at("containers");
   for (auto& [name, entry] : nodes_) {
     for (auto& [uid, pod] : entry.pods) {
@@ -149,6 +168,9 @@ void Runtime::restore_adopted() {
       for (auto& [container, records] : pod.containers) {
         for (auto& record : records) {
           if (containers.contains(record.id)) restore_container(*record.inside, containers[record.id]);
+          const auto* spec = record.inside->has_ended() ? nullptr : find_container(*pod.spec, container);
+          if (spec && saved_->contains("at")) volumes_.mount_again(pod, *spec, *record.inside);
+          record.inside->end_catching_up();
         }
       }
     }

@@ -7,10 +7,12 @@
 #include <algorithm>
 
 #include "kubelet-sim/runtime/name_files.hpp"
+#include "kubelet-sim/runtime/saved_records.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/images/contents.hpp"
+#include "libs/os/kernel/saved_files.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -114,6 +116,7 @@ FilePointer Volumes::make_root(const PodRuntime& pod, const Container& inside) c
     top.add("etc/resolv.conf", kRegular, traffic::resolv_conf_text(*whole));
     top.add(message, kRegular)->mode = 0666;
     top.add(folder, kFolder);
+    mark_original(top);
   };
   return root;
 }
@@ -152,9 +155,23 @@ std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Con
   return files;
 }
 
+void Volumes::mount_again(PodRuntime& pod, const api::Container& spec, const Container& inside) {
+  const auto& volumes = pod.spec->spec.volumes;
+  for (const auto& mount : spec.volumeMounts) {
+    const auto volume = std::ranges::find(volumes, mount.name, &api::Volume::name);
+    const std::string path = absolute_path("/", mount.mountPath);
+    if (volume == volumes.end() || path == "/" || is_projected(*volume)) continue;
+    auto root = volume->nfs ? exported(*volume->nfs) : volume_root(pod, *volume, kernel_.clock.now());
+    const std::string part = mount.subPath + with_variables(mount.subPathExpr, inside.variables.unpacked());
+    const auto& before = inside.files->mounts().at(path);
+    inside.files->mount(path, part_of(root, part, File::Kind::kFolder), before.is_read_only, before.is_in_memory);
+  }
+}
+
 FilePointer Volumes::volume_root(PodRuntime& pod, const api::Volume& volume, Instant began) {
   auto& made = pod.volumes[volume.name];
   if (!made || volume.hostPath) made = make_volume(pod, volume, began);  // its path may lead elsewhere by now
+  if (before_shared_mount && !ends_with_pod(*pod.spec, volume.name)) before_shared_mount(made);
   return made;
 }
 
@@ -173,15 +190,35 @@ FilePointer Volumes::persistent(const std::string& name, const std::string& node
   const auto& [metadata, spec, status] = *all.at(name);
   const std::string claim_uid = spec.claimRef ? spec.claimRef->uid : "";
   auto& content = contents_[name];
-  if (contents_.size() > all.size())
-    std::erase_if(contents_, [&](const auto& one) { return !all.contains(one.first); });
-  if (content.volume_uid != metadata.uid)
-    content = {metadata.uid, claim_uid, spec.nfs ? exported(*spec.nfs) : kernel_.new_disk()};
+  if (content.volume_uid != metadata.uid) {
+    content = {metadata.uid, spec.nfs ? exported(*spec.nfs) : disk(record_name(kClaimRecord, metadata.uid))};
+    if (std::max(contents_.size(), disks_.size()) > all.size()) forget_deleted();
+  }
   const auto& folder = spec.hostPath ? spec.hostPath : spec.local;
   auto root = folder && !node.empty() ? folder_on_node(content, folder->path, node) : content.root;
-  const bool has_new_claim = std::exchange(content.claim_uid, claim_uid) != claim_uid;
+  const bool has_new_claim = std::exchange(last_claims.try_emplace(metadata.uid, claim_uid).first->second, claim_uid) !=
+                             claim_uid;
   if (has_new_claim && spec.persistentVolumeReclaimPolicy == "Recycle") root->entries().clear();
   return root;
+}
+
+const FilePointer& Volumes::disk(const std::string& record) {
+  auto& root = disks_[record];
+  if (!root) root = kernel_.new_disk();
+  return root;
+}
+
+void Volumes::forget_deleted() {
+  // While a learner restores the etcd of a kubeadm cluster, PersistentVolumes may be gone only for a time.
+  constexpr std::size_t kMostKeptDisks = 1000;
+  if (kernel_.control_plane && kernel_.disks->used < kMaxTotalDiskBytes / 2 && disks_.size() < kMostKeptDisks) return;
+  const auto& all = links_.objects->volumes;
+  std::set<std::string> records;
+  for (const auto& [name, volume] : all) records.insert(record_name(kClaimRecord, volume->metadata.uid));
+  std::erase_if(contents_, [&](const auto& one) { return !all.contains(one.first); });
+  std::erase_if(last_claims, [&](const auto& one) { return !records.contains(record_name(kClaimRecord, one.first)); });
+  std::erase_if(disks_,
+                [&](const auto& one) { return one.first.starts_with(kClaimRecord) && !records.contains(one.first); });
 }
 
 // What a snapshot has brought for the volume moves to the first node that mounts it.
@@ -194,8 +231,7 @@ FilePointer Volumes::folder_on_node(Content& content, const std::string& path, c
 }
 
 FilePointer Volumes::exported(const api::NfsVolume& nfs) {
-  auto& server = nfs_servers_[nfs.server];
-  if (!server) server = kernel_.new_disk();
+  const auto& server = disk(record_name(kNfsRecord, nfs.server));
   server->mode = 0777;
   return part_of(server, nfs.path, File::Kind::kFolder);
 }
@@ -214,6 +250,7 @@ FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volum
     if (is_in_memory(volume) && limit > 0) root->disk()->limit = std::min(limit, kMaxDiskBytes);
     root->disk()->is_measured = !is_in_memory(volume) && (limit > 0 || scratch_limit_of(*pod.spec) > 0);
   }
+  if (before_shared_mount && !root->entries().empty()) return root;  // it keeps its saved mode
   const auto group = fs_group_of(*pod.spec);
   root->mode = (group ? 02777 : 0777) | (is_in_memory(volume) ? 01000 : 0);
   root->group = group.value_or(root->group);

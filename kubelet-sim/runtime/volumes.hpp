@@ -45,11 +45,13 @@ class Volumes {
   // the container has ended.
   std::shared_ptr<FileSystem> file_system(PodRuntime& pod, const api::Container& spec, const Container& inside,
                                           const Variables& variables);
+  // Looks up the mounted directories again, after commands that ran a second time may have replaced them.
+  void mount_again(PodRuntime& pod, const api::Container& spec, const Container& inside);
   // The root folder of a node, in which hostPath volumes lie.
   FilePointer machine(const std::string& node);
 
   struct Content {
-    std::string volume_uid, claim_uid;
+    std::string volume_uid;
     FilePointer root;
     std::string node;  // of a hostPath or local volume: where `root` lies, as the first that has mounted it
   };
@@ -57,6 +59,15 @@ class Volumes {
   // of the `node`, and an NFS volume that folder of its server. Any other is empty at first.
   FilePointer persistent(const std::string& name, const std::string& node);
   const std::map<std::string, Content>& contents() const { return contents_; }
+
+  // The files of PersistentVolumes and NFS servers, by the name of their record (saved_records.hpp).
+  const std::map<std::string, FilePointer>& disks() const { return disks_; }
+  const FilePointer& disk(const std::string& record);  // empty at first
+  // Drops the files of the PersistentVolumes that no longer exist.
+  void forget_deleted();
+  // Called with each volume that outlives its pod, before a container mounts it. May be null.
+  std::function<void(const FilePointer&)> before_shared_mount;
+  std::map<std::string, std::string> last_claims;  // by the uid of a volume: that of the claim that mounted it last
 
  private:
   FilePointer exported(const api::NfsVolume& nfs);
@@ -71,7 +82,7 @@ class Volumes {
   Kernel& kernel_;
   const RuntimeLinks& links_;
   std::map<std::string, Content> contents_;  // by the name of the volume
-  std::map<std::string, FilePointer> machines_, nfs_servers_;
+  std::map<std::string, FilePointer> machines_, disks_;
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -23,6 +23,8 @@ inline constexpr const char* kNodeStoreVariable = "KUBELOOP_NODE_STORE";
 inline constexpr const char* kNodeKeyVariable = "KUBELOOP_NODE_KEY";
 // "v1.35.1", for /version.
 inline constexpr const char* kNodeVersionVariable = "KUBELOOP_NODE_VERSION";
+// Set for the API server of a lab, whose checks read a long history of the store.
+inline constexpr const char* kNodeLabVariable = "KUBELOOP_NODE_LAB";
 // "1": the program apiserver works on its store instead of serving (apiserver/system/store_tool.hpp).
 inline constexpr const char* kStoreToolVariable = "KUBELOOP_STORE_TOOL";
 

@@ -14,12 +14,18 @@
 #include <fstream>
 #include <sstream>
 
+#include "libs/base/crypto/encoding.hpp"
 #include "libs/base/host_pipe.hpp"
 
 namespace kubeloop {
 namespace {
 
 constexpr Duration kGonePoll = std::chrono::milliseconds(5);
+
+// Anybody can list the abstract names, so this one must not give the key away.
+std::string announced_name(int port, const std::string& key) {
+  return "kubeloop/server/" + crypto::sha256_hex(std::to_string(port) + "/" + key);
+}
 
 struct ProcStat {
   char state = '?';
@@ -159,7 +165,7 @@ void kill_child(const ProcessId& process) {
 
 // Closes its socket when it is destroyed. If there is no socket to be had, each call on `fd` fails.
 struct HostSocket {
-  explicit HostSocket(int family) : fd(socket(family, SOCK_STREAM | SOCK_CLOEXEC, 0)) {}
+  explicit HostSocket(int family, int type = SOCK_STREAM) : fd(socket(family, type | SOCK_CLOEXEC, 0)) {}
   HostSocket(const HostSocket&) = delete;
   ~HostSocket() { close(fd); }
 
@@ -174,11 +180,12 @@ struct HostSocket {
   }
 
   // Like a port, an abstract name belongs to the network namespace, and is released when its process ends.
-  bool bind_to_abstract_name(const std::string& name) const {
+  bool bind_to_abstract_name(const std::string& name) const { return use_abstract_name(name, bind); }
+  bool use_abstract_name(const std::string& name, int (*use)(int, const sockaddr*, socklen_t)) const {
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
     name.copy(address.sun_path + 1, sizeof address.sun_path - 1);
-    return bind(fd, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
+    return use(fd, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
   }
 
   int fd;
@@ -211,6 +218,15 @@ Result<std::shared_ptr<PortReservation>> reserve_port(int port) {
   const int error = errno;
   const std::string message = "bind " + address + ": " + std::strerror(error);
   return error == EADDRINUSE ? failure(409, "AddressInUse", message) : failure(500, "InternalError", message);
+}
+
+std::shared_ptr<void> announce_server(int port, const std::string& key) {
+  auto announcement = std::make_shared<HostSocket>(AF_UNIX, SOCK_DGRAM);
+  return announcement->bind_to_abstract_name(announced_name(port, key)) ? announcement : nullptr;
+}
+
+bool is_server_announced(int port, const std::string& key) {
+  return HostSocket(AF_UNIX, SOCK_DGRAM).use_abstract_name(announced_name(port, key), connect);
 }
 
 }  // namespace kubeloop

@@ -71,4 +71,9 @@ int find_free_port();
 struct PortReservation;
 Result<std::shared_ptr<PortReservation>> reserve_port(int port);
 
+// While the result exists, this process tells all others that it is the server at `port` and has `key`. A client asks
+// before it connects to a port that it has learnt from a source that it does not trust.
+std::shared_ptr<void> announce_server(int port, const std::string& key);
+bool is_server_announced(int port, const std::string& key);
+
 }  // namespace kubeloop

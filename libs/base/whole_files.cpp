@@ -6,11 +6,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 
 namespace kubeloop {
 namespace {
@@ -24,7 +24,7 @@ std::unexpected<Status> file_failure(const std::string& path) {
 // Creates a file beside `target`, under a name that no other file has. Returns its descriptor, or -1.
 int create_draft(const std::filesystem::path& target, mode_t mode, std::string& draft) {
   for (int number = 0; number < kDraftNames; ++number) {
-    draft = target.parent_path() / fmt::format(".kubeloop-{}-{}", getpid(), number);
+    draft = target.parent_path() / fmt::format("{}{}-{}", kDraftPrefix, getpid(), number);
     const int file = open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
     if (file >= 0 || errno != EEXIST) return file;
   }
@@ -70,7 +70,39 @@ Result<std::string> read_file(const std::string& path) {
   if (std::filesystem::is_directory(path, ignored)) return failure(500, "InternalError", path + ": is a folder");
   std::ifstream in(path, std::ios::binary);
   if (!in) return file_failure(path);
-  return std::string(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
+  std::string text;
+  for (std::array<char, 4096> piece{}; in.read(piece.data(), piece.size()).gcount() > 0;)
+    text.append(piece.data(), static_cast<std::size_t>(in.gcount()));
+  if (in.bad()) return file_failure(path);
+  return text;
+}
+
+Result<void> sync_path(const std::string& path) {
+  const int file = open(path.empty() ? "." : path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0) return file_failure(path);
+  Result<void> result;
+  if (fsync(file) != 0 && errno != EINVAL) result = file_failure(path);  // some file systems cannot sync directories
+  ::close(file);
+  return result;
+}
+
+Result<void> sync_tree(const std::string& path) {
+  if (!path_exists(path)) return {};
+  std::error_code is_file;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(path, is_file)) {
+    if (auto synced = sync_path(entry.path()); !synced) return synced;
+  }
+  const auto synced = sync_path(path);
+  return synced ? sync_path(std::filesystem::path(path).parent_path()) : synced;
+}
+
+Result<void> rename_durably(const std::string& from, const std::string& to) {
+  if (rename(from.c_str(), to.c_str()) != 0) return file_failure(to);
+  return sync_path(std::filesystem::path(to).parent_path());
+}
+
+bool path_exists(const std::string& path) {
+  return access(path.c_str(), F_OK) == 0;
 }
 
 }  // namespace kubeloop

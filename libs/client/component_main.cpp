@@ -247,6 +247,7 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   if (config->server.starts_with("https:") || options.serving.is_wanted() || node_mode())
     facts.key = api::access_key(options.kubeconfig);
   program.component = make(make_env(), metered);
+  facts.storage_problem = program.component.storage_problem;
   auto served = serve_health(context, program, facts, options);
   if (!served) return fail(options, log, served.error());
 
@@ -261,6 +262,7 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   program.tasks.spawn("ready", announce_ready(&program));
   program.tasks.spawn("stop", stop_at_end(&program, &context));
   context.run();
+  facts.storage_problem = nullptr;
   program.component = Component();
   if (options.rejoins_election && program.may_start_again && !program.is_signalled) return std::nullopt;
   return program.exit_code;

@@ -36,6 +36,7 @@ struct Component {
   std::function<awaitable<void>()> run;
   std::function<awaitable<void>()> stop;  // cancels and joins everything
   std::function<bool()> is_ready;         // for /readyz
+  std::function<std::string()> storage_problem;  // for /readyz: "" if there is none; may be empty
   std::function<std::string()> metrics;   // Prometheus text for /metrics; may be empty
   http::Handler handler;                  // for paths that the health server does not know; may be empty
   std::shared_ptr<void> owner;            // keeps alive what the functions use

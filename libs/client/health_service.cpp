@@ -79,6 +79,8 @@ http::Response answer_health(const http::Request& request, const HealthFacts& fa
   }
   if (path == "/readyz" && facts.is_stopping && facts.is_stopping())
     return text(500, "[-]shutdown failed: process is shutting down\nreadyz check failed\n");
+  if (path == "/readyz" && facts.storage_problem && !facts.storage_problem().empty())
+    return text(500, "[-]storage failed: " + facts.storage_problem() + "\nreadyz check failed\n");
   if (path == "/readyz" && facts.is_ready && !facts.is_ready())
     return text(500, "[-]caches not synced yet\nreadyz check failed\n");
   return text(200, "ok");

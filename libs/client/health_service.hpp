@@ -30,6 +30,7 @@ class ProcessFaults final : public Faults {
 // Where the answers come from.
 struct HealthFacts {
   std::function<bool()> is_ready;
+  std::function<std::string()> storage_problem;  // "": none
   std::function<bool()> is_stopping;     // then it is not ready any more
   std::function<std::string()> metrics;  // Prometheus text
   ProcessFaults* faults = nullptr;

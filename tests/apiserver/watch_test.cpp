@@ -101,6 +101,21 @@ TEST_CASE("a write that changes nothing keeps the revision and sends no event") 
   CHECK(hub.events(stream).empty());
 }
 
+TEST_CASE("a history that is kept for a day is limited by its size") {
+  HubOptions options = HubFixture::default_options();
+  options.compaction_interval = std::chrono::hours(24);
+  options.max_history_bytes = 4000;
+  HubFixture hub(1, options);
+  std::vector<std::string> revisions(40);
+  for (int number = 0; auto& revision : revisions)
+    revision = revision_of(hub.post(kMaps, HubFixture::config_map("m" + std::to_string(++number))).json());
+  hub.run_for(std::chrono::seconds(11));
+  auto old = hub.watch(kMaps + "?watch=true&resourceVersion=" + revisions[0]);
+  CHECK(hub.events(old).at(0)["object"]["code"] == 410);
+  auto recent = hub.watch(kMaps + "?watch=true&resourceVersion=" + revisions[38]);
+  CHECK(hub.events(recent).at(0)["type"] == "ADDED");
+}
+
 TEST_CASE("a revision that is too old gets an ERROR event in a response with status 200") {
   HubOptions options = HubFixture::default_options();
   options.compaction_interval = std::chrono::seconds(10);

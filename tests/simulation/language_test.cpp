@@ -219,9 +219,50 @@ TEST_CASE("the annotations of a pod take precedence over the behaviours of image
 }
 
 TEST_CASE("the horizon ends a run") {
-  auto report = run_with_seed(scenario_with_spec("  horizon: 1m\n  steps: [{sleep: 2m}]\n"), 1);
+  auto report = run_with_seed(scenario_with_spec("  horizon: 1m\n  steps: [{wait: {object: pod/a, within: 2m}}]\n"), 1);
   CHECK(report.verdict == Verdict::kTimeout);
   CHECK(report.message == "the virtual clock reached its horizon");
+}
+
+TEST_CASE("sleeps beyond the horizon fail before the run begins") {
+  const auto report = run_with_seed(scenario_with_spec("  steps: [{sleep: 25h}]\n"), 1);
+  CHECK(report.verdict == Verdict::kTimeout);
+  CHECK(report.message.ends_with("; raise spec.horizon"));
+  CHECK(report.loop_steps == 0);
+}
+
+TEST_CASE("whenever the kubelets crash, each write of a container to a volume happens once") {
+  const std::vector<std::string> volumes = {"emptyDir: {}", "hostPath: {path: /srv/data}", "nfs: {server: a, path: /b}",
+                                            "persistentVolumeClaim: {claimName: data}"};
+  for (std::size_t run = 0; run < 12; ++run) {
+    const std::string crash = fmt::format(
+        "  - sleep: {}ms\n  - component: {{kill: kubelet-sim}}\n  - sleep: 7s\n  - component: {{start: kubelet-sim}}\n",
+        1 + run * 650);
+    std::string spec = R"(  steps:
+  - apply:
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: data}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: box}
+      spec:
+        initContainers:
+        - {name: a, image: busybox, command: [sh, -c, "printf i > /d/f"], volumeMounts: [{name: d, mountPath: /d}]}
+        containers:
+        - name: b
+          image: busybox
+          command: [sh, -c, "for i in 1 2 3 4 5 6 7 8 9; do sleep 1; printf $i >> /d/f; done; sleep 9999"]
+          volumeMounts: [{name: d, mountPath: /d}]
+        volumes: [{name: d, )";
+    spec += volumes[run % volumes.size()] + "}]\n  - wait: {object: pod/box, condition: Ready, within: 1m}\n";
+    spec.append(crash).append(crash).append("  - sleep: 20s\n");
+    spec += "  - exec-in: {pod: box, command: [cat, /d/f], stdout: {equals: i123456789}}\n";
+    const auto report = run_with_seed(scenario_with_spec(spec), run + 1);
+    CHECK_MESSAGE(report.verdict == Verdict::kPassed, run, ": ", report.message, report.steps.back().message);
+  }
 }
 
 }  // namespace

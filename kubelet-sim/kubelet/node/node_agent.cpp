@@ -59,6 +59,7 @@ void NodeAgent::update_node(const std::string& body) {
 
 awaitable<void> NodeAgent::run(bool is_resumed) {
   co_await register_node();
+  has_reported_ = true;
   if (node_ && !context_.profile.devices.empty()) {
     context_.tasks.spawn("devices", publish_devices(&context_, node_->metadata.uid));
   }

@@ -49,6 +49,8 @@ class NodeAgent {
   // Takes a change of the node from the watch; null when it was deleted.
   void on_node(NodePtr node);
   const NodePtr& node() const { return node_; }
+  // Whether the Node says where this process answers.
+  bool has_reported() const { return has_reported_; }
 
  private:
   awaitable<void> run(bool is_resumed);
@@ -76,6 +78,7 @@ class NodeAgent {
   Instant started_at_{};
   std::string reported_facts_;  // the status last reported, without the conditions
   Instant reported_at_{};
+  bool has_reported_ = false;
   bool was_ready_ = false;  // Ready was reported since this start
   bool is_cordoned_ = false;
   NodePtr settled_node_;  // the node and image count at the last check that found nothing to report

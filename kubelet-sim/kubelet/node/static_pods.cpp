@@ -94,7 +94,7 @@ void StaticPods::set_node(std::shared_ptr<const api::Node> node) {
 
 void StaticPods::set_files(api::StringMap files, Report report) {
   const bool is_first = !std::exchange(report_, std::move(report));
-  if (files == files_ && !(own_ && is_first)) return;
+  if (files == files_ && !(is_first && (own_ || !mirrors_.empty()))) return;
   reported_.clear();
   files_ = std::move(files);
   if (own_) own_->set_files(files_, [this](const std::string& error) { report_once(error); });
@@ -133,7 +133,7 @@ awaitable<void> StaticPods::keep() {
 
 // Returns false when something must be tried again.
 awaitable<bool> StaticPods::sync() {
-  if (!node_) co_return true;
+  if (!node_ || !report_) co_return true;  // without its files, it would delete all mirrors
   std::vector<std::string> errors;
   auto wanted = mirror_pods(files_, *node_, context_.env.clock.wall(), errors);
   for (const auto& error : errors) report_once(error);

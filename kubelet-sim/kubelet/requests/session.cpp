@@ -43,7 +43,7 @@ std::unique_ptr<UserSession> UserSession::exec(std::shared_ptr<Container> contai
                              wanted.has_terminal ? output.writer
                              : wanted.has_errors ? errors.writer
                                                  : nowhere};
-  self->process_->session->is_attended = true;
+  self->process_->session->is_attended = container->was_entered = true;
   if (wanted.has_input) self->input_ = input.writer;
   if (wanted.is_console && wanted.has_terminal && wanted.has_input && wanted.has_output) {
     self->console_ = std::make_shared<UserTerminal>(output.writer, wanted.has_editor);
@@ -61,7 +61,7 @@ std::unique_ptr<UserSession> UserSession::attach(std::shared_ptr<Container> cont
   self->is_attached_ = true;
   self->closes_input_ = closes_input && wanted.has_input;
   self->process_ = container->main();
-  self->process_->session->is_attended = true;
+  self->process_->session->is_attended = container->was_entered = true;
   if (wanted.has_input) self->input_ = container->input;
   // Earlier lines are not shown, but a prompt is.
   const std::size_t last = container->log.position_of_last(1);

@@ -234,6 +234,7 @@ struct Crictl {
     if (!guest.process) return fatal(failed + "resource temporarily unavailable");
     Process& self = shell.process();
     guest.process->session->is_attended = self.session->is_attended;
+    guest.process->container().was_entered = true;
     guest.process->streams = {options.has('i') ? shell.input() : std::make_shared<Stream>(),
                               std::make_shared<BorrowedOutput>(self.streams[1]),
                               std::make_shared<BorrowedOutput>(self.streams[2])};

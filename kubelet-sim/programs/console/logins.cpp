@@ -44,6 +44,7 @@ int run_as_account(Shell& shell, const Container& base, std::shared_ptr<FileSyst
   own->image_name = base.image_name;
   own->image = base.image;
   own->is_privileged = base.is_privileged;
+  own->is_machine = base.is_machine;
   own->credentials = account.credentials;
   own->credentials.capabilities = base.credentials.capabilities;
   own->files = std::move(files);

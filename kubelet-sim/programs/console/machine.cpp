@@ -3,6 +3,7 @@
 #include "kubelet-sim/programs/console/machine.hpp"
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include "kubelet-sim/programs/console/installed_packages.hpp"
 #include "kubelet-sim/programs/console/other_units.hpp"
@@ -10,6 +11,7 @@
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/quantity.hpp"
+#include "libs/os/kernel/saved_files.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -44,7 +46,7 @@ Machine::Machine(const NodeProfile& profile, Runtime& shared, std::function<void
   system->image = find_known_image(system->image_name);
   system->folder = "/root";
   system->credentials.capabilities = kAllCapabilities;
-  system->is_privileged = true;
+  system->is_privileged = system->is_machine = true;
   system->variables = PackedVariables({{"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"},
                                        {"HOME", "/root"},
                                        {"HOSTNAME", node.name},
@@ -66,14 +68,21 @@ void Machine::power_off() {
 }
 
 void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, void (*add_programs)(File&, Machine&),
-                   const std::function<void()>& install) {
+                   const std::function<void()>& install, const nlohmann::json& saved) {
   File& root = *runtime.machine(node.name);
   add_node_files(root, node, runtime);
   add_programs(root, *this);
-  if (install) install();
+  root.add(KubeletSetup().static_pod_path, File::Kind::kFolder);
+  mark_original(root);
+  if (!saved.is_null()) {
+    restore(saved);
+    if (saved.contains("services")) return resume_services(saved);
+  } else if (install) {
+    install();
+  }
   for (auto& service : services) {
     service.unit = read_unit(*system->files, service.name);
-    if (install) {
+    if (install || !saved.is_null()) {
       const std::string wish = "/etc/systemd/system/multi-user.target.wants/" + service.name + ".service";
       set_state(service, SystemService::State::kInactive);
       if (system->files->find(wish)) try_start(service);
@@ -160,6 +169,7 @@ api::StringMap Machine::manifests() {
 }
 
 void Machine::copy_manifests(const api::StringMap& files) {
+  if (files == copied_manifests_) return wake();
   const auto folder = runtime.machine(node.name)->add(KubeletSetup().static_pod_path, File::Kind::kFolder);
   for (const auto& [name, text] : copied_manifests_) {
     if (!files.contains(name)) folder->entries().erase(name);
@@ -226,15 +236,19 @@ void Machine::try_start(SystemService& service) {
     log_kubelet_error("command failed", setup.error());
     return fail(service, "1/FAILURE");
   }
-  setup_ = *setup;
+  use_setup(*setup);
+  kubelet_package_ = kubeadm::installed_version(*system->files, "kubelet");
+  activate(service);
+  if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);
+}
+
+void Machine::use_setup(KubeletSetup setup) {
+  setup_ = std::move(setup);
   if (ControlPlane* plane = system->kernel.control_plane) {
     plane->own_dns.erase(node.name);
     if (setup_.name_servers != Words{traffic::kDnsAddress} || setup_.domain != "cluster.local")
       plane->own_dns[node.name] = {setup_.name_servers, setup_.domain};
   }
-  kubelet_package_ = kubeadm::installed_version(*system->files, "kubelet");
-  activate(service);
-  if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);
 }
 
 void Machine::activate(SystemService& service) {

@@ -46,9 +46,14 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   Machine(const NodeProfile& node, Runtime& runtime, std::function<void()> on_change);
   ~Machine() override;
   // Adds the node's files and programs, and starts the services as if that had happened at `at`. With `install`, which
-  // changes the files first, only the enabled services start, and they may fail.
+  // changes the files first, only the enabled services start, and they may fail. So it is with a `saved` machine, whose
+  // files are not installed again; but if that has its services, they go on as they were.
   void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, void (*add_programs)(File& root, Machine&),
-            const std::function<void()>& install = nullptr);
+            const std::function<void()>& install, const nlohmann::json& saved);
+  // ---- saved_machine.cpp
+  nlohmann::json saved(bool with_services) const;
+  // A hash of saved(), without the journal; 0 if there is nothing to save.
+  std::uint64_t hash_of_state(bool with_services, std::size_t& visited) const;
   // Ends all its processes and timers for good.
   void power_off();
 
@@ -88,6 +93,9 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   void wake() override;  // a manifest has changed
   void settle_at(Instant at);
   void settle();
+  void restore(const nlohmann::json& saved);
+  void resume_services(const nlohmann::json& saved);
+  void use_setup(KubeletSetup setup);
   void try_start(SystemService& service);
   void activate(SystemService& service);
   void fail(SystemService& service, const std::string& exit_status);

@@ -11,6 +11,7 @@
 #include "libs/base/node_mode.hpp"
 #include "libs/base/processes.hpp"
 #include "libs/base/rng.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 #include "libs/client/component_main.hpp"
 #include "libs/os/kernel/files.hpp"
@@ -21,7 +22,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kMaxHostProcesses = 12;
-constexpr int kMaxStores = 64;
 constexpr std::size_t kMaxTakenBytes = 4 << 20;  // at once
 constexpr std::uintmax_t kMaxKeptLogBytes = 10 << 20;
 
@@ -85,7 +85,7 @@ class LocalDaemons final : public DaemonHost, public std::enable_shared_from_thi
   explicit LocalDaemons(LocalDaemonOptions options) : options_(std::move(options)) {
     std::error_code ignored;
     fs::remove_all(in_cluster("data/daemons"), ignored);
-    while (has_store(std::to_string(stores_ + 1))) ++stores_;
+    stores_ = newest_store_in(in_cluster("data"));
   }
 
   bool runs_api_server() const override {
@@ -120,7 +120,7 @@ class LocalDaemons final : public DaemonHost, public std::enable_shared_from_thi
 
  private:
   std::string store_folder(const std::string& store) const {
-    return in_cluster(store == "1" ? "data" : "data/stores/" + store);
+    return store_directory(in_cluster("data"), leading_number(store, 0));
   }
   std::string free_identity(const DaemonRequest& request) const;
   Result<std::unique_ptr<HostProcess>> launch(DaemonStart start, Running running, const DaemonRequest& request,
@@ -215,6 +215,7 @@ Result<std::unique_ptr<HostProcess>> LocalDaemons::start(const DaemonRequest& re
       {kNodeKeyVariable, in_cluster("credentials/" + (is_hub ? "kubelet-sim" : running.program) + ".conf")},
       {kNodeVersionVariable, request.version},
       {client::kIdentityVariable, running.identity}};
+  if (options_.is_lab) start.environment[kNodeLabVariable] = "1";
   if (is_hub) start.environment[kNodeStoreVariable] = store_folder(request.store);
   return launch(std::move(start), std::move(running), request, "");
 }
@@ -278,6 +279,16 @@ void LocalDaemons::write_list() const {
 
 std::shared_ptr<DaemonHost> make_local_daemons(LocalDaemonOptions options) {
   return std::make_shared<LocalDaemons>(std::move(options));
+}
+
+std::string store_directory(const std::string& data, int store) {
+  return store == 1 ? data : fmt::format("{}/stores/{}", data, store);
+}
+
+int newest_store_in(const std::string& data) {
+  int store = 1;
+  while (path_exists(store_directory(data, store + 1))) ++store;
+  return store;
 }
 
 }  // namespace kubeloop::kubelet_sim

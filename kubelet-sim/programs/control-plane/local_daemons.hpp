@@ -15,10 +15,17 @@ struct LocalDaemonOptions {
   std::string programs;  // the folder of the daemons
   int api_port = 0;      // on 127.0.0.1, where the kubeconfigs of the host expect the API server
   int kubelet_port = 0;
+  bool is_lab = false;
 };
 
 std::shared_ptr<DaemonHost> make_local_daemons(LocalDaemonOptions options);
 
 inline constexpr const char* kRunningDaemonsFile = "daemons.json";
+
+// The directory of the store with that number, below the data directory of its cluster.
+std::string store_directory(const std::string& data, int store);
+// The number of the store that is in use.
+int newest_store_in(const std::string& data);
+inline constexpr int kMaxStores = 64;
 
 }  // namespace kubeloop::kubelet_sim

@@ -1,4 +1,4 @@
-// Sets up the nodes of a kubeadm cluster, and saves their files and those of claims soon after each change.
+// Sets up the nodes of a kubeadm cluster.
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 
 #include "kubelet-sim/programs/control-plane/etcd.hpp"
@@ -9,10 +9,6 @@
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-constexpr Duration kSavePeriod = 250ms;
-constexpr Duration kSavePauseForByte = 200ns;  // so that large files take only a small part of the time
-constexpr std::string_view kClaimDisk = "claim-", kNodeDisk = "node-";
 
 // Those that its manifests name when kubeadm has written them.
 void add_manifest_images(Machine& machine) {
@@ -29,7 +25,7 @@ void add_manifest_images(Machine& machine) {
 }  // namespace
 
 Result<KubeadmOptions> local_kubeadm_options(const std::string& folder, const std::string& programs, int api_port,
-                                             int kubelet_port) {
+                                             int kubelet_port, bool is_lab) {
   KubeadmOptions options;
   auto& plan = options.plan;
   for (auto [name, text] :
@@ -38,8 +34,7 @@ Result<KubeadmOptions> local_kubeadm_options(const std::string& folder, const st
     if (!read) return failure(read.error());
     *text = std::move(*read);
   }
-  options.host = make_local_daemons({folder, programs, api_port, kubelet_port});
-  options.disks_folder = folder + "/data/disks";
+  options.host = make_local_daemons({folder, programs, api_port, kubelet_port, is_lab});
   return options;
 }
 
@@ -48,15 +43,6 @@ KubeadmCluster::KubeadmCluster(const Env& env, http::Transport& hub, KubeadmOpti
   plane.plan = std::move(options.plan);
   plane.host = std::move(options.host);
   plane.is_serving = !plane.host;
-  if (!options.disks_folder.empty()) disks_.emplace(options.disks_folder);
-}
-
-bool KubeadmCluster::restore(const std::string& name, File& root) {
-  const auto restored = disks_ ? disks_->restore(name, root) : false;
-  if (restored) return *restored;
-  env_.log.error("{}", restored.error().message);
-  damaged_.insert(name);
-  return false;
 }
 
 void KubeadmCluster::install(Machine& machine) {
@@ -68,46 +54,13 @@ void KubeadmCluster::install(Machine& machine) {
   if (node.role == NodeProfile::Role::kControlPlane) {
     const std::string store = plane.host ? plane.host->newest_store() : "1";
     root.add("/var/lib/etcd/member/snap/db", File::Kind::kRegular, concatenated({kStoreMark, store, "\n"}));
-    add_manifest_images(machine);
   }
+}
+
+void KubeadmCluster::add_images(Machine& machine) {
+  const NodeProfile& node = machine.node;
+  if (node.role == NodeProfile::Role::kControlPlane) add_manifest_images(machine);
   for (const auto& image : kubeadm::addon_images()) machine.runtime.add_image(node.name, std::string(image));
-  restore(concatenated({kNodeDisk, node.name}), root);
-  nodes_.push_back(node.name);
-}
-
-void KubeadmCluster::restore_claims(Runtime& runtime, const ReferencedObjects& objects) {
-  has_claims_ = true;
-  if (!disks_ || runtime.has_snapshot()) return;
-  for (const auto& [name, volume] : objects.volumes) {
-    if (volume->spec.hostPath || volume->spec.local) continue;  // their files are the node's
-    restore(concatenated({kClaimDisk, volume->metadata.uid}), *runtime.volumes().persistent(name, ""));
-  }
-}
-
-awaitable<void> KubeadmCluster::keep_saving(Runtime* runtime) {
-  while (disks_) {
-    const auto bytes = static_cast<std::int64_t>(save(*runtime));
-    co_await sleep_for(env_, kSavePeriod + kSavePauseForByte * bytes);
-  }
-}
-
-std::size_t KubeadmCluster::save(Runtime& runtime) {
-  if (!disks_) return 0;
-  std::map<std::string, FilePointer> roots;
-  for (const auto& node : nodes_) roots[concatenated({kNodeDisk, node})] = runtime.machine(node);
-  for (const auto& [name, content] : runtime.volumes().contents()) {
-    if (has_claims_ && content.node.empty()) roots[concatenated({kClaimDisk, content.volume_uid})] = content.root;
-  }
-  std::size_t bytes = 0;
-  std::vector<std::string> names;
-  for (const auto& [name, root] : roots) {
-    names.push_back(name);
-    const auto saved = damaged_.contains(name) ? 0 : disks_->save(name, *root);
-    if (!saved) env_.log.warning("{}", saved.error().message);
-    bytes += saved.value_or(kMaxDiskBytes);  // after an error, wait long
-  }
-  if (has_claims_) disks_->keep_only(kClaimDisk, names);
-  return bytes;
 }
 
 }  // namespace kubeloop::kubelet_sim

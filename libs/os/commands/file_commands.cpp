@@ -43,7 +43,10 @@ struct FileCopy {
     if (source && source == shell.find_file(to, !is_link))
       return shell.fail(fmt::format("{}: '{}' and '{}' are the same file", line[0], from, to));
     if (!is_folder && (moves || is_link)) remove_unless_folder(shell, to);
-    if (moves && source && !is_folder && add_name(shell, source, to)) return 0;
+    if (moves && source && !is_folder && add_name(shell, source, to)) {
+      if (source->run) keep_program(from, source.get(), to);  // a saved program is known by its first name
+      return 0;
+    }
     const bool is_new = !shell.find_file(to);
     const Words names = is_folder ? shell.names_in(from) : Words();
     const bool is_unseen = !source && is_image_program(from);

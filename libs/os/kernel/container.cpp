@@ -104,6 +104,15 @@ void Container::run_out_of_memory(Duration after) {
   if (main_) main_->exit_after(after, 128 + SIGKILL);
 }
 
+void Container::end_catching_up() {
+  const bool was_held = main_ && std::exchange(main_->session->is_held, false);
+  if (was_held) main_->session->ends_ago = Duration(0);
+  for (const auto& process : own_processes()) {
+    process->lag = Duration(0);
+    if (was_held) process->run_at(kernel.clock.now());
+  }
+}
+
 void Container::guess(std::string_view text) {
   text = text.substr(0, kMaxGuessBytes);
   if (guesses.size() < kMaxGuesses && std::ranges::count(guesses, text) == 0) guesses.emplace_back(text);

@@ -72,6 +72,8 @@ class Container {
   // Sends a signal to all processes of a session.
   void signal(const Session& session, int number);
   void run_out_of_memory(Duration after);
+  // Lets the processes go on in the present, from where they are (see Process::lag).
+  void end_catching_up();
   // Notes that something is taken for granted and not simulated: "helm is taken to succeed". Each text is kept once.
   void guess(std::string_view text);
   // Counts CPU time that a real program would have used just now. No time passes.
@@ -97,6 +99,8 @@ class Container {
   bool has_unknown_functions = false;                  // a script has read a file of which nobody knows the content
   bool is_meant_to_end = false;                        // nobody starts it again when it has succeeded
   bool is_static = false;                              // its pod comes from a manifest on the node
+  bool is_machine = false;                             // a node: lack of memory kills one process, not all
+  bool was_entered = false;                            // by `kubectl exec` or the like
   bool uses_entrypoint = true, has_arguments = false;  // what the spec says about its command
   std::vector<std::int64_t> declared_ports, probed_ports;
   PackedVariables variables;

@@ -13,9 +13,15 @@ constexpr std::size_t kEmptyFileBytes = 4096;  // what each file takes of its di
 constexpr int kMaxLinks = 20;
 constexpr int kInheritsGroup = 02000;
 
+std::uint64_t next_file_version() {
+  static thread_local std::uint64_t last = 0;
+  return ++last;
+}
+
 }  // namespace
 
-File::File(Kind k, std::shared_ptr<Space> disk, WallTime now) : kind(k), modified(now), allocation_(std::move(disk)) {
+File::File(Kind k, std::shared_ptr<Space> disk, WallTime now)
+    : kind(k), modified(now), version_(next_file_version()), allocation_(std::move(disk)) {
   mode = k == Kind::kLink ? 0777 : k == Kind::kDevice ? 0666 : k == Kind::kFolder || k == Kind::kProgram ? 0755 : 0644;
 }
 
@@ -48,9 +54,18 @@ bool File::set_text(std::string text, WallTime now) {
 bool File::append(std::string_view text, WallTime now) {
   if (!allocation_.resize(kEmptyFileBytes + text_.size() + text.size())) return false;
   text_ += text;
+  version_ = next_file_version();
   modified = now;
   changed.notify();
   return true;
+}
+
+void File::restore_text(std::string text, WallTime now) {
+  set_text("", now);
+  allocation_.resize(kEmptyFileBytes + text.size());
+  text_ = std::move(text);
+  version_ = next_file_version();
+  modified = now;
 }
 
 void File::pad(std::size_t bytes) {
@@ -149,6 +164,7 @@ FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool fo
     if (auto mount = mounts_.find(path.substr(0, end)); mount != mounts_.end()) {
       entry.file = mount->second.root;
       entry.is_read_only = mount->second.is_read_only;
+      has_used_volume |= !entry.is_read_only;
     } else if (auto found = entries.find(path.substr(at, end - at)); found != entries.end()) {
       entry.file = found->second;
     }

@@ -57,6 +57,10 @@ struct File {
   // Both return false, and change nothing, when the disk is full.
   bool set_text(std::string text, WallTime now);
   bool append(std::string_view text, WallTime now);
+  // Like set_text(), but also on a full disk: for content that was on that disk before.
+  void restore_text(std::string text, WallTime now);
+  // Differs from that of every other file, and changes with the text.
+  std::uint64_t version() const { return version_; }
   // Makes it longer by bytes that are counted but cannot be read (see Space::is_measured). set_text() removes them.
   void pad(std::size_t bytes);
   std::size_t size() const { return text_.size() + padding_; }
@@ -71,6 +75,7 @@ struct File {
   int mode;
   std::int64_t user = 0, group = 0;
   WallTime modified;
+  std::uint64_t original = 0;  // set by mark_original() in saved_files.hpp
   WaitList changed;  // its text, or the entries of a folder
   // Files that nobody looks at cost nothing, because they are made on demand. `fill` runs once, before the first look
   // at the entries of a folder, and `refresh` before each. `load` runs when a process opens the file, and may wait.
@@ -83,6 +88,7 @@ struct File {
  private:
   std::string text_;
   std::size_t padding_ = 0;
+  std::uint64_t version_;
   Entries entries_;
   Allocation allocation_;
 };
@@ -132,6 +138,7 @@ class FileSystem {
   // Removes a file, or a folder with all that it contains.
   FileResult<void> remove(std::string_view path, const Credentials& who);
 
+  bool has_used_volume = false;  // a path has led into a writable volume
   std::int64_t unpaid_names = 0;  // in the paths that were followed; the next process that works pays for them
 
  private:

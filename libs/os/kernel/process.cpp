@@ -57,6 +57,7 @@ void Process::run_body() {
 
 void Process::run_now() {
   if (exit_code_ || is_on_cpu_) return;
+  if (session->is_held && lag == Duration(0) && !container_.has_ended()) return;
   const auto self = shared_from_this();
   auto& fibers = container_.kernel.fibers;
   if (!fiber_) {
@@ -161,7 +162,7 @@ void Process::work(Duration cost) {
   if (files && files->unpaid_names > 0) cost += kNameCost * std::exchange(files->unpaid_names, 0);
   for (; cost > kTimeSlice; cost -= kTimeSlice) work(kTimeSlice);  // or it would keep the shared CPU from all others
   if (exits_at_ != Instant::max() && exits_at_ <= now()) throw Exit();
-  if (lag > kMaxCatchUpWait) ++container_.kernel.catch_up_steps;
+  if (lag > kMaxCatchUpWait || session->is_held) ++container_.kernel.catch_up_steps;
   Session& own = *session;
   own.unpaid += cost;
   if (own.unpaid < kTimeSlice) return;
@@ -284,7 +285,7 @@ void Process::hold(std::size_t bytes) {
 }
 
 void Process::run_out_of_memory() {
-  container_.run_out_of_memory(Duration(0));
+  if (!container_.is_machine) container_.run_out_of_memory(Duration(0));
   exit(128 + SIGKILL);
 }
 

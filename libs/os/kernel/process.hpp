@@ -28,6 +28,7 @@ struct Session {
   Duration credit = kCpuBurst;
   Instant credit_at{};
   Duration ends_ago{};  // a command that has ended runs again, up to this long ago (see Process::lag)
+  bool is_held = false;  // a process that has caught up does not go on, until Container::end_catching_up()
 };
 
 class Process final : public Waiter, public std::enable_shared_from_this<Process> {

@@ -1,0 +1,244 @@
+// Decides which records to write, and when.
+#include "kubelet-sim/persistence.hpp"
+
+#include <filesystem>
+#include <fstream>
+
+#include "libs/base/whole_files.hpp"
+#include "libs/os/kernel/saved_files.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr Duration kSavePeriod = 250ms, kSaveRetryPeriod = 1s;
+constexpr std::uint64_t kRoundsPerLogSave = 20;
+// So that looking for changes, and copying large volumes, take a small part of the time.
+constexpr Duration kSavePausePerFile = 2us, kSavePausePerByte = 20ns;
+
+bool has_own_state(const PodRuntime& pod) {
+  if (pod.is_resumed || pod.has_own_files) return true;
+  for (const auto& [name, records] : pod.containers) {
+    for (const auto& record : records) {
+      const Container& inside = *record.inside;
+      if (inside.was_entered || (inside.files && inside.files->has_used_volume)) return true;
+    }
+  }
+  return false;
+}
+
+std::size_t text_bytes_in(const nlohmann::json& value) {
+  if (value.is_primitive()) return value.is_string() ? value.get_ref<const std::string&>().size() : 0;
+  constexpr std::size_t kBytesPerValue = 50;
+  std::size_t sum = 0;
+  for (const auto& part : value) sum += kBytesPerValue + text_bytes_in(part);
+  return sum;
+}
+
+// Errors show at the first save.
+void open_records_directory(const std::string& directory) {
+  std::error_code ignored;
+  std::filesystem::create_directories(directory, ignored);
+  for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) {
+    if (entry.path().filename().string().starts_with(kDraftPrefix)) std::filesystem::remove(entry.path(), ignored);
+  }
+  const std::ofstream mark(directory + kRunningMark);
+}
+
+}  // namespace
+
+Persistence::Persistence(const Env& env, Runtime& runtime, PersistenceOptions options)
+    : env_(env), runtime_(runtime), options_(std::move(options)), index_(nlohmann::json::object()) {
+  if (has_directory()) open_records_directory(options_.directory);
+  if (auto index = options_.records.extract(kIndexRecord)) index_ = std::move(index.mapped());
+  Volumes& volumes = runtime_.volumes();
+  volumes.last_claims = index_.value("lastClaims", volumes.last_claims);
+  for (const auto& [name, record] : options_.records) {
+    stored_[name].version.files = 1;
+    if (name.starts_with(kNodeRecord) || name.starts_with(kPodRecord)) continue;
+    restore_file(*volumes.disk(name), record.at("root"));
+    stored_[name].version.files = hash_of_changes(*volumes.disk(name), visited_);
+  }
+  for (const auto& [name, root] : volumes.disks()) options_.records.erase(name);
+  resume_pods();
+}
+
+void Persistence::resume_pods() {
+  nlohmann::json& pods = options_.handover;
+  if (!pods.is_null()) {
+    kubelets_ = {{"began", pods.at("began")}, {"silent", pods["silent"]}};
+    return runtime_.resume_from(std::move(pods));
+  }
+  if (options_.is_lab) kubelets_ = index_.value("kubelets", nlohmann::json());
+  for (const auto& [name, record] : options_.records) {
+    if (name.starts_with(kPodRecord)) pods.update(record, /*merge_objects=*/true);
+  }
+  if (pods.is_null()) return;
+  pods["claims"] = nlohmann::json::array();
+  pods["at"] = index_.value("at", std::int64_t{env_.clock.wall().time_since_epoch().count()});
+  runtime_.resume_from(std::move(pods));
+}
+
+const nlohmann::json& Persistence::saved_machine(const std::string& node) const {
+  static const nlohmann::json kNone;
+  if (options_.records.empty()) return kNone;
+  const auto found = options_.records.find(record_name(kNodeRecord, node));
+  return found == options_.records.end() ? kNone : found->second;
+}
+
+void Persistence::follow(const Machine& machine) {
+  const std::string name = record_name(kNodeRecord, machine.node.name);
+  machines_[name] = &machine;
+  if (options_.records.erase(name) > 0 && !options_.is_lab)
+    stored_[name].version.files = machine.hash_of_state(false, visited_);
+}
+
+Persistence::Version Persistence::version_of(const PodRuntime& pod) {
+  Version version{2};  // 1 is that of a record that has not been restored
+  const auto add = [&version](std::uint64_t part) { version.files = mixed_hash(version.files, part); };
+  for (const auto& [name, root] : pod.volumes) {
+    if (ends_with_pod(*pod.spec, name)) add(hash_of_changes(*root, visited_));
+  }
+  for (const auto& [name, records] : pod.containers) {
+    for (const auto& record : records) {
+      const Container& inside = *record.inside;
+      const auto root = inside.files ? inside.files->mounts().at("/").root : nullptr;
+      add(root ? hash_of_changes(*root, visited_) : 0);
+      add(static_cast<std::uint64_t>(record.attempt));
+      for (const bool flag : {inside.has_ended(), inside.has_every_program, inside.is_removed}) add(flag ? 1 : 0);
+      add(std::bit_width(inside.log.end()));  // the first lines of a log matter most
+      version.logs += inside.log.end();
+    }
+  }
+  return version;
+}
+
+SavedRecords Persistence::find_changes(Urgency urgency) {
+  SavedRecords changes;
+  ++round_;
+  visited_ = 0;
+  const Instant now = env_.clock.now();
+  const auto offer = [&](const std::string& name, Version version, const std::function<nlohmann::json()>& record) {
+    Stored& stored = stored_[name];
+    stored.round = round_;
+    const bool has_new_logs = urgency != Urgency::kFiles && version.logs != stored.version.logs;
+    if (version.files == stored.version.files && !has_new_logs && !stored.is_stale) return;
+    if (now < stored.due && urgency != Urgency::kEverything) return;
+    has_unsaved_work_ |= std::exchange(stored.version, version).files != version.files;
+    stored.is_stale = false;
+    stored.due = now + kSavePausePerByte * static_cast<std::int64_t>(text_bytes_in(changes[name] = record()));
+  };
+  if (phase == Phase::kRunning) {
+    std::erase_if(options_.records, [](const auto& one) { return one.first.starts_with(kPodRecord); });
+    if (urgency != Urgency::kFiles) runtime_.volumes().forget_deleted();
+    runtime_.for_each_resumable_pod([&](const PodRuntime& pod) {
+      constexpr std::size_t kFilesPerPod = 10;  // as costly to look at
+      visited_ += kFilesPerPod;
+      if (options_.is_lab || has_own_state(pod))
+        offer(record_name(kPodRecord, pod.uid), version_of(pod), [&] { return runtime_.saved_pod(pod); });
+    });
+  }
+  for (const auto& one : options_.records) offer(one.first, {1}, [&one] { return one.second; });
+  for (const auto& one : machines_) {
+    const Machine& machine = *one.second;
+    const Version version{machine.hash_of_state(options_.is_lab, visited_),
+                          options_.is_lab && !machine.journal.empty() ? machine.journal.back().number : 0};
+    if (version.files != 0) offer(one.first, version, [&] { return machine.saved(options_.is_lab); });
+  }
+  for (const auto& one : runtime_.volumes().disks()) {
+    File& root = *one.second;
+    if (root.entries().empty()) continue;
+    offer(one.first, {hash_of_changes(root, visited_)}, [&root] { return nlohmann::json{{"root", saved_file(root)}}; });
+  }
+  for (const auto& [name, stored] : stored_) {
+    if (stored.round != round_) changes[name] = nullptr;
+  }
+  std::erase_if(stored_, [this](const auto& one) { return one.second.round != round_; });
+  add_index(changes, urgency);
+  return changes;
+}
+
+void Persistence::add_index(SavedRecords& changes, Urgency urgency) {
+  bool is_due = !changes.empty() || !problem_.empty();
+  if (options_.is_lab) {
+    const nlohmann::json kubelets = describe_kubelets();
+    is_due |= std::exchange(index_["kubelets"], kubelets) != kubelets;
+  }
+  // Pods go on from the time in the index, so that must keep up with them.
+  const bool has_pods = !stored_.empty() && stored_.rbegin()->first.starts_with(kPodRecord);
+  is_due |= urgency == Urgency::kEverything ? !index_.empty() : urgency == Urgency::kLogsToo && has_pods;
+  if (!is_due) return;
+  if (phase == Phase::kRunning) index_["at"] = env_.clock.wall().time_since_epoch().count();
+  index_["lastClaims"] = runtime_.volumes().last_claims;
+  auto& names = index_["records"] = nlohmann::json::array();
+  for (const auto& [name, stored] : stored_) names.push_back(name);
+  changes[kIndexRecord] = index_;
+}
+
+void Persistence::begin_writing(SavedRecords changes) {
+  if (changes.empty()) return;
+  for (const auto& [name, record] : changes) being_written_.push_back(name);
+  const std::string replaced = phase == Phase::kRunning ? options_.handover_path : "";
+  writing_ = std::async(std::launch::async, [directory = options_.directory, replaced, all = std::move(changes)] {
+    auto written = write_records(directory, all);
+    if (written && !replaced.empty() && std::remove(replaced.c_str()) == 0)
+      written = sync_path(std::filesystem::path(replaced).parent_path());
+    return written;
+  });
+}
+
+void Persistence::end_writing() {
+  if (!writing_.valid()) return;
+  const auto written = writing_.get();
+  for (const auto& name : std::exchange(being_written_, {})) {
+    if (!written && name != kIndexRecord) stored_[name].is_stale = true;
+  }
+  const bool has_worked = problem_.empty();
+  problem_ = written ? "" : "the files of nodes and volumes cannot be saved: " + written.error().message;
+  has_unsaved_work_ &= !written;
+  if (has_worked && written) return;
+  const std::string running = options_.directory + kRunningMark, unsaved = options_.directory + kUnsavedMark;
+  std::error_code ignored;  // /readyz says it too
+  if (written) std::filesystem::rename(unsaved, running, ignored);
+  if (has_unsaved_work_) std::filesystem::rename(running, unsaved, ignored);
+  if (written) env_.log.info("the files of nodes and volumes are saved again");
+  if (has_worked) env_.log.error("{}", problem_);
+}
+
+awaitable<void> Persistence::keep_saving() {
+  for (;;) {
+    const Duration period = problem_.empty() ? kSavePeriod : kSaveRetryPeriod;
+    co_await sleep_for(env_, period + kSavePausePerFile * static_cast<std::int64_t>(visited_));
+    if (phase == Phase::kCatchingUp || (writing_.valid() && writing_.wait_for(0s) != std::future_status::ready))
+      continue;
+    end_writing();
+    begin_writing(find_changes(round_ % kRoundsPerLogSave == 0 ? Urgency::kLogsToo : Urgency::kFiles));
+  }
+}
+
+Result<void> Persistence::save_now(bool rewrites) {
+  if (!has_directory()) return {};
+  end_writing();
+  for (auto& [name, stored] : stored_) stored.is_stale |= rewrites;
+  if (phase != Phase::kCatchingUp) begin_writing(find_changes(Urgency::kEverything));
+  end_writing();
+  if (!problem_.empty()) return failure(500, "InternalError", problem_);
+  return {};
+}
+
+void Persistence::finish() {
+  if (std::exchange(has_finished_, true)) return;
+  if (phase == Phase::kCatchingUp) {
+    runtime_.restore_adopted();
+    phase = Phase::kWaitingForPods;
+  }
+  if (has_directory()) {
+    std::error_code ignored;  // then `kubeloop stop` reports a failure
+    if (save_now(false)) std::filesystem::remove(options_.directory + kRunningMark, ignored);
+  } else {
+    stored_.clear();
+    options_.records = find_changes(Urgency::kEverything);
+  }
+  options_.directory.clear();  // nothing is saved after this
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,102 @@
+// Saves and restores a Machine. Its services are saved with the settings that they have read, which may differ from
+// their files by now.
+#include <nlohmann/json.hpp>
+
+#include "kubelet-sim/programs/console/machine.hpp"
+#include "kubelet-sim/programs/console/other_units.hpp"
+#include "libs/os/kernel/saved_files.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(KubeletSetup, static_pod_path, cut_off_by, max_pods, reserved, labels,
+                                                name_servers, domain)
+
+namespace {
+
+nlohmann::json saved_service(const SystemService& service) {
+  return {{"name", service.name},       {"unit", service.unit},
+          {"state", service.state},     {"since", service.since.time_since_epoch().count()},
+          {"command", service.command}, {"exitStatus", service.exit_status}};
+}
+
+std::uint64_t with_service(std::uint64_t sum, const SystemService& service) {
+  sum = mixed_hash(sum, static_cast<std::uint64_t>(service.since.time_since_epoch().count()));
+  for (const auto& [path, text] : service.unit) sum = mixed_hash(sum, std::hash<std::string>()(text));
+  return mixed_hash(sum, static_cast<std::uint64_t>(service.state));
+}
+
+WallTime saved_time(const nlohmann::json& nanoseconds) {
+  return WallTime(Duration(nanoseconds.get<std::int64_t>()));
+}
+
+}  // namespace
+
+std::uint64_t Machine::hash_of_state(bool with_services, std::size_t& visited) const {
+  std::uint64_t sum = hash_of_changes(*runtime.machine(node.name), visited);
+  for (const auto& [name, value] : system->network->sysctls)
+    sum = mixed_hash(sum, std::hash<std::string>()(name + value));
+  if (system->has_every_program) sum = mixed_hash(sum, 1);
+  if (!copied_manifests_.empty()) sum = mixed_hash(sum, copied_manifests_.size());
+  if (sum != 0) sum = mixed_hash(sum, runtime.images(node.name).size());
+  if (!with_services) return sum;
+  for (const auto& service : services) sum = with_service(sum, service);
+  for (const auto& [name, service] : other_services) sum = with_service(sum, service);
+  return sum;
+}
+
+nlohmann::json Machine::saved(bool with_services) const {
+  nlohmann::json out = {{"sysctls", system->network->sysctls},
+                        {"hasEveryProgram", system->has_every_program},
+                        {"knownPaths", system->known_paths}};
+  out["root"] = saved_file(*runtime.machine(node.name));
+  for (const auto& [name, text] : copied_manifests_) out["copiedManifests"][name] = text;
+  for (const auto& [name, image] : runtime.images(node.name)) out["images"][name] = image.size_bytes;
+  if (!with_services) return out;
+  for (const auto& service : services) out["services"].push_back(saved_service(service));
+  for (const auto& [name, service] : other_services) out["services"].push_back(saved_service(service));
+  out["kubeletSetup"] = setup_;
+  out["kubeletPackage"] = kubelet_package_;
+  for (const auto& [number, at, service, writer, text, is_error] : journal)
+    out["journal"].push_back({number, at.time_since_epoch().count(), service, writer, text, is_error});
+  return out;
+}
+
+void Machine::restore(const nlohmann::json& saved) {
+  File& root = *runtime.machine(node.name);
+  const File::Entries programs = root.add("/usr/bin", File::Kind::kFolder)->entries();
+  restore_file(root, saved.at("root"), programs);
+  system->network->sysctls = saved.value("sysctls", system->network->sysctls);
+  system->has_every_program = saved.value("hasEveryProgram", false);
+  system->known_paths = saved.value("knownPaths", system->known_paths);
+  for (const auto& [name, text] : saved.value("copiedManifests", std::map<std::string, std::string>()))
+    copied_manifests_[name] = text;
+  for (const auto& [name, bytes] : saved.value("images", std::map<std::string, std::int64_t>()))
+    runtime.add_image(node.name, name, bytes);
+}
+
+void Machine::resume_services(const nlohmann::json& saved) {
+  using enum SystemService::State;
+  setup_ = saved.at("kubeletSetup");
+  if (node.role != NodeProfile::Role::kPlain) use_setup(setup_);
+  kubelet_package_ = saved.at("kubeletPackage");
+  for (const auto& row : saved.value("journal", nlohmann::json::array()))
+    journal.push_back({row.at(0), saved_time(row.at(1)), row.at(2), row.at(3), row.at(4), row.at(5)});
+  for (const auto& one : saved.at("services")) {
+    const std::string name = one.at("name");
+    const auto own = std::ranges::find(services, name, &SystemService::name);
+    SystemService& service = own != services.end() ? *own : other_services[name];
+    const SystemService::State state = one.at("state");
+    service = {.name = name, .unit = one.at("unit"), .state = kInactive, .command = one.at("command")};
+    if (state == kActive && own != services.end()) {
+      activate(service);
+    } else if (state == kActive && unit_setting(service.unit, "Type") == "oneshot") {
+      service.state = kActive;  // its command has ended
+    } else if (state != kInactive) {
+      start_service(*this, service);
+    }
+    service.since = saved_time(one.at("since"));
+    service.exit_status = one.at("exitStatus");
+  }
+}
+
+}  // namespace kubeloop::kubelet_sim

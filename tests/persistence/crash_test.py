@@ -1,0 +1,243 @@
+"""Interrupts each command that changes stored state at its writes and renames, and fills the disk there.
+
+Afterwards the state must be the old one or the new one, and the new one if the command has exited with code 0.
+CRASH_STEPS is the number of steps tried for each command and kind of fault, drawn with CRASH_SEED; 0 means all, as does
+KUBELOOP_THOROUGH=1. A killed process loses no data that the kernel has, so this does not show a missing fsync.
+"""
+import os
+import random
+import shutil
+import time
+import unittest
+
+from sandbox import CONFIG_MAPS, PLAN, TESTS, TIMEOUT_SECONDS, Fault, Sandbox, content_after, free_port
+
+import suite  # isort: skip
+
+STEPS = int(os.environ.get("CRASH_STEPS", 0 if os.environ.get("KUBELOOP_THOROUGH") == "1" else 2))
+SEED = os.environ.get("CRASH_SEED", "1")
+FAULTS = [Fault[name] for name in os.environ.get("CRASH_FAULTS", "KILL_PROCESS KILL_ALL DISK_FULL").split()]
+LAB = "note-on-a-node"
+needs_etcd = unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
+
+
+class Crashes(unittest.TestCase):
+    def setUp(self):
+        self.box = self.enterContext(Sandbox())
+
+    def try_once(self, command, prepare, verify, fault, step=0, is_planted=False):
+        """Returns the number of steps taken, and whether the fault has struck."""
+        box = self.box
+        box.go_back()
+        prepare()
+        box.arm(fault, step, is_planted)
+        running = box.start(*command)
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while fault == Fault.KILL_ALL and running.poll() is None and not PLAN.unpack(box.plan)[3]:
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.002)
+        if fault == Fault.KILL_ALL:
+            box.kill_all()
+        output = running.communicate(timeout=TIMEOUT_SECONDS)[0]
+        outcome = box.disarm()
+        self.assertIn(running.returncode, (0, 4) if fault == Fault.COUNT else (-9, 0, 1, 2, 4, 5), output)
+        self.assertNotIn("T", box.processes().values(), "a daemon is frozen")
+        try:
+            verify(running.returncode in (0, 4))
+        except AssertionError as error:
+            raise AssertionError(f"{error}\nafter exit code {running.returncode}:\n{output}") from error
+        return outcome
+
+    def sweep(self, command, verify, prepare=lambda: None):
+        """Begins each trial with the present files. `verify` is told whether the command has succeeded."""
+        self.box.remember()
+        count, _ = self.try_once(command, prepare, verify, Fault.COUNT)
+        struck = 0
+        for fault in FAULTS:
+            draw = random.Random(f"{SEED} {self.id()} {fault.name}")
+            for step in sorted(draw.sample(range(1, count + 1), min(STEPS or count, count))):
+                with self.subTest(fault=fault.name, step=step):
+                    struck += self.try_once(command, prepare, verify, fault, step)[1]
+        print(f"{self.id()}: {count} steps, {struck} faults survived", flush=True)
+        self.assertGreater(struck, 0)
+
+    def up(self):
+        self.box.kubeloop("up")
+
+    def make_two_days(self, *options):
+        self.box.create_box_cluster(*options)
+        self.box.write_everywhere("monday")
+        self.box.kubeloop("snapshot", "save", "monday.snapshot")
+        self.box.write_everywhere("tuesday")
+        self.box.kubeloop("stop")
+
+    def assert_unchanged(self, _=None):
+        self.up()
+        self.assertEqual(self.box.content(), content_after("monday", "tuesday"))
+
+
+class Life(Crashes):
+    def sweep_first_up(self, *options):
+        command = ["up", "--nodes=1", "--port", free_port(), *options]
+        seen = []
+
+        def verify(_):
+            if self.box.attempt("status")[0] != 0:
+                self.box.kubeloop(*command)
+            paths = ["/api/v1/nodes", "/apis/apps/v1/daemonsets", "/apis/apps/v1/deployments"]
+            seen.append([item["metadata"]["name"] for path in paths for item in self.box.get(path)["items"]])
+            self.assertEqual(seen[-1], seen[0])
+            self.box.kubeloop(*command)
+            self.assertIn("kubeloop-kubeloop", (self.box.root / "config").read_text())
+
+        self.sweep(command, verify)
+
+    def test_first_up(self):
+        self.sweep_first_up()
+
+    def test_first_up_with_kubeadm(self):
+        self.sweep_first_up("--kubeadm")
+
+    def test_up(self):
+        self.make_two_days()
+        self.sweep(["up"], self.assert_unchanged)
+
+    def test_a_write_that_is_not_atomic_is_caught(self):
+        self.make_two_days()
+        self.box.remember()
+        count, _ = self.try_once(["stop"], self.up, self.assert_unchanged, Fault.COUNT, is_planted=True)
+        with self.assertRaisesRegex(AssertionError, "damaged"):
+            for step in range(1, count + 1):
+                self.try_once(["stop"], self.up, self.assert_unchanged, Fault.KILL_ALL, step, is_planted=True)
+
+    def test_stop(self):
+        def prepare():
+            self.up()
+            self.box.write_files("last")
+
+        def verify(has_succeeded):
+            self.up()
+            objects, files = self.box.content()
+            self.assertEqual((objects, files[4:]), (content_after("monday", "tuesday")[0], ["started"]))
+            self.assertLessEqual(set(files[:4]), {"last"} if has_succeeded else {"last", "tuesday"})
+
+        self.make_two_days()
+        self.sweep(["stop"], verify, prepare)
+
+    def test_down(self):
+        def verify(has_succeeded):
+            if not has_succeeded and "there is no cluster" not in self.box.attempt("status")[1]:
+                return self.assert_unchanged()
+            self.box.kubeloop("up", "--port", free_port())
+            self.assertEqual(self.box.words_in_objects(), [])
+            return self.assertNotIn("note", self.box.on_node("ls /root"))
+
+        self.make_two_days()
+        self.sweep(["down"], verify, self.up)
+
+    def test_repair(self):
+        def verify(has_succeeded):
+            if not has_succeeded and self.box.attempt("up")[0] != 0:
+                self.box.kubeloop("repair")
+            self.up()
+            self.assertEqual(len(self.box.words_in_objects()), 3 * CONFIG_MAPS)
+            self.assertIn("node node-1", (self.box.data.parent / "lost.txt").read_text())
+
+        self.make_two_days()
+        self.up()
+        self.box.create("configmaps", {"metadata": {"name": "victim"}, "data": {"text": "about to rot"}})
+        self.box.kubeloop("stop")
+        self.up()
+        self.box.write_everywhere("wednesday")  # these stay in the write-ahead log
+        self.box.kill_all()
+        for file in self.box.data.glob("kubeloop.db*"):
+            file.write_bytes(file.read_bytes().replace(b"about to rot", b"about to ROT"))
+        (self.box.data / "disks/node-node-1").write_bytes(b"")
+        self.sweep(["repair"], verify)
+
+
+class Snapshots(Crashes):
+    def test_save(self):
+        def verify(has_succeeded):
+            self.assert_unchanged()
+            self.box.kubeloop("snapshot", "restore", "monday.snapshot")
+            old = [] if has_succeeded else [content_after("monday")]
+            self.assertIn(self.box.content(), [*old, content_after("monday", "tuesday")])
+
+        self.make_two_days()
+        self.sweep(["snapshot", "save", "monday.snapshot"], verify, self.up)
+
+    def sweep_restore(self, *options):
+        """Of a stopped cluster: the steps of stopping and starting have their own tests."""
+        def verify(has_succeeded):
+            self.up()
+            old = [] if has_succeeded else [content_after("monday", "tuesday")]
+            self.assertIn(self.box.content(), [*old, content_after("monday")])
+            self.assertGreater(self.box.revision(), revision)
+
+        self.make_two_days(*options)
+        self.up()
+        revision = self.box.revision()
+        self.box.kubeloop("stop")
+        self.sweep(["snapshot", "restore", "monday.snapshot"], verify)
+
+    def test_restore(self):
+        self.sweep_restore()
+
+    def test_restore_with_kubeadm(self):
+        self.sweep_restore("--kubeadm")
+
+    @needs_etcd
+    def test_restore_with_etcd(self):
+        self.sweep_restore("--store=etcd")
+
+
+class Labs(Crashes):
+    """The lab gives 0 % as it starts, 100 % when solved, and 50 % if its node is as new."""
+
+    def setUp(self):
+        super().setUp()
+        self.box.environment["KUBELOOP_LABS"] = str(TESTS / "persistence/labs")
+        self.box.kubeloop("lab", "list")
+
+    def solve(self, cluster):
+        self.box.ssh(cluster, "node-1", "mv /root/task /root/done")
+        self.box.kubeloop("stop", "--name", cluster)
+
+    def test_start(self):
+        def verify(has_succeeded):
+            if not has_succeeded:
+                self.box.attempt("lab", "start", LAB)
+            self.box.kubeloop("up", "--name", f"lab-{LAB}")
+            self.assertEqual(self.box.grade("lab", "check", LAB), 0)
+
+        self.sweep(["lab", "start", LAB], verify)
+
+    def test_reset(self):
+        def verify(has_succeeded):
+            self.box.kubeloop("up", "--name", f"lab-{LAB}")
+            state = self.box.grade("lab", "check", LAB), notes.exists()
+            self.assertIn(state, [(0, False)] if has_succeeded else [(0, False), (100, True)])
+
+        self.box.kubeloop("lab", "start", LAB)
+        notes = self.box.root / f"state/lab-{LAB}/work/notes"
+        notes.write_text("mine")
+        self.solve(f"lab-{LAB}")
+        self.sweep(["lab", "reset", LAB], verify)
+
+    def test_exam_finish(self):
+        def verify(has_succeeded):
+            if not has_succeeded:
+                self.box.attempt(*command)
+            self.assertEqual(self.box.read("result.json")["percent"], 100)
+            self.assertEqual((self.box.attempt("exam", "status")[0], self.box.processes()), (1, {}))
+
+        command = ["exam", "finish", "--report", "json=result.json"]
+        self.box.kubeloop("exam", "start", "--track=cka")
+        self.box.kubeloop("exam", "task", "1")
+        self.solve("exam-1")
+        self.sweep(command, verify)
+
+
+if __name__ == "__main__":
+    suite.main()

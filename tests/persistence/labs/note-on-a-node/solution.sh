@@ -1,0 +1,1 @@
+kubeloop ssh node-1 -- mv /root/task /root/done
