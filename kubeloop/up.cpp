@@ -158,7 +158,7 @@ Result<void> tell_unsaved_files(const ClusterDirectory& directory, Terminal& ter
   return {};
 }
 
-// The cluster of a lab that is stopped continues as it was. Only in one that runs does `up` start the dead daemons.
+// The cluster of a lab continues with its broken nodes. Its dead daemons start, which may be the solution.
 awaitable<Result<void>> resume_lab(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
                                    UpOptions& options, Terminal& terminal) {
   auto attempt = lab::load_attempt(directory.name());
@@ -170,9 +170,6 @@ awaitable<Result<void>> resume_lab(const Env& env, boost::asio::io_context& cont
   if (!attempt->has_begun()) done = co_await lab::begin_attempt(host, *attempt);
   if (done) done = co_await lab::recover_attempt(host, *attempt);
   options.may_be_broken = is_stopped || !attempt->is_kubeadm();
-  if (is_stopped) options.stay_dead = lab::dead_from_start(*attempt);
-  for (const auto& name : options.stay_dead)
-    terminal.line("The " + name + " of this lab was down, and stays down; a second `kubeloop up` starts it.");
   if (const std::string loss = lab::describe_loss(*attempt); !loss.empty()) terminal.line("warning: " + loss);
   co_return done;
 }

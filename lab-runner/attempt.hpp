@@ -88,8 +88,6 @@ awaitable<Result<void>> end_attempt(Host host, std::string cluster);
 awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt);
 // Before its kubelet-sim starts again: sets damaged files aside, and notes what has been lost.
 awaitable<Result<void>> recover_attempt(Host host, const Attempt& attempt);
-// The daemons that the setup has killed, and the learner has not started yet.
-std::set<std::string> dead_from_start(const Attempt& attempt);
 // Why the attempt cannot be graded any more, and what to do; "" if nothing has been lost.
 std::string describe_loss(const Attempt& attempt);
 inline constexpr const char* kStateLost = "StateLost";  // the reason of grade()'s error then

@@ -34,8 +34,7 @@ bool needs_unindexed_state(const Attempt& attempt) {
          });
 }
 
-}  // namespace
-
+// The daemons that the setup has killed, and the learner has not started yet.
 std::set<std::string> dead_from_start(const Attempt& attempt) {
   std::set<std::string> names;
   const auto record = attempt.directory.read().value_or(simulator::ClusterRecord());
@@ -44,6 +43,8 @@ std::set<std::string> dead_from_start(const Attempt& attempt) {
   }
   return names;
 }
+
+}  // namespace
 
 std::string describe_loss(const Attempt& attempt) {
   const std::string losses = read_file(attempt.directory.file(simulator::kLossFile)).value_or("");

@@ -75,6 +75,12 @@ awaitable<Result<StoreContents>> read_store(const Env& env, Store& store) {
   co_return contents;
 }
 
+// After a restore, the new leaders would have to wait until these have expired.
+bool is_leader_lease(const Header& header) {
+  return header.resource == "leases.coordination.k8s.io" && header.namespace_ == "kube-system" &&
+         (header.name == "kube-scheduler" || header.name == "kube-controller-manager");
+}
+
 std::string snapshot_checksum(std::string_view bytes) {
   return fmt::format("{:08x}", crc32_z(0, reinterpret_cast<const Bytef*>(bytes.data()), bytes.size()));
 }
@@ -141,8 +147,10 @@ awaitable<void> restore_some(Store* store, std::shared_ptr<Restore> restore) {
 awaitable<Result<PackedObjects>> pack_objects(const Env& env, Store& store, EncryptionConfiguration keys) {
   const auto contents = co_await read_store(env, store);
   if (!contents) co_return failure(contents.error());
-  PackedObjects packed{"", {contents->objects.size(), contents->revision}};
+  PackedObjects packed{"", {0, contents->revision}};
   for (const auto& [key, change] : contents->objects) {
+    if (is_leader_lease(*change.header)) continue;
+    ++packed.summary.objects;
     const auto added = append_record(packed.bytes, change, keys, env.clock.wall());
     if (!added) co_return failure(added.error());
   }

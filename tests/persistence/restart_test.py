@@ -259,11 +259,11 @@ class Labs(Case):
             {"name": "Nothing sleeps", "say": "It sleeps.", "onNode": {"node": "node-1", "run": "! pgrep sleep"}}]}))
         self.assert_fails(f"lab lint {lab}", 'a reboot before the solution changes the grade: "Nothing sleeps"')
 
-    def test_up_resumes_a_stopped_lab_with_its_dead_component(self):
+    def test_a_component_that_the_setup_has_killed_stays_dead_until_up(self):
         name = "--name=lab-nothing-new-starts"
         self.box.kubeloop("lab", "start", "nothing-new-starts")
         self.box.kubeloop("stop", name)
-        self.box.kubeloop("up", name)
+        self.box.kubeloop("lab", "task")
         self.assert_fails(f"status {name}", "scheduler +dead")
         self.box.kubeloop("up", name)
         self.box.kubeloop("status", name)
