@@ -1,6 +1,6 @@
 """Interrupts each command that changes stored state at its writes and renames, and fills the disk there.
 
-Afterwards the state must be the old one or the new one, and the new one if the command has exited with code 0.
+Afterwards the state must be the old one or the new one, and the new one if the command has reported success.
 CRASH_STEPS is the number of steps tried for each command and kind of fault, drawn with CRASH_SEED; 0 means all, as does
 KUBELOOP_THOROUGH=1. A killed process loses no data that the kernel has, so this does not show a missing fsync.
 """
@@ -43,7 +43,7 @@ class Crashes(unittest.TestCase):
         self.assertIn(running.returncode, (0, 4) if fault == Fault.COUNT else (-9, 0, 1, 2, 4, 5), output)
         self.assertNotIn("T", box.processes().values(), "a daemon is frozen")
         try:
-            verify(running.returncode in (0, 4))
+            verify(running.returncode in (0, 4) and "kubelet-sim had crashed" not in output)
         except AssertionError as error:
             raise AssertionError(f"{error}\nafter exit code {running.returncode}:\n{output}") from error
         return outcome
