@@ -6,6 +6,7 @@
 
 #include "libs/base/whole_files.hpp"
 #include "libs/os/kernel/saved_files.hpp"
+#include "libs/os/kernel/volume_past.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -74,7 +75,8 @@ void Persistence::resume_pods() {
   }
   if (pods.is_null()) return;
   pods["claims"] = nlohmann::json::array();
-  pods["at"] = index_.value("at", std::int64_t{env_.clock.wall().time_since_epoch().count()});
+  pods["at"] = index_.value("at", std::int64_t{0});
+  pods["isLab"] = options_.is_lab;
   runtime_.resume_from(std::move(pods));
 }
 
@@ -103,6 +105,7 @@ Persistence::Version Persistence::version_of(const PodRuntime& pod) {
       const Container& inside = *record.inside;
       const auto root = inside.files ? inside.files->mounts().at("/").root : nullptr;
       add(root ? hash_of_changes(*root, visited_) : 0);
+      add(inside.files && inside.files->past ? inside.files->past->files.size() : 0);
       add(static_cast<std::uint64_t>(record.attempt));
       for (const bool flag : {inside.has_ended(), inside.has_every_program, inside.is_removed}) add(flag ? 1 : 0);
       add(std::bit_width(inside.log.end()));  // the first lines of a log matter most

@@ -110,9 +110,11 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
   if (!problem.empty()) co_return terminal.fail(Status(500, "InternalError", "the cluster is stopped, but " + problem));
   if (!has_kubelets && !are_disks_closed(record))
     terminal.line("warning: kubelet-sim had crashed, so its last second of changes to files may be lost");
-  if (is_older && !record.is_kubeadm)
+  const bool loses_files = is_older && !record.is_kubeadm;
+  if (loses_files)
     terminal.line("warning: its kubelets ran an older release, which does not keep the files of nodes and volumes");
-  terminal.line("Its data is kept; kubeloop up --name " + command.name + " resumes it");
+  terminal.line(fmt::format("Its {} kept; kubeloop up --name {} resumes it", loses_files ? "objects are" : "data is",
+                            command.name));
   co_return 0;
 }
 

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "clusters/launcher/cluster_snapshot.hpp"
+#include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/options.hpp"
@@ -22,6 +23,10 @@ awaitable<int> snapshot(const Env& env, boost::asio::io_context& context, Snapsh
   const ClusterDirectory directory = *ClusterDirectory::of(command.name);
   const auto lock = DirectoryLock::acquire(directory);
   if (!lock) co_return terminal.fail(lock.error());
+  if (lab::is_attempt(command.name))
+    terminal.line("warning: a snapshot has no history, so a lab that checks its history has no grade after a restore");
+  if (const auto problem = is_restore ? "" : find_disk_problem(*record); !problem.empty())
+    terminal.line("warning: " + problem);
   const Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
   const SnapshotJob job = {env, context, directory, program_folder(), command.file, progress,
                            lab::is_attempt(command.name)};

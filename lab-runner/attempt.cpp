@@ -72,6 +72,17 @@ Result<void> write_situation(const Attempt& attempt, const Situation& situation)
   return simulator::write_database(situation.objects, directory.file("data"));
 }
 
+// Events and CertificateSigningRequests would be gone when the learner continues tomorrow. The lab's own flags win.
+void keep_expiring_objects(simulator::UpOptions& options) {
+  const auto add = [&options](const char* component, const std::string& name, const std::string& value) {
+    auto& flags = options.components[component].flags;
+    if (std::ranges::none_of(flags, [&name](const auto& flag) { return flag.first == name; }))
+      flags.emplace_back(name, value);
+  };
+  add("apiserver", "event-ttl", format_duration(kLabEventTime));
+  add("controller-manager", "controllers", "*,-csrcleaner");
+}
+
 // The nodes are Ready from the start, but logs and exec work only when their kubelets have reported.
 awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int silent_nodes) {
   auto hub = simulator::connect_to_cluster(host.env, host.context, cluster);
@@ -211,9 +222,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
   options.components["kubelet-sim"].flags.push_back({"resume", directory.file("data/containers")});
   options.components["apiserver"].flags.push_back({"etcd-compaction-interval", "24h"});  // the checks read the history
   options.components["apiserver"].flags.push_back({"call-webhook-urls", "false"});       // a lab calls no server
-  auto& hub_flags = options.components["apiserver"].flags;
-  if (std::ranges::none_of(hub_flags, [](const auto& flag) { return flag.first == "event-ttl"; }))
-    hub_flags.emplace_back("event-ttl", format_duration(kLabEventTime));
+  keep_expiring_objects(options);
   auto record = co_await simulator::start_cluster(host.env, host.context, directory, options, kQuiet);
   if (!record) co_return failure(record.error());
   record->off.clear();  // to the learner they are dead, and `kubeloop up` starts them

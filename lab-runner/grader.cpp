@@ -233,7 +233,8 @@ class Grader {
         co_return failure(410, "Expired",
                           is_kubeadm_
                               ? "the store no longer has the history since the start"
-                              : "the lab has run so long that its history is gone; `kubeloop lab reset` begins anew");
+                              : "the lab's history is gone, after a very long run or a `snapshot restore`; "
+                                "`kubeloop lab reset` begins anew");
       if (!read) co_return failure(read.error());
     }
     co_return history_problem(check, start_, std::move(changes));

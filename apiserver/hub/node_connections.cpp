@@ -24,7 +24,8 @@ awaitable<Result<http::Response>> NodeConnections::send(http::Request request) {
   if (!key_file_.empty()) request.target.insert(0, "/" + api::access_key(key_file_, options.port));
   // The port comes from an annotation, which anybody who may patch a Node can set.
   const std::string key = request.target.substr(1, request.target.find('/', 1) - 1);
-  if (!is_server_announced(options.port, key)) co_return failure(503, "ServiceUnavailable", "");
+  if (!is_server_announced(options.port, key))
+    co_return failure(503, "ServiceUnavailable", "dial tcp " + address + ": connect: connection refused");
   auto& pool = pools_[options.port];
   if (!pool) {
     auto made = http::HttpTransport::make(context_, env_.child(address), options);

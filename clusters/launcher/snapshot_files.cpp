@@ -98,7 +98,8 @@ std::vector<std::string> replaced_store_entries(const ClusterRecord& record, con
   const int saved = record.is_kubeadm ? number_in_snapshot(files, kKubeadmStoreNumber) : 1;
   const int newest = record.is_kubeadm ? kubelet_sim::newest_store_in(record.data_dir) : 1;
   std::vector<std::string> entries;
-  if (saved == 1) entries = {"head", "kubeloop.db", "kubeloop.db-wal", "repaired.db"};
+  // SQLite has a rollback journal while it creates a database, and would apply one that is left to the old database.
+  if (saved == 1) entries = {"head", "kubeloop.db", "kubeloop.db-wal", "kubeloop.db-journal", "repaired.db"};
   for (int store = std::max(2, std::min(saved, newest + 1)); store <= std::max(saved, newest); ++store)
     entries.push_back(fmt::format("stores/{}", store));
   return entries;

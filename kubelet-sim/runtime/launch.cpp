@@ -35,7 +35,8 @@ Process::Body described_program(Words line) {
   };
 }
 
-// A command that runs again may take another way, since it finds the present cluster. It must not end in the past.
+// A command that runs again may take another way, since it finds the present cluster. In a lab it must not end in
+// the past, since a restart could change the grade.
 Process::Body known_to_run(Process::Body body) {
   return [body = std::move(body)](Process& self) {
     constexpr Duration kHandoverTime = 5s, kResumeTime = 200ms;
@@ -220,7 +221,7 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
   }
   if (!behaviour.log.empty()) inside.log.append(behaviour.log + "\n", false, record.started_wall);
   Process::Body body = is_described ? described_program(line) : command_body(line);
-  if (saved) body = known_to_run(std::move(body));
+  if (saved && saved_->value("isLab", true)) body = known_to_run(std::move(body));
   auto first = inside.start(std::move(body), container.stdin_, container.tty);
   first->lag = std::max(kernel_.clock.now() - record.started_at, Duration(0));
   first->run_at(std::max(record.started_at, kernel_.clock.now()));
@@ -240,6 +241,7 @@ void Runtime::record_exit(PodRuntime& pod, ContainerRecord& record, int code) {
   const auto message = inside.files->is_used() ? inside.files->find(inside.message_path) : nullptr;
   if (message && record.message.empty()) record.message = last_bytes(message->text(), kMaxMessageBytes);
   pod.has_own_files |= inside.files->has_used_volume;
+  record.past = inside.files->past;
   inside.files = nullptr;
   const Instant now = kernel_.clock.now();
   if (record.has_exited(now)) return;  // as it was planned

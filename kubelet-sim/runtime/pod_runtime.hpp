@@ -46,6 +46,7 @@ struct ContainerRecord {
   std::string message;                  // what it wrote to its termination log, or why it could not be started
   bool falls_back_to_log = false;       // without a message, the end of its log says why it has failed
   api::ResourceRequirements resources;  // what it runs with
+  std::shared_ptr<VolumePast> past;     // that of its files, when those are gone
   std::shared_ptr<Container> inside;    // never null
   std::map<HandlerKind, std::shared_ptr<std::optional<ProbeReply>>> replies;
   bool is_stopping = false;

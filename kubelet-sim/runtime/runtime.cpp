@@ -329,6 +329,7 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
     record.reason = ended.reason;
     record.message = ended.message;
     if (launch(pod_runtime, spec, container, record, described).empty()) {
+      hide_own_changes(pod_runtime, container, record);
       Process& first = *record.inside->main();
       const Duration lived = record.exits_at - record.started_at + 1s;  // a status has only whole seconds
       first.session->ends_ago = std::max(first.lag - lived, Duration(0));
@@ -345,6 +346,7 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
     auto record = record_of(status.containerID, attempt);
     set_start(record, status.state.running->startedAt);
     if (!launch(pod_runtime, spec, container, record, described).empty()) record.set_exit(now, 128);
+    hide_own_changes(pod_runtime, container, record);
     hold_at_saved_time(pod_runtime, record);
     plan_end(record, described, now);
     records.push_back(std::move(record));

@@ -140,6 +140,7 @@ class Runtime {
                      const Behaviour& behaviour);
   void record_exit(PodRuntime& pod, ContainerRecord& record, int code);
   // snapshot.cpp
+  void hide_own_changes(const PodRuntime& pod, const api::Container& spec, ContainerRecord& record) const;
   void hold_at_saved_time(const PodRuntime& pod, ContainerRecord& record) const;
   std::optional<Variables> saved_variables(const std::string& id) const;
   // handler_runs.cpp

@@ -2,6 +2,7 @@
 #include "kubelet-sim/runtime/saved_records.hpp"
 
 #include <fmt/format.h>
+#include <ranges>
 #include <zlib.h>
 
 #include <filesystem>
@@ -116,7 +117,8 @@ Result<void> write_records(const std::string& directory, const SavedRecords& cha
   std::error_code ignored;  // writing will fail
   std::filesystem::create_directories(directory, ignored);
   Result<void> done;
-  for (const auto& [name, record] : changes) {
+  // Pods come first: one without a record would write to its volumes a second time.
+  for (const auto& [name, record] : std::views::reverse(changes)) {
     if (record.is_null() || name == kIndexRecord) continue;
     // One that is too large for the disk must not keep the others from being saved.
     if (auto written = write_file(record_path(directory, name), record_bytes(record)); !written) done = written;

@@ -7,8 +7,10 @@
 
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "libs/api/codec/format_mark.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/kernel/saved_files.hpp"
+#include "libs/os/kernel/volume_past.hpp"
 
 #include <array>
 #include <ranges>
@@ -90,6 +92,9 @@ json Runtime::saved_pod(const PodRuntime& pod) const {
     for (const auto& record : records) {
       json& one = saved["containers"][record.id] = saved_container(*record.inside);
       one["began"] = (record.started_wall + record.paused).time_since_epoch().count();
+      one["at"] = kernel_.clock.wall().time_since_epoch().count();
+      const auto& past = record.inside->files ? record.inside->files->past : record.past;
+      if (past) one["past"] = saved_past(*past);
     }
   }
   return saved;
@@ -123,12 +128,26 @@ std::optional<Variables> Runtime::saved_variables(const std::string& id) const {
   return saved_->at("containers").at(id).at("variables").get<Variables>();
 }
 
+void Runtime::hide_own_changes(const PodRuntime& pod, const api::Container& spec, ContainerRecord& record) const {
+  if (!is_saved(pod.uid)) return;
+  const json& own = api::member_of(saved_->at("containers"), record.id);
+  FileSystem& files = *record.inside->files;
+  if (own.contains("past")) files.past = restored_past(own["past"]);
+  if (!saved_->contains("at")) return;
+  for (const auto& mount : spec.volumeMounts) {
+    const std::string path = absolute_path("/", mount.mountPath);
+    if (path != "/" && files.mounts().contains(path) && !ends_with_pod(*pod.spec, mount.name))
+      mount_past(files, path, kernel_.new_disk());
+  }
+}
+
 void Runtime::hold_at_saved_time(const PodRuntime& pod, ContainerRecord& record) const {
   const auto& first = record.inside->main();
   if (!first || !is_saved(pod.uid) || !saved_->contains("at")) return;
-  const json& containers = saved_->at("containers");
-  const std::int64_t at = saved_->at("at");
-  const std::int64_t began = containers.contains(record.id) ? containers[record.id].value("began", at) : at;
+  const json& own = api::member_of(saved_->at("containers"), record.id);
+  // After a crash, the record of the pod may be newer than the index.
+  const std::int64_t at = std::max(api::number_at(*saved_, "at"), api::number_at(own, "at"));
+  const std::int64_t began = own.is_null() ? at : api::number_at(own, "began");
   const Duration age = first->lag;
   first->lag = Duration(std::max<std::int64_t>(at - began, 0));
   record.paused = kernel_.clock.wall() - first->lag - record.started_wall;

@@ -13,6 +13,7 @@
 #include "libs/base/text.hpp"
 #include "libs/os/images/contents.hpp"
 #include "libs/os/kernel/saved_files.hpp"
+#include "libs/os/kernel/volume_past.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -164,7 +165,9 @@ void Volumes::mount_again(PodRuntime& pod, const api::Container& spec, const Con
     auto root = volume->nfs ? exported(*volume->nfs) : volume_root(pod, *volume, kernel_.clock.now());
     const std::string part = mount.subPath + with_variables(mount.subPathExpr, inside.variables.unpacked());
     const auto& before = inside.files->mounts().at(path);
-    inside.files->mount(path, part_of(root, part, File::Kind::kFolder), before.is_read_only, before.is_in_memory);
+    root = part_of(root, part, File::Kind::kFolder);
+    leave_past(*before.root, *root);
+    inside.files->mount(path, root, before.is_read_only, before.is_in_memory);
   }
 }
 

@@ -45,7 +45,7 @@ class Volumes {
   // the container has ended.
   std::shared_ptr<FileSystem> file_system(PodRuntime& pod, const api::Container& spec, const Container& inside,
                                           const Variables& variables);
-  // Looks up the mounted directories again, after commands that ran a second time may have replaced them.
+  // Looks up the mounted directories again, when the commands of a resumed container have caught up.
   void mount_again(PodRuntime& pod, const api::Container& spec, const Container& inside);
   // The root folder of a node, in which hostPath volumes lie.
   FilePointer machine(const std::string& node);

@@ -2,6 +2,7 @@
 import json
 import shutil
 import socket
+import time
 import unittest
 
 from sandbox import BOX, CLAIM, DEFAULT, IN_BOX, TESTS, Fault, Sandbox, content_after, free_port, wait_until
@@ -74,6 +75,18 @@ class Files(Case):
             box.on_node(f"{IN_BOX} touch /claim/{day}")
             self.restart()
         self.assertEqual(box.on_node(f"{IN_BOX} ls /claim").split(), ["monday", "tuesday"])
+
+    def test_a_crash_between_the_record_of_a_pod_and_the_index(self):
+        self.box.create_box_cluster()
+        self.box.write_everywhere("monday")
+        self.box.kubeloop("stop")
+        index = (self.box.data / "disks/index").read_bytes()
+        time.sleep(3)  # the pause is longer than the pod has run
+        self.box.kubeloop("up")
+        self.box.kubeloop("stop")
+        (self.box.data / "disks/index").write_bytes(index)
+        self.box.kubeloop("up")
+        self.assertEqual(self.box.content(), content_after("monday"))
 
     def test_a_node_that_was_left_broken_can_be_fixed(self):
         self.box.kubeloop("up", "--port", free_port())
@@ -187,6 +200,27 @@ class Snapshots(Case):
         self.assert_watch_expires(revision)
         self.assertIn(b"tuesday", (self.box.data / "before-restore.2/kubeloop.db").read_bytes())
 
+    def test_a_restore_that_is_killed_while_sqlite_has_a_rollback_journal(self):
+        box = self.box
+        box.create_box_cluster()
+        box.kubeloop("snapshot", "save", "file")
+        box.write_everywhere("monday")
+        box.kubeloop("stop")
+        box.remember()
+        hits = 0
+        for step in range(1, 60):
+            box.go_back()
+            box.arm(Fault.KILL_PROCESS, step)
+            box.attempt("snapshot", "restore", "file")
+            box.disarm()
+            if (box.data / "kubeloop.db-journal").exists():
+                hits += 1
+                box.kubeloop("up")
+                self.assertEqual(box.content(), content_after("monday"))
+            elif hits:
+                break
+        self.assertGreater(hits, 0)
+
     @unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
     def test_etcd_also_over_a_damaged_member(self):
         self.restore_running("--store=etcd")
@@ -254,10 +288,17 @@ class Labs(Case):
 
     def test_lint_finds_a_grade_that_a_reboot_changes(self):
         lab = self.use_test_lab()
-        (lab / "nodes/node-1.sh").write_text("touch /root/task; nohup sleep 9999 >/dev/null 2>&1 &\n")
+        (lab / "nodes/node-1.sh").write_text("touch /root/task; (sleep 9999; true) >/dev/null 2>&1 &\n")
         (lab / "checks.yaml").write_text(json.dumps({"checks": [
             {"name": "Nothing sleeps", "say": "It sleeps.", "onNode": {"node": "node-1", "run": "! pgrep sleep"}}]}))
         self.assert_fails(f"lab lint {lab}", 'a reboot before the solution changes the grade: "Nothing sleeps"')
+
+    def test_events_and_csrs_do_not_expire_overnight(self):
+        self.use_test_lab()
+        self.box.kubeloop("lab", "start", LAB)
+        daemons = self.box.read(f"state/lab-{LAB}/cluster.json")["daemons"]
+        self.assertRegex(" ".join(daemons["apiserver"]["argv"]), "--event-ttl=720h")
+        self.assertIn("--controllers=*,-csrcleaner", daemons["controller-manager"]["argv"])
 
     def test_a_component_that_the_setup_has_killed_stays_dead_until_up(self):
         name = "--name=lab-nothing-new-starts"

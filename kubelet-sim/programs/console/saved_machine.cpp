@@ -5,6 +5,7 @@
 #include "kubelet-sim/programs/console/machine.hpp"
 #include "kubelet-sim/programs/console/other_units.hpp"
 #include "libs/os/kernel/saved_files.hpp"
+#include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -25,6 +26,35 @@ std::uint64_t with_service(std::uint64_t sum, const SystemService& service) {
   return mixed_hash(sum, static_cast<std::uint64_t>(service.state));
 }
 
+// Those that somebody has started with `&` in a shell that has ended since.
+std::vector<const Process*> background_processes(const Machine& machine) {
+  std::vector<const Process*> found;
+  const auto& all = machine.system->processes->by_id;
+  for (const auto& [id, process] : all) {
+    const auto is_its_service = [&session = process->session](const auto& one) {
+      return one.second.process && one.second.process->session == session;
+    };
+    const bool is_orphan = process->parent == 1 || (process->parent > 1 && !all.contains(process->parent));
+    if (is_orphan && process->started_as && &process->container() == machine.system.get() &&
+        std::ranges::none_of(machine.other_services, is_its_service)) {
+      found.push_back(process.get());
+    }
+  }
+  return found;
+}
+
+void start_in_background(Container& system, const Words& started_as) {
+  const auto process = system.spawn([started_as](Process& self) {
+    Shell shell(self, "sh");
+    shell.scope().folder = started_as.at(0);
+    return shell.exec(Words(started_as.begin() + 1, started_as.end()));
+  });
+  if (!process) return;
+  const auto nowhere = std::make_shared<Stream>();
+  process->streams = {nowhere, nowhere, nowhere};
+  process->parent = 1;
+}
+
 WallTime saved_time(const nlohmann::json& nanoseconds) {
   return WallTime(Duration(nanoseconds.get<std::int64_t>()));
 }
@@ -39,6 +69,8 @@ std::uint64_t Machine::hash_of_state(bool with_services, std::size_t& visited) c
   if (!copied_manifests_.empty()) sum = mixed_hash(sum, copied_manifests_.size());
   if (sum != 0) sum = mixed_hash(sum, runtime.images(node.name).size());
   if (!with_services) return sum;
+  for (const Process* process : background_processes(*this))
+    sum = mixed_hash(sum, static_cast<std::uint64_t>(process->id()));
   for (const auto& service : services) sum = with_service(sum, service);
   for (const auto& [name, service] : other_services) sum = with_service(sum, service);
   return sum;
@@ -54,6 +86,7 @@ nlohmann::json Machine::saved(bool with_services) const {
   if (!with_services) return out;
   for (const auto& service : services) out["services"].push_back(saved_service(service));
   for (const auto& [name, service] : other_services) out["services"].push_back(saved_service(service));
+  for (const Process* process : background_processes(*this)) out["background"].push_back(*process->started_as);
   out["kubeletSetup"] = setup_;
   out["kubeletPackage"] = kubelet_package_;
   for (const auto& [number, at, service, writer, text, is_error] : journal)
@@ -97,6 +130,8 @@ void Machine::resume_services(const nlohmann::json& saved) {
     service.since = saved_time(one.at("since"));
     service.exit_status = one.at("exitStatus");
   }
+  for (const auto& started_as : saved.value("background", std::vector<Words>()))
+    start_in_background(*system, started_as);
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -15,6 +15,7 @@ FileResult<void> add_name(Shell& shell, const FilePointer& file, const std::stri
   if (!entry->folder->allows(shell.container().credentials, File::kWrite)) return std::unexpected(kDenied);
   constexpr long kMaxNames = 32;  // they take no room of the disk
   if (file.use_count() > kMaxNames) return std::unexpected("Too many links");
+  shell.process().files->note_change(*entry);
   entry->folder->entries()[std::string(base_name(entry->path))] = file;
   entry->folder->changed.notify();
   return {};

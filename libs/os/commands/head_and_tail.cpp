@@ -106,7 +106,13 @@ void follow_files(Shell& shell, std::vector<FollowedFile> all, bool by_name, Fil
     for (const auto& one : all) {
       if (one.file) one.file->changed.add(process.shared_from_this());
     }
+    const bool was_held = process.session->is_held;
     process.wait(by_name ? process.now() + 1s : Instant::max());
+    if (!was_held || process.session->is_held) continue;
+    // The container has been resumed, and its saved log has what is in the files.
+    for (auto& one : all) {
+      if (const auto found = shell.find_file(one.path)) one = {one.path, found, found->text().size()};
+    }
   }
 }
 

@@ -179,6 +179,8 @@ FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool fo
     entry.path = std::move(target);
     at = 1;
   }
+  // What is changed before a directory is filled would count as original (saved_files.hpp).
+  if (entry.file && entry.file->fill && entry.file->original != 0) entry.file->entries();
   if (entry.path.starts_with("/dev/")) entry.is_read_only = false;
   return entry;
 }
@@ -203,6 +205,7 @@ FileResult<FilePointer> FileSystem::create(std::string_view path, File::Kind kin
   if (kind != File::Kind::kRegular && find(path, false)) return std::unexpected(kFileExists);
   auto entry = writable(path, who);
   if (!entry) return std::unexpected(entry.error());
+  note_change(*entry);
   if (entry->file) return entry->file;
   File& folder = *entry->folder;
   auto file = std::make_shared<File>(kind, folder.disk(), now);
@@ -223,6 +226,7 @@ FileResult<void> FileSystem::remove(std::string_view path, const Credentials& wh
     return std::unexpected("Device or resource busy");
   }
   if (!entry->folder->allows(who, File::kWrite)) return std::unexpected(kDenied);
+  note_change(*entry);
   entry->folder->entries().erase(std::string(base_name(entry->path)));
   entry->folder->changed.notify();
   return {};

@@ -21,6 +21,7 @@ class Shell;
 struct PipeBuffer;
 struct File;
 class FileSystem;
+struct VolumePast;
 using FilePointer = std::shared_ptr<File>;
 
 // Errors, in the words of the C library.
@@ -82,6 +83,7 @@ struct File {
   std::function<void(File&)> fill, refresh;
   std::function<void(File&, Process&)> load;
   std::function<int(Shell&, const std::vector<std::string>& line)> run;  // of a kProgram that only nodes have
+  FilePointer successor;                                                 // open streams go on there (volume_past.hpp)
   std::weak_ptr<PipeBuffer> pipe;                                        // of a kFifo
   std::weak_ptr<FileSystem> other_root;                                  // a kLink leads there, as /proc/PID/root does
 
@@ -138,6 +140,11 @@ class FileSystem {
   // Removes a file, or a folder with all that it contains.
   FileResult<void> remove(std::string_view path, const Credentials& who);
 
+  // Call it before the entry is created, written or removed (volume_past.hpp).
+  void note_change(const Entry& entry);
+
+  std::shared_ptr<VolumePast> past;  // null until the container's own command changes a volume
+  bool is_own_command = false;       // the process that runs now descends from the first one of its container
   bool has_used_volume = false;  // a path has led into a writable volume
   std::int64_t unpaid_names = 0;  // in the paths that were followed; the next process that works pays for them
 

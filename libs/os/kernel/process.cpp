@@ -70,6 +70,7 @@ void Process::run_now() {
     }
     ++fibers;
   }
+  if (files) files->is_own_command = container_.main() && container_.main()->session == session;
   is_on_cpu_ = true;
   fiber_->resume();
   is_on_cpu_ = false;

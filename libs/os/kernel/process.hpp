@@ -83,6 +83,8 @@ class Process final : public Waiter, public std::enable_shared_from_this<Process
 
   Words line;  // as `ps` shows it; empty: hidden
   int parent = 0;
+  // On a node: its working directory, and then the first command line that it has run. Null for a subshell.
+  std::unique_ptr<Words> started_as;
   Streams streams;
   std::shared_ptr<FileSystem> files;
   std::shared_ptr<Session> session;

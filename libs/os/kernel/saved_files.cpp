@@ -25,7 +25,7 @@ bool is_saved_at(const File& file, TreePlace place) {
 
 // Of its attributes, its text and the names of its entries.
 std::uint64_t own_hash(File& file) {
-  std::uint64_t sum = mixed_hash(file.version(), file.size());
+  std::uint64_t sum = mixed_hash(mixed_hash(0, file.version()), file.size());
   for (const std::int64_t part : {std::int64_t{file.mode}, static_cast<std::int64_t>(file.kind), file.user, file.group,
                                   std::int64_t{file.modified.time_since_epoch().count()}}) {
     sum = mixed_hash(sum, static_cast<std::uint64_t>(part));

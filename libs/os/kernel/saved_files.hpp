@@ -10,6 +10,7 @@ namespace kubeloop::kubelet_sim {
 // Declares that the tree is now as each new one of its kind is. That includes what `fill` adds later.
 void mark_original(File& root);
 
+// `sum` must be a constant or a hash: two small numbers could cancel each other.
 inline std::uint64_t mixed_hash(std::uint64_t sum, std::uint64_t part) {
   sum = (sum ^ part) * 0x9e3779b97f4a7c15U;
   return (sum ^ sum >> 32U) + 1;

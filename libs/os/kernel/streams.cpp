@@ -67,11 +67,13 @@ class FileStream final : public Stream {
  public:
   FileStream(FilePointer file, std::size_t offset) : file_(std::move(file)), offset_(offset) {}
   Written put(std::string_view bytes, WallTime now) override {
+    if (file_->successor) file_ = file_->successor;
     return file_->append(bytes, now) ? Written::kOk : Written::kNoSpace;
   }
 
  private:
   std::optional<std::string> next_piece() override {
+    if (file_->successor) file_ = file_->successor;
     std::string piece = file_->text().substr(std::min(offset_, file_->text().size()), kPipeBytes);
     offset_ += piece.size();
     return piece;

@@ -106,6 +106,10 @@ int Shell::exec(const Words& line) {
   }
   if (is_too_long_for_linux(line)) return fail(fmt::format("{}{}: Argument list too long", error_prefix(), name), 126);
   process_->line = shortened_for_ps(line);
+  if (container().is_machine && !process_->started_as) {
+    process_->started_as = std::make_unique<Words>(line);
+    process_->started_as->insert(process_->started_as->begin(), scope_.folder);
+  }
   process_->handled.reset();
   process_->pending.reset();
   scope_.traps.clear();
