@@ -77,6 +77,15 @@ std::string why_not_writable(const std::string& path) {
   return access((folder / ".").c_str(), W_OK) == 0 ? "" : std::strerror(errno);
 }
 
+Result<void> write_report_file(const std::string& format, const std::string& path, const std::string& text) {
+  if (is_special(path)) {
+    if (std::ofstream(path, std::ios::binary) << text << std::flush) return {};
+    return cannot_write(format, path, "the write failed");
+  }
+  const auto written = write_file(path, text, 0644);
+  return written ? written : cannot_write(format, path, written.error().message);
+}
+
 }  // namespace
 
 Result<ReportFiles> ReportFiles::parse(const std::vector<std::string>& wanted, bool prints_json) {
@@ -114,15 +123,8 @@ Result<void> ReportFiles::write(const std::vector<RunReport>& reports) const {
   if (prints_json_) fmt::print("{}", to_json_text(reports));
   Result<void> outcome;
   for (const auto& file : files_) {
-    std::string text = find_format(file.format)->text(reports, file.path);
-    if (is_special(file.path)) {
-      std::ofstream out(file.path, std::ios::binary);
-      out << text << std::flush;
-      if (!out && outcome) outcome = cannot_write(file.format, file.path, "the write failed");
-      continue;
-    }
-    auto written = write_file(file.path, text, 0644);
-    if (!written && outcome) outcome = cannot_write(file.format, file.path, written.error().message);
+    auto written = write_report_file(file.format, file.path, find_format(file.format)->text(reports, file.path));
+    if (outcome) outcome = std::move(written);
   }
   return outcome;
 }
@@ -131,6 +133,18 @@ Detail ReportFiles::detail() const {
   Detail detail = has_text_ || prints_json_ ? Detail::kStory : Detail::kSteps;
   for (const auto& file : files_) detail = std::max(detail, find_format(file.format)->detail);
   return detail;
+}
+
+Result<void> ReportFiles::write_junit(const std::string& text) const {
+  Result<void> outcome;
+  for (const auto& file : files_) {
+    if (outcome && file.format == "junit") outcome = write_report_file(file.format, file.path, text);
+  }
+  return outcome;
+}
+
+bool ReportFiles::has_other_than_junit() const {
+  return std::ranges::any_of(files_, [](const File& file) { return file.format != "junit"; });
 }
 
 }  // namespace kubeloop::cli

@@ -104,9 +104,10 @@ std::string measurements(const RunReport& report) {
 
 // "12 passed, 1 failed: NAME"
 std::string summary(const std::vector<RunReport>& reports) {
-  std::size_t passed = 0;
+  std::size_t passed = 0, skipped = 0;
   std::string failed;
   for (const auto& report : reports) {
+    skipped += report.skipped().size();
     if (report.verdict == Verdict::kPassed) {
       ++passed;
     } else {
@@ -115,6 +116,7 @@ std::string summary(const std::vector<RunReport>& reports) {
   }
   std::string text = fmt::format("{} passed", passed);
   if (!failed.empty()) text += fmt::format(", {} failed: {}", reports.size() - passed, failed);
+  if (skipped > 0) text += fmt::format("; steps and checks skipped under faults: {}", skipped);
   return text;
 }
 

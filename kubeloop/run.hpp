@@ -44,9 +44,10 @@ class ReportFiles {
   Result<void> check() const;
   // Writes all files, even if one of them fails, and returns the first failure.
   Result<void> write(const std::vector<simulator::RunReport>& reports) const;
+  Result<void> write_junit(const std::string& text) const;
 
   bool has_text() const { return has_text_; }
-  bool has_files() const { return !files_.empty(); }
+  bool has_other_than_junit() const;
   // The most detail that one of the reports needs.
   simulator::Detail detail() const;
 

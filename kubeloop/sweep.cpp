@@ -11,6 +11,7 @@
 
 #include "kubeloop/long_work.hpp"
 #include "scenario-runner/sweep/sweep.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -110,17 +111,44 @@ nlohmann::ordered_json sweep_json(const RunCommand& command, const std::vector<S
                         {"causes", failure.causes},
                         {"command", command_repeating_failure(command, run, failure)}});
   }
+  auto skipped = nlohmann::ordered_json::array();
+  for (const auto& [what, count] : result.skipped)
+    skipped.push_back({{"scenario", runs[what.first].scenario.name}, {"name", what.second}, {"runs", count}});
   return {
       {"runs", result.runs},     {"passed", result.runs - result.failures.size()}, {"failed", result.failures.size()},
-      {"faults", result.faults}, {"interrupted", Interruption::is_requested()},    {"failures", failures}};
+      {"faults", result.faults}, {"interrupted", Interruption::is_requested()},    {"failures", failures},
+      {"skipped", skipped}};
+}
+
+// A test case for each seed, and a skipped one for each step or check that was left out.
+std::string sweep_junit(const RunCommand& command, const std::vector<SelectedRun>& runs, const SweepResult& result) {
+  std::vector<std::pair<std::string, std::vector<JunitCase>>> suites;
+  for (const auto& run : runs) suites.push_back({run.scenario.name, {}});
+  for (const auto& failure : result.failures) {
+    const std::string again = command_repeating_failure(command, runs[failure.scenario], failure);
+    suites[failure.scenario].second.push_back({.name = fmt::format("seed {}", failure.seed),
+                                               .verdict = failure.verdict,
+                                               .message = failure.message + "\nto run it again: " + again});
+  }
+  for (const auto& [scenario, seed] : result.passes) suites[scenario].second.push_back({fmt::format("seed {}", seed)});
+  for (const auto& [what, count] : result.skipped)
+    suites[what.first].second.push_back({.name = what.second, .message = "skipped under faults", .is_skipped = true});
+  if (Interruption::is_requested())
+    suites.push_back({"the sweep", {{.name = "all seeds", .verdict = Verdict::kError, .message = "interrupted"}}});
+  return suites_to_junit(suites);
 }
 
 void print_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, const SweepResult& result) {
   for (const auto& group : grouped(result.failures)) print_group(command, runs, group);
+  for (const auto& [what, count] : result.skipped)
+    print_text(fmt::format("SKIP {}, {}: not judged under faults\n", runs[what.first].scenario.name, what.second));
+  const auto count = result.skipped.size();
+  const std::string skipped =
+      count == 0 ? "" : fmt::format("; {} {} skipped", count, count == 1 ? "step or check" : "steps or checks");
   double hours = static_cast<double>(result.virtual_time.count()) / 3.6e12;
-  fmt::print("{} runs: {} passed, {} failed; {:.1f} virtual hours, {} faults, {} turns, {:.0f} s of CPU\n", result.runs,
-             result.runs - result.failures.size(), result.failures.size(), hours, result.faults, result.loop_steps,
-             cpu_seconds_of_workers());
+  fmt::print("{} runs: {} passed, {} failed{}; {:.1f} virtual hours, {} faults, {} turns, {:.0f} s of CPU\n",
+             result.runs, result.passes.size(), result.failures.size(), skipped, hours, result.faults,
+             result.loop_steps, cpu_seconds_of_workers());
 }
 
 }  // namespace
@@ -141,8 +169,8 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   std::optional<Interruption> interruption(std::in_place);
   options.has_quit = Interruption::is_requested;
   std::signal(SIGPIPE, SIG_IGN);
-  if (reports.has_files())
-    terminal.line("note: --seeds writes no --report files; -o json prints its result for programs");
+  if (reports.has_other_than_junit())
+    terminal.line("note: --seeds writes only --report junit=FILE; -o json prints its result for programs");
   terminal.begin(fmt::format("{} {} with {} seeds each{}{}", scenarios.size(),
                              scenarios.size() == 1 ? "scenario" : "scenarios", options.seeds,
                              options.draws_faults ? ", with faults" : "", options.shuffles ? ", shuffled" : ""));
@@ -160,6 +188,8 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   } else {
     print_sweep(command, runs, *result);
   }
+  const auto written = reports.write_junit(sweep_junit(command, runs, *result));
+  if (!written) terminal.error(written.error().message);
   if (Interruption::is_requested()) {
     terminal.line(fmt::format("interrupted after {} of {} runs", result->runs, options.seeds * scenarios.size()));
     return kInterrupted;
@@ -172,7 +202,7 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
     auto shrunk = shrink_failure(command, run, one, failed, terminal);
     if (!shrunk) terminal.error(shrunk.error().message);
   }
-  return static_cast<int>(result->verdict());
+  return static_cast<int>(written ? result->verdict() : worse(result->verdict(), Verdict::kError));
 }
 
 }  // namespace kubeloop::cli

@@ -8,6 +8,7 @@ metadata:
   description: A user is refused until a role is bound to her, and its rule names the right API group.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster: {nodes: 1}
   steps:

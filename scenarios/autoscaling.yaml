@@ -6,6 +6,7 @@ metadata:
   description: An autoscaler adds pods for a busy CPU and for a long queue, and removes them when the load is gone.
   labels: {suite: controllers}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -8,6 +8,7 @@ metadata:
   description: A rollout to an image that cannot be pulled gets stuck, times out, and is undone.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

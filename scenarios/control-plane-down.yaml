@@ -8,6 +8,7 @@ metadata:
   description: While the scheduler is down, new pods stay Pending without an event. A new scheduler must wait for the old one's lease.
   labels: {suite: control-plane}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

@@ -8,6 +8,7 @@ metadata:
   description: A container crashes twice, is restarted with backoff, and keeps running after its third start.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster:

@@ -7,6 +7,7 @@ metadata:
   description: A Job runs every minute; old ones are deleted; after a pause, only the last missed time is made up for.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

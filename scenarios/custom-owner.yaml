@@ -8,6 +8,7 @@ metadata:
   description: Custom objects own a Deployment and ConfigMaps, which go with their owner or with its definition.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 2}

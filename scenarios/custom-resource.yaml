@@ -7,6 +7,7 @@ metadata:
   description: A definition adds the kind Backup. The API server accepts one Backup, and refuses others with the reason.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 1}

@@ -7,6 +7,7 @@ metadata:
   description: An agent runs on each node, is updated in both ways, and leaves the nodes that it no longer selects.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster: {nodes: 3}
   steps:
@@ -21,11 +22,11 @@ spec:
           spec: {containers: [{name: main, image: "nginx:1.26"}]}
   - wait: {object: daemonset/agent, matches: {status: {numberAvailable: 3}}, within: 60s}
   - patch: {object: daemonset/agent, with: {spec: {template: {spec: {containers: [{name: main, image: "nginx:1.27"}]}}}}}
-  - wait: {object: daemonset/agent, matches: {status: {observedGeneration: 2, updatedNumberScheduled: 3, numberAvailable: 3}}, within: 90s}
+  - wait: {object: daemonset/agent, rolledOut: true, matches: {status: {numberAvailable: 3}}, within: 90s}
   - patch: {object: daemonset/agent, with: {spec: {updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}}}
   - wait: {object: daemonset/agent, matches: {status: {observedGeneration: 3}}, within: 30s}
   - patch: {object: daemonset/agent, with: {spec: {template: {spec: {containers: [{name: main, image: "nginx:1.26"}]}}}}}
-  - wait: {object: daemonset/agent, matches: {status: {observedGeneration: 4, updatedNumberScheduled: 3, numberAvailable: 3}}, within: 90s}
+  - wait: {object: daemonset/agent, rolledOut: true, matches: {status: {numberAvailable: 3}}, within: 90s}
   - wait: {placement: {selector: app=agent, differentNodes: true}, within: 30s}
   - patch: {object: daemonset/agent, with: {spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: node-2}}}}}}
   - wait: {object: daemonset/agent, matches: {status: {desiredNumberScheduled: 1, updatedNumberScheduled: 1, numberMisscheduled: 0}}, within: 60s}

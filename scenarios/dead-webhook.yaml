@@ -9,6 +9,7 @@ metadata:
   description: A webhook without pods blocks a rollout, which goes on as soon as the webhook answers again.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster: {nodes: 2}
   steps:

@@ -8,6 +8,7 @@ metadata:
   description: A Deployment starts, is updated to a new image without downtime, and is scaled.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

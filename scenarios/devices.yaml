@@ -7,6 +7,7 @@ metadata:
   description: Pods claim GPUs by their attributes, and one waits until a GPU is free.
   labels: {suite: scheduling}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster:

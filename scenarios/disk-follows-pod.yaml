@@ -6,6 +6,7 @@ metadata:
   description: A ReadWriteOnce disk is attached to one node at a time, so a pod on another node must wait for it.
   labels: {suite: controllers}
 spec:
+  applyMode: kubectl
   times: [virtual]
   templates:
     user:

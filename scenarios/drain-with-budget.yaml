@@ -8,6 +8,7 @@ metadata:
   description: A node is drained under a budget that allows one pod at a time, and under one that allows none.
   labels: {suite: nodes}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

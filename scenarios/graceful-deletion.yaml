@@ -7,6 +7,7 @@ metadata:
   description: The containers of a deleted pod receive SIGTERM and stop; only then is the pod object removed.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

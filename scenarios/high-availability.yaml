@@ -8,6 +8,7 @@ metadata:
   description: An API server and a member of etcd die, and all goes on. Without a quorum nothing moves, until it is back.
   labels: {suite: control-plane}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 2, etcdMembers: 3, apiservers: 3}

@@ -7,6 +7,7 @@ metadata:
   description: A Job with three completions, two at a time, and another Job that fails.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

@@ -8,6 +8,7 @@ metadata:
   description: A namespace is deleted with everything in it, and waits for an object that has a finalizer.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

@@ -8,6 +8,7 @@ metadata:
   description: A NetworkPolicy shuts a client out until it has the right label.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster: {nodes: 1}
   steps:

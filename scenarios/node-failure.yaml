@@ -7,6 +7,7 @@ metadata:
   description: A node stops and is marked unreachable, and its pod is evicted. Then the node starts again.
   labels: {suite: nodes}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster:

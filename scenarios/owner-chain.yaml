@@ -8,6 +8,7 @@ metadata:
   description: "Three ways to delete an owner: orphan (what it owned stays and is adopted later), foreground and background."
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

@@ -6,6 +6,7 @@ metadata:
   description: Claims get their volumes, keep their data from pod to pod, grow, and give the volumes back.
   labels: {suite: controllers}
 spec:
+  applyMode: kubectl
   times: [virtual]
   templates:
     visitor:

@@ -7,6 +7,7 @@ metadata:
   description: A pod is created, scheduled to a node, and started until it is ready.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster:

@@ -7,6 +7,7 @@ metadata:
   description: A pod fits on no node, and the scheduler says why. Then a node is added, and the pod runs.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

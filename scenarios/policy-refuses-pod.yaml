@@ -8,6 +8,7 @@ metadata:
   description: A policy refuses a pod whose image has the tag latest, and admits one with a version.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster: {nodes: 1}
   steps:

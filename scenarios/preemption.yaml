@@ -8,6 +8,7 @@ metadata:
   description: The cluster is full, and a pod of higher priority takes the place of another one.
   labels: {suite: scheduling}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

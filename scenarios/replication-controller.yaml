@@ -7,6 +7,7 @@ metadata:
   description: A ReplicationController adopts a pod, replaces it, and is scaled down.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   times: [virtual, real]
   cluster: {nodes: 2}
   steps:

@@ -7,6 +7,7 @@ metadata:
   description: The endpoints of a Service list the pods that it selects and whether they are ready; a wrong selector finds none.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster: {nodes: 3}

@@ -8,6 +8,7 @@ metadata:
   description: A mutating webhook adds a sidecar to the pods of a labelled namespace, and leaves the others alone.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster:
     nodes: 2

@@ -8,6 +8,7 @@ metadata:
   description: A sidecar shows the log file of an application that prints nothing.
   labels: {suite: flow}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster: {nodes: 1}
   steps:

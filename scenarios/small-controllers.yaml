@@ -6,6 +6,7 @@ metadata:
   description: Controllers hand out addresses, tokens, signatures and certificates, and put roles together.
   labels: {suite: controllers}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

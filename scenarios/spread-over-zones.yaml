@@ -8,6 +8,7 @@ metadata:
   description: A spread constraint and an anti-affinity together keep a replica Pending beside an empty node.
   labels: {suite: scheduling}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster:

@@ -7,6 +7,7 @@ metadata:
   description: Three members start in order, are updated behind a partition, and are scaled down.
   labels: {suite: workloads}
 spec:
+  applyMode: kubectl
   times: [real, virtual]
   cluster: {nodes: 3}
   steps:

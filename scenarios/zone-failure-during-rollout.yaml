@@ -8,6 +8,7 @@ metadata:
   description: All nodes of one of three zones stop in the middle of a rollout, which still completes.
   labels: {suite: nodes}
 spec:
+  applyMode: kubectl
   seed: 1
   times: [real, virtual]
   cluster:

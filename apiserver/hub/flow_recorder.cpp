@@ -6,6 +6,8 @@
 #include <ranges>
 
 #include "apiserver/storage/flow_object.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/base/utf8.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -26,14 +28,16 @@ bool is_named_by(const RequestInfo& info, const Header& header) {
   return info.namespace_ == header.namespace_ || info.resource == "namespaces";
 }
 
-std::shared_ptr<const std::string> access_data(const RequestContext& ctx, int code) {
+std::shared_ptr<const std::string> access_data(const RequestContext& ctx, int code, std::string_view refusal) {
   constexpr std::size_t kMaxBytes = 512, kPunctuation = 24, kMaxGroups = 32;
   const auto user = std::string_view(ctx.user.name).substr(0, kMaxBytes);
   const auto rule = std::string_view(ctx.rule).substr(0, kMaxBytes);
   auto data = std::make_shared<std::string>();
   data->reserve(user.size() + rule.size() + kPunctuation);
-  append_flow_text(*data, R"({"rule":)", rule);
+  append_flow_text(*data, R"(,"rule":)", rule);
   append_flow_text(*data, R"(,"user":)", user);
+  append_flow_text(*data, R"(,"message":)", refusal);
+  data->front() = '{';
   if (code == 403) {
     data->append(R"(,"groups":[)");
     for (const auto& group : ctx.user.groups | std::views::take(kMaxGroups))
@@ -54,7 +58,7 @@ void FlowRecorder::record_arrival(const RequestContext& ctx) {
   add(std::move(event));
 }
 
-void FlowRecorder::record_response(const RequestContext& ctx, int code) {
+void FlowRecorder::record_response(const RequestContext& ctx, int code, std::string_view refusal) {
   if (!is_recorded(ctx)) return;
   FlowEvent event;
   event.kind = FlowKind::kStage;
@@ -62,7 +66,7 @@ void FlowRecorder::record_response(const RequestContext& ctx, int code) {
   event.stage = "response";
   event.duration_us = microseconds(clock_.now() - ctx.started + ctx.configured_costs);
   event.code = code;
-  if (!ctx.rule.empty()) event.data = access_data(ctx, code);
+  if (!ctx.rule.empty() || !refusal.empty()) event.data = access_data(ctx, code, refusal);
   add(std::move(event));
 }
 
@@ -136,6 +140,21 @@ WriteInProgress::WriteInProgress(FlowRecorder& recorder, const RequestContext& c
   }
   recorder_.writes_.push_back(std::move(origin));
   at_ = std::prev(recorder_.writes_.end());
+}
+
+std::string refusal_message(const RequestContext& ctx, const http::Response& response) {
+  constexpr std::size_t kMaxMessageBytes = 1024, kMaxStatusBytes = 64 << 10;
+  // Reads that find nothing are frequent, and no story tells them.
+  if (response.code < 400 || (response.code == 404 && ctx.request.method == "GET") || !is_recorded(ctx)) return "";
+  if (ctx.info.subresource == "proxy") return "";  // the body is that of a pod
+  const std::string body = response.text();
+  const auto status = nlohmann::json::parse(body.size() <= kMaxStatusBytes ? body : "", nullptr, false);
+  std::string message = api::text_at(status, "message");
+  if (ctx.info.resource == "secrets" && api::text_at(status, "reason") != "Forbidden") return "";  // it may quote data
+  for (const auto& cause : api::member_of(api::member_of(status, "details"), "causes")) {
+    if (api::text_at(cause, "reason") == "DisruptionBudget") message += " " + api::text_at(cause, "message");
+  }
+  return message.size() <= kMaxMessageBytes ? message : std::string(utf8_prefix(message, kMaxMessageBytes)) + "...";
 }
 
 }  // namespace kubeloop::apiserver

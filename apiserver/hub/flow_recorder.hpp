@@ -26,7 +26,8 @@ class FlowRecorder {
   // Adds any event, with the current time. Returns its number.
   std::uint64_t add(FlowEvent&& event) { return log_.add(clock_.wall(), std::move(event)); }
   void record_arrival(const RequestContext& ctx);
-  void record_response(const RequestContext& ctx, int code);
+  // `refusal` is what refusal_message() has returned.
+  void record_response(const RequestContext& ctx, int code, std::string_view refusal);
   // Records a change that the store has committed, with the request that made it, if that write is still in progress.
   void record_commit(const Change& change);
 
@@ -83,5 +84,8 @@ class WriteInProgress {
   FlowRecorder& recorder_;
   std::list<FlowRecorder::Origin>::iterator at_;
 };
+
+// The message of the Status in a response that is still JSON, with the PDB that is its cause; "" for a success.
+std::string refusal_message(const RequestContext& ctx, const http::Response& response);
 
 }  // namespace kubeloop::apiserver

@@ -46,7 +46,7 @@ using FlowRequestPtr = std::shared_ptr<const FlowRequest>;
 // Its line of JSON is {"seq":N,"time":"...","kind":K,...}; empty fields are left out. The fields of each kind:
 //   request   id, actor, verb, object, cause; recorded on arrival
 //   stage     id, actor, object, stage, duration_us, code; the last stage, "response", covers the whole request
-//             and has data {"rule","user"}: what allowed or refused it, and for whom
+//             and has data {"rule","user","message"}: what authorized it or not, for whom, and why it has failed
 //   commit    id, actor, verb, object, revision, previous, cause; recorded before any delivery of that revision
 //   delivery  id, actor (the watcher), object, revision
 //   note      actor, cause, data (as posted)

@@ -153,11 +153,11 @@ struct InFlight {
   }
 };
 
-void finish(HubState& hub, const RequestContext& ctx, http::Response& response) {
+void finish(HubState& hub, const RequestContext& ctx, http::Response& response, std::string_view why_refused) {
   add_headers(ctx, response);
   ctx.ticket->add_headers(response);
   hub.metrics->count_request(ctx, response.code, hub.env.clock.now() - ctx.started);
-  hub.flow.record_response(ctx, response.code);
+  hub.flow.record_response(ctx, response.code, why_refused);
 }
 
 // Uses only filters that leave no trace, because the request will pass all of them later.
@@ -186,9 +186,10 @@ std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Reque
   auto refusal = run_filters(hub, ctx, next).refusal;
   if (!refusal) return refusal;
   audit_answer(hub->options.auditor, *ctx, *refusal);
+  const std::string why_refused = refusal_message(*ctx, *refusal);
   refusal = in_wanted_format_now(*ctx, std::move(*refusal));
   audit_delivery(ctx, *refusal);
-  finish(*hub, *ctx, *refusal);
+  finish(*hub, *ctx, *refusal, why_refused);
   return refusal;
 }
 
@@ -229,10 +230,11 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
     if (error) response = panic_response(*hub, *ctx, error);
   }
   audit_answer(hub->options.auditor, *ctx, response);
+  const std::string why_refused = refusal_message(*ctx, response);
   if (wants_other_format(*ctx)) response = co_await in_wanted_format(hub, ctx, std::move(response));
   audit_delivery(ctx, response);
   if (ctx->audited && ctx->audited->must_wait()) co_await ctx->audited->written();
-  finish(*hub, *ctx, response);
+  finish(*hub, *ctx, response, why_refused);
   if (ctx->ticket->takes_turns() && response.code == 200) {
     auto owner = std::make_shared<std::pair<HubPtr, RequestPtr>>(hub, ctx);
     keep_until_written(*std::exchange(ctx->ticket, nullptr), std::move(owner), response);

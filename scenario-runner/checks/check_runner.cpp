@@ -5,12 +5,15 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "scenario-runner/checks/ask_containers.hpp"
+#include "scenario-runner/checks/stale_status.hpp"
 #include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
+// How long a check that is judged at once waits for a current status, and how often it looks.
+constexpr Duration kStatusTimeout = std::chrono::seconds(3), kStatusInterval = std::chrono::milliseconds(20);
 // Polling intervals: the hub is read again after every commit, and after kPollInterval without one, but not more often
 // than every kMinInterval, or kIntervalPerObject for each object read, so that polling a large cluster stays cheap.
 constexpr Duration kPollInterval = std::chrono::seconds(5);
@@ -111,7 +114,17 @@ awaitable<Result<void>> CheckRunner::follow_history(std::vector<const Check*> ch
 
 awaitable<Result<CheckResult>> CheckRunner::check_now(const Check& check) {
   ReadView read;
-  co_return co_await check_with(read, check);
+  for (const Instant deadline = env_.clock.now() + kStatusTimeout;;) {
+    auto found = co_await check_with(read, check);
+    if (!found || found->stale.empty()) co_return found;
+    if (env_.clock.now() < deadline) {
+      co_await sleep_for(env_, kStatusInterval);
+      continue;
+    }
+    // Its controller does not run. A scenario may assert that the numbers stay, but an old condition never counts.
+    if (found->problem.empty() && !std::get<Expectation>(check.what).condition.empty()) found->problem = found->stale;
+    co_return found;
+  }
 }
 
 awaitable<Result<CheckResult>> CheckRunner::check_with(ReadView& read, const Check& check) {
@@ -137,13 +150,16 @@ awaitable<Result<CheckResult>> CheckRunner::check_with(ReadView& read, const Che
   const Check& current = *served ? **served : check;
   auto done = co_await read.read(client_, current);
   if (!done) co_return std::unexpected(done.error());
-  co_return CheckResult(with_say(check, evaluate(read.view(), current)), read.objects());
+  CheckResult result(with_say(check, evaluate(read.view(), current)), read.objects());
+  result.stale = with_say(check, find_stale_status(read.view(), current));
+  co_return result;
 }
 
 awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duration within, Instant deadline) {
   ReadView read;
   for (;;) {
     auto found = co_await check_with(read, check);
+    if (found && found->problem.empty()) found->problem = found->stale;
     if (found && found->problem.empty()) co_return Result<void>();
     if (!found && found.error().code == 400) co_return failure(found.error());
     std::string message = found ? found->problem : found.error().message;

@@ -24,6 +24,7 @@ struct CheckResult {
   explicit CheckResult(std::string why, std::size_t count = 1) : problem(std::move(why)), objects_read(count) {}
   std::string problem;  // "" = the check holds
   std::size_t objects_read = 1;
+  std::string stale;  // if not empty, `problem` was found in a status that is out of date (stale_status.hpp)
 };
 
 class CheckRunner {

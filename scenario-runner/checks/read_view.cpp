@@ -8,6 +8,7 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/client/json_slices.hpp"
+#include "scenario-runner/checks/stale_status.hpp"
 #include "scenario-runner/language/object_state.hpp"
 
 namespace kubeloop::simulator {
@@ -108,6 +109,7 @@ json reduced_for_count(json object, const Expectation& expected) {
   static const json kIdentity = {
       {"apiVersion", true}, {"kind", true}, {"metadata", {{"name", true}, {"namespace", true}, {"labels", true}}}};
   static const json kVerdict = {{"type", true}, {"status", true}};
+  if (expected.is_rolled_out || !stale_status_of(object, expected).empty()) return object;
   json reduced;
   copy_like(kIdentity, object, reduced);
   if (expected.matches && expected.matches->is_object()) copy_like(*expected.matches, object, reduced);

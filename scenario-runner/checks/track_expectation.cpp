@@ -43,7 +43,7 @@ class ObjectTracker final : public CheckTracker {
     const json* object = view.find(key_.plural, key_.key);
     if (expected_.is_absent) return object ? name + " is still there" + explain_finalizers(*object) : "";
     bool asks_object = !expected_.condition.empty() || expected_.matches || expected_.shows || expected_.expression ||
-                       expected_.event_reason.empty();
+                       expected_.is_rolled_out || expected_.event_reason.empty();
     if (!object && asks_object) return name + " does not exist";
     if (object && asks_object) {
       std::string problem = object_problem(*object, expected_);

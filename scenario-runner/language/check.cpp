@@ -113,6 +113,7 @@ std::string describe(const Expectation& expected) {
   std::string what;
   auto add = [&what](const std::string& part) { what += what.empty() ? part : " and " + part; };
   if (!expected.condition.empty()) add((is_list ? "are " : "is ") + expected.condition);
+  if (expected.is_rolled_out) add(is_list ? "are rolled out" : "is rolled out");
   if (!expected.event_reason.empty()) add("has event " + expected.event_reason);
   if (expected.matches) {
     auto pattern = without_secret_values(expected.object.kind, *expected.matches);

@@ -34,6 +34,7 @@ struct Expectation {
   std::shared_ptr<const CheckExpression> expression;
   // These fields keep the values that they have when the check begins; only over a span of time.
   std::vector<std::string> unchanged;
+  bool is_rolled_out = false;  // as `kubectl rollout status` sees it
   bool is_absent = false;  // the object must not exist
   // There must be events about the object with this reason, whose message contains `event_message`.
   std::string event_reason;

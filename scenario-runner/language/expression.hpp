@@ -27,6 +27,7 @@ class CheckExpression {
 
   // The expression in one line, for descriptions.
   std::string shown() const;
+  const std::string& text() const { return text_; }
   bool is_about_all() const { return subject_ == Subject::kAllObjects; }
   // What it selects from the object with plain dots: {"spec", "replicas"} for self.spec.replicas.
   const std::vector<std::vector<std::string>>& fields() const { return fields_; }

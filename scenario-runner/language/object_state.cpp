@@ -10,6 +10,7 @@
 #include "clusters/spec/definitions.hpp"
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/rollout_status.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "scenario-runner/language/expression.hpp"
 #include "scenario-runner/language/kubectl_table.hpp"
@@ -153,6 +154,10 @@ std::string find_status_reason(const json& object) {
 std::string object_problem(const json& object, const Expectation& expected) {
   std::string problem;
   if (!expected.condition.empty()) problem = condition_problem(object, expected.condition);
+  if (problem.empty() && expected.is_rolled_out) {
+    const auto line = api::rollout_status(view_key_of(expected.object).kind, object);
+    if (!line || line->starts_with("Waiting")) problem = line ? *line : line.error();
+  }
   bool is_about_status = !problem.empty();
   if (problem.empty() && expected.matches) {
     problem = without_secret_values(expected.object.kind, match_partially(object, *expected.matches));

@@ -73,6 +73,7 @@ Scenario read_scenario(Source& source) {
   }
   parse_times(source, spec, scenario);
   scenario.horizon = parse_horizon(source, spec);
+  scenario.applies_like_kubectl = spec.one_of("applyMode", {"merge", "kubectl"}) == "kubectl";
   spec.get("matrix");  // marks the key as known; expand_matrix has already read it
   parse_templates(source, spec);
   if (const json* cluster = spec.get("cluster")) parse_cluster(source, *cluster, "/spec/cluster", scenario);

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "libs/api/rollout_status.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/expression.hpp"
@@ -80,6 +81,17 @@ void parse_expression(Source& source, Fields& fields, Expectation& expected) {
                     "without \"count\", \"expr\" is about all objects, and cannot be combined with condition, "
                     "matches or shows");
   }
+}
+
+void parse_rolled_out(Source& source, Fields& fields, Expectation& expected) {
+  if (!fields.has("rolledOut")) return;
+  expected.is_rolled_out = fields.boolean("rolledOut");
+  const std::string at = fields.pointer("rolledOut");
+  if (!expected.is_rolled_out) return source.fail("KL106", at, R"("rolledOut" can only be true)", "use a never step");
+  if (expected.object.custom || !api::has_rollouts(view_key_of(expected.object).kind))
+    source.fail_key("KL107", at, R"("rolledOut" goes with a Deployment, a DaemonSet or a StatefulSet)");
+  if (expected.is_absent || (expected.expression && expected.expression->is_about_all()))
+    source.fail_key("KL107", at, R"("rolledOut" cannot be combined with "absent", or with "expr" about all objects)");
 }
 
 Expectation parse_expectation(Source& source, Fields& fields, const std::string& pointer, CheckTime time) {
@@ -161,6 +173,7 @@ void parse_object_state(Source& source, Fields& fields, const std::string& point
   }
   parse_expression(source, fields, expected);
   if (!expected.count) expected.is_absent = fields.boolean("absent");
+  parse_rolled_out(source, fields, expected);
   const json* event = expected.count ? nullptr : fields.get("event");
   if (event) {
     Fields inner(source, *event, fields.pointer("event"), "an event");

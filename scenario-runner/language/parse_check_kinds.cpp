@@ -108,7 +108,8 @@ OrderEntry parse_order_entry(Source& source, const json& value, const std::strin
   fields.finish();
   const auto& expected = entry.expected;
   bool asks_state =
-      !expected.condition.empty() || expected.matches || expected.expression || !expected.event_reason.empty();
+      !expected.condition.empty() || expected.matches || expected.expression || !expected.event_reason.empty() ||
+      expected.is_rolled_out;
   if (int(is_created) + int(is_deleted) + int(asks_state) + int(expected.is_absent) != 1) {
     source.fail("KL107", pointer, "an entry of an order needs one of created, deleted, condition, matches, event");
   }

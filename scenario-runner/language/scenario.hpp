@@ -169,6 +169,7 @@ struct Scenario : ClusterSpec {
   std::optional<std::uint64_t> shuffle_seed;  // virtual time: runs ready tasks in an order drawn from this seed
   bool runs_in_real_time = true;
   bool runs_in_virtual_time = true;
+  bool applies_like_kubectl = false;  // applyMode: kubectl
   std::optional<Duration> horizon;  // virtual time: the run fails when it takes longer
   bool starts_cold = false;  // the first step does not wait until the cluster is ready
   // Faults that are injected while the steps run.

@@ -104,6 +104,7 @@ constexpr LintCode kCodes[] = {
     {"KL312", "a step that does nothing", "remove it", "sleep: 0s", "sleep: 1s"},
     {"KL313", "two things with the same name", "rename one", "nodePools: [{name: a, count: 1}, {name: a, count: 2}]",
      "nodePools: [{name: a, count: 1}, {name: b, count: 2}]"},
+    {"KL314", "a second apply keeps a field that kubectl would remove", "set spec.applyMode", "", ""},
     {"KL401", "a file that cannot be read", "paths are relative to the scenario file; only regular files",
      "apply: {file: nosuch.yaml}", "apply: {file: web.yaml}"},
     {"KL402", "a manifest file that is not valid YAML", "correct the syntax at the position in the message", "", ""},

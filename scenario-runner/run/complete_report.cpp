@@ -55,10 +55,6 @@ StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scena
     if (outcome.is_skipped) continue;
     if (auto sentence = sentence_about(*step, outcome)) frame.outside.push_back(std::move(*sentence));
     if (auto switched = switch_by(*step, outcome)) frame.switches.push_back(std::move(*switched));
-    if (step->refusal && outcome.verdict == Verdict::kPassed) {
-      const WallTime started = std::chrono::floor<std::chrono::microseconds>(outcome.started);
-      frame.refusals.push_back({started, outcome.ended, step->refusal->code, outcome.refusal});
-    }
   }
   return frame;
 }

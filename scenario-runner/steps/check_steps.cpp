@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "scenario-runner/checks/stale_status.hpp"
+
 namespace kubeloop::simulator {
 namespace {
 
@@ -113,6 +115,7 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const EventuallyStep& step, std::s
   background.check = &step.check;
   background.number = number;
   background.is_eventual = true;
+  if (needs_current_status(step.check)) co_await runner_.check_now(step.check);  // waits for that status
   if (!needs_history(step.check)) {
     auto span = co_await runner_.start_span(step.check, SpanCheck::Mode::kFollow, nullptr);
     if (!span) co_return judged(failure(span.error()));

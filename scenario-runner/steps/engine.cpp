@@ -10,9 +10,9 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
+#include "scenario-runner/steps/apply.hpp"
 #include "scenario-runner/steps/background_tasks.hpp"
 #include "scenario-runner/steps/check_steps.hpp"
-#include "scenario-runner/steps/step_actions.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -78,13 +78,14 @@ constexpr Duration kHealedQuiet = std::chrono::seconds(10);
 
 class Runner {
  public:
-  explicit Runner(const StepContext& context)
+  Runner(const StepContext& context, const Scenario& scenario)
       : env_(context.env),
         cluster_(context.cluster),
         flow_(context.flow),
         faults_(context.faults),
         wait_policy_(context.wait_policy),
         client_(context.cluster.admin(), identity()),
+        applier_(context.env, client_, scenario.applies_like_kubectl),
         background_(context.env, context.cluster, identity(), context.progress),
         checks_(context, identity()) {}
 
@@ -94,8 +95,8 @@ class Runner {
 
   awaitable<Outcome> run(const ApplyStep& step) {
     for (const auto& object : step.objects) {
-      Outcome outcome = co_await apply(object);
-      if (outcome.verdict != Verdict::kPassed) co_return outcome;
+      const auto applied = co_await applier_.apply(object);
+      if (!applied) co_return refused_creation(applied.error());
     }
     co_return Outcome();
   }
@@ -284,33 +285,13 @@ class Runner {
     return identity;
   }
 
-  // Creates the object, or merges the manifest into the existing one.
-  awaitable<Outcome> apply(const json& object) {
-    const auto custom = co_await await_kind_of(env_, client_, object);
-    const auto target = custom ? target_of(object, *custom) : failure(custom.error());
-    if (!target) co_return refused_creation(target.error());
-    const api::Resource& resource = target->resource;
-    const std::string& namespace_ = target->namespace_;
-    const json& metadata = object["metadata"];
-    const auto completed = co_await with_owner_uids(env_, client_, object);
-    if (!completed) co_return refused_creation(completed.error());
-    std::string body = completed->dump();
-    client::Cause cause;
-    auto created = co_await client_.create(resource, namespace_, body, cause);
-    if (created) co_return Outcome();
-    if (created.error().code != 409 || !metadata["name"].is_string()) co_return refused_creation(created.error());
-    std::string name = metadata["name"].get<std::string>();
-    auto patched = co_await client_.patch(resource, namespace_, name, patch_type_of(*custom), body, cause);
-    if (!patched) co_return refused_outcome(patched.error());
-    co_return Outcome();
-  }
-
   const Env& env_;
   Cluster& cluster_;
   FlowRecord& flow_;
   FaultDriver& faults_;
   const WaitPolicy& wait_policy_;
   client::ApiClient client_;
+  Applier applier_;
   BackgroundTasks background_;
   CheckSteps checks_;
 };
@@ -396,11 +377,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     result.verdict = done.verdict;
     result.is_skipped = done.is_skipped;
     const bool is_refused = step.refusal && done.verdict == Verdict::kPassed;
-    if (is_refused) {
-      result.refusal = std::move(done.message);
-    } else {
-      result.message = std::move(done.message);
-    }
+    if (!is_refused) result.message = std::move(done.message);
     outcome.steps.push_back(result);
     if (result.verdict != Verdict::kPassed) {
       std::string ended = context.cluster.ended();
@@ -417,7 +394,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
 awaitable<ScenarioOutcome> run_steps(StepContext context, const Scenario& scenario,
                                      std::function<void(const Step&)> on_step) {
   ScenarioOutcome outcome;
-  Runner runner(context);
+  Runner runner(context, scenario);
   std::exception_ptr error;
   try {
     co_await run_all(runner, context, scenario, on_step, outcome);

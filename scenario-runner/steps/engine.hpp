@@ -36,7 +36,6 @@ struct StepOutcome {
   Verdict verdict = Verdict::kPassed;
   std::string message;  // why the step failed, or the answer to `explain`
   WallTime started{}, ended{};
-  std::string refusal{};  // the server's message, if it has refused the step as it had to
   std::uint64_t next_event = 0;  // of the flow log, when it began; in virtual time, many steps begin at one instant
   bool is_skipped = false;       // because of faults; its verdict is then kPassed, since it does not fail the run
 };

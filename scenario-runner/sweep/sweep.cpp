@@ -48,6 +48,7 @@ class SweepRunner {
     workers_.clear();
     if (is_out_of_workers_) return failure(500, "InternalError", "no worker could be started");
     std::ranges::sort(result_.failures, {}, [](const auto& f) { return std::pair(f.scenario, f.seed); });
+    std::ranges::sort(result_.passes);
     return std::move(result_);
   }
 
@@ -93,6 +94,7 @@ class SweepRunner {
                 {"message", report.message},
                 {"violation", report.violation ? report.violation->checker : ""},
                 {"causes", report.causes},
+                {"skipped", report.skipped()},
                 {"faults", report.faults.size()},
                 {"virtual", report.virtual_time.count()},
                 {"steps", report.loop_steps}};
@@ -140,6 +142,8 @@ class SweepRunner {
     result_.faults += result.value("faults", std::uint64_t{0});
     result_.virtual_time += Duration(result.value("virtual", std::int64_t{0}));
     result_.loop_steps += result.value("steps", std::uint64_t{0});
+    for (const auto& name : result.value("skipped", std::vector<std::string>()))
+      ++result_.skipped[{job.scenario, name}];
     auto verdict = static_cast<Verdict>(result.value("verdict", static_cast<int>(Verdict::kError)));
     SweepFailure failure{job.scenario,
                          job.seed,
@@ -148,6 +152,7 @@ class SweepRunner {
                          result.value("violation", ""),
                          result.value("causes", std::vector<std::string>())};
     if (verdict == Verdict::kPassed) {
+      result_.passes.emplace_back(job.scenario, job.seed);
       ++result_.runs;
       ++done_;
       report_progress();

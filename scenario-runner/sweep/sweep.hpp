@@ -40,6 +40,8 @@ struct SweepResult {
   std::uint64_t faults = 0;
   Duration virtual_time{};
   std::uint64_t loop_steps = 0;
+  std::vector<std::pair<std::size_t, std::uint64_t>> passes;  // scenario and seed, ordered
+  std::map<std::pair<std::size_t, std::string>, std::uint64_t> skipped;  // runs, by scenario and step or check
   std::vector<SweepFailure> failures;  // ordered by scenario and seed
 
   Verdict verdict() const;  // the worst of all runs

@@ -9,6 +9,7 @@ metadata:
   description: A rollout to a missing image gets stuck until it is undone; the revisions get new numbers.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

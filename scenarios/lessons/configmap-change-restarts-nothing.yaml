@@ -9,6 +9,7 @@ metadata:
   description: A ConfigMap changes, and the Deployment that uses it does nothing until its rollout is restarted.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -10,6 +10,7 @@ metadata:
   description: A container crashes eight times, and the waits before its restarts double until they reach five minutes.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   restless: true
   cluster: {nodes: 1}

@@ -8,6 +8,7 @@ metadata:
   description: Deleted pods of a Deployment are replaced by new ones; a bare pod stays away.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

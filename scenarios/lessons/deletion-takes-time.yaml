@@ -9,6 +9,7 @@ metadata:
   description: How long five pods take to go, and with which exit code they end.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

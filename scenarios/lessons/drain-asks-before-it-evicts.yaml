@@ -9,6 +9,7 @@ metadata:
   description: A node is cordoned, drained against a budget, and uncordoned.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 2}
   steps:

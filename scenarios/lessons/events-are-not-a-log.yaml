@@ -8,6 +8,7 @@ metadata:
   description: The events of a failing container are counted, not listed; those about its start are gone after an hour.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -9,6 +9,7 @@ metadata:
   description: A finalizer holds a ConfigMap and its namespace; owned pods are orphaned, deleted before, or deleted after their owner.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   templates:

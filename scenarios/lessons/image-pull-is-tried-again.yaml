@@ -9,6 +9,7 @@ metadata:
   description: A mistyped image is tried again and again, until the image of the same pod is corrected.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -9,6 +9,7 @@ metadata:
   description: Two init containers run in order; a failing one is repeated, and ends a pod that must not restart.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -9,6 +9,7 @@ metadata:
   description: Two Jobs fail with different restart policies, others run in parallel, are suspended, and are cleaned up.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -9,6 +9,7 @@ metadata:
   description: Pods are adopted, released and deleted because of a label; wrong selectors are refused.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

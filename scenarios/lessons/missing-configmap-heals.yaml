@@ -9,6 +9,7 @@ metadata:
   description: Two pods wait for a ConfigMap in different ways, and start when it is created; a third one does not need it.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

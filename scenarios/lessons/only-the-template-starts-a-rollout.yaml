@@ -9,6 +9,7 @@ metadata:
   description: Changes outside the template start no rollout; two changes during a pause start a single one.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

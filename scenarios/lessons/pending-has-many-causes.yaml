@@ -9,6 +9,7 @@ metadata:
   description: Four pods are Pending for four reasons, two of them on a node.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   restless: true
   cluster: {nodes: 1}

@@ -9,6 +9,7 @@ metadata:
   description: Liveness restarts a container in its pod, startup protects a slow one, and without it the slow one never gets ready.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   restless: true
   cluster: {nodes: 1}

@@ -9,6 +9,7 @@ metadata:
   description: A quota refuses pods without limits until a LimitRange gives them defaults.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -9,6 +9,7 @@ metadata:
   description: A Deployment undoes changes to its ReplicaSet; a quota stops new pods, and only the ReplicaSet has events about it.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

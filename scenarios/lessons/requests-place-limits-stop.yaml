@@ -10,6 +10,7 @@ metadata:
   description: Requests decide about the node, and a memory limit about the end of a container; four pods show the QoS classes.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

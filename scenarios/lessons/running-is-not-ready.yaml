@@ -8,6 +8,7 @@ metadata:
   description: A pod is Running but not ready, so its Service sends it no traffic; it is not restarted, and recovers.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -9,6 +9,7 @@ metadata:
   description: Services with a wrong selector, a named port, no address, another name, and a port on the nodes.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -9,6 +9,7 @@ metadata:
   description: A Job with a sidecar completes; the same Job with an ordinary second container runs forever.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

@@ -10,6 +10,7 @@ metadata:
   description: The timeline of a silent node and of its pods; then all nodes are silent for 10 minutes, and no pod is evicted.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 3}
   steps:

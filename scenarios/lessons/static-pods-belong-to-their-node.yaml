@@ -8,6 +8,7 @@ metadata:
   description: Deleting a static pod removes its mirror, which comes back; the pod ends with its manifest on the node.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual, real]
   cluster: {nodes: 2}
   steps:

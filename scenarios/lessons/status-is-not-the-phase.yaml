@@ -9,6 +9,7 @@ metadata:
   description: What STATUS shows for seven pods, and the phases that they really have.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   restless: true
   cluster: {nodes: 1}

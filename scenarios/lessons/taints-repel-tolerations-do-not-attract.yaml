@@ -10,6 +10,7 @@ metadata:
   description: What the taints NoSchedule and NoExecute do to running pods, to new ones, and to pods that name their node.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 2}
   templates:

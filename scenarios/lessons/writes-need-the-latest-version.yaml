@@ -9,6 +9,7 @@ metadata:
   description: A write to an old version is refused; without controllers, observedGeneration stays behind generation.
   labels: {suite: lessons}
 spec:
+  applyMode: kubectl
   times: [virtual]
   cluster: {nodes: 1}
   steps:

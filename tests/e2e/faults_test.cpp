@@ -162,4 +162,15 @@ TEST_CASE("real processes are frozen, killed and stopped, and the cluster recove
 }
 
 }  // namespace
+TEST_CASE("a sweep names what it has skipped, as text, as JSON and as JUnit") {
+  Home home;
+  const std::string file = scenario_file(home, kReady + "  - always: {noDowntime: {selector: app=web}}\n");
+  const auto text = home.kubeloop(
+      {"run", file, "--time=virtual", "--seeds=2", "--faults", "--report", "junit=" + home.file("sweep.xml")});
+  CHECK_MESSAGE(contains(text.out, "SKIP x, line 9: [^]*2 passed, 0 failed; 1 step or check skipped"), text.all());
+  CHECK(contains(read_text(home.file("sweep.xml")), R"(tests="3" failures="0" errors="0" skipped="1"[^]*seed 2)"));
+  const auto json = home.kubeloop({"run", file, "--time=virtual", "--seeds=2", "--faults", "-o", "json"});
+  CHECK(contains(json.out, R"("skipped": [^]*"line 9: [^]*"runs": 2)"));
+}
+
 }  // namespace kubeloop::tests

@@ -218,6 +218,46 @@ TEST_CASE("the annotations of a pod take precedence over the behaviours of image
 )");
 }
 
+TEST_CASE("no check believes the status from before a change") {
+  const std::string rollout = R"(  steps:
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: web}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "nginx:1.27"}]}}
+  - wait: {object: deployment/web, rolledOut: true, within: 1m}
+  - patch: {object: deployment/web, with: {spec: {template: {spec: {containers: [{name: web, image: ngnix}]}}}}}
+  - )";
+  for (const char* check : {"object: deployment/web, rolledOut: true",
+                            "objects: deployments, rolledOut: true, count: 1",
+                            "object: deployment/web, matches: {status: {updatedReplicas: 2}}",
+                            "object: deployment/web, expr: self.status.updatedReplicas == 2",
+                            "object: deployment/web, shows: {UP-TO-DATE: 2}"}) {
+    for (const char* step : {"wait: {within: 20s, ", "assert: {", "eventually: {"}) {
+      const auto report = run_with_seed(scenario_with_spec(fmt::format("{}{}{}}}\n", rollout, step, check)), 1);
+      REQUIRE(report.steps.size() == 4);
+      CHECK_MESSAGE(report.steps[3].verdict != Verdict::kPassed, report.steps[3].text);
+    }
+  }
+  const auto report =
+      run_with_seed(scenario_with_spec(rollout + "assert: {object: deployment/web, condition: Available}\n"), 1);
+  CHECK(report.verdict == Verdict::kPassed);  // the old pods still run
+}
+
+TEST_CASE("a second apply works for a Service with a node port, and removes a field only in the mode kubectl") {
+  const auto apply = [](const char* labels) {
+    return fmt::format("  - apply: {{apiVersion: v1, kind: Service, metadata: {{name: a, labels: {{{}}}}}, {}}}\n",
+                       labels, "spec: {type: NodePort, ports: [{port: 80, nodePort: 30080}]}");
+  };
+  const std::string steps = "  steps:\n" + apply("old: a") + apply("new: a") +
+                            "  - assert: {object: service/a, matches: {metadata: {labels: {new: a, old: ";
+  CHECK(run_with_seed(scenario_with_spec(steps + "a}}}}\n"), 1).verdict == Verdict::kPassed);
+  CHECK(run_with_seed(scenario_with_spec(steps + "null}}}}\n  applyMode: kubectl\n"), 1).verdict == Verdict::kPassed);
+}
+
 TEST_CASE("the horizon ends a run") {
   auto report = run_with_seed(scenario_with_spec("  horizon: 1m\n  steps: [{wait: {object: pod/a, within: 2m}}]\n"), 1);
   CHECK(report.verdict == Verdict::kTimeout);
@@ -250,16 +290,26 @@ TEST_CASE("whenever the kubelets crash, each write of a container to a volume ha
       metadata: {name: box}
       spec:
         initContainers:
-        - {name: a, image: busybox, command: [sh, -c, "printf i > /d/f"], volumeMounts: [{name: d, mountPath: /d}]}
+        - name: a
+          image: busybox
+          command: [sh, -c, "printf i > /d/f; echo 0 > /d/n"]
+          volumeMounts: [{name: d, mountPath: /d}]
         containers:
         - name: b
           image: busybox
-          command: [sh, -c, "for i in 1 2 3 4 5 6 7 8 9; do sleep 1; printf $i >> /d/f; done; sleep 9999"]
+          command:
+          - sh
+          - -ec
+          - |
+            mkdir /d/lock; i=$(cat /d/n); exec >> /d/f
+            while [ $i -lt 9 ]; do sleep 1; i=$((i+1)); echo $i > /d/n; printf $i; done; sleep 9999
           volumeMounts: [{name: d, mountPath: /d}]
+        - {name: c, image: busybox, command: [tail, -f, /d/f], volumeMounts: [{name: d, mountPath: /d}]}
         volumes: [{name: d, )";
     spec += volumes[run % volumes.size()] + "}]\n  - wait: {object: pod/box, condition: Ready, within: 1m}\n";
     spec.append(crash).append(crash).append("  - sleep: 20s\n");
-    spec += "  - exec-in: {pod: box, command: [cat, /d/f], stdout: {equals: i123456789}}\n";
+    spec += "  - exec-in: {pod: box, container: b, command: [cat, /d/f], stdout: {equals: i123456789}}\n";
+    spec += "  - assert: {logs: {pod: box, container: c, equals: i123456789}}\n";
     const auto report = run_with_seed(scenario_with_spec(spec), run + 1);
     CHECK_MESSAGE(report.verdict == Verdict::kPassed, run, ": ", report.message, report.steps.back().message);
   }

@@ -105,6 +105,8 @@ TEST_CASE("the story names controllers, refusals, and what the scenario does pas
                        "the user creates the RoleBinding readers"});
   check_told_in_order(story_of("lessons/quota-wants-limits"),
                       {"does not let", "an admission plugin objects (code 403)"});
+  check_told_in_order(story_of("drain-with-budget"),
+                      {"not now, try again later (code 429)", "The disruption budget web needs 3 healthy pods"});
 }
 
 TEST_CASE("a long story is cut, and says so") {

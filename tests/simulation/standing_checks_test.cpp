@@ -211,7 +211,7 @@ TEST_CASE("what is left out under random faults is reported as skipped, and the 
   const auto report = run_in_virtual_time(scenario, options);
   REQUIRE_MESSAGE(report.verdict == Verdict::kPassed, report.message);
   CHECK(report.unrun.empty());
-  CHECK(verdict_line(report).ends_with("passed, 3 steps (2 skipped under faults)"));
+  CHECK(verdict_line(report).ends_with("passed, 3 steps (2 skipped under faults), 1 check skipped under faults"));
 
   const std::string story = to_text(report, Verbosity::kPlain);
   CHECK(story.contains("confirms: two nodes"));

@@ -35,60 +35,9 @@ void for_each_manifest(Invocation& run, const Words& words, std::string_view ver
   for (auto& target : manifests) run.attempt([&] { use(target); });
 }
 
-Json apply_patch_of(Shell& shell, const Json& last, const Json& wanted, const api::Type* type);
-
-// For a list that is merged by a key. Adds the list and its order to `patch`.
-void add_list_patch(Shell& shell, const Json& last, const Json& wanted, const api::Field& field, Json& patch) {
-  const std::string& key = field.merge_key;
-  std::map<Json, const Json*> gone;
-  for (const Json& item : last) gone[api::member_of(item, key)] = &item;
-  Json items = Json::array(), order = Json::array();
-  for (const Json& item : wanted) {
-    const auto before = gone.extract(api::member_of(item, key));
-    items.push_back(before && item.is_object() ? apply_patch_of(shell, *before.mapped(), item, field.type) : item);
-    order.push_back({{key, api::member_of(item, key)}});
-  }
-  for (const auto& [name, item] : gone) items.push_back({{key, name}, {"$patch", "delete"}});
-  patch[field.name] = std::move(items);
-  if (!order.empty()) patch["$setElementOrder/" + field.name] = std::move(order);
-}
-
-// Sets all of the object `wanted`, and removes what only `last` has. Without a `type` it is a JSON merge patch.
-Json apply_patch_of(Shell& shell, const Json& last, const Json& wanted, const api::Type* type) {
-  shell.take_step();
-  Json patch = Json::object();
-  for (const auto& [name, value] : wanted.items()) {
-    const api::Field* field = type ? type->find(name) : nullptr;
-    const Json& before = api::member_of(last, name);
-    if (value.is_array() && field && !field->merge_key.empty()) {
-      add_list_patch(shell, before, value, *field, patch);
-    } else if (value.is_object()) {
-      patch[name] =
-          apply_patch_of(shell, before, value, field && field->shape == api::Shape::kOne ? field->type : nullptr);
-      if (!field || field->merge_strategy != api::MergeStrategy::kRetainKeys || value == before) continue;
-      for (const auto& kept : value.items()) patch[name]["$retainKeys"].push_back(kept.key());
-    } else {
-      patch[name] = value;
-    }
-  }
-  if (!last.is_object()) return patch;
-  for (const auto& old : last.items()) {
-    if (!wanted.contains(old.key())) patch[old.key()] = nullptr;
-  }
-  return patch;
-}
-
-void note_as_applied(Json& manifest) {
-  Json& notes = manifest["metadata"]["annotations"];
-  if (notes.is_null()) notes = Json::object();
-  notes.erase(kLastApplied);
-  std::string text = json_text(manifest) + "\n";
-  notes[kLastApplied] = std::move(text);
-}
-
 void apply_on_client(Invocation& run, Target& target) {
   const std::string manager = "kubectl-client-side-apply";
-  note_as_applied(target.manifest);
+  api::note_as_applied(target.manifest);
   const Json live = run.api.find(target.path());
   if (live.is_null()) return while_doing(target, "creating", [&] { create_object(run, target, manager); });
   const Json& noted = api::member_of(json_at(live, "metadata.annotations"), kLastApplied);
@@ -99,7 +48,7 @@ void apply_on_client(Invocation& run, Target& target) {
   const auto last = read_yaml(run.shell, noted.is_string() ? noted.get<std::string>() : "", kLastApplied);
   const auto* known = api::Schema::builtin().find_kind(target.kind.group, target.kind.version, target.kind.name);
   const Json patch =
-      apply_patch_of(run.shell, last.empty() ? Json() : last[0], target.manifest, known ? known->type : nullptr);
+      api::client_apply_patch(last.empty() ? Json() : last[0], target.manifest, live, known ? known->type : nullptr);
   const Json result =
       run.api.patch(target.path() + manifest_query(run, manager), known ? "strategic-merge" : "merge", patch);
   run.report(target, result, result == live ? "unchanged" : "configured");
@@ -124,7 +73,7 @@ void replace_by_force(Invocation& run, Target& target) {
 }  // namespace
 
 void create_object(Invocation& run, Target target, const std::string& manager, const std::string& done) {
-  if (run.flags.is_on("save-config")) note_as_applied(target.manifest);
+  if (run.flags.is_on("save-config")) api::note_as_applied(target.manifest);
   if (!run.is_dry_run("client"))
     target.manifest = run.api.write("POST", target.collection_path() + manifest_query(run, manager), target.manifest);
   target.name = text_at(target.manifest, "metadata.name");

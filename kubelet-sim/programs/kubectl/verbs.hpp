@@ -2,10 +2,11 @@
 // own name.
 #pragma once
 #include "kubelet-sim/programs/kubectl/invocation.hpp"
+#include "libs/api/patch/client_apply.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 
-inline constexpr const char* kLastApplied = "kubectl.kubernetes.io/last-applied-configuration";
+using api::kLastApplied;
 
 using Verb = void(Invocation& run, const Words& words);
 

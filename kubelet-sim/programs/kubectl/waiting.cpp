@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/programs/clients/clients.hpp"
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "libs/api/rollout_status.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 
@@ -109,57 +110,13 @@ void wait_for_creation(Invocation& run, const Words& words, Instant deadline) {
   }
 }
 
-// The functions for the three kinds return the line of `rollout status`. It begins with "Waiting" until all is done.
-std::string deployment_progress(const Target& target, const Json& object) {
-  for (const Json& condition : json_at(object, "status.conditions")) {
-    if (text_at(condition, "reason") == "ProgressDeadlineExceeded")
-      give_up(fmt::format("deployment \"{}\" exceeded its progress deadline", target.name));
-  }
-  const auto wanted = integer_at(object, "spec.replicas"), all = integer_at(object, "status.replicas"),
-             updated = integer_at(object, "status.updatedReplicas"),
-             available = integer_at(object, "status.availableReplicas");
-  const auto waiting = fmt::format("Waiting for deployment \"{}\" rollout to finish: ", target.name);
-  if (updated < wanted)
-    return fmt::format("{}{} out of {} new replicas have been updated...", waiting, updated, wanted);
-  if (all > updated) return fmt::format("{}{} old replicas are pending termination...", waiting, all - updated);
-  if (available < updated)
-    return fmt::format("{}{} of {} updated replicas are available...", waiting, available, updated);
-  return fmt::format("deployment \"{}\" successfully rolled out", target.name);
-}
-
-std::string daemon_set_progress(const Target& target, const Json& object) {
-  const auto wanted = integer_at(object, "status.desiredNumberScheduled"),
-             updated = integer_at(object, "status.updatedNumberScheduled"),
-             available = integer_at(object, "status.numberAvailable");
-  const auto waiting = fmt::format("Waiting for daemon set \"{}\" rollout to finish: ", target.name);
-  if (updated < wanted) return fmt::format("{}{} out of {} new pods have been updated...", waiting, updated, wanted);
-  if (available < wanted) return fmt::format("{}{} of {} updated pods are available...", waiting, available, wanted);
-  return fmt::format("daemon set \"{}\" successfully rolled out", target.name);
-}
-
-std::string stateful_set_progress(const Json& object) {
-  const auto wanted = integer_at(object, "spec.replicas"), ready = integer_at(object, "status.readyReplicas"),
-             updated = integer_at(object, "status.updatedReplicas");
-  if (ready < wanted) return fmt::format("Waiting for {} pods to be ready...", wanted - ready);
-  const auto due = wanted - integer_at(object, "spec.updateStrategy.rollingUpdate.partition");
-  if (updated < due)
-    return fmt::format("Waiting for partitioned roll out to finish: {} out of {} new pods have been updated...",
-                       updated, due);
-  return fmt::format("partitioned roll out complete: {} new pods have been updated...", updated);
-}
-
 std::string rollout_progress(const Target& target, const Json& object) {
   const std::string& kind = target.kind.name;
-  if (kind != "Deployment" && kind != "DaemonSet" && kind != "StatefulSet")
-    give_up("no status viewer has been implemented for " + target.kind.with_group(kind));
+  if (!api::has_rollouts(kind)) give_up("no status viewer has been implemented for " + target.kind.with_group(kind));
   if (object.is_null()) give_up("object has been deleted");
-  if (text_at(object, "spec.updateStrategy.type") == "OnDelete")
-    give_up("rollout status is only available for RollingUpdate strategy type");
-  if (integer_at(object, "status.observedGeneration") < integer_at(object, "metadata.generation"))
-    return fmt::format("Waiting for {} spec update to be observed...",
-                       kind == "DaemonSet" ? "daemon set" : to_lower(kind));
-  if (kind == "StatefulSet") return stateful_set_progress(object);
-  return kind == "Deployment" ? deployment_progress(target, object) : daemon_set_progress(target, object);
+  auto line = api::rollout_status(kind, object);
+  if (!line) give_up(line.error());
+  return std::move(*line);
 }
 
 }  // namespace

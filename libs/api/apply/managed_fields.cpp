@@ -11,6 +11,7 @@
 #include "libs/api/apply/typed_fields.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/patch/client_apply.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -289,8 +290,6 @@ Status conflict_status(const std::vector<Conflict>& conflicts) {
   return status;
 }
 
-// `kubectl apply` without --server-side keeps what it applied in this annotation.
-constexpr const char* kLastApplied = "kubectl.kubernetes.io/last-applied-configuration";
 constexpr const char* kKubectl = "kubectl";
 
 // What client-side apply has set, and nobody has changed since: kubectl may take it over.

@@ -46,4 +46,14 @@ std::u32string code_points(std::string_view utf8);
 // contain (control characters, U+FFFE, U+FFFF) become U+FFFD; line breaks and tabs become character references.
 std::string escape_markup(std::string_view text);
 
+struct JunitCase {
+  std::string name;
+  Duration took{};
+  Verdict verdict = Verdict::kPassed;
+  std::string message;  // why it failed or was skipped
+  bool is_skipped = false;
+};
+// The same format with one suite for each scenario, by its name, for results that are no whole reports.
+std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector<JunitCase>>>& suites);
+
 }  // namespace kubeloop::simulator

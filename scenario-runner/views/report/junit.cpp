@@ -21,23 +21,15 @@ bool is_failure(Verdict verdict) {
   return verdict == Verdict::kAssertion || verdict == Verdict::kTimeout || verdict == Verdict::kDiverged;
 }
 
-struct TestCase {
-  std::string name;
-  Duration took{};
-  Verdict verdict = Verdict::kPassed;
-  std::string message;  // why it failed or was skipped
-  bool is_skipped = false;
-};
-
-TestCase skipped_case(std::string name, std::string why) {
+JunitCase skipped_case(std::string name, std::string why) {
   return {std::move(name), Duration::zero(), Verdict::kPassed, std::move(why), true};
 }
 
-std::vector<TestCase> cases_of(const RunReport& report) {
-  std::vector<TestCase> cases;
+std::vector<JunitCase> cases_of(const RunReport& report) {
+  std::vector<JunitCase> cases;
   bool has_failed_step = false;
   for (const auto& step : report.steps) {
-    TestCase test{fmt::format("{:02} {}", cases.size() + 1, step.text), step.ended - step.started, step.verdict,
+    JunitCase test{fmt::format("{:02} {}", cases.size() + 1, step.text), step.ended - step.started, step.verdict,
                   step.message};
     if (step.verdict != Verdict::kPassed) {
       has_failed_step = true;
@@ -47,7 +39,7 @@ std::vector<TestCase> cases_of(const RunReport& report) {
     cases.push_back(std::move(test));
   }
   for (const auto& check : report.checks) {
-    TestCase test{"check " + check.name, check.ended - check.started,
+    JunitCase test{"check " + check.name, check.ended - check.started,
                   check.is_passed() ? Verdict::kPassed : Verdict::kAssertion, check.problem};
     has_failed_step = has_failed_step || !check.is_passed();
     cases.push_back(std::move(test));
@@ -62,14 +54,14 @@ std::vector<TestCase> cases_of(const RunReport& report) {
   return cases;
 }
 
-std::string case_text(const TestCase& test, const RunReport& report) {
+std::string case_text(const JunitCase& test, const std::string& scenario, const std::string& command) {
   std::string out = fmt::format(R"(    <testcase name="{}" classname="{}" time="{}")", escape_markup(test.name),
-                                escape_markup(report.scenario), junit_seconds(test.took));
+                                escape_markup(scenario), junit_seconds(test.took));
   if (test.is_skipped) {
     return out + fmt::format(">\n      <skipped message=\"{}\"/>\n    </testcase>\n", escape_markup(test.message));
   }
   if (test.verdict == Verdict::kPassed) return out + "/>\n";
-  std::string again = report.command.empty() ? "" : "\nto run it again: " + report.command;
+  std::string again = command.empty() ? "" : "\nto run it again: " + command;
   const char* element = is_failure(test.verdict) ? "failure" : "error";
   return out + fmt::format(">\n      <{0} type=\"{1}\" message=\"{2}\">{2}{3}</{0}>\n    </testcase>\n", element,
                            escape_markup(verdict_name(test.verdict)), escape_markup(test.message),
@@ -80,7 +72,7 @@ struct TestCounts {
   std::size_t tests = 0, failures = 0, errors = 0, skipped = 0;
   Duration took{};
 
-  void add(const TestCase& test) {
+  void add(const JunitCase& test) {
     ++tests;
     if (test.is_skipped) {
       ++skipped;
@@ -105,7 +97,7 @@ std::string suite_text(const RunReport& report, TestCounts& total) {
   for (const auto& test : cases_of(report)) {
     counts.add(test);
     total.add(test);
-    cases += case_text(test, report);
+    cases += case_text(test, report.scenario, report.command);
   }
   counts.took = report.duration();
   total.took += counts.took;
@@ -119,14 +111,35 @@ std::string suite_text(const RunReport& report, TestCounts& total) {
   return out + "    </properties>\n" + cases + "  </testsuite>\n";
 }
 
+std::string junit_document(const TestCounts& total, const std::string& suites) {
+  return fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kubeloop\" {}>\n{}</testsuites>\n",
+                     total.attributes(false), suites);
+}
+
 }  // namespace
 
 std::string to_junit(const std::vector<RunReport>& reports) {
   TestCounts total;
   std::string suites;
   for (const auto& report : reports) suites += suite_text(report, total);
-  return fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kubeloop\" {}>\n{}</testsuites>\n",
-                     total.attributes(false), suites);
+  return junit_document(total, suites);
+}
+
+std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector<JunitCase>>>& suites) {
+  TestCounts total;
+  std::string text;
+  for (const auto& [scenario, tests] : suites) {
+    TestCounts counts;
+    std::string cases;
+    for (const auto& test : tests) {
+      counts.add(test);
+      total.add(test);
+      cases += case_text(test, scenario, "");
+    }
+    text += fmt::format("  <testsuite name=\"{}\" {}>\n{}  </testsuite>\n", escape_markup(scenario),
+                        counts.attributes(true), cases);
+  }
+  return junit_document(total, text);
 }
 
 }  // namespace kubeloop::simulator

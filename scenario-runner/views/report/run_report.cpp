@@ -176,6 +176,7 @@ ordered report_json(const RunReport& report) {
     for (const auto& check : report.checks) checks.push_back(to_json(check));
     out["checks"] = checks;
   }
+  if (const auto skipped = report.skipped().size(); skipped > 0) out["skipped"] = skipped;
   if (!report.skipped_checks.empty()) out["skippedChecks"] = report.skipped_checks;
   out["pods"] = pods;
   out["story"] = story_json(report.story);
@@ -188,6 +189,15 @@ Duration RunReport::duration() const {
   WallTime last = began;
   for (const auto& step : steps) last = std::max(last, step.ended);
   return last - began;
+}
+
+std::vector<std::string> RunReport::skipped() const {
+  std::vector<std::string> names;
+  for (const auto& step : steps) {
+    if (step.is_skipped) names.push_back(fmt::format("line {}: {}", step.line, step.text));
+  }
+  for (const auto& name : skipped_checks) names.push_back("check " + name);
+  return names;
 }
 
 std::size_t RunReport::skipped_steps() const {
@@ -232,6 +242,8 @@ std::string verdict_line(const RunReport& report) {
   std::string text = fmt::format("{} ({}): {}, {} step{}", report.scenario, mode, verdict_name(report.verdict),
                                  report.steps.size(), report.steps.size() == 1 ? "" : "s");
   if (report.skipped_steps() > 0) text += fmt::format(" ({} skipped under faults)", report.skipped_steps());
+  if (const auto checks = report.skipped_checks.size(); checks > 0)
+    text += fmt::format(", {} check{} skipped under faults", checks, checks == 1 ? "" : "s");
   if (!report.message.empty()) text += ": " + report.message;
   return printable(text);
 }

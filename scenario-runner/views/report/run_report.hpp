@@ -66,6 +66,8 @@ struct RunReport {
   Duration duration() const;
   // How many of `steps` were skipped because of faults.
   std::size_t skipped_steps() const;
+  // Those steps and the skipped checks: "line 18: always ...", "check NAME".
+  std::vector<std::string> skipped() const;
 };
 
 // How much the text tells.

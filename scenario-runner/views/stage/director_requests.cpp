@@ -36,7 +36,7 @@ std::string refusing_gate(const ToldRequest& request) {
   if (refusing_note(request)) return "admission";
   if (request.code != 403) return "";
   if (request.rule.starts_with("no rule allows") || request.rule.contains(" denies ")) return "authorization";
-  return request.was_admitted ? "admission" : "";
+  return "";
 }
 
 // Without the words before it, which only repeat who has denied what.
@@ -109,7 +109,7 @@ void Director::take_refusal(const Happening& refusal) {
   const bool is_read = request.verb == "get" || request.verb == "list" || request.verb == "watch";
   const bool is_by_client = is_client(event.actor());
   // Components meet conflicts and missing objects all the time, and try again.
-  if (gate.empty() && (is_read || (!is_by_client && request.code != 422))) return;
+  if (gate.empty() && (is_read || (!is_by_client && request.code != 422 && request.code != 403))) return;
   if (is_background(event) && !is_by_client) return;
   const ObjectParts name = object_parts(event.object_name(), &objects_);
   const std::string who = is_by_client && !request.user.empty() ? request.user : actor_in_words(event.actor());
@@ -125,7 +125,7 @@ void Director::take_refusal(const Happening& refusal) {
     step.text = "Authentication: the API server does not accept the credentials, and refuses.";
   } else {
     step.text = full_sentence("the API server", fmt::format("does not let {} {}: {}", who, wish,
-                                                            refusal_in_words(request.code, gate == "admission")));
+                                                            refusal_in_words(request.code, false)));
   }
   const bool is_repeated = std::exchange(last_refusal_, step.text) == step.text;
   if (is_repeated && event.time < last_refusal_at_ + kBetweenRefusals) return;
@@ -136,6 +136,7 @@ void Director::take_refusal(const Happening& refusal) {
   step.details["label"] = request_label(request.verb, name);
   step.details["code"] = request.code;
   step.details["facts"] = request_facts(request);
+  if (gate.empty() && !request.message.empty()) step.details["facts"].push_back("the answer: " + request.message);
   if (!gate.empty()) step.details["gate"] = gate;
   if (gate == "authorization" && !impersonates && !step.is_quiet && !is_brief_)
     step.details["why"] = why_forbidden(request, name);

@@ -83,23 +83,9 @@ class StageRecorder {
       if (step.sets.empty()) return;
       step = {.time = step.time, .sets = std::move(step.sets)};
     }
-    if (step.kind == "refusal" && step.actor == kScenarioActor) add_expected_message(step);
     lines_.push_back({step.time, rank_, step_text(step)});
     bytes_ += lines_.back().text.size();
     if (step.is_quiet) quiet_bytes_ += lines_.back().text.size();
-  }
-
-  // The flow log does not have the message of a refusal, but a step of the scenario may have read it.
-  void add_expected_message(StageStep& step) const {
-    const auto told = std::ranges::find_if(frame_.refusals, [&](const ToldRefusal& one) {
-      return one.from <= step.time && step.time <= one.until && step.details["code"] == one.code;
-    });
-    if (told == frame_.refusals.end()) return;
-    auto has_it = [&](const nlohmann::json& fact) {
-      return fact.get_ref<const std::string&>().contains(told->message);
-    };
-    if (std::ranges::none_of(step.details["facts"], has_it))
-      step.details["facts"].push_back("the answer: " + told->message);
   }
 
   void note_stretches(const StageStep& step) {

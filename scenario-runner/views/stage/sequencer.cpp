@@ -41,6 +41,7 @@ void Sequencer::push_stage(const FlowEvent& event, WallTime now) {
   request.code = event.code;
   const nlohmann::json data = data_of(event);
   request.user = api::text_at(data, "user");
+  request.message = api::text_at(data, "message");
   request.rule = api::text_at(data, "rule");
   for (const auto& group : api::member_of(data, "groups")) {
     if (group.is_string()) request.groups.push_back(group.get<std::string>());

@@ -21,6 +21,7 @@ struct ToldRequest {
   std::vector<AdmissionNote> notes;
   int code = 0;  // 0: the response is not known
   std::string user, rule;
+  std::string message;  // of a refusal
   std::vector<std::string> groups;  // only if it was forbidden
 };
 

@@ -171,28 +171,19 @@ class Narrator {
     if (response.code != 403 && (verb == "get" || verb == "list" || verb == "watch")) return;
     const ObjectParts object = object_parts(response.object_name(), &objects_);
     const RequestPath path = path_of(*arrival);
-    const bool is_admission = !path.stages.empty() && path.stages.back().contains("admission");
+    const bool is_admission = has_notes && admission_notes_[response.id()].back().kind == AdmissionNote::Kind::kRefused;
     const std::string who = is_users && !path.user.empty() ? path.user : actor_in_words(response.actor());
     const std::string predicate =
         fmt::format("does not let {} {} {}: {} (code {})", who, object.subresource == "eviction" ? "evict" : verb,
                     object_in_words(object), refusal_in_words(path.code, is_admission), path.code);
-    const std::string why = is_users ? take_message_of(response) : "";
-    if (std::exchange(last_said_["refusal " + response.object_name()], predicate + why) != predicate + why) {
+    const std::string why = is_admission ? "" : api::text_at(data_of(response), "message");
+    // The messages for a controller differ only in the generated names.
+    const std::string told = predicate + (is_users ? api::text_at(data_of(response), "message") : "");
+    if (std::exchange(last_said_["refusal " + response.object_name()], told) != told) {
       say(response.time, kHubInWords, predicate);
-      if (!tell_admission(response) && !why.empty()) say(response.time, kHubInWords, "says why: " + why);
+      tell_admission(response);
+      if (!why.empty()) say(response.time, kHubInWords, "says why: " + why);
     }
-  }
-
-  // The message of a refusal that a step has expected; "" for any other.
-  std::string take_message_of(const FlowEvent& response) {
-    const auto& refusals = frame_.refusals;
-    while (next_refusal_ < refusals.size() && refusals[next_refusal_].until < response.time) ++next_refusal_;
-    for (std::size_t i = next_refusal_; i < refusals.size() && refusals[i].from <= response.time; ++i) {
-      if (refusals[i].code != response.code) continue;
-      next_refusal_ = i + 1;
-      return refusals[i].message;
-    }
-    return "";
   }
 
   // Tells, once, what admission has noted about the event's request. Returns whether there was something.
@@ -373,7 +364,6 @@ class Narrator {
   std::vector<Sentence> sentences_, kubelet_steps_;
   LeadPod lead_;
   bool has_had_lead_ = false;
-  std::size_t next_refusal_ = 0;                          // in frame_.refusals
   std::map<std::string, std::string> last_said_;          // by topic
   std::map<std::string, std::vector<AdmissionNote>> admission_notes_;  // by request, until they are told
   std::set<std::pair<std::string, std::string>> warned_;  // uid and reason

@@ -27,13 +27,6 @@ struct PlainStory {
   bool has_more = false;
 };
 
-// The answer to a step that had to be refused.
-struct ToldRefusal {
-  WallTime from{}, until{};  // of the step
-  int code = 0;
-  std::string message;
-};
-
 // A node or a component that a step has stopped or started.
 struct ToldSwitch {
   WallTime time{};
@@ -48,7 +41,6 @@ struct StoryFrame {
   std::string store;              // what stands in for etcd: "SQLite" or "memory"
   WallTime first_step{};          // all that is earlier belongs to the start of the cluster
   std::vector<Sentence> outside;  // what the scenario does past the API server, and what its named steps find
-  std::vector<ToldRefusal> refusals;  // in order
   std::vector<ToldSwitch> switches;   // in order
 };
 

@@ -32,7 +32,7 @@ bool is_just_starting(const nlohmann::json& pod);
 std::string update_in_words(const ObjectParts& object, const nlohmann::json& before, const nlohmann::json& after);
 // "deletes the pod web", "evicts the pod web"; with the reason for a disruption, if `deleted` has one.
 std::string deletion_in_words(const ObjectParts& object, const nlohmann::json& deleted);
-// Why the API server has answered with this code; `is_admission` if an admission plugin had the last word.
+// Why the API server has answered with this code; `is_admission` if an admission plugin has noted its refusal.
 std::string_view refusal_in_words(int code, bool is_admission);
 // "lists 2 ready addresses for the Service web"
 std::string slice_in_words(const nlohmann::json& slice);

@@ -232,7 +232,9 @@ class StoryBuilder {
     if (response->code != 403 && (is_read(event.verb()) || parts.resource == "leases")) return;
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.code = response->code;
-    line.details.push_back(fmt::format("refused with code {}: {}", line.code, refusal_in_words(line.code, false)));
+    std::string why = api::text_at(data_of(*response), "message");
+    if (why.empty()) why = refusal_in_words(line.code, false);
+    line.details.push_back(fmt::format("refused with code {}: {}", line.code, why));
     add_admission(event, line);
     lines_.push_back(std::move(line));
   }

@@ -1,0 +1,16 @@
+// What `kubectl rollout status` says of a Deployment, a DaemonSet or a StatefulSet. Pure.
+#pragma once
+#include <expected>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+namespace kubeloop::api {
+
+inline bool has_rollouts(std::string_view kind) {
+  return kind == "Deployment" || kind == "DaemonSet" || kind == "StatefulSet";
+}
+
+// The line begins with "Waiting" until the rollout is complete. With an error, kubectl stops waiting.
+std::expected<std::string, std::string> rollout_status(std::string_view kind, const nlohmann::json& object);
+
+}  // namespace kubeloop::api

@@ -1,0 +1,56 @@
+// An object that is new to the scenario is created at once, which saves a request. A refusal does not say whether it
+// exists: a quota, or the node port of a Service, is checked before the name.
+#include "scenario-runner/steps/apply.hpp"
+
+#include <fmt/format.h>
+
+#include "clusters/spec/object_reference.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/patch/client_apply.hpp"
+#include "libs/api/schema/schema.hpp"
+#include "scenario-runner/language/served_kinds.hpp"
+#include "scenario-runner/steps/step_actions.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+nlohmann::json three_way_patch(const std::string& live_text, const nlohmann::json& wanted, const api::Resource& kind) {
+  const auto live = nlohmann::json::parse(live_text, nullptr, false);
+  const auto& annotations = api::member_of(api::member_of(live, "metadata"), "annotations");
+  const auto last = nlohmann::json::parse(api::text_at(annotations, api::kLastApplied), nullptr, false);
+  const auto* known = api::Schema::builtin().find_kind(kind.group, kind.version, kind.kind);
+  return api::client_apply_patch(last, wanted, live, known ? known->type : nullptr);
+}
+
+}  // namespace
+
+awaitable<Result<void>> Applier::apply(const nlohmann::json& object) {
+  const auto custom = co_await await_kind_of(env_, client_, object);
+  const auto target = custom ? target_of(object, *custom) : failure(custom.error());
+  if (!target) co_return failure(target.error());
+  const api::Resource& resource = target->resource;
+  const std::string& in = target->namespace_;
+  const std::string& name = api::text_at(object["metadata"], "name");
+  auto wanted = co_await with_owner_uids(env_, client_, object);
+  if (!wanted) co_return failure(wanted.error());
+  if (is_like_kubectl_ && resource.is_namespaced) (*wanted)["metadata"]["namespace"] = in;
+  if (is_like_kubectl_) api::note_as_applied(*wanted);
+  const client::Cause cause;
+  const bool is_new = name.empty() || applied_.insert(fmt::format("{}/{}/{}", resource.plural, in, name)).second;
+  Result<std::string> live = failure(404, "NotFound", "");
+  if (!is_new) live = co_await client_.get(resource, in, name, cause);
+  if (!live && live.error().code == 404) {
+    const auto created = co_await client_.create(resource, in, wanted->dump(), cause);
+    if (created) co_return Result<void>();
+    if (!name.empty()) live = co_await client_.get(resource, in, name, cause);
+    if (!live) co_return failure(created.error());
+  }
+  if (!live) co_return failure(live.error());
+  const std::string patch = (is_like_kubectl_ ? three_way_patch(*live, *wanted, resource) : *wanted).dump();
+  const auto type = *custom ? client::PatchType::kMerge : client::PatchType::kStrategicMerge;
+  const auto patched = co_await client_.patch(resource, in, name, type, patch, cause);
+  if (!patched) co_return failure(patched.error());
+  co_return Result<void>();
+}
+
+}  // namespace kubeloop::simulator
