@@ -12,6 +12,7 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr Duration kSavePeriod = 250ms, kSaveRetryPeriod = 1s;
+constexpr std::uint64_t kAsLoaded = 1;  // the version of a record that is still as the last run has left it
 constexpr std::uint64_t kRoundsPerLogSave = 20;
 // So that looking for changes, and copying large volumes, take a small part of the time.
 constexpr Duration kSavePausePerFile = 2us, kSavePausePerByte = 20ns;
@@ -54,7 +55,7 @@ Persistence::Persistence(const Env& env, Runtime& runtime, PersistenceOptions op
   Volumes& volumes = runtime_.volumes();
   volumes.last_claims = index_.value("lastClaims", volumes.last_claims);
   for (const auto& [name, record] : options_.records) {
-    stored_[name].version.files = 1;
+    stored_[name].version.files = kAsLoaded;
     if (name.starts_with(kNodeRecord) || name.starts_with(kPodRecord)) continue;
     restore_file(*volumes.disk(name), record.at("root"));
     stored_[name].version.files = hash_of_changes(*volumes.disk(name), visited_);
@@ -95,7 +96,7 @@ void Persistence::follow(const Machine& machine) {
 }
 
 Persistence::Version Persistence::version_of(const PodRuntime& pod) {
-  Version version{2};  // 1 is that of a record that has not been restored
+  Version version{kAsLoaded + 1};
   const auto add = [&version](std::uint64_t part) { version.files = mixed_hash(version.files, part); };
   for (const auto& [name, root] : pod.volumes) {
     if (ends_with_pod(*pod.spec, name)) add(hash_of_changes(*root, visited_));
@@ -126,7 +127,8 @@ SavedRecords Persistence::find_changes(Urgency urgency) {
     const bool has_new_logs = urgency != Urgency::kFiles && version.logs != stored.version.logs;
     if (version.files == stored.version.files && !has_new_logs && !stored.is_stale) return;
     if (now < stored.due && urgency != Urgency::kEverything) return;
-    has_unsaved_work_ |= std::exchange(stored.version, version).files != version.files;
+    has_unsaved_work_ |= stored.version.files != version.files && stored.version.files != kAsLoaded;
+    stored.version = version;
     stored.is_stale = false;
     stored.due = now + kSavePausePerByte * static_cast<std::int64_t>(text_bytes_in(changes[name] = record()));
   };
@@ -140,7 +142,7 @@ SavedRecords Persistence::find_changes(Urgency urgency) {
         offer(record_name(kPodRecord, pod.uid), version_of(pod), [&] { return runtime_.saved_pod(pod); });
     });
   }
-  for (const auto& one : options_.records) offer(one.first, {1}, [&one] { return one.second; });
+  for (const auto& one : options_.records) offer(one.first, {kAsLoaded}, [&one] { return one.second; });
   for (const auto& one : machines_) {
     const Machine& machine = *one.second;
     const Version version{machine.hash_of_state(options_.is_lab, visited_),

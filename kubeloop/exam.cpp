@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "clusters/launcher/cluster_health.hpp"
 #include "kubeloop/lab_commands.hpp"
 #include "lab-runner/judge.hpp"
 #include "libs/api/codec/format_mark.hpp"
@@ -90,10 +91,8 @@ Result<lab::Attempt> attempt_of_task(const Exam& exam, int number) {
 }
 
 bool is_passing_error(const Status& error) {
-  const auto is_named = [&error](const char* cause) { return error.message.contains(cause); };
-  return error.reason == "AddressInUse" ||
-         std::ranges::any_of(std::array{"No space left", "quota exceeded", "disk is full", "disk full", "I/O error"},
-                             is_named);
+  return error.reason == "AddressInUse" || simulator::is_disk_full(error.message) ||
+         error.message.contains("I/O error");
 }
 
 // A task that cannot be graded gets no points and says why, so that the exam can still end. A full disk or another

@@ -92,8 +92,11 @@ awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {
   const auto record = co_await simulator::start_cluster(host.env, host.context, attempt.directory, options, quiet);
   std::remove(unfinished.c_str());
   // The control plane of a kubeadm cluster may be what the learner must repair.
-  if (!record && !(attempt.is_kubeadm() && record.error().code == 504)) co_return failure(record.error());
-  co_return Result<void>();
+  if (record || (attempt.is_kubeadm() && record.error().code == 504)) co_return Result<void>();
+  // Kubelets that this call has started and stopped again have no work of the learner that they could have lost.
+  if (!is_daemon_alive(*before, "kubelet-sim"))
+    std::remove((disks_directory(*before) + kubelet_sim::kUnsavedMark).c_str());
+  co_return failure(record.error());
 }
 
 }  // namespace kubeloop::lab

@@ -150,7 +150,8 @@ std::string refusal_message(const RequestContext& ctx, const http::Response& res
   const std::string body = response.text();
   const auto status = nlohmann::json::parse(body.size() <= kMaxStatusBytes ? body : "", nullptr, false);
   std::string message = api::text_at(status, "message");
-  if (ctx.info.resource == "secrets" && api::text_at(status, "reason") != "Forbidden") return "";  // it may quote data
+  const bool may_quote_data = response.code == 400 || response.code >= 500 || message.contains(" value: ");
+  if (ctx.info.resource == "secrets" && may_quote_data) return "";
   for (const auto& cause : api::member_of(api::member_of(status, "details"), "causes")) {
     if (api::text_at(cause, "reason") == "DisruptionBudget") message += " " + api::text_at(cause, "message");
   }

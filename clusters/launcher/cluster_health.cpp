@@ -212,4 +212,9 @@ awaitable<void> release_lease_of(const Env& env, http::Transport& hub, std::stri
   co_await elector.stop();
 }
 
+bool is_disk_full(const std::string& message) {
+  return std::ranges::any_of(std::array{"No space left", "Disk quota exceeded", "disk is full", "disk full"},
+                             [&message](const char* cause) { return message.contains(cause); });
+}
+
 }  // namespace kubeloop::simulator

@@ -18,6 +18,9 @@ awaitable<std::string> ask_daemon(const Env& env, boost::asio::io_context& conte
                                   ClusterRecord record, std::string name);
 // The same, for a server with which there is already a connection.
 awaitable<std::string> ask_server(const Env& env, http::Transport& server);
+// Whether the message of an error, which may come from a daemon, names that cause.
+bool is_disk_full(const std::string& message);
+
 // Finds the reason in the response of /readyz: that of the first failed check.
 std::string failed_check(const std::string& body);
 

@@ -418,6 +418,8 @@ class ClusterStarter {
         if (!running) co_return running;
       }
       if (obstacle.empty()) co_return Result<void>();
+      if (is_disk_full(obstacle) && env_.clock.wall() - since > kRecoverLimit)
+        co_return failure(504, "Timeout", "the cluster is not ready: " + obstacle);
       if (env_.clock.now() >= deadline) {
         if (is_node_broken) {
           started.clear();  // the node can be mended only while they run

@@ -14,6 +14,7 @@ namespace {
 
 constexpr const char* kKubelets = "kubelet-sim";
 constexpr Duration kNewClusterPatience = 60s, kOldClusterPatience = 20s, kLabPatience = 10s;  // without progress
+constexpr Duration kFullDiskPatience = 5s;
 constexpr Duration kKubeadmPoll = 15ms;
 
 class KubeadmStarter {
@@ -77,6 +78,8 @@ class KubeadmStarter {
       auto running = co_await check_running(env, start_.directory, record_.daemons[kKubelets].process, kKubelets);
       if (!running || obstacle.empty()) co_return running;
       if (seen.insert(obstacle).second) deadline = env.clock.now() + patience;
+      if (is_disk_full(obstacle) && env.clock.wall() - began_ > kFullDiskPatience)
+        co_return failure(504, "Timeout", obstacle);
       if (env.clock.now() >= deadline) co_return failure(504, "Timeout", obstacle + advice());
       co_await sleep_for(env, kKubeadmPoll);
     }

@@ -178,6 +178,13 @@ awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duratio
   }
 }
 
+awaitable<Result<void>> CheckRunner::assert_in_time(const Check& check, Duration within, Instant deadline) {
+  const auto waited = co_await wait_until_true(check, within, deadline);
+  if (waited || waited.error().code != 504 || !needs_current_status(check)) co_return waited;
+  const auto found = co_await check_now(check);
+  co_return found && !found->stale.empty() && found->problem.empty() ? Result<void>() : waited;
+}
+
 awaitable<Result<SpanCheck*>> CheckRunner::start_span(const Check& written, SpanCheck::Mode mode,
                                                       std::function<void()> on_update) {
   const auto served = co_await to_follow(written);
@@ -244,7 +251,7 @@ awaitable<Result<void>> CheckRunner::judge_in_time(const NamedCheck& named, Dura
   Duration within = named.within.value_or(named.sustained.value_or(Duration::zero()));
   Instant deadline = env_.clock.now() + std::max(within, at_least);
   if (named.sustained) co_return co_await wait_until_sustained(named.check, *named.sustained, within, deadline);
-  if (within + at_least > Duration::zero()) co_return co_await wait_until_true(named.check, within, deadline);
+  if (within + at_least > Duration::zero()) co_return co_await assert_in_time(named.check, within, deadline);
   auto found = co_await check_now(named.check);
   if (!found) co_return failure(found.error());
   if (!found->problem.empty()) co_return failure(500, "", found->problem);

@@ -44,6 +44,8 @@ class CheckRunner {
   // Waits until the check holds. Errors: 504 with the last problem after `deadline`, or 400 as above. `within` is only
   // mentioned in the message.
   awaitable<Result<void>> wait_until_true(const Check& check, Duration within, Instant deadline);
+  // The same, but a status that is still out of date at the deadline is read as check_now() reads it.
+  awaitable<Result<void>> assert_in_time(const Check& check, Duration within, Instant deadline);
   // Waits until the check has held for `span` without interruption. Same errors.
   awaitable<Result<void>> wait_until_sustained(const Check& check, Duration span, Duration within, Instant deadline);
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "libs/api/time.hpp"
+#include "scenario-runner/checks/stale_status.hpp"
 #include "scenario-runner/language/pattern.hpp"
 
 namespace kubeloop::simulator {
@@ -37,7 +38,9 @@ void SpanCheck::on_commit(const FlowEvent& event) {
 
 void SpanCheck::evaluate_now(const ClusterView& view, const std::string& when) {
   has_changed_ = false;
-  record(tracker_->problem(view), when);
+  std::string problem = tracker_->problem(view);
+  if (problem.empty() && mode_ == Mode::kEventually && !has_held_) problem = find_stale_status(view, check_);
+  record(std::move(problem), when);
 }
 
 void SpanCheck::add_sample(const Result<std::string>& answer) {

@@ -18,6 +18,7 @@ class SpanCheck final : public ViewListener {
     kAlways,  // violated when the check does not hold
     kNever,   // violated when the check holds
     kFollow,  // never violated; see holds_since() and has_held()
+    kEventually,  // the same, but a status that is out of date does not count
   };
 
   // `check` and `clock` must outlive this.

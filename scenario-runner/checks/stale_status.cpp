@@ -28,6 +28,7 @@ std::string stale_status_of(const nlohmann::json& object, const Expectation& exp
   if (!observed || !observed->is_number_integer() || *observed >= generation) return "";
   // Nobody need report on these again. A deletion raises the generation too.
   const bool is_pod = !expected.object.custom && view_key_of(expected.object).kind == "Pod";
+  if (is_pod && expected.condition == "Ready=False") return "";  // the node controller writes it for a dead kubelet
   if (is_terminating(object) || (is_pod && (has_ended(object) || text_at(object, {"spec", "nodeName"}).empty())))
     return "";
   return fmt::format("its status is of generation {}, but its spec of generation {}", observed->dump(), generation);

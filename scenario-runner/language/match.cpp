@@ -8,6 +8,7 @@
 #include <map>
 
 #include "clusters/spec/object_reference.hpp"
+#include "libs/api/patch/client_apply.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
 #include "scenario-runner/language/effect_operators.hpp"
@@ -362,7 +363,8 @@ nlohmann::json without_secret_values(const std::string& kind, nlohmann::json pat
 std::string without_secret_values(const std::string& kind, const std::string& problem) {
   std::string path = problem.substr(0, problem.find(' '));
   std::string part = path.substr(0, path.find_first_of(".["));
-  if ((part != "data" && part != "stringData") || !is_secret(kind)) return problem;
+  const bool has_values = part == "data" || part == "stringData" || problem.contains(api::kLastApplied);
+  if (!has_values || !is_secret(kind)) return problem;
   return path + " is not as expected (the values of Secrets are not shown)";
 }
 

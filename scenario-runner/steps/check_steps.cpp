@@ -82,7 +82,7 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const AssertStep& step) {
   if (runs_under_faults() && is_unreliable_under_faults(step.expected)) co_return skipped();
   if (context_.wait_policy.is_lenient) {
     Instant deadline = context_.wait_policy.deadline(context_.env.clock.now(), kAssertTimeUnderFaults);
-    auto result = co_await runner_.wait_until_true(step.expected, kAssertTimeUnderFaults, deadline);
+    auto result = co_await runner_.assert_in_time(step.expected, kAssertTimeUnderFaults, deadline);
     co_return judged(result);
   }
   auto found = co_await runner_.check_now(step.expected);
@@ -115,9 +115,9 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const EventuallyStep& step, std::s
   background.check = &step.check;
   background.number = number;
   background.is_eventual = true;
-  if (needs_current_status(step.check)) co_await runner_.check_now(step.check);  // waits for that status
   if (!needs_history(step.check)) {
-    auto span = co_await runner_.start_span(step.check, SpanCheck::Mode::kFollow, nullptr);
+    const auto mode = needs_current_status(step.check) ? SpanCheck::Mode::kEventually : SpanCheck::Mode::kFollow;
+    auto span = co_await runner_.start_span(step.check, mode, nullptr);
     if (!span) co_return judged(failure(span.error()));
     background.span = *span;
   }
@@ -164,6 +164,10 @@ awaitable<void> CheckSteps::wait_for_spans() {
 
 awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& outcome) {
   co_await wait_for_spans();
+  for (const auto& background : background_checks_) {
+    const bool is_open = background.is_eventual && background.span && !background.span->has_held();
+    if (is_open && needs_current_status(*background.check)) co_await runner_.check_now(*background.check);  // may wait
+  }
   co_await runner_.catch_up();
   if (record_violation(outcome)) co_return;
   for (const auto& background : background_checks_) {

@@ -245,6 +245,30 @@ TEST_CASE("no check believes the status from before a change") {
   const auto report =
       run_with_seed(scenario_with_spec(rollout + "assert: {object: deployment/web, condition: Available}\n"), 1);
   CHECK(report.verdict == Verdict::kPassed);  // the old pods still run
+
+  std::string unobserved = rollout;
+  unobserved.insert(unobserved.find("  - patch"), "  - component: {kill: controller-manager}\n");
+  const auto verdict_of = [&](const std::string& step) {
+    return run_with_seed(scenario_with_spec(unobserved + step + ", object: deployment/web}\n"), 1).verdict;
+  };
+  CHECK(verdict_of("eventually: {matches: {status: {replicas: 2}}") == Verdict::kAssertion);
+  CHECK(verdict_of("assert: {condition: Available") == Verdict::kAssertion);
+  CHECK(verdict_of("assert: {matches: {status: {replicas: 2}}") == Verdict::kPassed);
+  CHECK(verdict_of("sleep: 1s\n  checks:\n  - {name: a, within: 5s, matches: {status: {replicas: 2}}") ==
+        Verdict::kPassed);
+}
+
+TEST_CASE("in the mode kubectl, an unchanged port for two protocols is applied again, and no Secret is shown") {
+  const std::string dns =
+      "  - apply: {apiVersion: v1, kind: Service, metadata: {name: a}, "
+      "spec: {ports: [{name: u, port: 53, protocol: UDP}, {name: t, port: 53}]}}\n";
+  const auto report = run_with_seed(scenario_with_spec("  applyMode: kubectl\n  steps:\n" + dns + dns + R"(
+  - apply: {apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {a: sesame}}
+  - assert: {object: secret/a, matches: {metadata: {annotations: null}}}
+)"),
+                                    1);
+  REQUIRE(report.steps.size() == 4);
+  CHECK(report.steps[3].message.ends_with("(the values of Secrets are not shown)"));
 }
 
 TEST_CASE("a second apply works for a Service with a node port, and removes a field only in the mode kubectl") {
@@ -292,7 +316,7 @@ TEST_CASE("whenever the kubelets crash, each write of a container to a volume ha
         initContainers:
         - name: a
           image: busybox
-          command: [sh, -c, "printf i > /d/f; echo 0 > /d/n"]
+          command: [sh, -c, "printf i > /d/f; echo 0 > /d/n; mkdir /d/in; touch /d/in/x"]
           volumeMounts: [{name: d, mountPath: /d}]
         containers:
         - name: b
@@ -301,7 +325,7 @@ TEST_CASE("whenever the kubelets crash, each write of a container to a volume ha
           - sh
           - -ec
           - |
-            mkdir /d/lock; i=$(cat /d/n); exec >> /d/f
+            mkdir /d/lock; mv /d/in /d/out; cat /d/out/x; i=$(cat /d/n); exec >> /d/f
             while [ $i -lt 9 ]; do sleep 1; i=$((i+1)); echo $i > /d/n; printf $i; done; sleep 9999
           volumeMounts: [{name: d, mountPath: /d}]
         - {name: c, image: busybox, command: [tail, -f, /d/f], volumeMounts: [{name: d, mountPath: /d}]}

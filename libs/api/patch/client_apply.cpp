@@ -1,4 +1,4 @@
-// Unlike that of kubectl, the patch also repeats what is unchanged. Its result is the same.
+// Unlike that of kubectl, the patch also repeats what is unchanged.
 #include "libs/api/patch/client_apply.hpp"
 
 #include <map>
@@ -35,6 +35,7 @@ void add_keyed_list_patch(const json& last, const json& wanted, const json& live
   static const json kNone;
   const std::string& key = field.merge_key;
   auto gone = items_by_merge_key(last, key);
+  if (gone.size() < last.size() && wanted == last) return;  // no patch can tell port 53 for UDP from that for TCP
   const auto present = items_by_merge_key(live, key);
   json items = json::array(), order = json::array();
   for (const json& item : wanted) {

@@ -205,7 +205,7 @@ FileResult<FilePointer> FileSystem::create(std::string_view path, File::Kind kin
   if (kind != File::Kind::kRegular && find(path, false)) return std::unexpected(kFileExists);
   auto entry = writable(path, who);
   if (!entry) return std::unexpected(entry.error());
-  note_change(*entry);
+  if (kind != File::Kind::kFifo) note_change(*entry);  // its other end would not be in the same view
   if (entry->file) return entry->file;
   File& folder = *entry->folder;
   auto file = std::make_shared<File>(kind, folder.disk(), now);

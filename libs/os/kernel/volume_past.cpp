@@ -22,6 +22,15 @@ FilePointer flat_copy(const File& file, std::shared_ptr<Space> disk) {
   return copy;
 }
 
+void remember_tree(VolumePast& past, const std::string& path, const FilePointer& file) {
+  const std::size_t bytes = past.bytes + path.size() + (file ? file->text().size() : 0);
+  if (past.files.contains(path) || past.files.size() == VolumePast::kMaxFiles || bytes > VolumePast::kMaxBytes) return;
+  past.bytes = bytes;
+  past.files[path] = file ? flat_copy(*file, nullptr) : nullptr;
+  if (!file) return;
+  for (const auto& [name, entry] : file->entries()) remember_tree(past, absolute_path(path, name), entry);
+}
+
 void fill_view_later(File& view, const FilePointer& directory) {
   view.fill = [directory](File& copy) {
     for (const auto& [name, entry] : directory->entries()) {
@@ -42,10 +51,7 @@ void FileSystem::note_change(const Entry& entry) {
   for (std::string_view above = entry.path; !above.empty(); above = above.substr(0, above.rfind('/'))) {
     if (past->files.contains(above)) return;
   }
-  const std::size_t bytes = past->bytes + entry.path.size() + (entry.file ? entry.file->text().size() : 0);
-  if (past->files.size() == VolumePast::kMaxFiles || bytes > VolumePast::kMaxBytes) return;
-  past->bytes = bytes;
-  past->files[entry.path] = entry.file ? flat_copy(*entry.file, nullptr) : nullptr;
+  remember_tree(*past, entry.path, entry.file);
 }
 
 nlohmann::json saved_past(const VolumePast& past) {
