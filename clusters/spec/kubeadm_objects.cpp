@@ -24,7 +24,11 @@ awaitable<Result<void>> create_kubeadm_objects(client::ApiClient client, kubelet
   for (const auto& object : objects) {
     const std::string namespace_ = object.at("metadata").value("namespace", "");
     const auto made = co_await client.create(kubeadm_resource_of(object), namespace_, object.dump(), client::Cause());
-    if (!made && made.error().code != 409) co_return failure(made.error());
+    if (made || made.error().code == 409) continue;
+    // After an interrupted start, the DNS Service is refused for its address, before its name is looked at.
+    const std::string name = object.at("metadata").value("name", "");
+    const auto found = co_await client.get(kubeadm_resource_of(object), namespace_, name, client::Cause());
+    if (!found) co_return failure(made.error());
   }
   co_return Result<void>();
 }

@@ -96,6 +96,13 @@ class Files(Case):
         self.box.on_node("systemctl start kubelet")
         self.box.kubeloop("up")
 
+    def test_up_completes_a_kubeadm_cluster_that_has_its_objects_already(self):
+        self.box.kubeloop("up", "--kubeadm", "--nodes=1", "--port", free_port())
+        (self.box.data.parent / "unfinished").touch()
+        self.assert_fails("status", "its first start has not finished")
+        self.box.kubeloop("up")
+        self.box.kubeloop("status")
+
     def test_a_greedy_command_kills_only_itself(self):
         self.box.kubeloop("up", "--port", free_port())
         output = self.box.on_node("tail /dev/zero; echo $?; systemctl is-active kubelet")
