@@ -51,7 +51,11 @@ void add_keyed_list_patch(const json& last, const json& wanted, const json& live
 }
 
 // For a list that is merged as a set, such as the finalizers.
-void add_set_patch(const json& last, const json& wanted, const std::string& name, json& patch) {
+void add_set_patch(const json& last, const json& wanted, const json& live, const std::string& name, json& patch) {
+  const auto has_same_items = [&](const json& other) {
+    return std::is_permutation(wanted.begin(), wanted.end(), other.begin(), other.end());
+  };
+  if (has_same_items(live) && has_same_items(last)) return;  // kubectl leaves their order alone then
   patch[name] = wanted;
   if (!wanted.empty()) patch["$setElementOrder/" + name] = wanted;
   for (const json& item : last) {
@@ -71,7 +75,7 @@ json client_apply_patch(const json& last, const json& wanted, const json& live, 
     if (is_merged_list && !field->merge_key.empty()) {
       add_keyed_list_patch(before, value, now, *field, patch);
     } else if (is_merged_list && field->merge_strategy == MergeStrategy::kMerge) {
-      add_set_patch(before, value, name, patch);
+      add_set_patch(before, value, now, name, patch);
     } else {
       patch[name] = value.is_object() && now.is_object() ? member_patch(before, value, now, field) : value;
     }
