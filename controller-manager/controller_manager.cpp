@@ -56,10 +56,11 @@ struct ControllerManager::State {
   // The controllers need not wait for this: they impersonate their accounts.
   awaitable<void> create_accounts() {
     co_await informers.service_accounts.wait_until_synced();
+    auto installer = client.because(api::Reason("built-in"));
     for (const auto& name : accounts) {
       const auto body = fmt::format(R"({{"metadata":{{"name":"{}"}}}})", name);
       while (!informers.service_accounts.find("kube-system/" + name)) {
-        const auto created = co_await client.create(api::kServiceAccounts, "kube-system", body, client::Cause());
+        const auto created = co_await installer.create(api::kServiceAccounts, "kube-system", body, client::Cause());
         if (created || created.error().code < 429) break;
         co_await sleep_for(env, 1s);
       }

@@ -81,9 +81,20 @@ int run_repair(const RepairCommand& command);
 struct PageOptions {
   int port = 0;  // 0: a free one
   bool opens_nothing = false;
+  bool follows_run = false;
+};
+
+// For `kubeloop run` on manifests.
+struct ManifestOptions {
+  std::vector<std::string> next;    // --then
+  std::vector<std::string> images;  // that exist, although kubeloop does not know them
+  std::optional<int> nodes;
+  std::string cluster_file, namespace_, save_to;
+  bool operator==(const ManifestOptions&) const = default;
 };
 
 struct RunCommand {
+  ManifestOptions manifests;
   std::vector<std::string> files;     // files, directories, or the names of built-in scenarios
   std::string selector;               // selects scenarios by their labels
   std::vector<std::string> settings;  // "replicas=3": values for parameters of the matrix

@@ -1,14 +1,16 @@
-// `kubeloop explain` and `kubeloop capacity`: ask the scheduler of a running cluster, and print its answer. For a pod
-// that runs, `explain` adds what its kubelet guesses.
+// `kubeloop explain` and `kubeloop capacity`: ask a running cluster, and print its answer. `explain` diagnoses an
+// object; for a pod it adds the scheduler's decision, and what its kubelet guesses.
 #include <fmt/format.h>
 
 #include "clusters/launcher/credentials.hpp"
+#include "clusters/spec/object_reference.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/client/api_client.hpp"
+#include "scenario-runner/diagnosis/diagnose.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/views/ui/answers.hpp"
@@ -46,38 +48,83 @@ awaitable<Result<std::string>> admitted_pod(const Env& env, asio::io_context& co
                                 "application/json", api::json_text(pod_like(found->value)), client::Cause());
 }
 
-void add_guesses(std::string& answer, const nlohmann::json& guesses, const std::string& output) {
-  if (guesses.empty()) return;
+// `word` is NAME for a pod, or KIND/NAME.
+Result<simulator::Patient> patient_named(const std::string& word, const std::string& namespace_) {
+  const auto slash = word.find('/');
+  const auto resource = simulator::find_resource(slash == std::string::npos ? "pod" : word.substr(0, slash));
+  if (!resource) return failure(resource.error());
+  if (!simulator::can_diagnose(std::string(resource->plural)))
+    return failure(400, "",
+                   fmt::format("explain takes a workload, a Service, an Ingress, a PVC, an HPA or a node, not a {}",
+                               resource->kind));
+  const nlohmann::json metadata = {{"name", word.substr(slash + 1)},
+                                   {"namespace", resource->is_namespaced ? namespace_ : ""}};
+  return simulator::Patient{
+      .manifest = {{"apiVersion", resource->api_version()}, {"kind", resource->kind}, {"metadata", metadata}},
+      .may_be_gone = true};
+}
+
+// `decision` is the scheduler's answer in the same format, or "".
+std::string explanation(simulator::Diagnosis found, const std::string& decision, const nlohmann::json& guesses,
+                        const std::string& output) {
+  nlohmann::json document = {{"diagnosis", nlohmann::json(diagnosis_json(found).front())}};
+  if (!guesses.empty()) document["guesses"] = guesses;
+  if (output == "yaml") return decision + api::to_yaml(document);
   if (output == "json") {
-    auto document = nlohmann::json::parse(answer, nullptr, false);
-    if (!document.is_object()) return;
-    document["guesses"] = guesses;
-    answer = document.dump(2) + "\n";
-  } else {
-    answer += output == "yaml" ? api::to_yaml({{"guesses", guesses}}) : simulator::guesses_text(guesses);
+    if (const auto rest = nlohmann::json::parse(decision, nullptr, false); rest.is_object()) document.update(rest);
+    return document.dump(2) + "\n";
   }
+  if (decision.empty()) return diagnosis_text(found);
+  found.objects.front().guesses.clear();
+  return (found.is_ready() ? "" : diagnosis_text(found) + "\n") + decision + simulator::guesses_text(guesses);
+}
+
+awaitable<Result<std::string>> ask_running_scheduler(const Env& env, asio::io_context& context,
+                                                     const std::string& cluster, http::Request request) {
+  const auto directory = simulator::ClusterDirectory::of(cluster);
+  if (!directory) co_return failure(directory.error());
+  co_return co_await simulator::ask_scheduler_of(env, context, *directory, std::move(request));
+}
+
+awaitable<Result<std::string>> explain_object(const Env& env, asio::io_context& context, ExplainCommand command) {
+  auto& question = command.question;
+  const auto patient = patient_named(question.pod, question.namespace_);
+  if (!patient) co_return failure(patient.error());
+  const bool is_pod = patient->manifest["kind"] == "Pod";
+  const bool asks_scheduler = !question.node.empty() || question.wants_all_filters || question.wants_changes;
+  if (asks_scheduler && !is_pod) co_return failure(400, "", "--node, --all-filters and --would-fit need a pod");
+  const auto hub = simulator::connect_to_cluster(env, context, command.name);
+  if (!hub) co_return failure(hub.error());
+  client::ApiClient client(**hub, {.actor = "kubeloop"});
+  const std::vector<simulator::Patient> patients(1, *patient);
+  const auto found = co_await diagnose(client, patients, env.clock.wall());
+  if (!found) co_return failure(found.error());
+  Result<std::string> decision;
+  nlohmann::json guesses;
+  if (is_pod) {
+    question.pod = patient->manifest["metadata"]["name"];
+    decision = co_await ask_running_scheduler(env, context, command.name,
+                                              http::Request("GET", question.target(scheduler::kExplainPath)));
+    if (!decision && (asks_scheduler || found->is_ready())) co_return decision;
+    if (!decision) Terminal().line("note: " + decision.error().message);
+    guesses = co_await simulator::ask_kubelet_for_guesses(**hub, question.namespace_, question.pod);
+  }
+  if (found->objects.empty()) co_return failure(404, "NotFound", question.pod + " does not exist");
+  co_return explanation(*found, decision.value_or(""), guesses, question.output);
+}
+
+awaitable<Result<std::string>> ask_for_capacity(const Env& env, asio::io_context& context, ExplainCommand command) {
+  auto pod = co_await admitted_pod(env, context, command);
+  if (!pod) co_return pod;
+  http::Request request("POST", command.question.target(scheduler::kCapacityPath));
+  request.body = std::move(*pod);
+  co_return co_await ask_running_scheduler(env, context, command.name, std::move(request));
 }
 
 awaitable<int> print_answer(const Env& env, asio::io_context& context, ExplainCommand command, Terminal& terminal) {
-  auto directory = simulator::ClusterDirectory::of(command.name);
-  if (!directory) co_return terminal.fail(directory.error());
-  if (command.question.pod.starts_with("pod/")) command.question.pod.erase(0, 4);  // as `kubectl get -o name` prints it
-  http::Request request("GET", command.question.target(scheduler::kExplainPath));
-  if (!command.file.empty()) {
-    auto pod = co_await admitted_pod(env, context, command);
-    if (!pod) co_return terminal.fail(pod.error());
-    request = http::Request("POST", command.question.target(scheduler::kCapacityPath));
-    request.body = std::move(*pod);
-  }
-  auto answer = co_await simulator::ask_scheduler_of(env, context, *directory, std::move(request));
+  const auto ask = command.file.empty() ? explain_object : ask_for_capacity;
+  const auto answer = co_await ask(env, context, std::move(command));
   if (!answer) co_return terminal.fail(answer.error());
-  if (command.file.empty()) {
-    const auto hub = simulator::connect_to_cluster(env, context, command.name);
-    if (!hub) co_return terminal.fail(hub.error());
-    const auto guesses =
-        co_await simulator::ask_kubelet_for_guesses(**hub, command.question.namespace_, command.question.pod);
-    add_guesses(*answer, guesses, command.question.output);
-  }
   print_text(*answer);
   co_return 0;
 }

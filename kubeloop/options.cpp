@@ -162,14 +162,36 @@ void define_virtual_time(CommandLine& command, RunCommand& run) {
               "virtual time: run it twice and compare the histories (exit code 6 if they differ)");
 }
 
+void define_manifest_options(CommandLine& command, ManifestOptions& options) {
+  command
+      .add("--then", options.next, "manifests: apply this next version when the cluster has settled; may be repeated")
+      .named("PATH")
+      .repeatable();
+  command.add("-n,--namespace", options.namespace_, "manifests: the namespace of the objects that name none")
+      .named("NAME");
+  auto nodes =
+      command.add("--nodes", options.nodes, "manifests: how many nodes to simulate (default: 3)").in_range(0, 5000);
+  command.add("--config", options.cluster_file, "manifests: a file that describes the cluster, as for `up`")
+      .named("FILE")
+      .excludes(nodes);
+  command
+      .add("--image", options.images,
+           "manifests: an image that exists although kubeloop does not know it; may be repeated")
+      .named("IMAGE")
+      .repeatable();
+  command.add("--save", options.save_to, "manifests: save the run as a scenario, to edit it").named("FILE");
+}
+
 void define_run(CommandLine& line, RunCommand& run) {
-  auto command = line.add_command("run", "run scenarios, each on a cluster of its own, and tell what happened");
+  auto command =
+      line.add_command("run", "run your manifests or a scenario on a new cluster, and tell what happens and why");
   command.set_examples(
       "kubeloop run pod-creation\n"
+      "kubeloop run shop.yaml --then shop-v2.yaml\n"
       "kubeloop run preemption --ui\n"
       "kubeloop run deployment-rollout --time virtual -v --report text --report html=rollout.html\n"
       "kubeloop run lessons --seeds 5 --shuffle");
-  auto files = define_selection(command, run);
+  auto files = define_selection(command, run, ". Or manifests: files, directories, or - for stdin");
   command.add("--list", run.lists_built_in, "show the names of the built-in scenarios").excludes(files);
   command.add_counter("-v,--verbose", run.verbosity,
                       "tell every write and its cause; -vv also the stages of requests, and the roles that allow them");
@@ -178,6 +200,7 @@ void define_run(CommandLine& line, RunCommand& run) {
       .add("--time", run.time,
            "real: separate processes; virtual: one process and a simulated clock, reproducible by the seed")
       .one_of({"real", "virtual"});
+  define_manifest_options(command, run.manifests);
   define_virtual_time(command, run);
   command.add("--store", run.store.store, "keep the objects in etcd").one_of({"etcd"});
   add_etcd_options(command, run.store);
@@ -267,9 +290,9 @@ void define_why(CommandLine& line, WhyCommand& why) {
 
 void define_explain(CommandLine& line, ExplainCommand& command) {
   auto& question = command.question;
-  auto explain = line.add_command("explain", "say why a pod is on its node, or why it is Pending");
-  explain.set_examples("kubeloop explain web");
-  explain.add("POD", question.pod, "name of the pod").required();
+  auto explain = line.add_command("explain", "say why an object is not ready, and why a pod is on its node");
+  explain.set_examples("kubeloop explain web\nkubeloop explain deployment/web");
+  explain.add("OBJECT", question.pod, "the name of a pod, or KIND/NAME of a workload, Service, PVC or node").required();
   explain.add("--node", question.node, "only this node, beside the winner").named("NAME");
   explain.add("--all-filters", question.wants_all_filters, "every filter that refuses a node, not only the first");
   explain.add("--would-fit", question.wants_changes, "the smallest single changes that would place a Pending pod");
@@ -278,7 +301,7 @@ void define_explain(CommandLine& line, ExplainCommand& command) {
   capacity.add("FILE", command.file, "the manifest of a pod, or of a workload such as a Deployment").required();
   capacity.add("--max", question.max_pods, "stop counting here").in_range(1, scheduler::kMaxCapacity).shows_default();
   for (auto* both : {&explain, &capacity}) {
-    both->add("-n,--namespace", question.namespace_, "namespace of the pod").named("NAME").shows_default();
+    both->add("-n,--namespace", question.namespace_, "its namespace").named("NAME").shows_default();
     add_asked_cluster(*both, command.name);
     both->add("-o,--output", question.output, "the form of the result; table is text")
         .one_of({"table", "text", "json", "yaml"})
@@ -376,8 +399,8 @@ void define_help_and_version(CommandLine& line, Commands& commands) {
 }  // namespace
 
 // Returns the argument that names the scenarios.
-CommandOption define_selection(CommandLine& command, RunCommand& run) {
-  auto files = command.add("SCENARIO", run.files, kScenarioArgument).named("SCENARIO...");
+CommandOption define_selection(CommandLine& command, RunCommand& run, const std::string& more_help) {
+  auto files = command.add("SCENARIO", run.files, kScenarioArgument + more_help).named("SCENARIO...");
   command.add("-l,--selector", run.selector, "run only scenarios whose labels match, like suite=flow,speed!=slow")
       .named("LABELS");
   command.add("--set", run.settings, "use only this value of a parameter of the matrix")

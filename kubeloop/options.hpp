@@ -57,7 +57,7 @@ std::string man_page(const CommandHelp& program);
 std::string markdown_page(const CommandHelp& program);
 
 // Adds SCENARIO... and the options that choose among scenarios. Returns the former.
-CommandOption define_selection(CommandLine& command, RunCommand& run);
+CommandOption define_selection(CommandLine& command, RunCommand& run, const std::string& more_help = "");
 
 // scheduling_options.cpp: import, sched and whatif.
 void define_scheduling_commands(CommandLine& line, Commands& commands);

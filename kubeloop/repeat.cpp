@@ -18,6 +18,18 @@ std::string fault_options(const RunCommand& command) {
   return " --fault-areas " + areas;
 }
 
+std::string manifest_words(const RunCommand& command) {
+  const ManifestOptions& options = command.manifests;
+  std::string text;
+  for (const auto& file : command.files) text += (text.empty() ? "" : " ") + shell_word(file);
+  for (const auto& file : options.next) text += " --then " + shell_word(file);
+  for (const auto& image : options.images) text += " --image " + shell_word(image);
+  if (options.nodes) text += fmt::format(" --nodes {}", *options.nodes);
+  if (!options.cluster_file.empty()) text += " --config " + shell_word(options.cluster_file);
+  if (!options.namespace_.empty()) text += " -n " + shell_word(options.namespace_);
+  return text;
+}
+
 std::string store_words(const simulator::StoreOptions& store) {
   std::string text = store.store ? " --store " + *store.store : "";
   if (store.etcd_members) text += fmt::format(" --etcd-members {}", *store.etcd_members);
@@ -36,7 +48,8 @@ std::string store_words(const simulator::StoreOptions& store) {
 
 std::string repeating_command(const RunCommand& command, const std::string& file, const simulator::Scenario& scenario,
                               bool is_virtual, std::uint64_t seed, std::optional<std::uint64_t> shuffle_seed) {
-  std::string text = fmt::format("kubeloop run {} --time {} --seed {}", shell_word(name_or_path(file)),
+  std::string text = fmt::format("kubeloop run {} --time {} --seed {}",
+                                 file.empty() ? manifest_words(command) : shell_word(name_or_path(file)),
                                  is_virtual ? "virtual" : "real", seed);
   if (shuffle_seed) text += fmt::format(" --shuffle {}", *shuffle_seed);
   text += fault_options(command) + fidelity_options(command);

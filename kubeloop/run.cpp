@@ -57,8 +57,8 @@ void report_ignored_settings(const RunCommand& command, const Scenario& scenario
   }
 }
 
-RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Detail detail, Terminal& terminal,
-                        bool& is_interrupted) {
+RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Detail detail, bool is_live,
+                        Terminal& terminal, bool& is_interrupted) {
   RunReport report;
   report.scenario = scenario.name;
   report.verdict = Verdict::kError;
@@ -81,6 +81,18 @@ RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Det
     };
     options.step_progress = [&terminal](std::int64_t done, std::int64_t all) { terminal.count(done, all, "objects"); };
     options.on_interruption = [&report](RunReport so_far) { report = std::move(so_far); };
+    if (is_live) {
+      options.print_story = [&terminal](const std::string& text) {
+        terminal.done();
+        print_text(text);
+      };
+    }
+    if (scenario.runs_in_virtual_time && command.on.empty())
+      options.on_long_step = [&terminal] {
+        terminal.line("note: this waits in real time; --time virtual skips all waits");
+      };
+    if (command.shows_page)
+      options.beside = std::bind_front(serve_running_scenario, std::cref(env), std::ref(context), command.page);
     auto result = co_await run_in_real_time(env, context, scenario, options);
     report = std::move(result.report);
     if (!result.kept_cluster.empty()) {
@@ -143,9 +155,10 @@ bool run_each(const RunCommand& command, const std::vector<SelectedRun>& runs, c
     // A benchmark would spend most of its time on the story.
     const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty() && !command.shows_page;
     const Detail detail = command.shows_page ? Detail::kObjects : is_benchmark ? Detail::kSteps : wanted.detail();
+    const bool is_live = runs.size() == 1 && wanted.has_text() && command.verbosity == 0 && !is_benchmark;
     bool is_interrupted = false;
     reports.push_back(is_virtual ? run_virtual(command, scenario, detail, terminal)
-                                 : run_real_time(command, scenario, detail, terminal, is_interrupted));
+                                 : run_real_time(command, scenario, detail, is_live, terminal, is_interrupted));
     RunReport& report = reports.back();
     report.command = repeating_command(command, file, scenario, report.is_virtual, report.seed, report.shuffle_seed);
     if (!wanted.has_text()) {
@@ -166,7 +179,9 @@ int run_run(const RunCommand& command) {
   if (command.lists_built_in) return list_scenarios(command.output == "json");
   Terminal terminal;
   if (command.files.empty()) {
-    terminal.error("name a scenario, as in `kubeloop run pod-creation`; `kubeloop run --list` shows the built-in ones");
+    terminal.error(
+        "name your manifests or a scenario, as in `kubeloop run pod-creation`; `kubeloop run --list` shows the "
+        "built-in ones");
     return static_cast<int>(Verdict::kUsage);
   }
   if (command.shows_page && command.seeds > 0) {

@@ -18,7 +18,7 @@ namespace kubeloop::cli {
 // --- What to run (run_selection.cpp).
 
 struct SelectedRun {
-  std::string file;
+  std::string file;  // "" for manifests
   simulator::Scenario scenario;
   bool is_virtual = false;
 };
@@ -30,6 +30,11 @@ bool needs_virtual_time(const RunCommand& command);
 // everything before anything runs. The runs are ordered by file, then by combination. On failure, prints the error and
 // returns the exit code.
 std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal);
+
+// --- Manifests instead of a scenario (run_manifests.cpp).
+
+// The scenario that applies and diagnoses the manifests of the command. Writes it to a file if the command asks for it.
+Result<simulator::Scenario> scenario_of_manifests(const RunCommand& command, Terminal& terminal);
 
 // --- The files that --report asks for (report_files.cpp). They are checked before anything runs and written at the
 // end.

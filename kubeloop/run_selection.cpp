@@ -11,6 +11,7 @@
 #include "kubeloop/built_in_files.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/steps/engine.hpp"
 
 namespace kubeloop::cli {
@@ -113,6 +114,43 @@ bool was_named(const std::vector<ScenarioFile>& files, const std::string& path) 
   return std::ranges::any_of(files, [&](const ScenarioFile& file) { return file.path == path && file.is_named; });
 }
 
+// Returns 0, or the exit code of an error that it has printed.
+int adapt_clusters(const RunCommand& command, std::vector<SelectedRun>& runs, Terminal& terminal) {
+  if (!command.scheduler_config.empty()) {
+    auto config = load_scheduler_config(command.scheduler_config);
+    if (!config) return terminal.fail(config.error());
+    for (auto& run : runs) run.scenario.components["scheduler"].config = *config;
+  }
+  if (auto replaced = replace_control_planes(command, runs); !replaced) {
+    terminal.error(replaced.error().message);
+    return kUsage;
+  }
+  return 0;
+}
+
+std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& command,
+                                                              const std::vector<std::string>& paths,
+                                                              Terminal& terminal) {
+  std::string problem;
+  if (!command.shrink_to.empty() || !command.selector.empty() || !command.settings.empty())
+    problem = "--shrink, --selector and --set need a scenario; --save makes one of manifests";
+  for (const auto& path : paths) {
+    if (has_only_manifests(path) || !read_manifests(path, Pipes::kRemember)) continue;
+    problem = name_or_path(path) +
+              " is not a plain manifest. Scenarios run apart from manifests, and without --then, --nodes, --config, "
+              "--image, --namespace and --save";
+  }
+  if (!problem.empty()) {
+    terminal.error(problem);
+    return std::unexpected(kUsage);
+  }
+  auto scenario = scenario_of_manifests(command, terminal);
+  if (!scenario) return std::unexpected(terminal.fail(scenario.error()));
+  std::vector<SelectedRun> runs = {{"", std::move(*scenario), !needs_real_time(command)}};
+  if (const int code = adapt_clusters(command, runs, terminal); code != 0) return std::unexpected(code);
+  return runs;
+}
+
 }  // namespace
 
 std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal) {
@@ -132,6 +170,8 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
   if (!settings) return std::unexpected(kUsage);
   const auto paths = with_built_in_scenarios(command.files);
   if (!paths) return std::unexpected(terminal.fail(paths.error()));
+  if (command.manifests != ManifestOptions() || std::ranges::any_of(*paths, has_only_manifests))
+    return select_manifests(command, *paths, terminal);
   auto files = find_scenario_files(*paths, [&](const std::string& note) { terminal.line("note: " + note); });
   if (!files) {
     terminal.error(files.error().message);
@@ -148,15 +188,7 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
                                command.selector));
     return std::unexpected(kUsage);
   }
-  if (!command.scheduler_config.empty()) {
-    auto config = load_scheduler_config(command.scheduler_config);
-    if (!config) return std::unexpected(terminal.fail(config.error()));
-    for (auto& run : *runs) run.scenario.components["scheduler"].config = *config;
-  }
-  if (auto replaced = replace_control_planes(command, *runs); !replaced) {
-    terminal.error(replaced.error().message);
-    return std::unexpected(kUsage);
-  }
+  if (const int code = adapt_clusters(command, *runs, terminal); code != 0) return std::unexpected(code);
   std::vector<SelectedRun> chosen;
   for (auto& run : *runs) {
     Fit found = fit(command, needs_virtual, run.scenario);

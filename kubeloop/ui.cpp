@@ -33,8 +33,9 @@ awaitable<int> serve_until_interrupted(const Env& env, asio::io_context& context
   int code = page ? 0 : terminal.fail(page.error());
   try {
     if (page) {
-      print_text(page->url + "\n");
-      terminal.line("Open this in a browser on this machine. Ctrl-C ends the page.");
+      if (!options.follows_run) print_text(page->url + "\n");
+      terminal.line(options.follows_run ? "Watch the run at " + page->url + "; its recording follows when it has ended."
+                                        : "Open this in a browser on this machine. Ctrl-C ends the page.");
       if (!options.opens_nothing) open_in_browser(page->ticket_url);
       co_await tasks.until_stopped();
     }
@@ -76,7 +77,8 @@ awaitable<int> serve_live_page(const Env& env, asio::io_context& context, UiComm
   if (!record) co_return Terminal().fail(record.error());
   const bool is_lab = lab::is_attempt(command.name), is_exam = is_lab && command.name.starts_with(lab::kExamPrefix);
   // In a lab, a button could do the learner's work.
-  simulator::LiveCluster cluster(env, context, *simulator::ClusterDirectory::of(command.name), !is_lab);
+  simulator::LiveCluster cluster(env, context, *simulator::ClusterDirectory::of(command.name),
+                                 !is_lab && !command.page.follows_run);
   const nlohmann::json about = {{"name", command.name},
                                 {"store", record->store == "sqlite" ? "SQLite" : record->store},
                                 {"daemons", simulator::daemon_names(*record)},
@@ -116,6 +118,13 @@ void define_ui(CommandLine& line, UiCommand& command) {
 
 int run_ui(const UiCommand& command) {
   return run_real([&](const Env& env, asio::io_context& context) { return serve_live_page(env, context, command); });
+}
+
+awaitable<void> serve_running_scenario(const Env& env, asio::io_context& context, PageOptions options,
+                                       std::string name) {
+  UiCommand command{std::move(name), options};
+  command.page.follows_run = true;
+  co_await serve_live_page(env, context, std::move(command));
 }
 
 int serve_recording(const std::string& page, const PageOptions& options) {

@@ -2,6 +2,7 @@
 #pragma once
 #include <string>
 
+#include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/base/command_line.hpp"
 
@@ -18,5 +19,9 @@ void add_page_options(CommandLine& command, PageOptions& options);
 // Both serve until Ctrl-C, and then return 0.
 int run_ui(const UiCommand& command);
 int serve_recording(const std::string& page, const PageOptions& options);
+
+// Serves the live page of the cluster `name` until it is cancelled.
+awaitable<void> serve_running_scenario(const Env& env, asio::io_context& context, PageOptions options,
+                                       std::string name);
 
 }  // namespace kubeloop::cli

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/document_parts.hpp"
@@ -165,7 +166,7 @@ void check_scenario_document(Source& source) {
   simulator::visit(root, "", [&source](const std::string& pointer, const json& value) {
     if (!value.is_object()) return true;
     if (!pointer.empty() && value.contains("apiVersion") && value.contains("kind")) return false;  // a manifest
-    check_lab_path(source, pointer + "/file", simulator::at(value, {"file"}));
+    for (const json& name : api::member_of(value, "file")) check_lab_path(source, pointer + "/file", &name);
     return true;
   });
   for (const auto& step : simulator::list_steps(source)) {

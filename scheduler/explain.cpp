@@ -84,7 +84,7 @@ void write_scores(api::JsonWriter& out, const ScoreTable& table, std::size_t lim
 }  // namespace
 
 // The members are sorted by name, as the flow log keeps them.
-std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict) {
+std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict, std::string_view strategy) {
   const auto& meta = pod.pod->metadata;
   const bool is_scheduled = verdict.outcome == Verdict::Outcome::kScheduled;
   api::JsonWriter note;
@@ -95,7 +95,7 @@ std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict) {
   const std::size_t limit = verdict.node_count > kMaxNodes ? kMaxScores : kMaxNodes;
   if (!table.nodes.empty()) write_scores(note, table, limit);
   if (table.nodes.size() > limit) note.member("scores_omitted", table.nodes.size() - limit);
-  if (is_scheduled) note.member("selected", verdict.node);
+  if (is_scheduled) note.member("selected", verdict.node).member_unless_empty("strategy", strategy);
   if (const auto nodes = verdict.tied(); !nodes.empty()) {
     note.name("tie").object().member("broken_by", "search order").member("count", nodes.size()).name("nodes").list();
     for (const auto& node : nodes | std::views::take(kMaxNodes)) note.value(node);

@@ -110,7 +110,12 @@ awaitable<Result<void>> Scheduler::evict(std::shared_ptr<Preemptor> preemptor, P
   client::DeleteOptions deletion(meta.uid);
   if (options_.steering.ends_victims) deletion.grace_seconds = 0;
   const std::string options = deletion.json();
-  answer = co_await client_.remove(api::kPods, meta.namespace_, meta.name, options, preemptor->cause);
+  api::Reason reason("preempted");
+  reason.with("by", pod.pod->metadata.name)
+      .with("priority", pod.priority)
+      .with("node", node)
+      .with("own", victim->priority);
+  answer = co_await client_.because(reason).remove(api::kPods, meta.namespace_, meta.name, options, preemptor->cause);
   if (!answer) co_return std::unexpected(answer.error());
   PodEvent event(*victim->pod, "Normal", "Preempted", "Preempting",
                  fmt::format("Preempted by pod {} on node {}", pod.uid(), node));

@@ -201,6 +201,9 @@ add_dependencies(test_released apiserver scheduler controller-manager kubelet-si
 add_test(NAME e2e/beside_kubectl COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/beside_kubectl_test.py)
 set_tests_properties(e2e/beside_kubectl PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 
+add_test(NAME diagnosis COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis/diagnosis_test.py)
+set_tests_properties(diagnosis PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+
 add_library(faulty_disk MODULE persistence/faulty_disk.cpp)
 function(kubeloop_persistence_test suite file)
   add_test(NAME persistence/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/persistence/${file} ${ARGN})

@@ -40,7 +40,7 @@ INNER_ORDER = {
     "kubelet-sim": "runtime traffic kubelet programs",
     "kubelet-sim/programs": "clients servers console kubectl addons test-images control-plane kubeadm",
     "clusters": "spec flow import launcher balancer envtest faults observe cluster schedulers",
-    "scenario-runner": "language lint checks steps views run sweep scheduling",
+    "scenario-runner": "language lint checks diagnosis steps views run sweep scheduling",
 }
 
 INCLUDE = re.compile(r'\s*#\s*include\s*["<]([^">]+)[">]')

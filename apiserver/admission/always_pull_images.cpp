@@ -23,8 +23,9 @@ class AlwaysPullImages final : public OptionalPlugin {
  public:
   std::string_view name() const override { return "AlwaysPullImages"; }
 
-  Result<void> mutate(AdmissionAttributes& a, AdmissionContext&) const override {
+  Result<void> mutate(AdmissionAttributes& a, AdmissionContext& context) const override {
     if (!has_new_images(a)) return {};
+    context.will_change(a, "");
     Json& spec = (*a.object)["spec"];
     for (const char* list : kListsWithImages) {
       if (!spec.contains(list)) continue;

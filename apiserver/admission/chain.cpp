@@ -86,6 +86,11 @@ Result<void> run_mutating_plugins(const HubPtr& hub, const RequestPtr& ctx, Admi
     if (is_plugin_disabled(hub, *plugin)) continue;
     StageTimer timer(hub->flow, *ctx, stage.c_str());
     auto outcome = plugin->mutate(attributes, context);
+    if (context.routine) timer.finish(std::exchange(context.routine, {}).text());
+    if (outcome && !context.unchanged.is_null()) {
+      note_change(*hub, attributes, plugin->name(), std::exchange(context.source, ""),
+                  std::exchange(context.unchanged, nullptr), *attributes.object);
+    }
     if (outcome) continue;
     note_refusal(*hub, attributes, plugin->name(), outcome.error());
     return outcome;
@@ -118,6 +123,11 @@ struct CountedStep {
 };
 
 }  // namespace
+
+void AdmissionContext::will_change(const AdmissionAttributes& attributes, const std::string& by) {
+  if (unchanged.is_null()) unchanged = *attributes.object;
+  source += (source.empty() ? "" : ", ") + by;
+}
 
 std::string disable_admission_plugins(HubOptions& options, const std::string& names) {
   for (const auto name : split(names, ',')) {

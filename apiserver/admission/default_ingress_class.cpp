@@ -18,7 +18,9 @@ class DefaultIngressClass final : public AdmissionPlugin {
       return {};
     }
     auto name = default_class(context.objects, "/registry/ingressclasses/", {"ingressclass.kubernetes.io"});
-    if (!name.empty()) (*a.object)["spec"]["ingressClassName"] = std::move(name);
+    if (name.empty()) return {};
+    context.will_change(a, "the default IngressClass");
+    (*a.object)["spec"]["ingressClassName"] = std::move(name);
     return {};
   }
 };

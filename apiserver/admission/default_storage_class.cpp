@@ -22,7 +22,9 @@ class DefaultStorageClass final : public AdmissionPlugin {
     if (has_class) return {};
     auto name = default_class(context.objects, kStorageClassPrefix,
                               {"storageclass.kubernetes.io", "storageclass.beta.kubernetes.io"});
-    if (!name.empty()) (*a.object)["spec"]["storageClassName"] = std::move(name);
+    if (name.empty()) return {};
+    context.will_change(a, "the default StorageClass");
+    (*a.object)["spec"]["storageClassName"] = std::move(name);
     return {};
   }
 };

@@ -37,6 +37,7 @@ class DefaultTolerationSeconds final : public AdmissionPlugin {
       auto& tolerations = spec["tolerations"];
       if (!tolerations.is_array()) tolerations = Json::array();
       tolerations.push_back(std::move(toleration));
+      context.routine = api::Reason("adds-toleration").with("seconds", seconds);
     }
     return {};
   }

@@ -26,6 +26,7 @@ class SmallDiff {
 
   void compare(const std::string& path, const Json& before, const Json& after) {
     if (before == after || path == "metadata.managedFields") return;
+    if (path == "metadata.annotations.kubernetes.io/limit-ranger") return;  // it only repeats the other changes
     if (after.is_null()) {
       add("- " + path);
     } else if (after.is_object() && !after.empty() && (before.is_object() || before.is_null())) {

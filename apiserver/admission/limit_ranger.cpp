@@ -154,7 +154,10 @@ class LimitRanger final : public AdmissionPlugin {
 
   Result<void> mutate(AdmissionAttributes& a, AdmissionContext& context) const override {
     if (!sets_resources(a)) return {};
-    for (const auto& range : ranges_in(context.objects, a.namespace_)) add_pod_defaults(*a.object, range);
+    for (const auto& range : ranges_in(context.objects, a.namespace_)) {
+      context.will_change(a, "LimitRange " + range.metadata.name);
+      add_pod_defaults(*a.object, range);
+    }
     return {};
   }
 

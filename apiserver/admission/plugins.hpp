@@ -12,6 +12,7 @@
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/request/request_context.hpp"
 #include "apiserver/storage/object_map.hpp"
+#include "libs/api/reason.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/rng.hpp"
@@ -71,6 +72,13 @@ struct AdmissionContext {
   const HubOptions& options;
   // validate() adds the rights that the user needs for this write. The chain asks the authorizers, which may wait.
   std::vector<NeededRight>* needed_rights = nullptr;
+
+  // mutate() tells the flow log what it does. It sets `routine` for what every object gets. Before another change it
+  // calls will_change() with the source of the values, "LimitRange usual"; the chain then records the difference.
+  api::Reason routine;
+  std::string source;
+  nlohmann::json unchanged;
+  void will_change(const AdmissionAttributes& attributes, const std::string& by);
 
   explicit AdmissionContext(HubState& state);
 };

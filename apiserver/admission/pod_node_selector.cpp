@@ -42,6 +42,7 @@ class PodNodeSelector final : public OptionalPlugin {
     if (a.operation != Operation::kCreate || !a.is_for("pods")) return {};
     const auto selector = namespace_node_selector(a, context);
     if (!selector) return failure(selector.error());
+    if (!selector->empty()) context.will_change(a, "namespace " + a.namespace_);
     for (const auto& [key, value] : *selector) (*a.object)["spec"]["nodeSelector"][key] = value;
     return validate(a, context);
   }

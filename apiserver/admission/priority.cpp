@@ -62,6 +62,7 @@ class Priority final : public AdmissionPlugin {
     if (!found && !class_name.empty()) {
       return failure(a.forbidden("no PriorityClass with name " + class_name + " was found"));
     }
+    if (found) context.will_change(a, class_name.empty() ? "the default PriorityClass" : "PriorityClass " + class_name);
     return set_priority(a, spec, found.value_or(ClassValues()));
   }
 

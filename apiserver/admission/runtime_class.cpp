@@ -50,6 +50,7 @@ class RuntimeClass final : public AdmissionPlugin {
     if (!own.empty() && !overhead.empty() && own != overhead) {
       return failure(a.forbidden("pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"));
     }
+    context.will_change(a, "RuntimeClass " + class_name);
     if (!overhead.empty()) spec["overhead"] = overhead;
     const Json& scheduling = member(found, "scheduling");
     if (auto ok = add_node_selector(a, scheduling, spec); !ok) return ok;

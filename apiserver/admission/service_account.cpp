@@ -84,12 +84,16 @@ class ServiceAccountPlugin final : public AdmissionPlugin {
                                  ": serviceaccount \"" + account + "\" not found"));
     }
     const Json& object = stored->object->document();
-    if (member(spec, "imagePullSecrets").empty() && !member(object, "imagePullSecrets").empty()) {
-      spec["imagePullSecrets"] = member(object, "imagePullSecrets");
-    }
     const auto& own = member(spec, "automountServiceAccountToken");
     const auto& wanted = own.is_boolean() ? own : member(object, "automountServiceAccountToken");
-    if (wanted != false) add_token(spec, context.rng);
+    if (wanted != false) {
+      add_token(spec, context.rng);
+      context.routine = api::Reason("adds-token");
+    }
+    if (member(spec, "imagePullSecrets").empty() && !member(object, "imagePullSecrets").empty()) {
+      context.will_change(a, "ServiceAccount " + account);
+      spec["imagePullSecrets"] = member(object, "imagePullSecrets");
+    }
     return {};
   }
 };

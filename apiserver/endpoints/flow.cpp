@@ -14,7 +14,7 @@
 namespace kubeloop::apiserver {
 namespace {
 
-constexpr std::size_t kChunkBytes = 256 * 1024;
+constexpr std::size_t kChunkBytes = 256 * 1024, kChunkEvents = 4096;
 constexpr std::size_t kMaxNoteBytes = 1024 * 1024;  // of one POST
 
 // The query parameters.
@@ -22,6 +22,7 @@ struct FlowQuery {
   std::uint64_t from = 1;
   bool is_following = false;
   FlowKinds kinds = FlowKinds::all();
+  std::string object;  // "" = all
 };
 
 class FlowStream final : public http::BodyReader {
@@ -54,9 +55,10 @@ class FlowStream final : public http::BodyReader {
  private:
   std::string read_next() {
     std::string text;
+    std::size_t events = 0;
     next_ = hub_->flow.log().read(next_, query_.kinds, [&](const FlowEvent& event) {
-      lines_.append(text, event);
-      return text.size() < kChunkBytes;
+      if (query_.object.empty() || event.object_name() == query_.object) lines_.append(text, event);
+      return text.size() < kChunkBytes && ++events < kChunkEvents;
     });
     return text;
   }
@@ -88,6 +90,7 @@ http::Response read_flow(HubPtr hub, const RequestContext& ctx) {
     }
     query.kinds = *kinds;
   }
+  query.object = ctx.url.get("object");
   query.is_following = http::is_switched_on(ctx.url, "follow");
   http::Response response(200, "application/x-ndjson", "");
   response.body = std::make_unique<FlowStream>(std::move(hub), query);

@@ -6,7 +6,11 @@
 #include <ranges>
 
 #include "apiserver/storage/flow_object.hpp"
+#include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/json_writer.hpp"
+#include "libs/api/reason.hpp"
 #include "libs/base/utf8.hpp"
 
 namespace kubeloop::apiserver {
@@ -26,6 +30,15 @@ bool is_named_by(const RequestInfo& info, const Header& header) {
   std::string_view resource = header.resource;
   if (info.resource != resource.substr(0, resource.find('.')) || info.name != header.name) return false;
   return info.namespace_ == header.namespace_ || info.resource == "namespaces";
+}
+
+// A side effect of the request, such as the use of a quota, has none.
+std::shared_ptr<const std::string> stated_reason(const RequestContext& ctx, const Header& written) {
+  const std::string_view reason = ctx.request.headers.get(api::kReasonHeader), resource = written.resource;
+  if (!reason.starts_with('{') || reason.size() > api::kMaxReasonBytes) return nullptr;
+  if (ctx.info.resource != resource.substr(0, resource.find('.'))) return nullptr;
+  const auto parsed = api::parse_json(reason);
+  return parsed ? std::make_shared<const std::string>(api::json_text(*parsed)) : nullptr;
 }
 
 std::shared_ptr<const std::string> access_data(const RequestContext& ctx, int code, std::string_view refusal) {
@@ -76,6 +89,7 @@ void FlowRecorder::record_commit(const Change& change) {
   if (const auto* origin = find_origin(change)) {
     event.request = origin->request;
     event.object = origin->object;
+    event.data = origin->reason;
   } else {
     event.object = std::make_shared<const std::string>(flow_object_of(*change.header));
   }
@@ -109,7 +123,7 @@ StageTimer::StageTimer(FlowRecorder& recorder, RequestContext& ctx, const char* 
   if (*stage_ != 0) began_ = recorder.clock_.now();
 }
 
-void StageTimer::finish() {
+void StageTimer::finish(const std::string& data) {
   const char* stage = std::exchange(stage_, "");
   if (*stage == 0) return;
   Duration took = recorder_.clock_.now() - began_;
@@ -123,6 +137,7 @@ void StageTimer::finish() {
   event.request = ctx_.flow_request();
   event.stage = stage;
   event.duration_us = microseconds(took);
+  if (!data.empty()) event.data = std::make_shared<const std::string>(data);
   recorder_.add(std::move(event));
 }
 
@@ -133,6 +148,7 @@ WriteInProgress::WriteInProgress(FlowRecorder& recorder, const RequestContext& c
   origin.expected = write.expected;
   origin.written = write.object.get();
   origin.request = ctx.flow_request();
+  origin.reason = stated_reason(ctx, *write.header);
   if (!is_named_by(ctx.info, *write.header)) {
     auto object = flow_object_of(*write.header);
     if (!ctx.info.subresource.empty()) object += "/" + ctx.info.subresource;
@@ -149,7 +165,9 @@ std::string refusal_message(const RequestContext& ctx, const http::Response& res
   if (ctx.info.subresource == "proxy") return "";  // the body is that of a pod
   const std::string body = response.text();
   const auto status = nlohmann::json::parse(body.size() <= kMaxStatusBytes ? body : "", nullptr, false);
-  std::string message = api::text_at(status, "message");
+  const bool is_queue_full = response.code == 429 && !status.is_object();  // only this refusal is plain text
+  std::string message =
+      is_queue_full ? "API Priority and Fairness has no room for it" : api::text_at(status, "message");
   const bool may_quote_data = response.code == 400 || response.code >= 500 || message.contains(" value: ");
   if (ctx.info.resource == "secrets" && may_quote_data) return "";
   for (const auto& cause : api::member_of(api::member_of(status, "details"), "causes")) {

@@ -42,6 +42,7 @@ class FlowRecorder {
     const api::Object* written = nullptr;
     FlowRequestPtr request;
     std::shared_ptr<const std::string> object;  // its name in the flow log; null: the one in `request`
+    std::shared_ptr<const std::string> reason;  // may be null
   };
 
   const Origin* find_origin(const Change& change) const;
@@ -64,7 +65,8 @@ class StageTimer {
   ~StageTimer() { finish(); }
   StageTimer(const StageTimer&) = delete;
 
-  void finish();
+  // `data` is JSON, or "".
+  void finish(const std::string& data = "");
 
  private:
   FlowRecorder& recorder_;

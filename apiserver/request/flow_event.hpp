@@ -47,7 +47,8 @@ using FlowRequestPtr = std::shared_ptr<const FlowRequest>;
 //   request   id, actor, verb, object, cause; recorded on arrival
 //   stage     id, actor, object, stage, duration_us, code; the last stage, "response", covers the whole request
 //             and has data {"rule","user","message"}: what authorized it or not, for whom, and why it has failed
-//   commit    id, actor, verb, object, revision, previous, cause; recorded before any delivery of that revision
+//   commit    id, actor, verb, object, revision, previous, cause; recorded before any delivery of that revision.
+//             Its data is the reason that the writer has given (libs/api/reason.hpp)
 //   delivery  id, actor (the watcher), object, revision
 //   note      actor, cause, data (as posted)
 //   gap       data {"from","to"}: the numbers of the events that are lost; it has no time

@@ -24,6 +24,7 @@ AdmissionNote read_admission_note(const FlowEvent& event) {
   note.who = "the admission plugin " + note.plugin;
   if (rule.starts_with("webhook ") || rule.starts_with("policy ")) {
     note.who = "the " + rule;
+    note.is_built_in = false;
   } else if (!rule.empty()) {
     note.who += " (" + rule + ")";
   }

@@ -12,6 +12,7 @@ struct AdmissionNote {
   enum class Kind { kChanged, kRefused, kIgnored, kWarned };
   Kind kind = Kind::kChanged;
   std::string plugin;
+  bool is_built_in = true;  // neither a webhook nor a policy
   std::string who;      // `the webhook "a.example.com" of "sidecars"`, or "the admission plugin ResourceQuota"
   std::string message;  // of all but a change
   std::vector<std::string> changes;

@@ -8,6 +8,7 @@
 
 #include "clusters/flow/admission_words.hpp"
 #include "clusters/flow/object_record.hpp"
+#include "clusters/flow/reason_words.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
@@ -118,6 +119,7 @@ std::string flow_line(const FlowEvent& event) {
       break;
     case FlowKind::kCommit:
       what = fmt::format("wrote {} -> rev {}", object, event.revision);
+      if (const json reason = data_of(event); !is_wait_reason(reason)) what = with_reason(what, reason);
       break;
     case FlowKind::kDelivery:
       what = fmt::format("sees {} rev {}", object, event.revision);

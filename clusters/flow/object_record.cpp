@@ -37,6 +37,7 @@ namespace {
 
 using nlohmann::json;
 
+constexpr const char* kQuotedCommand = "exec: ";
 constexpr const char* kLastApplied = "kubectl.kubernetes.io/last-applied-configuration";
 
 bool names_secret(const json& value) {
@@ -45,13 +46,14 @@ bool names_secret(const json& value) {
   return is_reference || std::ranges::any_of(value, names_secret);
 }
 
-// The runtime itself says why a container has not started.
-void hide_last_words(json& value) {
+// The runtime itself says why a container has not started. It quotes the command, after expanding $(NAME) in it.
+void hide_last_words(json& value, bool expands) {
   if (!value.is_structured()) return;
+  if (expands && text_at(value, {"message"}).contains(kQuotedCommand)) value["message"] = "(hidden)";
   const bool has_words = at(value, {"terminated", "message"}) != nullptr;
   if (has_words && text_at(value, {"terminated", "reason"}) != "StartError")
     value["terminated"]["message"] = "(hidden)";
-  for (json& inner : value) hide_last_words(inner);
+  for (json& inner : value) hide_last_words(inner, expands);
 }
 
 }  // namespace
@@ -65,11 +67,13 @@ void SecretMask::hide_output(const std::string& key, std::string& object) {
   if (key.starts_with("pods/") && object.contains(R"("secret)")) {
     json pod = json::parse(object, nullptr, false);
     if (!reads_secret(pod)) return;
-    readers_.insert(key);
-    hide_last_words(pod["status"]);
+    readers_[key] = object.contains("$(");
+    hide_last_words(pod["status"], readers_[key]);
     object = pod.dump();
   }
-  if (readers_.empty() || !key.starts_with("events/") || !object.contains(R"("Unhealthy")")) return;
+  if (readers_.empty() || !key.starts_with("events/")) return;
+  const bool is_probe = object.contains(R"("Unhealthy")");
+  if (!is_probe && !object.contains(kQuotedCommand)) return;
   json event = json::parse(object, nullptr, false);
   const std::string pod =
       text_at(event, {"involvedObject", "namespace"}) + "/" + text_at(event, {"involvedObject", "name"});
@@ -78,7 +82,8 @@ void SecretMask::hide_output(const std::string& key, std::string& object) {
   const std::string_view output = std::string_view(message).substr(colon);
   const bool is_by_kubelet =
       output.starts_with(": HTTP probe failed") || output.starts_with(": dial tcp") || output.starts_with(": Get \"");
-  if (is_by_kubelet || !readers_.contains("pods/" + pod)) return;
+  const auto reader = readers_.find("pods/" + pod);
+  if (is_by_kubelet || reader == readers_.end() || !(is_probe || reader->second)) return;
   event["message"] = message.substr(0, colon) + ": (hidden, since the pod reads a Secret)";
   object = event.dump();
 }

@@ -36,7 +36,7 @@ class SecretMask {
 
   // field -> hash of the value -> number of the value
   std::map<std::string, std::map<std::string, std::size_t>> numbers_;
-  std::set<std::string> readers_;  // the keys of pods
+  std::map<std::string, bool> readers_;  // by the key of a pod: whether it expands variables
 };
 
 struct RecordedChange {

@@ -2,6 +2,7 @@
 #include "controller-manager/framework/effects.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "libs/base/text.hpp"
 #include "libs/client/informer.hpp"
@@ -72,6 +73,11 @@ Write Write::remove(const api::Resource& kind, const api::ObjectMeta& object, co
   return write_to(Verb::kDelete, kind, object, std::move(body), "");
 }
 
+Write Write::because(Reason why) && {
+  reason = std::move(why);
+  return std::move(*this);
+}
+
 Write Write::strategic() && {
   is_strategic = true;
   return std::move(*this);
@@ -105,6 +111,16 @@ Effects& Effects::append(Write write) {
 
 Effects& Effects::end_with(Write write) {
   then = [write = std::move(write)](const Outcome&) -> Effects { return std::move(Effects().add(write)); };
+  return *this;
+}
+
+Effects& Effects::because(const Reason& reason) {
+  for (auto& sequence : std::views::reverse(writes)) {
+    for (auto& write : std::views::reverse(sequence)) {
+      if (write.reason) return *this;
+      write.reason = reason;
+    }
+  }
   return *this;
 }
 

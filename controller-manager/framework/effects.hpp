@@ -8,11 +8,14 @@
 #include <vector>
 
 #include "libs/api/object.hpp"
+#include "libs/api/reason.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/views/core.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::controller_manager {
+
+using api::Reason;
 
 // A value at a path such as "status.phase". In a patch, null removes the field.
 struct FieldAt {
@@ -44,6 +47,8 @@ struct Write {
                       std::string_view subresource = "");
   static Write remove(const api::Resource& kind, const api::ObjectMeta& object, const Fields& options = {});
 
+  // Every creation, deletion and change of replicas needs one.
+  Write because(Reason why) &&;
   // The change is a strategic merge patch.
   Write strategic() &&;
   // The update starts from this text of the object, which the hub has answered.
@@ -56,6 +61,7 @@ struct Write {
   std::string plural, path, subresource;
   std::string key, uid, revision;  // of the object; "" where any will do
   nlohmann::json body;
+  Reason reason;
   bool is_strategic = false;
   api::ObjectPtr original;
   const char* fault_point = nullptr;  // is reached before the write is sent
@@ -98,6 +104,7 @@ struct Effects {
 
   std::uint64_t cause =
       0;  // for the flow log: a revision that the plan has acted on, besides those that queued its key
+  Reason wait;  // what keeps the plan from its next step; it is recorded with the status that the plan writes
   std::optional<Duration> again_after;
   std::optional<Status> error;  // like a failed write, it has the key planned again after a back-off
 
@@ -107,6 +114,7 @@ struct Effects {
   Effects& append(Write write);    // continues the last sequence
   Effects& end_with(Write write);  // after all others, even if they fail
   Effects& again_within(Duration time);
+  Effects& because(const Reason& reason);  // for the latest writes, back to one that has a reason
   bool changes_anything() const { return !writes.empty() || then; }
 
   // These append a write.

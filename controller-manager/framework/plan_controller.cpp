@@ -36,6 +36,7 @@ std::vector<std::pair<std::string, const client::WorkQueue*>> PlanController::qu
 awaitable<void> PlanController::run() {
   for (const auto& other : others_) context_.tasks.spawn("second queue", other->run());
   if (setup_.is_add_on && !has_seen_kubelet_) co_await kubelet_seen_.wait();
+  for (auto* informer : prerequisites_) runner_.note_read(*informer);
   for (auto* informer : prerequisites_) co_await informer->wait_until_synced();
   for (int i = 0; i < setup_.workers; ++i)
     context_.tasks.spawn("worker", client::run_reconciler(context_.env, queue_, *this));

@@ -65,7 +65,8 @@ const api::ControllerRevision* RevisionOwner::plan_revision(const api::RawJson& 
   revision["metadata"] = {{"name", name}, {"labels", kept["metadata"]["labels"]}, {"annotations", set_.annotations}};
   revision["metadata"]["labels"][naming.hash_label] = hash;
   revision["metadata"]["ownerReferences"].push_back(controller_reference(kind_, set_));
-  plan.add(Write::create(api::kControllerRevisions, set_.namespace_, std::move(revision)));
+  plan.add(Write::create(api::kControllerRevisions, set_.namespace_, std::move(revision))
+               .because(Reason("new-revision").with("number", number)));
   return nullptr;
 }
 

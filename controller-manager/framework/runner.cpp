@@ -138,6 +138,8 @@ awaitable<void> Runner::expire_expectations() {
 
 awaitable<Result<void>> Runner::carry_out(std::string key, Effects effects, client::Cause cause) {
   must_hold(!expectations_.is_waiting(key), "a plan is carried out only when the writes of the last one are seen");
+  sign_reasons(effects, key);
+  const Reason wait = effects.wait;
   Turn turn{std::move(key), cause};
   Result<void> result;
   if (effects.absent && !effects.writes.empty()) result = co_await confirm(*effects.absent, false, cause);
@@ -149,12 +151,30 @@ awaitable<Result<void>> Runner::carry_out(std::string key, Effects effects, clie
     turn.cause.fold(effects.cause);
     if (effects.again_after) queue_.add_after(turn.key, *effects.again_after, client::Cause());
     record_events(effects, turn);
+    for (auto& sequence : effects.writes) {
+      if (wait && !sequence.empty() && sequence.back().subresource == "status") sequence.back().reason = wait;
+    }
     turn.outcome = {std::vector<int>(effects.writes.size()), effects.error, "", {}};
     if (!effects.writes.empty()) co_await send_all(effects.writes, turn);
     if (turn.outcome.error && result) result = failure(*turn.outcome.error);
     if (!effects.then) co_return result;
     turn.outcome.now = context_.env.clock.wall();
     effects = effects.then(turn.outcome);
+  }
+}
+
+void Runner::sign_reasons(Effects& effects, const std::string& key) const {
+  Reason seen;
+  const auto sign = [&](Reason& reason) {
+    if (!reason) return;
+    if (!seen) {
+      for (const auto& [plural, informer] : read_) seen.with(plural, static_cast<std::int64_t>(informer->revision()));
+    }
+    reason.with("key", key).with("seen", seen);
+  };
+  sign(effects.wait);
+  for (auto& sequence : effects.writes) {
+    for (auto& write : sequence) sign(write.reason);
   }
 }
 
@@ -222,7 +242,7 @@ awaitable<Result<std::string>> Runner::send(const Write& write, client::Cause ca
     method = "PATCH";
     type = write.is_strategic ? "application/strategic-merge-patch+json" : "application/merge-patch+json";
   }
-  return client_.raw(method, target_of(write), type, api::json_text(write.body), cause);
+  return client_.because(write.reason).raw(method, target_of(write), type, api::json_text(write.body), cause);
 }
 
 // The hub is read only in two cases. The texts of pods and nodes are not kept, because they are many and hardly ever
@@ -234,6 +254,7 @@ awaitable<Result<std::string>> Runner::send_update(const Write& write, client::C
     if (!original) co_return failure(404, "NotFound", write.key + " is gone");
   }
   const std::string source = write.subresource == "scale" ? target_of(write) : write.path;
+  auto writer = client_.because(write.reason);
   for (int tries = 1;; ++tries) {
     if (!original) {
       auto live = co_await client_.raw("GET", source, "", "", cause);
@@ -242,7 +263,7 @@ awaitable<Result<std::string>> Runner::send_update(const Write& write, client::C
     }
     const auto object = updated_object(*std::exchange(original, nullptr), write);
     if (!object) co_return failure(object.error());
-    auto answer = co_await client_.raw("PUT", target_of(write), "application/json", api::json_text(*object), cause);
+    auto answer = co_await writer.raw("PUT", target_of(write), "application/json", api::json_text(*object), cause);
     if (answer || answer.error().code != 409 || !write.revision.empty() || tries == kMostUpdateTries) co_return answer;
   }
 }

@@ -26,6 +26,9 @@ class Runner {
   // Queues the keys whose writes will never be seen. Runs until it is cancelled.
   awaitable<void> expire_expectations();
 
+  // Each reason says up to which revision its plan has seen this informer.
+  void note_read(const AnyInformer& informer) { read_.emplace(informer.kind().plural, &informer); }
+
   // Returns the first error.
   awaitable<Result<void>> carry_out(std::string key, Effects effects, client::Cause cause);
   // Fails unless the hub agrees that the object is alive, or that it is absent.
@@ -34,6 +37,7 @@ class Runner {
 
  private:
   struct Turn;
+  void sign_reasons(Effects& effects, const std::string& key) const;
   void record_events(const Effects& effects, const Turn& turn);
   awaitable<void> send_all(const std::vector<Sequence>& sequences, Turn& turn);
   awaitable<void> send_sequence(const Sequence& sequence, int& code, Turn& turn);
@@ -48,6 +52,7 @@ class Runner {
   client::WorkQueue& queue_;
   client::EventRecorder events_;
   std::map<std::string, const AnyInformer*> informers_;  // by plural
+  std::map<std::string_view, const AnyInformer*> read_;
   Expectations expectations_;
   Signal expected_;
   std::map<std::string, client::Cause> held_;         // by key

@@ -117,12 +117,19 @@ ApiClient ApiClient::as(ClientIdentity identity) const {
   return ApiClient(*transport_, std::move(identity));
 }
 
+ApiClient ApiClient::because(api::Reason reason) const {
+  ApiClient client = *this;
+  client.reason_ = std::move(reason);
+  return client;
+}
+
 http::Request ApiClient::make_request(std::string method, std::string target, Cause cause) const {
   http::Request request(std::move(method), std::move(target));
   request.headers.add("User-Agent", user_agent_);
   request.headers.add("Accept", std::string(kJsonType));
   request.headers.add("Kubeloop-Actor", identity_.actor);
   request.headers.add("Kubeloop-Cause", cause.revision == 0 ? "timer" : std::to_string(cause.revision));
+  if (reason_) request.headers.add(api::kReasonHeader, reason_.text());
   if (!identity_.impersonate_user.empty()) request.headers.add("Impersonate-User", identity_.impersonate_user);
   for (const auto& group : identity_.impersonate_groups) request.headers.add("Impersonate-Group", group);
   return request;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "libs/api/object.hpp"
+#include "libs/api/reason.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/env.hpp"
@@ -78,6 +79,8 @@ class ApiClient {
   ApiClient(http::Transport& transport, ClientIdentity identity);
   // A client with another identity over the same transport, for example "controller-manager/node-lifecycle".
   ApiClient as(ClientIdentity identity) const;
+  // A client whose writes are recorded with this reason.
+  [[nodiscard]] ApiClient because(api::Reason reason) const;
   const ClientIdentity& identity() const { return identity_; }
 
   awaitable<Result<std::string>> get(api::Resource resource, std::string namespace_, std::string name, Cause cause);
@@ -104,6 +107,7 @@ class ApiClient {
   http::Transport* transport_;
   ClientIdentity identity_;
   std::string user_agent_;
+  api::Reason reason_;
 };
 
 // The body of a DELETE request. Name the object by its uid, so that a new object with the same name is never deleted by

@@ -13,14 +13,6 @@ namespace {
 using api::member_of;
 using nlohmann::json;
 
-void add_definitions_of_file(const std::string& path, std::size_t step, Definitions& definitions) {
-  const auto text = read_referenced_file(path);
-  if (!text || !text->contains(kCustomResourceDefinitions.kind)) return;
-  const auto documents = parse_manifests(*text, path);
-  if (!documents) return;
-  for (const auto& document : *documents) definitions.add(document.value, step);
-}
-
 // The YAML reader bounds the depth.
 void add_applied_definitions(const std::string& scenario_path, const json& value, std::size_t step,
                              Definitions& definitions) {
@@ -32,8 +24,9 @@ void add_applied_definitions(const std::string& scenario_path, const json& value
     definitions.add(value, step);
   } else if (value.contains("inline")) {
     add_applied_definitions(scenario_path, value["inline"], step, definitions);
-  } else if (const std::string file = text_at(value, {"file"}); !file.empty()) {
-    add_definitions_of_file(path_beside(scenario_path, file), step, definitions);
+  } else {
+    for (const auto& manifest : applied_manifests(scenario_path, value))
+      definitions.add(manifest->document.value, step);
   }
 }
 

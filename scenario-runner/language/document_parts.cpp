@@ -48,4 +48,9 @@ std::vector<ListedStep> list_steps(const Source& source) {
   return steps;
 }
 
+bool is_diagnosed(const Source& source, std::size_t step) {
+  const json* steps = find_in_spec(source, "steps");
+  return steps && steps->is_array() && step + 1 < steps->size() && (*steps)[step + 1].contains("diagnose");
+}
+
 }  // namespace kubeloop::simulator

@@ -28,6 +28,9 @@ std::vector<ListedStep> list_steps(const Source& source);
 // Whether the key is an option that every step may have: at, name, underFaults.
 bool is_step_option(const std::string& key);
 
+// Whether the step after this one is `diagnose`, which then reports what is wrong in its manifests.
+bool is_diagnosed(const Source& source, std::size_t step);
+
 // The value of a key of spec; null when there is none.
 const nlohmann::json* find_in_spec(const Source& source, const std::string& key);
 

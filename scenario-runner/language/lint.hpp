@@ -21,6 +21,7 @@ struct LintFinding {
   bool is_warning = false;
 
   bool operator==(const LintFinding&) const = default;
+  std::string pointer;  // of the value, in its document
 };
 
 // Checks the text of a scenario file or of a file of kind Checks. Returns all findings in order of position, those in

@@ -1,8 +1,13 @@
 // Takes Lists apart, and reads the JSON that is not YAML.
 #include "scenario-runner/language/manifest_file.hpp"
 
+#include <fmt/format.h>
+#include <filesystem>
 #include <optional>
 #include <sstream>
+
+#include "libs/api/codec/json_member.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -61,6 +66,31 @@ void add_without_lists(api::YamlDocument document, std::vector<api::YamlDocument
   }
 }
 
+Result<std::vector<std::string>> manifest_files_in(const std::string& directory) {
+  namespace fs = std::filesystem;
+  std::vector<std::string> files;
+  std::error_code error;
+  std::size_t entries = 0;
+  for (fs::recursive_directory_iterator entry(directory, error), end; !error && entry != end; entry.increment(error)) {
+    if (++entries > kMaxManifestEntries)
+      return failure(413, "", fmt::format("{}: more than {} files", directory, kMaxManifestEntries));
+    const std::string name = to_lower(entry->path().filename().string());
+    if (name.starts_with('.')) {
+      entry.disable_recursion_pending();
+    } else if (name == "chart.yaml" || name.starts_with("kustomization.y")) {
+      return failure(
+          400, "BadRequest",
+          fmt::format("{0} must be rendered first: {1} {0} | kubeloop run -", entry->path().parent_path().string(),
+                      name == "chart.yaml" ? "helm template" : "kubectl kustomize"));
+    } else if (name.ends_with(".yaml") || name.ends_with(".yml") || name.ends_with(".json")) {
+      files.push_back(entry->path().string());
+    }
+  }
+  if (error) return failure(400, "BadRequest", directory + ": " + error.message());
+  std::ranges::sort(files);
+  return files;
+}
+
 }  // namespace
 
 bool is_manifest_list(const json& object) {
@@ -78,6 +108,46 @@ Result<std::vector<api::YamlDocument>> parse_manifests(std::string_view text, co
   std::vector<api::YamlDocument> objects;
   for (auto& document : *documents) add_without_lists(std::move(document), objects);
   return objects;
+}
+
+Result<Manifests> read_manifests(const std::string& path, Pipes pipes) {
+  std::error_code ignored;
+  const bool is_directory = std::filesystem::is_directory(path, ignored);
+  const auto files = is_directory ? manifest_files_in(path) : std::vector{path};
+  if (!files) return failure(files.error());
+  Manifests manifests;
+  std::size_t bytes = 0;
+  for (const auto& file : *files) {
+    const auto text = read_user_file(file, {.pipes = is_directory ? Pipes::kRefuse : pipes});
+    if (!text) return failure(text.error());
+    bytes += text->size();
+    if (bytes > kMaxManifestBytes)
+      return failure(413, "", fmt::format("{}: more than {} MiB of manifests", path, kMaxManifestBytes >> 20));
+    const std::string name = file == "-" ? "stdin" : file;
+    auto documents = parse_manifests(*text, name);
+    if (!documents) return failure(400, "Invalid", documents.error().message);
+    for (auto& document : *documents) {
+      if (!document.value.is_null()) manifests.push_back(std::make_shared<Manifest>(name, std::move(document)));
+    }
+  }
+  return manifests;
+}
+
+std::vector<std::string> applied_file_names(const json& step) {
+  std::vector<std::string> names;
+  for (const json& name : api::member_of(step, "file")) {  // a string yields itself
+    if (name.is_string() && name != "") names.push_back(name);
+  }
+  return names;
+}
+
+Manifests applied_manifests(const std::string& scenario_path, const json& step) {
+  Manifests all;
+  for (const auto& name : applied_file_names(step)) {
+    if (auto read = read_manifests(path_beside(scenario_path, name), Pipes::kRefuse))
+      all.insert(all.end(), read->begin(), read->end());
+  }
+  return all;
 }
 
 }  // namespace kubeloop::simulator

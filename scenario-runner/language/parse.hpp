@@ -51,6 +51,14 @@ void parse_steps(Source& source, const nlohmann::json& list, const std::string& 
 // The names of all steps, sorted.
 std::vector<std::string> step_names();
 
+// parse_apply.cpp
+Step parse_apply(Source& source, const nlohmann::json& value, const std::string& pointer);
+Step parse_diagnose(Source& source, const nlohmann::json& value, const std::string& pointer);
+// Adds an object of a file to the step.
+void add_manifest(Source& source, const std::shared_ptr<const Manifest>& manifest, ApplyStep& step);
+// Puts the objects that name no namespace into `space`, unless that is "".
+Step apply_step_of(ApplyStep apply, const std::string& space);
+
 // parse_check_steps.cpp: steps that check the cluster.
 Step parse_wait(Source& source, const nlohmann::json& value, const std::string& pointer);
 Step parse_assert(Source& source, const nlohmann::json& value, const std::string& pointer);

@@ -4,13 +4,10 @@
 
 #include <fmt/format.h>
 
-
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/selectors/label_selector.hpp"
-#include "libs/base/user_file.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
-#include "scenario-runner/language/input_files.hpp"
-#include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/language/document_parts.hpp"
 #include "scenario-runner/language/match.hpp"
 
 namespace kubeloop::simulator {
@@ -20,77 +17,6 @@ using nlohmann::json;
 
 constexpr std::size_t kMaxSteps = 10'000;
 constexpr std::size_t kMaxStepName = 200;
-
-void add_manifest(Source& source, const std::string& pointer, const json& object, ApplyStep& step) {
-  if (is_manifest_list(object)) {
-    const json& items = object["items"];
-    for (std::size_t i = 0; i < items.size(); ++i)
-      add_manifest(source, fmt::format("{}/items/{}", pointer, i), items[i], step);
-    return;
-  }
-  bool is_named = object.is_object() && object.contains("kind") && object.contains("apiVersion") &&
-                  object.value("metadata", json::object()).is_object() &&
-                  object.value("metadata", json::object()).contains("name");
-  if (!is_named) {
-    source.fail("KL201", pointer, "a manifest needs apiVersion, kind and metadata.name");
-    return;
-  }
-  step.objects.push_back(object);
-}
-
-void read_manifest_file(Source& source, const std::string& pointer, const std::string& name, ApplyStep& step) {
-  std::string path = path_beside(source.path, name);
-  auto text = read_referenced_file(path);
-  if (!text) {
-    source.fail("KL401", pointer, text.error().message);
-    return;
-  }
-  auto documents = parse_manifests(*text, path);
-  if (!documents) {
-    source.fail("KL402", pointer, documents.error().message);
-    return;
-  }
-  for (const auto& document : *documents) {
-    if (document.value.is_null()) continue;
-    Source inner(path, document);
-    add_manifest(inner, "", document.value, step);
-    for (auto& finding : inner.findings()) source.add(std::move(finding));
-  }
-  if (step.objects.empty() && !source.has_error()) source.fail("KL403", pointer, path + ": no object in it");
-}
-
-Step parse_apply(Source& source, const json& value, const std::string& pointer) {
-  ApplyStep apply;
-  Step step;
-  if (value.is_object() && value.contains("kind")) {
-    apply.from = "inline";
-    add_manifest(source, pointer, value, apply);
-  } else if (value.is_array()) {
-    apply.from = "inline";
-    for (std::size_t i = 0; i < value.size(); ++i)
-      add_manifest(source, pointer + "/" + std::to_string(i), value[i], apply);
-  } else {
-    Fields fields(source, value, pointer, "an apply step");
-    apply.from = fields.text("file");
-    const json* inline_objects = fields.get("inline");
-    fields.finish();
-    if (apply.from.empty() == (inline_objects == nullptr)) {
-      source.fail("KL107", pointer, "an apply step needs either \"file\" or \"inline\"");
-    } else if (inline_objects) {
-      return parse_apply(source, *inline_objects, pointer + "/inline");
-    } else {
-      read_manifest_file(source, pointer + "/file", apply.from, apply);
-    }
-  }
-  for (const auto& object : apply.objects) {
-    const auto& name = object["metadata"]["name"];
-    std::string kind = object["kind"].is_string() ? object["kind"].get<std::string>() : object["kind"].dump();
-    step.text +=
-        (step.text.empty() ? "apply " : ", ") + kind + " " + (name.is_string() ? name.get<std::string>() : name.dump());
-  }
-  step.action = std::move(apply);
-  return step;
-}
 
 // For node: {stop: node-1} and component: {kill: scheduler}: returns whether the key is "start", and its value.
 std::pair<bool, std::string> parse_start_or(Source& source, Fields& fields, const std::string& stop_key,
@@ -350,7 +276,7 @@ const std::map<std::string, StepParser>& step_parsers() {
       {"never", parse_never},         {"eventually", parse_eventually},
       {"sustained", parse_sustained}, {"fault", parse_fault_step},
       {"heal", parse_heal_step},      {"exec-in", parse_exec_in_step},
-      {"explain", parse_explain}};
+      {"explain", parse_explain},     {"diagnose", parse_diagnose}};
   return kParsers;
 }
 
@@ -386,6 +312,8 @@ void parse_steps(Source& source, const json& list, const std::string& pointer, S
     Step step = parser->second(source, list[i][key], at + "/" + key);
     step.line = source.line(at);
     parse_step_options(source, list[i], at, step);
+    if (auto* apply = std::get_if<ApplyStep>(&step.action))
+      apply->is_diagnosed = !step.refusal && is_diagnosed(source, i);
     restrict_time(source, at + "/" + key, key, step.time, scenario);
     scenario.steps.push_back(std::move(step));
   }

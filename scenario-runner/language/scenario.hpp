@@ -23,9 +23,17 @@
 
 namespace kubeloop::simulator {
 
+struct Manifest;  // manifest_file.hpp
 struct ApplyStep {
   std::vector<nlohmann::json> objects;  // the manifests, in order
-  std::string from;                     // the file's name, or "inline"
+  std::vector<std::shared_ptr<const Manifest>> origins{};  // of each, if they come from files
+  bool is_diagnosed = false;  // by the next step, which then reports what the API server refuses
+};
+// Waits until the cluster has settled, and says which of the applied objects are not ready, and why.
+struct DiagnoseStep {
+  Duration quiet = std::chrono::minutes(2);   // for so long nothing must change once everything is ready
+  Duration within = std::chrono::minutes(5);  // it gives up after so long without progress
+  bool may_fail = false;
 };
 struct WaitStep {
   Check expected;
@@ -155,7 +163,7 @@ struct Step {
   std::optional<Refusal> refusal;        // passes only if the server refuses the request in this way
   std::variant<ApplyStep, WaitStep, AssertStep, InvariantStep, EventuallyStep, SustainedStep, NodeStep, ComponentStep,
                SleepStep, DeleteStep, BarrierStep, PatchStep, ScaleStep, UndoStep, DrainStep, CreateStep, LoadStep,
-               ExecStep, ExplainStep, FaultStep, PerfStep, HealStep>
+               ExecStep, ExplainStep, FaultStep, PerfStep, HealStep, DiagnoseStep>
       action;
 };
 

@@ -7,6 +7,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -137,6 +138,21 @@ Result<std::vector<ScenarioFile>> find_scenario_files(const std::vector<std::str
     return failure(413, "RequestEntityTooLarge", fmt::format("more than {} files", kMaxScenarioFiles));
   }
   return files;
+}
+
+bool has_only_manifests(const std::string& path) {
+  if (std::error_code ignored; fs::is_directory(path, ignored)) {
+    ScenarioSearch search;
+    search.search(path, 0, "");
+    if (!search.scenarios.empty()) return false;
+  } else if (const auto text = read_input_file(path); !text || role_of_yaml(*text) != FileRole::kOther) {
+    return false;
+  }
+  const auto manifests = read_manifests(path, Pipes::kRemember);
+  if (std::error_code ignored; !manifests) return fs::is_directory(path, ignored);  // the caller reports the error
+  const auto is_ours = [](const auto& one) { return role_of_document(one->document.value) != FileRole::kOther; };
+  const auto has_kind = [](const auto& one) { return one->document.value.contains("kind"); };
+  return std::ranges::any_of(*manifests, has_kind) && std::ranges::none_of(*manifests, is_ours);
 }
 
 }  // namespace kubeloop::simulator

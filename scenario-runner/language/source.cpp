@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "libs/api/schema/custom_groups.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 
 namespace kubeloop::simulator {
@@ -165,6 +166,7 @@ bool Source::is_follow_up(const Entry& entry) const {
 void Source::add_entry(Entry entry) {
   if (entries_.size() >= kMaxEntries || is_follow_up(entry)) return;
   entry.finding.path = path;
+  entry.finding.pointer = entry.pointer;
   const auto* position = find_position(document, entry.pointer);
   auto key = document.key_positions.find(entry.pointer);
   if (entry.is_at_key && key != document.key_positions.end()) position = &key->second;
@@ -247,6 +249,40 @@ std::optional<Status> Source::first_error() const {
     if (!finding.is_warning) return Status(400, "BadRequest", to_line(finding));
   }
   return std::nullopt;
+}
+
+std::string pointer_of_field(const std::string& field) {
+  std::string pointer, step;
+  auto end_step = [&] {
+    if (!step.empty()) pointer += "/" + escape_pointer(step);
+    step.clear();
+  };
+  for (std::size_t i = 0; i < field.size(); ++i) {
+    if (field[i] == '.') {
+      end_step();
+    } else if (field[i] == '[') {
+      end_step();
+      auto end = field.find(']', i);
+      if (end == std::string::npos) break;
+      step = field.substr(i + 1, end - i - 1);
+      end_step();
+      i = end;
+    } else {
+      step += field[i];
+    }
+  }
+  end_step();
+  return pointer;
+}
+
+std::string field_of_pointer(std::string_view pointer) {
+  std::string field;
+  for (const auto step : split(trim(pointer, "/"), '/')) {
+    const std::string key = json::json_pointer("/" + std::string(step)).back();
+    const bool is_index = std::ranges::all_of(key, is_digit) || key.find_first_of("./") != std::string::npos;
+    field += is_index ? "[" + key + "]" : (field.empty() ? "" : ".") + key;
+  }
+  return field;
 }
 
 }  // namespace kubeloop::simulator

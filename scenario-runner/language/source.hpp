@@ -87,4 +87,8 @@ class Source {
 // Escapes a key for use in a JSON pointer.
 std::string escape_pointer(const std::string& key);
 
+// Between the two names of a field: "spec.containers[0].name" and "/spec/containers/0/name".
+std::string pointer_of_field(const std::string& field);
+std::string field_of_pointer(std::string_view pointer);
+
 }  // namespace kubeloop::simulator

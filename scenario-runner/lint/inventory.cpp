@@ -38,22 +38,14 @@ class InventoryBuilder {
     } else if (is_manifest_list(value)) {
       add_applied(step, value["items"], pointer + "/items");
     } else if (value.is_object() && value.contains("kind")) {
-      add(step, value, pointer, "", "");
+      const bool has_own = api::member_of(value, "metadata").contains("namespace");
+      add(step, value, pointer, "", has_own ? "" : inventory_.steps[step].text("namespace"));
     } else if (value.is_object() && value.contains("inline")) {
       add_applied(step, value["inline"], pointer + "/inline");
     } else {
-      add_file(step, api::text_at(value, "file"), pointer + "/file");
+      for (const auto& one : applied_manifests(source_.path, value))
+        if (one->document.value.contains("kind")) add_applied(step, one->document.value, pointer + "/file");
     }
-  }
-
-  void add_file(std::size_t step, const std::string& name, const std::string& pointer) {
-    if (name.empty()) return;
-    std::string path = path_beside(source_.path, name);
-    auto text = read_referenced_file(path);
-    if (!text) return;
-    auto documents = parse_manifests(*text, path);
-    if (!documents) return;
-    for (const auto& document : *documents) add(step, document.value, pointer, "", "");
   }
 
   void add_created(std::size_t i, const ListedStep& step) {

@@ -16,6 +16,8 @@ namespace kubeloop::simulator {
 // Manifests, in the file and in files that it names: they must fit the schema of their kind and pass the API server's
 // own validation. Warns of fields that this scheduler ignores.
 void check_manifests(Source& source);
+// The errors in one manifest of a built-in kind.
+std::vector<LintFinding> lint_manifest(const nlohmann::json& manifest);
 
 // What steps and checks expect of objects: the kind must exist, the fields of a partial match must be fields of the
 // kind, a condition must be one that the kind can have, and only what can be scaled may be scaled.

@@ -7,6 +7,7 @@
 #include "apiserver/kinds/metadata.hpp"
 #include "apiserver/kinds/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
@@ -64,31 +65,6 @@ json first_object(json value) {
 bool is_allocated(const std::string& field) {
   return field.starts_with("spec.clusterIP") || field.starts_with("spec.ipFamil") ||
          field.starts_with("spec.healthCheckNodePort") || field.ends_with(".nodePort");
-}
-
-// "spec.containers[0].name" or "data[a.b]", as the server names fields, as a JSON pointer.
-std::string pointer_of_field(const std::string& field) {
-  std::string pointer, step;
-  auto end_step = [&] {
-    if (!step.empty()) pointer += "/" + escape_pointer(step);
-    step.clear();
-  };
-  for (std::size_t i = 0; i < field.size(); ++i) {
-    if (field[i] == '.') {
-      end_step();
-    } else if (field[i] == '[') {
-      end_step();
-      auto end = field.find(']', i);
-      if (end == std::string::npos) break;
-      step = field.substr(i + 1, end - i - 1);
-      end_step();
-      i = end;
-    } else {
-      step += field[i];
-    }
-  }
-  end_step();
-  return pointer;
 }
 
 struct FieldRefusal {
@@ -193,20 +169,6 @@ void check_manifest(Source& source, const std::string& pointer, const json& mani
   if (!source.has_error_at(pointer)) check_server_rules(source, pointer, *kind, manifest, place.is_template);
 }
 
-void check_file(Source& source, const std::string& name, const ManifestPlace& place) {
-  std::string path = path_beside(source.path, name);
-  auto text = read_referenced_file(path);
-  auto documents =
-      text ? parse_manifests(*text, path) : Result<std::vector<api::YamlDocument>>(std::unexpected(Status()));
-  if (!documents) return;  // already reported by the parser
-  for (const auto& document : *documents) {
-    Source inner(path, document);
-    inner.definitions = source.definitions;
-    check_manifest(inner, "", document.value, place);
-    for (auto& finding : inner.findings()) source.add(std::move(finding));
-  }
-}
-
 }  // namespace
 
 void check_manifests(Source& source) {
@@ -215,6 +177,8 @@ void check_manifests(Source& source) {
     if (!value.is_object() || !pointer.starts_with("/spec/")) return true;
     if (pointer == "/spec/cluster") return false;  // the scheduler's configuration only looks like a manifest
     if (pointer.starts_with("/spec/steps/") && value.contains("refused")) return false;  // it may be wrong
+    if (pointer.starts_with("/spec/steps/") && value.contains("apply") && is_diagnosed(source, step_at(pointer)))
+      return false;
     bool is_template = !pointer.starts_with("/spec/steps/") || pointer.ends_with("/object");
     if (!is_template && is_manifest_list(value)) return true;
     const ManifestPlace place{is_template, step_at(pointer), &schemas};
@@ -222,10 +186,24 @@ void check_manifests(Source& source) {
       check_manifest(source, pointer, value, place);
       return false;
     }
-    auto file = value.find("file");
-    if (file != value.end() && file->is_string()) check_file(source, file->get<std::string>(), place);
+    for (const auto& manifest : applied_manifests(source.path, value)) {
+      Source inner(manifest->path, manifest->document);
+      inner.definitions = source.definitions;
+      check_manifest(inner, "", manifest->document.value, place);
+      for (auto& finding : inner.findings()) source.add(std::move(finding));
+    }
     return true;
   });
+}
+
+std::vector<LintFinding> lint_manifest(const json& manifest) {
+  const api::YamlDocument document{manifest};
+  Source source("", document);
+  source.definitions.is_open = !find_served_kind(api::text_at(manifest, "kind"));
+  check_manifest(source, "", manifest, {});
+  auto findings = source.findings();
+  std::erase_if(findings, [](const LintFinding& finding) { return finding.is_warning; });
+  return findings;
 }
 
 }  // namespace kubeloop::simulator

@@ -11,8 +11,9 @@ using nlohmann::json;
 
 // Steps that can fail because the cluster does not behave as expected.
 bool can_fail(const std::string& name) {
-  static const std::set<std::string> kSteps = {"wait",  "assert", "always",  "never", "eventually", "sustained",
-                                               "check", "drain",  "barrier", "exec",  "heal",       "exec-in"};
+  static const std::set<std::string> kSteps = {"wait",      "assert",  "always",  "never",   "eventually",
+                                               "sustained", "check",   "drain",   "barrier", "exec",
+                                               "heal",      "exec-in", "diagnose"};
   return kSteps.contains(name);
 }
 

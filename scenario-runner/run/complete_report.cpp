@@ -53,6 +53,9 @@ StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scena
     if (step == scenario.steps.end()) continue;
     next = step + 1;
     if (outcome.is_skipped) continue;
+    if (!is_step_of_kind<WaitStep, AssertStep, SustainedStep, SleepStep, BarrierStep, DiagnoseStep, InvariantStep,
+                         EventuallyStep>(*step))
+      frame.acts.push_back(std::chrono::floor<std::chrono::microseconds>(outcome.started));
     if (auto sentence = sentence_about(*step, outcome)) frame.outside.push_back(std::move(*sentence));
     if (auto switched = switch_by(*step, outcome)) frame.switches.push_back(std::move(*switched));
   }
@@ -80,8 +83,10 @@ void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecor
   report.is_truncated = flow.is_full() || objects.is_full();
   if (!events.empty()) report.began = events.front().time;
   for (const auto& step : report.steps) {
-    if (step.verdict != Verdict::kPassed)
-      report.message = fmt::format("line {}: {}: {}", step.line, step.text, step.message);
+    if (step.verdict == Verdict::kPassed) continue;
+    report.message =
+        fmt::format("{}{}: {}", step.line > 0 ? fmt::format("line {}: ", step.line) : "", step.text, step.message);
+    if (step.diagnosis) report.message = diagnosis_summary(*step.diagnosis);
   }
   for (const auto& check : report.checks) {
     if (!check.is_passed() && report.message.empty()) report.message = "check " + check.name + ": " + check.problem;

@@ -15,6 +15,7 @@
 #include "libs/base/cancellable.hpp"
 #include "libs/base/task_group.hpp"
 #include "scenario-runner/language/workload.hpp"
+#include "scenario-runner/run/live_story.hpp"
 #include "scenario-runner/views/story/object_recorder.hpp"
 #include "scenario-runner/views/ui/answers.hpp"
 
@@ -96,12 +97,8 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
   if (options.on.empty()) report.shortened = scenario.real_timings;
   note_unrun_steps(report, scenario);  // corrected once steps have run
   auto started = co_await find_or_start_cluster(env, context, scenario, options);
-  if (!started) {
-    report.verdict = verdict_of(started.error());
-    report.message = started.error().message;
-    co_return result;
-  }
-  auto admin = connect_to_hub(env, context, started->directory.file("credentials/admin.conf"));
+  auto admin = started ? connect_to_hub(env, context, started->directory.file("credentials/admin.conf"))
+                       : failure(started.error());
   if (!admin) {
     report.verdict = verdict_of(admin.error());
     report.message = admin.error().message;
@@ -115,12 +112,14 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
   ObjectRecord objects;
   ObjectRecorder recorder(env, cluster.admin(), objects);
   FaultDriver faults(env, cluster);
+  LiveStory live{env, scenario, options, flow, report, cluster.store_name(), since, StoryTeller(objects)};
   std::exception_ptr error;
   try {
     auto hubs = connect_to_apiservers(env, context, started->directory, started->record);
     if (!hubs) throw std::runtime_error(hubs.error().message);
     readers.spawn("flow log", record_flow_of(env, std::move(*hubs), flow));
     if (options.detail != Detail::kSteps) co_await recorder.start(readers, options.on.empty());
+    if (options.beside) readers.spawn("beside", options.beside(started->directory.name()));
     std::function<void(const Step&)> on_step = [&](const Step& step) {
       note_begun_step(report.steps, step, env.clock.wall());
       report_step(options, step.text);
@@ -131,6 +130,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
       auto ready = co_await wait_until_ready(env, cluster.admin(), scenario);
       if (!ready) throw std::runtime_error(ready.error().message);
     }
+    readers.spawn("story", live.follow());
     auto outcome = co_await run_steps(context, scenario, on_step);
     co_await sleep_for(env, kRealSettle);
     note_outcome(report, std::move(outcome));
@@ -138,6 +138,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
     error = std::current_exception();
     report.verdict = Verdict::kError;
   }
+  live.tell(WallTime::max());
   report.unrun.clear();
   note_unrun_steps(report, scenario);
   complete_report(report, frame_of(report.steps, scenario, cluster.store_name()), flow, objects, options.detail, since);

@@ -120,6 +120,10 @@ struct RealRunOptions {
   std::function<void(const std::string&)> progress;       // called with each step that begins; may be null
   StepProgress step_progress;                             // may be null
   std::function<void(RunReport)> on_interruption;         // gets what is known if the run is cut short; may be null
+  // These may be null too.
+  std::function<void(const std::string&)> print_story;         // gets the plain story while it happens
+  std::function<void()> on_long_step;                          // once, when a step has taken several seconds
+  std::function<awaitable<void>(std::string cluster)> beside;  // runs while the steps do
 };
 
 struct RealRunResult {

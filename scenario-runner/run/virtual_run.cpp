@@ -203,6 +203,7 @@ void VirtualRun::fill_report() {
   if (options_.detail == Detail::kSteps) report_.flow_events = cluster_.flow_events();  // `flow_` has only the commits
   if (has_quit || (report_.verdict == Verdict::kPassed && !checkers_.first())) return;
   const Violation* first = checkers_.first();
+  if (!first && !report_.steps.empty() && report_.steps.back().diagnosis) return;  // it names the causes itself
   std::uint64_t revision = first ? first->revision : 0;
   WallTime when = first ? zero + (first->at - Instant{}) : env_.clock.wall();
   if (revision == 0) revision = last_revision(flow_.events(), when);

@@ -24,7 +24,8 @@ nlohmann::json three_way_patch(const std::string& live_text, const nlohmann::jso
 
 }  // namespace
 
-awaitable<Result<void>> Applier::apply(const nlohmann::json& object) {
+awaitable<Result<void>> Applier::apply(const nlohmann::json& object, bool is_strict) {
+  const std::string query = is_strict ? "?fieldValidation=Strict" : "";
   const auto custom = co_await await_kind_of(env_, client_, object);
   const auto target = custom ? target_of(object, *custom) : failure(custom.error());
   if (!target) co_return failure(target.error());
@@ -40,15 +41,16 @@ awaitable<Result<void>> Applier::apply(const nlohmann::json& object) {
   Result<std::string> live = failure(404, "NotFound", "");
   if (!is_new) live = co_await client_.get(resource, in, name, cause);
   if (!live && live.error().code == 404) {
-    const auto created = co_await client_.create(resource, in, wanted->dump(), cause);
+    const auto created =
+        co_await client_.raw("POST", resource.path(in, "") + query, "application/json", wanted->dump(), cause);
     if (created) co_return Result<void>();
     if (!name.empty()) live = co_await client_.get(resource, in, name, cause);
     if (!live) co_return failure(created.error());
   }
   if (!live) co_return failure(live.error());
   const std::string patch = (is_like_kubectl_ ? three_way_patch(*live, *wanted, resource) : *wanted).dump();
-  const auto type = *custom ? client::PatchType::kMerge : client::PatchType::kStrategicMerge;
-  const auto patched = co_await client_.patch(resource, in, name, type, patch, cause);
+  const char* type = *custom ? "application/merge-patch+json" : "application/strategic-merge-patch+json";
+  const auto patched = co_await client_.raw("PATCH", resource.path(in, name) + query, type, patch, cause);
   if (!patched) co_return failure(patched.error());
   co_return Result<void>();
 }

@@ -14,7 +14,8 @@ class Applier {
   Applier(const Env& env, client::ApiClient& client, bool is_like_kubectl)
       : env_(env), client_(client), is_like_kubectl_(is_like_kubectl) {}
 
-  awaitable<Result<void>> apply(const nlohmann::json& object);
+  // `is_strict`: an unknown field is an error, as it is for kubectl.
+  awaitable<Result<void>> apply(const nlohmann::json& object, bool is_strict = false);
 
  private:
   const Env& env_;

@@ -10,9 +10,9 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
-#include "scenario-runner/steps/apply.hpp"
 #include "scenario-runner/steps/background_tasks.hpp"
 #include "scenario-runner/steps/check_steps.hpp"
+#include "scenario-runner/steps/installation.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -25,6 +25,7 @@ struct Outcome {
   bool is_missing = false;  // the object to act on does not exist
   int code = 0;             // the HTTP status with which the server has refused a request
   bool is_skipped = false;
+  std::shared_ptr<const Diagnosis> diagnosis;
 
   Outcome() = default;
   Outcome(Verdict v, std::string m) : verdict(v), message(std::move(m)) {}
@@ -85,7 +86,7 @@ class Runner {
         faults_(context.faults),
         wait_policy_(context.wait_policy),
         client_(context.cluster.admin(), identity()),
-        applier_(context.env, client_, scenario.applies_like_kubectl),
+        installation_(context, client_, scenario),
         background_(context.env, context.cluster, identity(), context.progress),
         checks_(context, identity()) {}
 
@@ -94,11 +95,18 @@ class Runner {
   BackgroundTasks& background() { return background_; }
 
   awaitable<Outcome> run(const ApplyStep& step) {
-    for (const auto& object : step.objects) {
-      const auto applied = co_await applier_.apply(object);
-      if (!applied) co_return refused_creation(applied.error());
-    }
-    co_return Outcome();
+    const auto applied = co_await installation_.apply(step);
+    co_return applied ? Outcome() : refused_creation(applied.error());
+  }
+
+  awaitable<Outcome> run(const DiagnoseStep& step) {
+    auto found = co_await installation_.diagnose_when_settled(step);
+    if (!found) co_return Outcome(Verdict::kError, found.error().message);
+    Outcome outcome(found->is_ready() || step.may_fail ? Verdict::kPassed : Verdict::kAssertion,
+                    fmt::format("Diagnosis{}: {}\n{}", step.may_fail ? " so far" : "", diagnosis_summary(*found),
+                                diagnosis_text(*found)));
+    outcome.diagnosis = std::make_shared<Diagnosis>(std::move(*found));
+    co_return outcome;
   }
 
   awaitable<Outcome> run(const WaitStep& step) {
@@ -198,6 +206,7 @@ class Runner {
   }
 
   awaitable<Outcome> run(const DeleteStep& step) {
+    installation_.note_deletion();
     if (step.is_bulk) {
       auto gone = co_await background_.remove(step);
       co_return outcome_of(gone);
@@ -291,7 +300,7 @@ class Runner {
   FaultDriver& faults_;
   const WaitPolicy& wait_policy_;
   client::ApiClient client_;
-  Applier applier_;
+  Installation installation_;
   BackgroundTasks background_;
   CheckSteps checks_;
 };
@@ -316,6 +325,7 @@ awaitable<Outcome> run_step(Runner& runner, const Step& step, std::size_t number
   if (auto* load = std::get_if<LoadStep>(&step.action)) co_return co_await runner.run(*load);
   if (auto* exec = std::get_if<ExecStep>(&step.action)) co_return co_await runner.run(*exec);
   if (auto* explain = std::get_if<ExplainStep>(&step.action)) co_return co_await runner.run(*explain);
+  if (auto* diagnose = std::get_if<DiagnoseStep>(&step.action)) co_return co_await runner.run(*diagnose);
   if (auto* perf = std::get_if<PerfStep>(&step.action)) co_return co_await runner.run(*perf);
   if (auto* fault = std::get_if<FaultStep>(&step.action)) co_return co_await runner.run(*fault);
   if (auto* heal = std::get_if<HealStep>(&step.action)) co_return co_await runner.run(*heal);
@@ -376,6 +386,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     if (done.verdict == Verdict::kPassed && !problem.empty()) done = Outcome(Verdict::kError, problem);
     result.verdict = done.verdict;
     result.is_skipped = done.is_skipped;
+    result.diagnosis = done.diagnosis;
     const bool is_refused = step.refusal && done.verdict == Verdict::kPassed;
     if (!is_refused) result.message = std::move(done.message);
     outcome.steps.push_back(result);

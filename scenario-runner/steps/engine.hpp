@@ -12,6 +12,7 @@
 #include "clusters/flow/flow_record.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/time.hpp"
+#include "scenario-runner/diagnosis/diagnosis.hpp"
 #include "scenario-runner/language/check.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
@@ -38,6 +39,7 @@ struct StepOutcome {
   WallTime started{}, ended{};
   std::uint64_t next_event = 0;  // of the flow log, when it began; in virtual time, many steps begin at one instant
   bool is_skipped = false;       // because of faults; its verdict is then kPassed, since it does not fail the run
+  std::shared_ptr<const Diagnosis> diagnosis{};  // of the step `diagnose`; `message` has it as text
 };
 
 struct ScenarioOutcome {

@@ -114,6 +114,7 @@ void Profile::add(std::unique_ptr<Plugin> plugin, std::int64_t weight) {
 
 Result<Profile> make_profile(const ProfileSpec& spec) {
   Profile profile(spec.schedulerName);
+  profile.fit_strategy = spec.args.NodeResourcesFit.scoringStrategy.type;
   profile.percentage_of_nodes = static_cast<int>(spec.percentageOfNodesToScore);
   for (const auto& plugin : known_plugins()) profile.own(plugin.make(spec.args));
   std::string problem;

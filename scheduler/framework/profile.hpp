@@ -43,6 +43,7 @@ class Profile {
   void add(std::unique_ptr<Plugin> plugin, std::int64_t weight = 0);
 
   std::string scheduler_name;   // spec.schedulerName of the pods that use this profile
+  std::string fit_strategy;     // of NodeResourcesFit, for explanations
   int percentage_of_nodes = 0;  // how many nodes must be feasible to end the search; 0: depends on the cluster's size
   std::size_t plugin_count() const { return plugins_.size(); }
 

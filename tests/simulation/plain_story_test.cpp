@@ -45,7 +45,7 @@ TEST_CASE("the story of pod-creation has the steps of every course, in their ord
          "authenticates the request: it comes from kubernetes-admin", "authorizes", "admits",
          "stores the pod, Pending and without a node", "the scheduler watches",
          "rules out small-1 (Insufficient cpu), which leaves 2",
-         "big-1 (492 points) beats medium-1 (474), mainly on how full each is", "binds web to big-1",
+         "big-1 (492 points) beats medium-1 (474), mainly because it is emptier", "binds web to big-1",
          "the kubelet of big-1 also watches", "accepts it", "mounts", "sandbox", "pull the image nginx:1.27",
          "start the container nginx", "postStart", "reports web as Running and Ready; the API server stores that"});
     const std::string text = to_text(report, Verbosity::kPlain);
@@ -109,20 +109,51 @@ TEST_CASE("the story names controllers, refusals, and what the scenario does pas
                       {"not now, try again later (code 429)", "The disruption budget web needs 3 healthy pods"});
 }
 
-TEST_CASE("a long story is cut, and says so") {
+TEST_CASE("repetitions are folded, and the story is told to its end") {
   const tests::TemporaryFolder folder;
   tests::write_text(folder.path() + "/many.yaml", R"(apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: many}
 spec:
   templates: {note: {apiVersion: v1, kind: ConfigMap, metadata: {name: note}}}
-  steps: [{create: {template: note, count: 400}}]
+  steps: [{create: {template: note, count: 400}}, {delete: {object: configmap/note-7}}]
 )");
   const auto scenario = load_scenario(folder.path() + "/many.yaml");
   REQUIRE(scenario);
   const RunReport report = run_in_virtual_time(*scenario, VirtualRunOptions());
-  CHECK(report.plain_story.sentences.size() == kMaxSentences);
-  CHECK(to_text(report, Verbosity::kPlain).contains("... and more"));
+  CHECK(report.plain_story.sentences.size() == 6);
+  check_told_in_order(to_text(report, Verbosity::kPlain),
+                      {"(after 396 more like this)", "deletes the ConfigMap note-7", "In the end, there is no pod."});
+}
+
+TEST_CASE("the story tells what admission adds, and which node the scheduler's strategy prefers") {
+  const auto scenario = parse_scenario("packed.yaml", R"(apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata: {name: packed}
+spec:
+  cluster:
+    nodePools:
+    - {name: small, count: 1, capacity: {cpu: 4, memory: 4Gi}}
+    - {name: big, count: 1, capacity: {cpu: 16, memory: 16Gi}}
+    components:
+      scheduler:
+        config:
+          apiVersion: kubescheduler.config.k8s.io/v1
+          kind: KubeSchedulerConfiguration
+          profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}]}]
+  steps:
+  - apply:
+    - apiVersion: v1
+      kind: LimitRange
+      metadata: {name: usual}
+      spec: {limits: [{type: Container, default: {cpu: "3", memory: 3Gi}}]}
+    - {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}
+  - sleep: 5s
+)");
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  check_told_in_order(sentences_of(run_in_virtual_time(*scenario, VirtualRunOptions())),
+                      {"LimitRanger (LimitRange usual) changes the pod web", R"(resources.requests.cpu: "3")",
+                       "add a ServiceAccount token and a toleration of 300s", "mainly because it is fuller"});
 }
 
 TEST_CASE("a run that the user ends reports the steps so far") {

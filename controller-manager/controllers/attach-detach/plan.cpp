@@ -48,10 +48,12 @@ Effects plan_attachments(const api::PersistentVolume& volume, const Uses& uses) 
   const auto& name = volume.metadata.name;
   Effects effects;
   if (const auto node = node_to_attach(volume, uses); !node.empty()) {
-    return effects.create(api::kVolumeAttachments, "", attachment_name(*volume.spec.csi, node),
-                          {{"spec.attacher", volume.spec.csi->driver},
-                           {"spec.nodeName", node},
-                           {"spec.source.persistentVolumeName", name}});
+    return effects
+        .create(api::kVolumeAttachments, "", attachment_name(*volume.spec.csi, node),
+                {{"spec.attacher", volume.spec.csi->driver},
+                 {"spec.nodeName", node},
+                 {"spec.source.persistentVolumeName", name}})
+        .because(Reason("volume-needed").with("volume", name).with("node", node));
   }
   const auto obstacle = why_exclusive(volume, uses);
   for (const auto& [node, use] : uses) {

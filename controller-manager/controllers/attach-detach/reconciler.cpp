@@ -101,7 +101,10 @@ class AttachDetach final : public PlanController {
       if (!use.pods.empty() || !use.attachment->metadata.deletionTimestamp.empty()) continue;
       const Duration left = attach_detach::time_until_detach(use);
       // The node comes first: once the attachment is gone, nothing reminds a new controller manager of it.
-      if (left <= Duration::zero()) return report(node).remove(api::kVolumeAttachments, use.attachment->metadata);
+      if (left <= Duration::zero())
+        return report(node)
+            .remove(api::kVolumeAttachments, use.attachment->metadata)
+            .because(Reason("volume-unused").with("volume", key).with("node", node));
       effects.again_within(left);
     }
     if (const auto node = volume ? attach_detach::node_to_attach(*volume, uses) : ""; !node.empty())

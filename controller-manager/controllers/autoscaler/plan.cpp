@@ -38,6 +38,7 @@ struct Explainer {
 struct Recommendation {
   std::int64_t replicas = 0;
   std::string title;  // of the metric that asks for the most
+  Reason formula;
 };
 
 // A metric that is unknown could ask for any number, so the others may scale up but not down.
@@ -64,7 +65,7 @@ std::expected<Recommendation, std::string> recommend(const Observation& seen, Ex
     statuses.push_back(proposal ? metric_status(metrics[i], proposal->current) : json{{"type", ""}});
     if (proposal) {
       if (best.replicas == 0 || proposal->replicas > best.replicas)
-        best = {proposal->replicas, metric_title(metrics[i])};
+        best = {proposal->replicas, metric_title(metrics[i]), proposal->formula};
       continue;
     }
     const auto reason = "FailedGet" + metrics[i].type + "Metric";
@@ -121,6 +122,8 @@ Decision decide(const Observation& seen, History& history) {
                 "scaling is disabled since the replica count of the target is zero");
   } else if (!needs_metrics(seen)) {
     wanted = std::clamp(current, seen.autoscaler.spec.minReplicas, seen.autoscaler.spec.maxReplicas);
+    decision.reason =
+        Reason("replica-bound").with("field", wanted < current ? "maxReplicas" : "minReplicas").with("limit", wanted);
     decision.why = wanted < current ? "Current number of replicas above Spec.MaxReplicas"
                                     : "Current number of replicas below Spec.MinReplicas";
   } else if (const auto recommended = recommend(seen, explain)) {
@@ -131,6 +134,13 @@ Decision decide(const Observation& seen, History& history) {
     explain.set("AbleToScale", true, stable.reason, stable.message);
     explain.set("ScalingLimited", limited.replicas != stable.replicas, limited.reason, limited.message);
     wanted = limited.replicas;
+    decision.reason = recommended->formula ? recommended->formula : Reason("metric-on-target");
+    decision.reason.with("metric", recommended->title.substr(0, recommended->title.rfind("(nil)")))
+        .with("result", recommended->replicas);
+    if (wanted != recommended->replicas) {
+      decision.reason.with("but", wanted == stable.replicas ? stable.message : limited.message);
+      if (wanted == current) decision.effects.wait = Reason("waits-autoscaler").with("why", decision.reason);
+    }
   } else {
     explain.warn("FailedComputeMetricsReplicas", recommended.error());
     return decision;

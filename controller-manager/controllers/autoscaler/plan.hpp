@@ -40,6 +40,7 @@ struct History {
 struct Proposal {
   std::int64_t replicas = 0;
   nlohmann::json current;  // the metric's value, for the status
+  Reason formula;
 };
 // The replicas that would bring the metric to its target, or why that is unknown.
 std::expected<Proposal, std::string> propose(const Observation& seen, const api::MetricSpec& metric,
@@ -67,6 +68,7 @@ struct Decision {
   Effects effects;
   std::optional<std::int64_t> new_size;  // the caller scales the target, and then calls note_scaling()
   std::string why;                       // of the new size
+  Reason reason;                         // the same, with its values
 };
 
 // False if the target is missing, switched off or outside the bounds: then decide() reads only the scale.

@@ -37,6 +37,15 @@ bool is_within_tolerance(const Observation& seen, double ratio) {
   return 1 - tolerance <= ratio && ratio <= 1 + tolerance;
 }
 
+// `value` and `target` are percentages of the request if `is_relative`.
+Reason formula_of(double pods, double value, double target, bool is_relative) {
+  const auto shown = [&](double number) { return is_relative ? fmt::format("{}%", number) : quantity_of(number); };
+  return Reason("metric-ratio")
+      .with("pods", whole_count(pods))
+      .with("value", shown(value))
+      .with("target", shown(target));
+}
+
 // A starting pod often uses much more CPU than it will later.
 bool is_warming_up(const Observation& seen, const api::Pod& pod, const api::MetricSample& sample) {
   const auto* ready = api::find_condition(pod.status.conditions, "Ready");
@@ -151,7 +160,10 @@ OrWhy<Proposal> propose_by_pods(const Observation& seen, const api::MetricSource
   if (is_within_tolerance(seen, ratio) || (ratio > 1) != (measured_ratio > 1)) return proposal;
   const auto replicas = whole_count(ratio * all.pods);
   const bool has_assumptions = all.pods > groups->measured.pods;
-  if (!has_assumptions || (ratio > 1) == (replicas > current)) proposal.replicas = replicas;
+  if (has_assumptions && (ratio > 1) != (replicas > current)) return proposal;
+  proposal.replicas = replicas;
+  proposal.formula = formula_of(all.pods, is_relative ? all.utilization() : all.average(), target, is_relative);
+  if (has_assumptions) proposal.formula.with("assumed", whole_count(all.pods - groups->measured.pods));
   return proposal;
 }
 
@@ -163,8 +175,10 @@ OrWhy<Proposal> propose_by_total(const Observation& seen, const api::MetricTarge
   if (!target.averageValue.empty() && (target.type == "AverageValue" || target.value.empty())) {
     const auto pods = std::max<std::int64_t>(seen.scale->status.replicas, 1);
     const double needed = total / milli_of(target.averageValue), count = static_cast<double>(pods);
-    return Proposal{is_within_tolerance(seen, needed / count) ? pods : whole_count(needed),
-                    {{"averageValue", quantity_of(std::ceil(total / count))}}};
+    const nlohmann::json current = {{"averageValue", quantity_of(std::ceil(total / count))}};
+    if (is_within_tolerance(seen, needed / count)) return Proposal{pods, current};
+    return Proposal{whole_count(needed), current,
+                    Reason("metric-total").with("value", quantity_of(total)).with("target", target.averageValue)};
   }
   const double ratio = total / milli_of(target.value);
   Proposal proposal{seen.scale->spec.replicas, {{"value", quantity_of(total)}}};
@@ -177,6 +191,7 @@ OrWhy<Proposal> propose_by_total(const Observation& seen, const api::MetricTarge
     return pod->status.phase == "Running" && condition && condition->status == "True";
   });
   proposal.replicas = whole_count(ratio * static_cast<double>(ready));
+  proposal.formula = formula_of(static_cast<double>(ready), total, milli_of(target.value), false);
   return proposal;
 }
 

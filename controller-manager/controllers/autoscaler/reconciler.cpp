@@ -105,8 +105,9 @@ class Autoscalers final : public PlanController {
     const nlohmann::json change = {{{"op", "test"}, {"path", "/spec/replicas"}, {"value", seen.scale->spec.replicas}},
                                    {{"op", "replace"}, {"path", "/spec/replicas"}, {"value", *decision.new_size}}};
     Effects effects;
-    effects.add(
-        Write::update(kind->resource(), any_revision(seen.scale->metadata), change, "scale").starting_from(*scale));
+    effects.add(Write::update(kind->resource(), any_revision(seen.scale->metadata), change, "scale")
+                    .starting_from(*scale)
+                    .because(decision.reason));
     // `seen` refers to `object`.
     effects.then = [object, seen, decision, memory](const Outcome& outcome) mutable {
       const std::string error = outcome.error ? outcome.error->message : "the target is gone";

@@ -35,7 +35,8 @@ std::optional<Duration> token_time_left(const api::DataObject& secret, WallTime 
 
 Effects plan_token_expiry(const api::DataObject& secret, WallTime now) {
   const auto left = token_time_left(secret, now);
-  return left ? Effects().remove_after(*left, api::kSecrets, secret.metadata) : Effects();
+  return left ? Effects().remove_after(*left, api::kSecrets, secret.metadata).because(Reason("token-expired"))
+              : Effects();
 }
 
 // A JSON web signature that leaves out its content (RFC 7515, appendix F).

@@ -121,7 +121,9 @@ Effects plan_cleaning(const Request& request, WallTime now) {
   const bool is_done =
       !request.status.certificate.empty() || verdict_of(request, "Denied") || verdict_of(request, "Failed");
   const WallTime began = std::clamp<WallTime>(api::parse_time(since).value_or(now), now - 24h, now);
-  return Effects().remove_after(began + (is_done ? 1h : 24h) - now, kRequests, request.metadata);
+  return Effects()
+      .remove_after(began + (is_done ? 1h : 24h) - now, kRequests, request.metadata)
+      .because(Reason(is_done ? "request-done" : "request-pending"));
 }
 
 }  // namespace kubeloop::controller_manager::certificates

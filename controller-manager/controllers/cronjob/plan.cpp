@@ -117,7 +117,9 @@ struct CronJobPlanner {
     }
     std::int64_t too_many = std::ssize(by_start) - history_limit(ending);
     for (auto [start, job] : by_start) {
-      if (too_many-- > 0) plan.add(remove_scheduled_job(*job));
+      if (too_many-- > 0)
+        plan.add(remove_scheduled_job(*job).because(
+            Reason("job-history").with("ending", ending).with("limit", history_limit(ending))));
     }
   }
 
@@ -154,13 +156,15 @@ struct CronJobPlanner {
     }
     Sequence& writes = plan.writes.emplace_back();
     if (spec.concurrencyPolicy == "Replace") {
-      for (const auto& active : status.active) writes.push_back(remove_scheduled_job(*find_job(active.name)));
+      for (const auto& active : status.active)
+        writes.push_back(remove_scheduled_job(*find_job(active.name)).because(Reason("job-replaced")));
       status.active.clear();
     }
     json job = object_from_template(job_name(time), spec.jobTemplate);
     job["metadata"]["annotations"][kScheduledAt] = local_time_text(time, zone);
     job["metadata"]["ownerReferences"].push_back(controller_reference(api::kCronJobs, cron_job.metadata));
     writes.push_back(Write::create(api::kJobs, cron_job.metadata.namespace_, job)
+                         .because(Reason("schedule-due").with("schedule", spec.schedule))
                          .reported("Create", "Created job {}", "Error creating job: "));
     // The next sync adds the Job to `active`. The time cannot wait for that: the Job may be gone by then.
     status.lastScheduleTime = api::format_time(time);

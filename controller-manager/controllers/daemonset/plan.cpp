@@ -38,10 +38,11 @@ struct DaemonSetPlanner {
                               .collisionCount = set.status.collisionCount};
 
   bool is_available(const api::Pod* pod) { return pod && check_available(*pod, set.spec.minReadySeconds, now, plan); }
-  void create(const std::string& node) {
-    if (plan.writes.size() < kMostDaemonsAtOnce) plan.add(wanted.create_on(node));
+  void create(const std::string& node, const char* rule) {
+    if (plan.writes.size() < kMostDaemonsAtOnce)
+      plan.add(wanted.create_on(node).because(Reason(rule).with("node", node)));
   }
-  void remove(const api::Pod* pod) { plan.add(delete_owned_pod(*pod)); }
+  void remove(const api::Pod* pod, const char* rule) { plan.add(delete_owned_pod(*pod).because(Reason(rule))); }
 
   void find_places(const NodesByName& nodes, const OwnedPods::Pods& pods) {
     for (const auto& [name, node] : nodes)
@@ -84,7 +85,7 @@ struct DaemonSetPlanner {
     std::string which = fmt::format("daemon pod {} on node {}, will try to", client::key_of(*pod), node);
     if (pod->status.phase == "Succeeded") {
       plan.events.push_back({"Normal", "SucceededDaemonPod", "Found succeeded " + which + " delete it"});
-      return remove(pod);
+      return remove(pod, "pod-ended");
     }
     auto& backoff = backoffs[node];
     if (now < backoff.since + backoff.delay) {
@@ -93,7 +94,7 @@ struct DaemonSetPlanner {
     }
     backoff = {now, std::clamp(2 * backoff.delay, kFirstDaemonBackoff, kLongestDaemonBackoff)};
     plan.events.push_back({"Warning", "FailedDaemonPod", "Found failed " + which + " kill it"});
-    remove(pod);
+    remove(pod, "pod-ended");
   }
 
   void remove_unwanted(const std::string& node, NodeDaemons& place) {
@@ -104,13 +105,13 @@ struct DaemonSetPlanner {
       if (place.may_stay && pod->is_terminal()) {
         remove_ended(node, pod);
       } else if (!place.may_stay || kept || (!surges && (place.updated || place.outdated))) {
-        remove(pod);
+        remove(pod, place.may_stay ? "daemon-duplicate" : "node-unsuitable");
       } else {
         kept = pod;
       }
     }
     if (place.updated && place.outdated && (is_available(place.updated) || !is_ready(*place.outdated)))
-      remove(place.outdated);
+      remove(place.outdated, "daemon-duplicate");
   }
 
   // Deletions come first, so that refused creations do not hold them up.
@@ -118,14 +119,15 @@ struct DaemonSetPlanner {
     for (auto& [node, place] : places) remove_unwanted(node, place);
     auto makes_way = [&](const api::Pod* pod) { return surges && is_terminating(*pod); };
     for (const auto& [node, place] : places) {
-      if (place.should_start && std::ranges::all_of(place.pods, makes_way)) create(node);
+      if (place.should_start && std::ranges::all_of(place.pods, makes_way)) create(node, "daemon-missing");
     }
   }
 
   // An outdated pod that is not available is replaced whatever the budget, because nothing is lost with it.
   void update_pods() {
     auto limit = int_or_percent(surges ? pace.maxSurge : pace.maxUnavailable, status.desiredNumberScheduled, true);
-    std::int64_t budget = std::max<std::int64_t>(1, limit.value_or(1));
+    const std::int64_t most = std::max<std::int64_t>(1, limit.value_or(1));
+    std::int64_t budget = most;
     // A failed pod that waits for its back-off keeps its place, or new ones would pile up beside it.
     auto has_successor = [&](const NodeDaemons& one) {
       return one.updated || (surges && std::ranges::any_of(one.pods, &api::Pod::is_terminal));
@@ -138,9 +140,11 @@ struct DaemonSetPlanner {
     for (const auto& [node, place] : places) {
       if (!place.outdated || has_successor(place)) continue;
       if (surges && !place.should_start) {
-        if (status.numberUnavailable == 0) remove(place.outdated);
+        if (status.numberUnavailable == 0) remove(place.outdated, "node-unsuitable");
       } else if (!is_available(place.outdated) || budget-- > 0) {
-        surges ? create(node) : remove(place.outdated);
+        surges ? create(node, "daemon-surge") : remove(place.outdated, "daemon-outdated");
+      } else if (!plan.wait) {
+        plan.wait = Reason("waits-daemons").with("field", surges ? "maxSurge" : "maxUnavailable").with("limit", most);
       }
     }
   }
@@ -154,7 +158,8 @@ struct DaemonSetPlanner {
       const auto& metadata = revision->metadata;
       if (used.contains(entry_of(metadata.labels, kRevisionLabel)) || too_many-- <= 0) continue;
       if (metadata.deletionTimestamp.empty())
-        plan.add(Write::remove(api::kControllerRevisions, any_revision(metadata)));
+        plan.add(Write::remove(api::kControllerRevisions, any_revision(metadata))
+                     .because(Reason("history-limit").with("limit", set.spec.revisionHistoryLimit)));
     }
   }
 };

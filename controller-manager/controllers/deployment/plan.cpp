@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 
+#include "controller-manager/controllers/deployment/reasons.hpp"
 #include "controller-manager/controllers/deployment/request_bodies.hpp"
 #include "controller-manager/controllers/deployment/rollout_plan.hpp"
 #include "controller-manager/controllers/deployment/set_state.hpp"
@@ -42,6 +43,7 @@ std::vector<SetChange> changes_between(const std::map<std::string, SetState>& be
     change.name = set->name;
     change.uid = set->uid;
     change.old_replicas = old.replicas;
+    if (set->replicas != old.replicas) change.reason = set->reason;
     if (set->replicas != old.replicas) change.replicas = set->replicas;
     if (set->min_ready_seconds != old.min_ready_seconds) change.min_ready_seconds = set->min_ready_seconds;
     for (const auto& [key, value] : set->annotations) {
@@ -96,6 +98,8 @@ class Planner {
     set.min_ready_seconds = deployment_.spec.minReadySeconds;
     set_revision_annotations(set, deployment_, highest_revision(sets_.old) + 1);
     set_size_annotations(set, deployment_);
+    set.reason = api::Reason("new-template");
+    if (sets_.total() > 0) set.reason.with("size", growth_reason(deployment_, sets_));
     sets_.current = std::move(set);
     sets_.current->replicas = current_set_size(deployment_, sets_);
     plan_.creation = sets_.current;
@@ -115,7 +119,7 @@ class Planner {
   bool recreate() {
     if (scale_down_old_sets(deployment_, sets_) || are_old_pods_running(sets_)) return true;
     if (!sets_.current) create_current();
-    scale_set(*sets_.current, wanted_replicas(deployment_), deployment_);
+    scale_set(*sets_.current, wanted_replicas(deployment_), deployment_, deployment_size_reason(deployment_));
     return false;
   }
 
@@ -125,6 +129,7 @@ class Planner {
 
   DeploymentPlan finish(bool is_rollout) {
     plan_.changes = changes_between(before_, sets_);
+    if (!plan_.creation && plan_.changes.empty()) plan_.wait = rollout_wait(deployment_, sets_);
     if (sets_.current) {
       auto it = sets_.current->annotations.find(kRevision);
       if (it != sets_.current->annotations.end()) plan_.revision = it->second;

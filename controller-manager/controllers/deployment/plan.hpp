@@ -18,6 +18,7 @@ struct SetChange {
   std::optional<std::int64_t> replicas;
   std::optional<std::int64_t> min_ready_seconds;
   api::StringMap annotations;  // only new and changed ones
+  api::Reason reason;
 };
 
 struct DeploymentPlan {
@@ -29,6 +30,7 @@ struct DeploymentPlan {
   std::vector<SetState> removals;
   std::string revision;  // the deployment's revision annotation; "" leaves it unchanged
   api::DeploymentStatus status;
+  api::Reason wait;
   std::optional<Duration> requeue_after;
 };
 

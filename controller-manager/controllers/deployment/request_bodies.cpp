@@ -134,7 +134,7 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
       return effects;
     }
     failure_text = fmt::format("Failed to create new replica set \"{}\": ", plan.creation->name);
-    effects.append(Write::create(api::kReplicaSets, about.namespace_, std::move(*set)))
+    effects.append(Write::create(api::kReplicaSets, about.namespace_, std::move(*set)).because(plan.creation->reason))
         .or_warn(about, "ReplicaSetCreateError", failure_text);
     if (plan.creation->replicas > 0) report_scaling(plan.creation->name, 0, plan.creation->replicas);
   }
@@ -143,10 +143,15 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
     if (!change.annotations.empty()) fields.push_back({"metadata.annotations", change.annotations});
     if (change.replicas) fields.push_back({"spec.replicas", *change.replicas});
     if (change.min_ready_seconds) fields.push_back({"spec.minReadySeconds", *change.min_ready_seconds});
-    effects.append(Write::patch(api::kReplicaSets, set_named(change.name, change.uid), document_of(fields)));
+    effects.append(Write::patch(api::kReplicaSets, set_named(change.name, change.uid), document_of(fields))
+                       .because(change.reason));
     if (change.replicas) report_scaling(change.name, change.old_replicas, *change.replicas);
   }
-  for (const auto& set : plan.removals) effects.remove(api::kReplicaSets, set_named(set.name, set.uid));
+  for (const auto& set : plan.removals) {
+    const auto reason = Reason("history-limit").with("limit", deployment->spec.revisionHistoryLimit.value_or(0));
+    effects.append(Write::remove(api::kReplicaSets, set_named(set.name, set.uid)).because(reason));
+  }
+  effects.wait = plan.wait;
 
   effects.again_after = plan.requeue_after;
   effects.then = [deployment, wanted = plan.status, revision = plan.revision, failure_text,

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <limits>
 
+#include "controller-manager/controllers/deployment/reasons.hpp"
 #include "controller-manager/controllers/deployment/set_state.hpp"
 #include "libs/base/planted.hpp"
 
@@ -19,7 +20,7 @@ std::int64_t scale_down_unhealthy(const api::Deployment& deployment, SetStates& 
     std::int64_t unhealthy = set.replicas - set.status.availableReplicas;
     std::int64_t count = std::min(most - stopped, unhealthy);
     if (set.replicas == 0 || count <= 0) continue;
-    scale_set(set, set.replicas - count, deployment);
+    scale_set(set, set.replicas - count, deployment, api::Reason("old-unavailable").with("pods", unhealthy));
     stopped += count;
   }
   return stopped;
@@ -34,7 +35,8 @@ std::int64_t scale_down_available(const api::Deployment& deployment, SetStates& 
   for (auto& set : sets.old) {
     std::int64_t count = std::min(set.replicas, available - least_available - stopped);
     if (count <= 0) continue;
-    scale_set(set, set.replicas - count, deployment);
+    scale_set(set, set.replicas - count, deployment,
+              availability_reason(deployment, available).with("also", set.reason));
     stopped += count;
   }
   return stopped;
@@ -82,14 +84,16 @@ void scale_in_proportion(const api::Deployment& deployment, std::vector<SetState
   sizes.front() = std::max<std::int64_t>(0, sizes.front() + to_add - added);
   for (std::size_t i = 0; i < sets.size(); ++i) {
     sets[i]->replicas = sizes[i];
+    sets[i]->reason = api::Reason("proportional").with("wants", wanted);
     set_size_annotations(*sets[i], deployment);
   }
 }
 
 }  // namespace
 
-void scale_set(SetState& set, std::int64_t size, const api::Deployment& deployment) {
+void scale_set(SetState& set, std::int64_t size, const api::Deployment& deployment, const api::Reason& reason) {
   if (set.replicas == size) return;
+  set.reason = reason;
   set.replicas = size;
   set_size_annotations(set, deployment);
 }
@@ -106,7 +110,7 @@ std::int64_t current_set_size(const api::Deployment& deployment, const SetStates
 RolloutStep roll_one_step(const api::Deployment& deployment, SetStates& sets) {
   std::int64_t size = current_set_size(deployment, sets);
   if (size != sets.current->replicas) {
-    scale_set(*sets.current, size, deployment);
+    scale_set(*sets.current, size, deployment, growth_reason(deployment, sets));
     return RolloutStep::kScaled;
   }
   std::int64_t least_available = wanted_replicas(deployment) - rollout_limits(deployment).unavailable;
@@ -126,7 +130,7 @@ bool scale_down_old_sets(const api::Deployment& deployment, SetStates& sets) {
   bool is_scaled = false;
   for (auto& set : sets.old) {
     is_scaled = is_scaled || set.replicas > 0;
-    scale_set(set, 0, deployment);
+    scale_set(set, 0, deployment, api::Reason(is_rolling_update(deployment) ? "new-set-complete" : "recreate"));
   }
   return is_scaled;
 }
@@ -172,6 +176,7 @@ void scale_sets(const api::Deployment& deployment, SetStates& sets) {
     if (!only && !sets.old.empty()) only = &sets.old.back();
     if (!only) return;
     only->replicas = wanted;
+    only->reason = deployment_size_reason(deployment);
     set_size_annotations(*only, deployment);
     return;
   }

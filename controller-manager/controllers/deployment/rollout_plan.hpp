@@ -12,7 +12,7 @@ namespace kubeloop::controller_manager {
 std::int64_t current_set_size(const api::Deployment& deployment, const SetStates& sets);
 
 // Changes the set's size and its size annotations; does nothing if it already has that size.
-void scale_set(SetState& set, std::int64_t size, const api::Deployment& deployment);
+void scale_set(SetState& set, std::int64_t size, const api::Deployment& deployment, const api::Reason& reason);
 
 enum class RolloutStep {
   kNone,  // nothing to scale

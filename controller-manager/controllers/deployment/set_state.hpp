@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "libs/api/reason.hpp"
 #include "libs/api/views/workload.hpp"
 
 namespace kubeloop::controller_manager {
@@ -22,6 +23,7 @@ struct SetState {
   bool is_deleting = false;
   api::StringMap annotations;
   api::ReplicaSetStatus status;
+  api::Reason reason;  // of a planned change of `replicas`
 };
 
 // The ReplicaSets of one deployment.

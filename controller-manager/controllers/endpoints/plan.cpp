@@ -158,6 +158,7 @@ Effects plan_endpoints(const api::Service& service, const std::vector<PodPtr>& p
   about.uid.clear();
   return Effects()
       .create(api::kEndpoints, about.namespace_, about.name, fields)
+      .because(Reason("service-has-selector"))
       .or_warn(about, "FailedToCreateEndpoint",
                "Failed to create endpoint for service " + client::key_of(service) + ": ");
 }

@@ -42,7 +42,9 @@ class ServiceEndpoints final : public PlanController {
     if (!service) {
       triggers_.forget(key);
       const bool is_left_behind = current && (deleted_services_.contains(key) || is_managed_endpoints(*current));
-      return is_left_behind ? Effects().remove(api::kEndpoints, any_revision(current->metadata)) : Effects();
+      return is_left_behind
+                 ? Effects().remove(api::kEndpoints, any_revision(current->metadata)).because(Reason("service-gone"))
+                 : Effects();
     }
     if (!has_endpoints(*service)) return {};
     const auto pods = selected_.of(*service, informers_.pods.objects());

@@ -37,6 +37,7 @@ Effects plan_ephemeral_claim(const api::Pod& pod, const api::Volume& volume, con
                {"metadata.annotations", wanted->metadata.annotations},
                {"metadata.ownerReferences", nlohmann::json::array({controller_reference(api::kPods, pod.metadata)})},
                {"spec", nlohmann::json::parse(wanted->spec.text.str(), nullptr, false)}})
+      .because(Reason("ephemeral-volume").with("pod", pod.metadata.name).with("volume", volume.name))
       .or_warn(reference_to(pod), "FailedBinding", fmt::format("{}: create PVC {}: ", about, name));
 }
 

@@ -209,16 +209,18 @@ awaitable<Result<void>> GarbageCollector::collect(ObjectIdentity identity, Serve
     auto patched = co_await patch_references(identity, kind, std::move(patch), cause);
     if (!patched) co_return patched;
   }
-  co_return co_await remove(identity, kind, live, plan.policy, cause);
+  api::Reason reason(owners.front().state == OwnerState::kWaiting ? "owner-waits" : "owner-gone");
+  reason.with("kind", live.ownerReferences.front().kind).with("owner", live.ownerReferences.front().name);
+  co_return co_await remove(identity, kind, live, plan.policy, reason, cause);
 }
 
 awaitable<Result<void>> GarbageCollector::remove(ObjectIdentity identity, ServedKind kind, api::ObjectMeta live,
-                                                 std::string policy, client::Cause cause) {
+                                                 std::string policy, api::Reason reason, client::Cause cause) {
+  auto deleter = context_.client.because(std::move(reason));
   client::DeleteOptions options(identity.uid);
   options.resource_version = live.resourceVersion;
   options.propagation_policy = policy;
-  auto removed =
-      co_await context_.client.remove(kind.resource(), identity.namespace_, identity.name, options.json(), cause);
+  auto removed = co_await deleter.remove(kind.resource(), identity.namespace_, identity.name, options.json(), cause);
   if (!removed && removed.error().code == 409) {
     // The object has changed. That matters only if its owners have changed.
     auto again = co_await get_live(kind, identity, cause);
@@ -227,8 +229,7 @@ awaitable<Result<void>> GarbageCollector::remove(ObjectIdentity identity, Served
       bool is_same = std::ranges::equal((*again)->ownerReferences, live.ownerReferences, is_same_reference);
       if (!is_same) co_return failure(std::move(removed.error()));
       options.resource_version.clear();
-      removed =
-          co_await context_.client.remove(kind.resource(), identity.namespace_, identity.name, options.json(), cause);
+      removed = co_await deleter.remove(kind.resource(), identity.namespace_, identity.name, options.json(), cause);
     } else {
       removed = failure(404, "NotFound", "");
     }

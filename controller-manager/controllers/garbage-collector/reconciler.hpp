@@ -80,7 +80,7 @@ class GarbageCollector final : public Controller {
   awaitable<Result<void>> continue_foreground(ObjectIdentity identity, client::Cause cause);
   awaitable<Result<void>> collect(ObjectIdentity identity, ServedKind kind, api::ObjectMeta live, client::Cause cause);
   awaitable<Result<void>> remove(ObjectIdentity identity, ServedKind kind, api::ObjectMeta live, std::string policy,
-                                 client::Cause cause);
+                                 api::Reason reason, client::Cause cause);
   // No value if the reference can never be resolved.
   awaitable<Result<std::optional<OwnerState>>> check_owner(api::OwnerReference reference, ObjectIdentity dependent,
                                                            client::Cause cause);

@@ -38,6 +38,7 @@ Effects create_gateway_service(const api::Gateway& gateway, const std::set<std::
     fields.push_back({"spec.loadBalancerIP", address});
   return Effects()
       .create(api::kServices, gateway.metadata.namespace_, gateway_service_name(gateway), fields)
+      .because(Reason("gateway-listens"))
       .or_warn(reference_to(api::kGateways, gateway.metadata), "FailedCreate", "Error creating the Service: ");
 }
 
@@ -68,7 +69,10 @@ Effects plan_gateway_service(const GatewayWorld& world, const api::Gateway& gate
   const auto& given = service->status.loadBalancer.ingress;
   const bool has_other_address =
       service->spec.loadBalancerIP != address && (given.empty() || (!address.empty() && given[0].ip != address));
-  if (wanted.empty() || has_other_address) return Effects().remove(api::kServices, service->metadata);
+  if (wanted.empty() || has_other_address)
+    return Effects()
+        .remove(api::kServices, service->metadata)
+        .because(Reason(wanted.empty() ? "gateway-without-listener" : "gateway-moves"));
   for (const auto& port : service->spec.ports) present.insert(port.port);
   if (present == wanted) return {};
   return Effects().patch(api::kServices, service->metadata, {{"spec.ports", gateway_service_ports(wanted)}});

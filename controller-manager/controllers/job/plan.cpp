@@ -103,6 +103,7 @@ void plan_indexes(const Assessment& a, PodChanges& changes, WallTime now) {
   }
   changes.creates = static_cast<std::int64_t>(changes.indexes.size());
   changes.wait = shortest;
+  if (changes.creates == 0) changes.reason = api::Reason("waits-index-back-off");
 }
 
 }  // namespace
@@ -122,17 +123,21 @@ PodBackoff PodBackoff::after(const std::vector<OwnedPods::Ptr>& succeeded,
   return result;
 }
 
-Duration PodBackoff::remaining(WallTime now) const {
-  if (failures == 0 || !last_failure) return Duration::zero();
+Duration PodBackoff::delay() const {
   Duration delay = kFirstBackoff;
   for (std::int64_t i = 1; i < failures && delay < kLongestBackoff; ++i) delay *= 2;
-  delay = std::min(delay, kLongestBackoff);
-  return std::max(Duration::zero(), delay - (now - *last_failure));
+  return std::min(delay, kLongestBackoff);
+}
+
+Duration PodBackoff::remaining(WallTime now) const {
+  if (failures == 0 || !last_failure) return Duration::zero();
+  return std::max(Duration::zero(), delay() - (now - *last_failure));
 }
 
 PodChanges plan_pod_changes(const Assessment& a, const PodBackoff& backoff, WallTime now) {
   PodChanges changes;
   if (a.ending) {
+    changes.reason = api::Reason("job-ends").with("why", a.ending->reason);
     changes.deletes = a.active;
     return changes;
   }
@@ -141,12 +146,15 @@ PodChanges plan_pod_changes(const Assessment& a, const PodBackoff& backoff, Wall
   changes.untracks_deleted = true;
   std::int64_t active = static_cast<std::int64_t>(a.active.size());
   if (is_suspended(*a.job)) {
+    changes.reason = api::Reason("job-suspended");
     changes.deletes = a.active;
     return changes;
   }
   std::int64_t wanted = wanted_active(a);
   changes.deletes = pods_to_remove(a, std::max<std::int64_t>(0, active - wanted), now);
   if (changes.deletes.size() > static_cast<std::size_t>(kMaxJobPods)) changes.deletes.resize(kMaxJobPods);
+  changes.reason = api::Reason("job-size").with("active", active).with("wants", wanted).with("succeeded", a.succeeded);
+  if (!changes.deletes.empty() && active <= wanted) changes.reason = api::Reason("index-surplus");
   // Never delete and create in the same sync.
   if (!changes.deletes.empty()) return changes;
   std::int64_t missing = wanted - active - (replaces_only_failed(*a.job) ? a.terminating : 0);
@@ -155,6 +163,8 @@ PodChanges plan_pod_changes(const Assessment& a, const PodBackoff& backoff, Wall
   Duration left = is_per_index ? Duration::zero() : backoff.remaining(now);
   if (left > Duration::zero()) {
     changes.wait = left;
+    changes.reason =
+        api::Reason("waits-back-off").with("failures", backoff.failures).with("seconds", backoff.delay() / 1s);
     return changes;
   }
   changes.creates = std::min(missing, kMaxJobPods);

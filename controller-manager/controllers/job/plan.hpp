@@ -8,6 +8,7 @@
 
 #include "controller-manager/controllers/job/assessment.hpp"
 #include "controller-manager/framework/owned_pods.hpp"
+#include "libs/api/reason.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::controller_manager {
@@ -20,6 +21,7 @@ struct PodBackoff {
 
   // The backoff after these pods have ended as well. A success resets it.
   PodBackoff after(const std::vector<OwnedPods::Ptr>& succeeded, const std::vector<OwnedPods::Ptr>& failed) const;
+  Duration delay() const;  // after the last failure
   // How long to wait before creating pods; zero if they may be created now.
   Duration remaining(WallTime now) const;
 };
@@ -35,6 +37,7 @@ struct PodChanges {
   std::int64_t creates = 0;
   std::vector<std::int64_t> indexes;  // in an Indexed job: the completion index of each pod to create
   std::optional<Duration> wait;       // until failed pods may be replaced
+  api::Reason reason;                 // of the deletions or creations; without those, of the wait
 };
 
 // `backoff` must already include the pods that have just ended.

@@ -111,7 +111,7 @@ Effects plan_job(Assessment assessment, const std::shared_ptr<JobMemory>& memory
   for (const auto& pod : changes.deletes) {
     effects.writes.emplace_back();
     if (changes.untracks_deleted && is_tracked(*pod)) effects.append(untrack(*pod));
-    effects.append(delete_owned_pod(*pod));
+    effects.append(delete_owned_pod(*pod).because(changes.reason));
   }
   for (std::size_t i = 0; std::cmp_less(i, changes.creates); ++i) {
     auto pod = job_pod_body(seen, i < changes.indexes.size() ? std::optional(changes.indexes[i]) : std::nullopt);
@@ -120,8 +120,9 @@ Effects plan_job(Assessment assessment, const std::shared_ptr<JobMemory>& memory
       break;
     }
 
-    effects.add(create_owned_pod(seen.job->metadata.namespace_, std::move(*pod)));
+    effects.add(create_owned_pod(seen.job->metadata.namespace_, std::move(*pod)).because(changes.reason));
   }
+  if (changes.wait && changes.creates == 0) effects.wait = changes.reason;
   effects.again_after = seen.deadline_in;
   if (changes.wait) effects.again_within(std::max(*changes.wait, kJobBatchPeriod));
   effects.then = std::bind_front(list_ended_pods, sync);

@@ -100,10 +100,12 @@ Effects plan_built_in_ingress_class() {
   const api::StringMap labels{{"app.kubernetes.io/managed-by", "Helm"}};
   const api::StringMap annotations{{"meta.helm.sh/release-name", "ingress-nginx"},
                                    {"meta.helm.sh/release-namespace", "ingress-nginx"}};
-  return Effects().create(api::kIngressClasses, "", api::kBuiltInIngressClass,
-                          {{"metadata.labels", labels},
-                           {"metadata.annotations", annotations},
-                           {"spec.controller", "k8s.io/ingress-nginx"}});
+  return Effects()
+      .create(api::kIngressClasses, "", api::kBuiltInIngressClass,
+              {{"metadata.labels", labels},
+               {"metadata.annotations", annotations},
+               {"spec.controller", "k8s.io/ingress-nginx"}})
+      .because(Reason("built-in"));
 }
 
 // Classes are watched, and the built-in one is made, only from the first Ingress on. Until then, anybody can install

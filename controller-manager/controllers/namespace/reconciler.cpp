@@ -137,7 +137,7 @@ class NamespaceDeletion final : public PlanController {
     removal.estimate_seconds = estimate_seconds;
     bool is_requested = false;
     if (kind.supports("deletecollection")) {
-      auto removed = co_await context_.client.remove(kind.resource(), namespace_, "", delete_options(), cause);
+      auto removed = co_await deleter().remove(kind.resource(), namespace_, "", delete_options(), cause);
       is_requested = removed.has_value();
       if (!removed && !is_unsupported(removed.error())) {
         removal.error = removed.error().message;
@@ -160,13 +160,14 @@ class NamespaceDeletion final : public PlanController {
     co_return removal;
   }
 
+  client::ApiClient deleter() const { return context_.client.because(Reason("namespace-deleted")); }
+
   // For kinds that do not support deletecollection.
   awaitable<Result<void>> remove_each(ServedKind kind, std::string namespace_, client::Cause cause) {
     auto objects = co_await list(kind, namespace_);
     if (!objects) co_return failure(std::move(objects.error()));
     for (const auto& metadata : *objects) {
-      auto removed =
-          co_await context_.client.remove(kind.resource(), namespace_, metadata.name, delete_options(), cause);
+      auto removed = co_await deleter().remove(kind.resource(), namespace_, metadata.name, delete_options(), cause);
       if (!removed && !is_unsupported(removed.error())) co_return failure(std::move(removed.error()));
     }
     co_return Result<void>();

@@ -95,7 +95,7 @@ class NodeLifecycle final : public PlanController {
       return write_taints(*node, no_execute_change(*node, NoExecute::kNone), wall());
     auto effects = write_taints(*node, no_execute_change(*node, wanted_no_execute(*node)), wall());
     effects.cause = node->metadata.revision();
-    return effects;
+    return effects.because(Reason("node-readiness").with("ready", ready_status(*node)));
   }
 
   Effects check_nodes() {
@@ -166,6 +166,10 @@ class NodeLifecycle final : public PlanController {
     const auto& name = node.metadata.name;
     if (!update_health(node, watched_[name])) return {};
     auto effects = write_unknown(node, wall());
+    const bool has_reported = api::find_condition(node.status.conditions, "Ready") != nullptr;
+    const auto grace =
+        has_reported ? context_.options.node_monitor_grace_period : context_.options.node_startup_grace_period;
+    effects.because(Reason("no-heartbeat").with("grace", format_duration(grace)));
     if (ready_status(node) != "True") return effects;
     // From now on: if only the answer gets lost, the next check sees no change, but must still mark the pods.
     unmarked_.insert(name);
@@ -184,6 +188,7 @@ class NodeLifecycle final : public PlanController {
     Effects effects;
     if (!unmarked_.contains(node.metadata.name)) return effects;
     for (const auto& [key, pod] : informers_.pods_by_node.on(node.metadata.name)) mark_not_ready(*pod, wall(), effects);
+    effects.because(Reason("node-silent").with("node", node.metadata.name));
     effects.then = [this, name = node.metadata.name](const Outcome& outcome) {
       if (!outcome.error) unmarked_.erase(name);
       return Effects();

@@ -49,20 +49,21 @@ class PodGarbageCollector final : public PlanController {
   Effects plan_collection_of_pods(const std::set<std::string>& gone_nodes) const {
     const auto& pods = informers_.pods.objects();
     Effects effects;
-    const auto collect = [&](const std::vector<std::string>& keys, bool marks_failed,
+    const auto collect = [&](const std::vector<std::string>& keys, const char* rule, bool marks_failed,
                              const std::optional<WantedCondition>& condition) {
       for (const auto& key : keys) {
         const api::Pod& pod = *pods.at(key);
         effects.writes.push_back(marks_failed && !pod.is_terminal() ? set_pod_status(pod, condition, "Failed", wall())
                                                                     : Sequence());
-        effects.append(Write::remove(api::kPods, any_revision(pod.metadata), {{"gracePeriodSeconds", 0}}));
+        effects.append(
+            Write::remove(api::kPods, any_revision(pod.metadata), {{"gracePeriodSeconds", 0}}).because(Reason(rule)));
       }
     };
-    collect(surplus_ended(pods, context_.options.terminated_pod_gc_threshold), false, std::nullopt);
-    collect(out_of_service(pods, informers_.nodes.objects()), true, std::nullopt);
+    collect(surplus_ended(pods, context_.options.terminated_pod_gc_threshold), "too-many-ended", false, std::nullopt);
+    collect(out_of_service(pods, informers_.nodes.objects()), "node-out-of-service", true, std::nullopt);
     const WantedCondition orphaned{"DisruptionTarget", "True", "DeletionByPodGC", "PodGC: node no longer exists"};
-    if (!gone_nodes.empty()) collect(bound_to(pods, gone_nodes), true, orphaned);
-    collect(unbound_terminating(pods), false, std::nullopt);
+    if (!gone_nodes.empty()) collect(bound_to(pods, gone_nodes), "node-gone", true, orphaned);
+    collect(unbound_terminating(pods), "never-bound", false, std::nullopt);
     return effects.again_within(context_.options.pod_gc_period);
   }
 

@@ -2,6 +2,7 @@
 #include "controller-manager/controllers/replicaset/plan.hpp"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <nlohmann/json.hpp>
 #include <string_view>
@@ -40,9 +41,12 @@ std::optional<std::vector<api::Condition>> plan_replica_failure(const api::Repli
 
 constexpr const char* kCostAnnotation = "controller.kubernetes.io/pod-deletion-cost";
 
-// Pods with a smaller rank are deleted first.
-using Rank = std::tuple<bool, int, bool, std::int32_t, std::int64_t, int, std::int64_t, std::int64_t, int,
-                        std::string_view, std::string_view>;
+// The rule of each criterion. Pods with a smaller rank are deleted first; their uids and names break a tie.
+constexpr std::array kDeletionCriteria = {"first-unscheduled", "first-not-running", "first-not-ready",
+                                          "first-cheaper",     "first-crowded",     "first-lately-ready",
+                                          "first-restarted",   "first-restarted",   "first-younger"};
+using Criteria = std::array<std::int64_t, kDeletionCriteria.size()>;
+using Rank = std::tuple<Criteria, std::string_view, std::string_view>;
 
 int phase_order(const std::string& phase) {
   if (phase == "Unknown") return 1;
@@ -85,13 +89,13 @@ Rank rank_of(const api::Pod& pod, const std::map<std::string, std::int64_t>& nei
   auto on_node = neighbours.find(pod.spec.nodeName);
   const auto* ready = api::find_condition(pod.status.conditions, "Ready");
   bool is_pod_ready = ready && ready->status == "True";
-  return Rank(!pod.spec.nodeName.empty(), phase_order(pod.status.phase), is_pod_ready, deletion_cost(pod),
-              on_node == neighbours.end() ? 0 : -on_node->second,
-              is_pod_ready ? age_power(ready->lastTransitionTime, now) : 0,
-              -most_restarts(pod.status.containerStatuses, nullptr),
-              -most_restarts(pod.status.initContainerStatuses, &pod.spec.initContainers),
-              age_power(pod.metadata.creationTimestamp, now), std::string_view(pod.metadata.uid),
-              std::string_view(pod.metadata.name));
+  return Rank(Criteria{!pod.spec.nodeName.empty(), phase_order(pod.status.phase), is_pod_ready, deletion_cost(pod),
+                       on_node == neighbours.end() ? 0 : -on_node->second,
+                       is_pod_ready ? age_power(ready->lastTransitionTime, now) : 0,
+                       -most_restarts(pod.status.containerStatuses, nullptr),
+                       -most_restarts(pod.status.initContainerStatuses, &pod.spec.initContainers),
+                       age_power(pod.metadata.creationTimestamp, now)},
+              std::string_view(pod.metadata.uid), std::string_view(pod.metadata.name));
 }
 
 }  // namespace
@@ -131,14 +135,29 @@ std::optional<json> plan_status(const api::ReplicaSet& set, const ReplicaCounts&
   return patch;
 }
 
-std::vector<OwnedPods::Ptr> pods_to_delete(std::vector<OwnedPods::Ptr> pods, std::size_t count,
-                                           const std::map<std::string, std::int64_t>& neighbours, WallTime now) {
-  if (count >= pods.size()) return pods;
+ChosenPods choose_pods_to_delete(std::vector<OwnedPods::Ptr> pods, std::size_t count,
+                                 const std::map<std::string, std::int64_t>& neighbours, WallTime now) {
+  ChosenPods result;
+  if (count >= pods.size()) {
+    for (auto& pod : pods) result.emplace_back(std::move(pod), api::Reason());
+    return result;
+  }
   std::vector<std::pair<Rank, std::size_t>> ranked;
   for (std::size_t i = 0; i < pods.size(); ++i) ranked.emplace_back(rank_of(*pods[i], neighbours, now), i);
-  std::ranges::partial_sort(ranked, ranked.begin() + static_cast<std::ptrdiff_t>(count));
+  std::ranges::partial_sort(ranked, ranked.begin() + static_cast<std::ptrdiff_t>(count) + 1);
+  const auto& [kept, kept_uid, kept_name] = ranked[count].first;
+  for (std::size_t i = 0; i < count; ++i) {
+    const auto differs = std::ranges::mismatch(kept, std::get<Criteria>(ranked[i].first)).in1;
+    api::Reason choice(differs == kept.end() ? "first-tied" : kDeletionCriteria[differs - kept.begin()]);
+    result.emplace_back(pods[ranked[i].second], choice.with("kept", kept_name));
+  }
+  return result;
+}
+
+std::vector<OwnedPods::Ptr> pods_to_delete(std::vector<OwnedPods::Ptr> pods, std::size_t count,
+                                           const std::map<std::string, std::int64_t>& neighbours, WallTime now) {
   std::vector<OwnedPods::Ptr> result;
-  for (std::size_t i = 0; i < count; ++i) result.push_back(std::move(pods[ranked[i].second]));
+  for (auto& [pod, choice] : choose_pods_to_delete(std::move(pods), count, neighbours, now)) result.push_back(pod);
   return result;
 }
 

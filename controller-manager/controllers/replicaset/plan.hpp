@@ -10,6 +10,7 @@
 
 #include "controller-manager/controllers/replicaset/pod_tally.hpp"
 #include "controller-manager/framework/owned_pods.hpp"
+#include "libs/api/reason.hpp"
 #include "libs/api/views/workload.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
@@ -40,5 +41,10 @@ std::optional<nlohmann::json> plan_status(const api::ReplicaSet& set, const Repl
 // compares uids if the ready times are equal; here restarts and age come first, so that the order has no cycles.
 std::vector<OwnedPods::Ptr> pods_to_delete(std::vector<OwnedPods::Ptr> pods, std::size_t count,
                                            const std::map<std::string, std::int64_t>& neighbours, WallTime now);
+
+// The same pods, each with the criterion that puts it before the first pod that stays.
+using ChosenPods = std::vector<std::pair<OwnedPods::Ptr, api::Reason>>;
+ChosenPods choose_pods_to_delete(std::vector<OwnedPods::Ptr> pods, std::size_t count,
+                                 const std::map<std::string, std::int64_t>& neighbours, WallTime now);
 
 }  // namespace kubeloop::controller_manager

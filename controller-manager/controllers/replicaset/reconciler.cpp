@@ -109,7 +109,7 @@ class ReplicaSets final : public PlanController {
       for (const auto& pod : tally->to_adopt())
         plan_ownership_of(api::kPods, informers_.pods.find(pod)->metadata, true, kind_, metadata, effects);
       if (effects.changes_anything()) return effects;
-      if (missing > 0) create_pods(*set, missing, effects);
+      if (missing > 0) create_pods(*set, missing, size_reason(*set, counts.active), effects);
       if (missing < 0) delete_pods(*set, *tally, static_cast<std::size_t>(-missing), effects);
     }
     const Instant now = context_.env.clock.now();
@@ -127,13 +127,13 @@ class ReplicaSets final : public PlanController {
     return effects;
   }
 
-  void create_pods(const api::ReplicaSet& set, std::int64_t count, Effects& effects) const {
+  void create_pods(const api::ReplicaSet& set, std::int64_t count, Reason reason, Effects& effects) const {
     const auto pod = pod_from_template(set, kind_);
     if (!pod) {
       effects.error = pod.error();
       return;
     }
-    const auto write = create_owned_pod(set.metadata.namespace_, *pod);
+    const auto write = create_owned_pod(set.metadata.namespace_, *pod).because(std::move(reason));
     while (count-- > 0) effects.add(write);
   }
 
@@ -143,8 +143,13 @@ class ReplicaSets final : public PlanController {
       if (tally.is_counted(*pod)) pods.push_back(pod);
     }
     const auto neighbours = count < pods.size() ? neighbours_of(set) : std::map<std::string, std::int64_t>();
-    for (const auto& pod : pods_to_delete(std::move(pods), count, neighbours, wall()))
-      effects.add(delete_owned_pod(*pod));
+    const Reason too_many = size_reason(set, std::ssize(pods));
+    for (const auto& [pod, choice] : choose_pods_to_delete(std::move(pods), count, neighbours, wall()))
+      effects.add(delete_owned_pod(*pod).because(Reason(too_many).with("choice", choice)));
+  }
+
+  Reason size_reason(const api::ReplicaSet& set, std::int64_t has) const {
+    return Reason("set-size").with("kind", kind_.kind).with("has", has).with("wants", set.spec.replicas.value_or(1));
   }
 
   std::map<std::string, std::int64_t> neighbours_of(const api::ReplicaSet& set) const {

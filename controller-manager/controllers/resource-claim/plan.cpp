@@ -56,6 +56,8 @@ Effects create_claim_from_template(const api::Pod& pod, const api::PodResourceCl
                {"metadata.annotations", annotations},
                {"metadata.ownerReferences", json::array({owner})},
                {"spec", json::parse(model->spec.spec.text.empty() ? "{}" : model->spec.spec.text.str())}})
+      .because(
+          Reason("claim-template").with("pod", pod.metadata.name).with("template", entry.resourceClaimTemplateName))
       .or_warn(reference_to(pod), "FailedResourceClaimCreation", about + "create ResourceClaim " + name + ": ");
 }
 
@@ -150,7 +152,7 @@ Effects plan_release_of_claim(const api::ResourceClaim& claim, const FindByKey<a
   // The garbage collector deletes the claims of a pod that is gone.
   const auto pod = pods(meta.namespace_ + "/" + owner->name);
   if (!pod || pod->metadata.uid != owner->uid || !needs_no_devices(*pod)) return {};
-  return Effects().remove(api::kResourceClaims, meta);
+  return Effects().remove(api::kResourceClaims, meta).because(Reason("devices-unused").with("pod", owner->name));
 }
 
 Effects plan_end_of_protection(const api::ResourceClaim& claim) {

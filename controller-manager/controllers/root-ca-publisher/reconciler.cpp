@@ -36,8 +36,9 @@ class RootCaPublisher final : public PlanController {
 Effects plan_root_ca(const std::string& namespace_, const api::ConfigMap* current, const std::string& ca_pem) {
   const api::StringMap data{{"ca.crt", ca_pem}}, described{{kDescriptionKey, kDescription}};
   if (!current)
-    return Effects().create(api::kConfigMaps, namespace_, kRootCaMap,
-                            {{"data", data}, {"metadata.annotations", described}});
+    return Effects()
+        .create(api::kConfigMaps, namespace_, kRootCaMap, {{"data", data}, {"metadata.annotations", described}})
+        .because(Reason("every-namespace"));
   const bool is_described = !entry_of(current->metadata.annotations, kDescriptionKey).empty();
   if (is_described && current->data == data) return {};
   Fields fields{{"data", map_patch(current->data, data)}};

@@ -66,7 +66,7 @@ class AccountTokens final : public PlanController {
     if (!account || (!uid.empty() && uid != account->metadata.uid)) {
       Effects effects;
       effects.absent = {api::kServiceAccounts.path(metadata.namespace_, name), uid};
-      co_return effects.remove(api::kSecrets, metadata);
+      co_return effects.remove(api::kSecrets, metadata).because(Reason("account-gone").with("account", name));
     }
     std::string token;
     if (const auto held = entry_of(secret->data, "token");

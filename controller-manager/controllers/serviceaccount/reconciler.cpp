@@ -21,7 +21,7 @@ class DefaultServiceAccounts final : public PlanController {
   Effects plan(const std::string& name) override {
     const auto account = informers_.service_accounts.find(name + "/default");
     if (!needs_default_account(informers_.namespaces.find(name).get(), account.get())) return {};
-    return Effects().create(api::kServiceAccounts, name, "default", {});
+    return Effects().create(api::kServiceAccounts, name, "default", {}).because(Reason("every-namespace"));
   }
 };
 

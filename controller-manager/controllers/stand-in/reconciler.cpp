@@ -22,11 +22,15 @@ Effects plan_stand_in(const StandInTemplate& model, const api::Pod* pod) {
   const auto& meta = model.metadata;
   if (!meta.labels.contains(kStandInLabel) || !meta.deletionTimestamp.empty()) return {};
   // A pod that its kubelet has evicted makes way for a new one.
-  if (pod != nullptr) return pod->status.phase == "Failed" ? Effects().remove(api::kPods, pod->metadata) : Effects();
+  if (pod != nullptr)
+    return pod->status.phase == "Failed"
+               ? Effects().remove(api::kPods, pod->metadata).because(Reason("pod-ended").with("phase", "Failed"))
+               : Effects();
   auto wanted = nlohmann::json::parse(model.template_.text.str(), nullptr, false);
   if (!wanted.is_object()) return {};
   return Effects()
       .create(api::kPods, meta.namespace_, meta.name, {{"metadata", wanted["metadata"]}, {"spec", wanted["spec"]}})
+      .because(Reason("stands-in"))
       .or_warn(reference_to(kPodTemplates, meta), "FailedCreate", "Error creating: ");
 }
 

@@ -46,9 +46,13 @@ void SetMember::create(json pod_template, const std::string& revision) {
   pod["spec"]["subdomain"] = set_.spec.serviceName;
   pod["metadata"]["labels"].update(identity());
   pod["metadata"]["labels"][kRevisionLabel] = revision;
+  const bool follows_another = set_.spec.podManagementPolicy != "Parallel" && ordinal_ > set_.spec.ordinals.start;
+  Reason reason(follows_another ? "next-ordinal" : "missing-ordinal");
+  reason.with("wants", set_.spec.replicas);
+  if (follows_another) reason.with("previous", fmt::format("{}-{}", set_.metadata.name, ordinal_ - 1));
   plan_.writes.push_back(missing_claims());
   plan_.writes.back().push_back(
-      reported("Create", Write::create(api::kPods, set_.metadata.namespace_, std::move(pod))));
+      reported("Create", Write::create(api::kPods, set_.metadata.namespace_, std::move(pod)).because(reason)));
 }
 
 void SetMember::create_claims() {
@@ -68,9 +72,9 @@ void SetMember::retire(const api::Pod& pod) {
   if (!writes.empty()) plan_.writes.push_back(std::move(writes));
 }
 
-void SetMember::remove(const api::Pod& pod) {
+void SetMember::remove(const api::Pod& pod, Reason reason) {
   if (pod.metadata.deletionTimestamp.empty())
-    plan_.add(reported("Delete", Write::remove(api::kPods, any_revision(pod.metadata))));
+    plan_.add(reported("Delete", Write::remove(api::kPods, any_revision(pod.metadata)).because(std::move(reason))));
 }
 
 const api::ObjectMeta* SetMember::find_claim(const api::ObjectTemplate& from) const {
@@ -100,9 +104,11 @@ Sequence SetMember::missing_claims() const {
     claim["metadata"]["labels"].update(set_.spec.selector.matchLabels);
     claim["metadata"]["finalizers"] = from.metadata.finalizers;
     if (json owner = claim_owner(nullptr); !owner.is_null()) claim["metadata"]["ownerReferences"].push_back(owner);
-    writes.push_back(Write::create(api::kPersistentVolumeClaims, set_.metadata.namespace_, std::move(claim))
-                         .reported("Create", fmt::format("Create Claim {} {} success", name, pod),
-                                   fmt::format("Create Claim {} for {} failed error: ", name, pod)));
+    writes.push_back(
+        Write::create(api::kPersistentVolumeClaims, set_.metadata.namespace_, std::move(claim))
+            .because(Reason("volume-claim-template").with("pod", name_).with("template", from.metadata.name))
+            .reported("Create", fmt::format("Create Claim {} {} success", name, pod),
+                      fmt::format("Create Claim {} for {} failed error: ", name, pod)));
     writes.back().on_failure.push_back(
         {"Warning", "FailedCreate", failure_text("Create") + "failed to create PVC " + name + ": "});
   }

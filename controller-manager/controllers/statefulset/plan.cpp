@@ -35,6 +35,10 @@ struct StatefulSetPlanner {
   }
   bool is_healthy(const api::Pod& pod) { return is_active(pod) && is_available(pod); }
 
+  void wait_for(const api::Pod& pod) {
+    if (!plan.wait) plan.wait = Reason(is_active(pod) ? "waits-ordinal" : "waits-gone").with("pod", pod.metadata.name);
+  }
+
   // False if something must be written before the pods can be looked at.
   bool find_revisions() {
     owner.plan_ownership(set.spec.selector, plan, [&](const auto& pod) { return ordinal_in(set, pod).has_value(); });
@@ -82,11 +86,12 @@ struct StatefulSetPlanner {
       if (!pod) {
         create(ordinal);
       } else if (pod->is_terminal()) {
-        member(ordinal).remove(*pod);
+        member(ordinal).remove(*pod, Reason("pod-ended").with("phase", pod->status.phase));
       } else {
         if (pod->status.phase == "Pending") member(ordinal).create_claims();
         member(ordinal).repair(*pod);
       }
+      if (pod && (is_terminating(*pod) || (is_ordered && !is_healthy(*pod)))) wait_for(*pod);
       if (is_ordered && (!pod || !is_healthy(*pod))) return false;
     }
     return plan.writes.empty();
@@ -97,7 +102,9 @@ struct StatefulSetPlanner {
     if (!plan.writes.empty()) return false;
     auto unhealthy = std::ranges::count_if(surplus, [&](const auto& one) { return !is_healthy(*one.second); });
     for (auto [ordinal, pod] : surplus | std::views::reverse) {
-      if (!is_ordered || is_healthy(*pod) || unhealthy == 1) member(ordinal).remove(*pod);
+      if (!is_ordered || is_healthy(*pod) || unhealthy == 1)
+        member(ordinal).remove(*pod, Reason("surplus-ordinal").with("wants", set.spec.replicas));
+      if (is_ordered && !is_active(*pod)) wait_for(*pod);
       if (is_ordered) return false;
     }
     return true;
@@ -110,9 +117,14 @@ struct StatefulSetPlanner {
     std::int64_t budget = std::max<std::int64_t>(1, limit.value_or(1)) - (set.spec.replicas - std::ssize(members));
     if (limit) budget -= std::ranges::count_if(members, [&](const auto& one) { return !is_healthy(*one.second); });
     for (auto [ordinal, pod] : members | std::views::reverse) {
-      if (ordinal < first + pace.partition) return;
+      if (ordinal < first + pace.partition) {
+        const bool is_held = revision_of(*pod) != status.updateRevision && !plan.wait && plan.writes.empty();
+        if (is_held) plan.wait = Reason("waits-partition").with("partition", pace.partition);
+        return;
+      }
       bool is_outdated = revision_of(*pod) != status.updateRevision, is_counted = limit && !is_healthy(*pod);
-      if (is_outdated && (is_counted || budget > 0)) member(ordinal).remove(*pod);
+      if (is_outdated && (is_counted || budget > 0)) member(ordinal).remove(*pod, Reason("outdated-ordinal"));
+      if (!is_outdated && !is_healthy(*pod) && status.updatedReplicas < status.replicas) wait_for(*pod);
       if (!is_counted && (is_outdated || !is_healthy(*pod))) --budget;
     }
   }
@@ -124,7 +136,9 @@ struct StatefulSetPlanner {
     if (room < 0) return;
     for (const auto* revision : owner.history() | std::views::reverse) {
       if (used.contains(revision->metadata.name) || !revision->metadata.deletionTimestamp.empty()) continue;
-      if (--room < 0) plan.add(Write::remove(api::kControllerRevisions, any_revision(revision->metadata)));
+      if (--room < 0)
+        plan.add(Write::remove(api::kControllerRevisions, any_revision(revision->metadata))
+                     .because(Reason("history-limit").with("limit", set.spec.revisionHistoryLimit)));
     }
   }
 
@@ -156,6 +170,8 @@ Effects plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& c
   planner.count_pods();
   if (!is_deleted) {
     if (planner.start_members() && planner.remove_surplus() && planner.is_rolling) planner.update_members();
+    if (!planner.is_rolling && !planner.plan.wait && planner.status.updatedReplicas < planner.status.replicas)
+      planner.plan.wait = Reason("waits-on-delete");
     planner.shorten_history();
   }
   planner.write_status();

@@ -29,7 +29,7 @@ class SetMember {
   void repair(const api::Pod& pod);
   // For a pod that is scaled away: hands the claims over to it, if they are to be deleted with it.
   void retire(const api::Pod& pod);
-  void remove(const api::Pod& pod);
+  void remove(const api::Pod& pod, Reason reason);
 
  private:
   std::string claim_name(const api::ObjectTemplate& from) const { return from.metadata.name + "-" + name_; }

@@ -99,6 +99,10 @@ Effects plan_provisioning(const api::PersistentVolumeClaim& claim, const api::St
     volume.push_back({"spec.volumeAttributesClassName", attributes});
   return Effects()
       .create(api::kPersistentVolumes, "", name, volume)
+      .because(Reason("provisioned")
+                   .with("claim", metadata.name)
+                   .with("size", entry_of(claim.spec.resources.requests, "storage"))
+                   .with("class", class_.metadata.name))
       .normal(about, "Provisioning",
               fmt::format("External provisioner is provisioning volume for claim \"{}/{}\"", metadata.namespace_,
                           metadata.name))
@@ -136,7 +140,7 @@ Effects plan_disposal(const api::PersistentVolume& volume) {
   const bool is_ours = find_provisioner(entry_of(volume.metadata.annotations, api::kProvisionedBy));
   if (!is_ours || volume.status.phase != "Released" || !volume.spec.claimRef) return {};
   if (volume.spec.persistentVolumeReclaimPolicy != "Delete") return {};
-  return Effects().remove(api::kPersistentVolumes, volume.metadata);
+  return Effects().remove(api::kPersistentVolumes, volume.metadata).because(Reason("reclaimed"));
 }
 
 Effects plan_attaching(const api::VolumeAttachment& attachment) {
@@ -152,7 +156,8 @@ Effects plan_installation(bool needs_class) {
                     {"provisioner", kFilesDriver},
                     {"allowVolumeExpansion", true}});
   }
-  return effects.create(api::kCSIDrivers, "", kFilesDriver, {{"spec.attachRequired", false}});
+  return effects.create(api::kCSIDrivers, "", kFilesDriver, {{"spec.attachRequired", false}})
+      .because(Reason("built-in"));
 }
 
 }  // namespace kubeloop::controller_manager::storage_driver

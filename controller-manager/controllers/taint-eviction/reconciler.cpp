@@ -12,22 +12,15 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-EvictionVerdict verdict(EvictionVerdict::Kind kind, Duration after = Duration::zero()) {
-  EvictionVerdict result;
-  result.kind = kind;
-  result.after = after;
-  return result;
-}
-
 // Longer tolerations count as unlimited; they would overflow a Duration.
 constexpr std::int64_t kLongestSeconds = 100LL * 365 * 24 * 3600;
 
-Effects plan_taint_eviction(const api::Pod& pod, WallTime now) {
+Effects plan_taint_eviction(const api::Pod& pod, const Reason& reason, WallTime now) {
   const WantedCondition condition{"DisruptionTarget", "True", "DeletionByTaintManager",
                                   "Taint manager: deleting due to NoExecute taint"};
   Effects effects;
   for (auto& write : set_pod_status(pod, condition, "", now)) effects.append(std::move(write));
-  auto deletion = Write::remove(api::kPods, any_revision(pod.metadata));
+  auto deletion = Write::remove(api::kPods, any_revision(pod.metadata)).because(reason);
   deletion.fault_point = "before-eviction";
   return effects.append(std::move(deletion));
 }
@@ -53,6 +46,7 @@ class TaintEviction final : public PlanController {
  private:
   struct Eviction {
     Instant due;
+    Reason reason;
     bool is_announced = false;
   };
 
@@ -67,7 +61,9 @@ class TaintEviction final : public PlanController {
     if (const auto it = evictions_.find(key); it != evictions_.end() && (found.kind == kLater || it->second.due <= now))
       return;
     cancel(pod, cause);
-    evictions_[key].due = now + found.after;
+    Reason reason(found.is_tolerated ? "toleration-ended" : "taint-not-tolerated");
+    if (found.is_tolerated) reason.with("seconds", found.after / 1s);
+    evictions_[key] = {now + found.after, reason.with("taint", found.taint).with("node", pod.spec.nodeName)};
     queue_.add_after(key, found.after, found.kind == kNow ? cause : client::Cause());
   }
 
@@ -85,7 +81,7 @@ class TaintEviction final : public PlanController {
     if (it == evictions_.end()) return {};
     if (const Duration left = it->second.due - context_.env.clock.now(); left > 0s) return Effects().again_within(left);
     const auto pod = informers_.pods.find(key);
-    auto effects = plan_taint_eviction(*pod, wall());
+    auto effects = plan_taint_eviction(*pod, it->second.reason, wall());
     if (std::exchange(it->second.is_announced, true))
       return pod->metadata.deletionTimestamp.empty() ? effects : Effects();
     effects.events.push_back({"Normal", "TaintManagerEviction", "Marking for deletion Pod " + key, reference_to(*pod)});
@@ -108,15 +104,18 @@ std::vector<api::Taint> no_execute_taints(const api::Node& node) {
 EvictionVerdict plan_eviction(const std::vector<api::Taint>& taints, const std::vector<api::Toleration>& tolerations) {
   using Kind = EvictionVerdict::Kind;
   std::int64_t shortest = kLongestSeconds;
+  std::string key;
   for (const auto& taint : taints) {
     auto it =
         std::ranges::find_if(tolerations, [&](const auto& toleration) { return api::tolerates(toleration, taint); });
-    if (it == tolerations.end()) return verdict(Kind::kNow);
-    if (it->tolerationSeconds) shortest = std::min(shortest, *it->tolerationSeconds);
+    if (it == tolerations.end()) return {Kind::kNow, {}, taint.key, false};
+    if (it->tolerationSeconds.value_or(shortest) >= shortest) continue;
+    shortest = *it->tolerationSeconds;
+    key = taint.key;
   }
-  if (shortest <= 0) return verdict(Kind::kNow);
-  if (shortest == kLongestSeconds) return verdict(Kind::kNever);
-  return verdict(Kind::kLater, std::chrono::seconds(shortest));
+  if (shortest <= 0) return {Kind::kNow, {}, key};
+  if (shortest == kLongestSeconds) return {};
+  return {Kind::kLater, std::chrono::seconds(shortest), key};
 }
 
 std::unique_ptr<Controller> make_taint_eviction(const ControllerContext& context) {

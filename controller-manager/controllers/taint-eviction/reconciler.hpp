@@ -18,6 +18,8 @@ struct EvictionVerdict {
   enum class Kind { kNever, kLater, kNow };
   Kind kind = Kind::kNever;
   Duration after{};  // for kLater: counted from when the taints were first seen on the pod's node
+  std::string taint;  // the key of the one that decides
+  bool is_tolerated = true;
 };
 
 // A pod that does not tolerate every taint is evicted now. Otherwise the shortest tolerationSeconds of the matching

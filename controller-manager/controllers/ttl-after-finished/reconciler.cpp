@@ -25,7 +25,9 @@ std::unique_ptr<Controller> make_ttl_after_finished(const ControllerContext& con
     const auto expiry = expiry_of(job);
     if (!expiry) return {};
     // The deletion is for this revision only, so it fails if the TTL has been raised meanwhile.
-    return Effects().remove_after(*expiry - now, api::kJobs, job.metadata, {{"propagationPolicy", "Foreground"}});
+    return Effects()
+        .remove_after(*expiry - now, api::kJobs, job.metadata, {{"propagationPolicy", "Foreground"}})
+        .because(Reason("ttl-passed").with("seconds", *job.spec.ttlSecondsAfterFinished));
   });
 }
 

@@ -36,7 +36,10 @@ Effects bind_both(const Volume& volume, const Claim& claim) {
   if (!volume.spec.claimRef || volume.spec.claimRef->uid != claim.metadata.uid) {
     Fields fields = {{"spec.claimRef", claim_reference(claim.metadata)}};
     if (!volume.spec.claimRef) fields.push_back({"metadata.annotations", {{api::kBoundByController, "yes"}}});
-    return Effects().update(api::kPersistentVolumes, volume.metadata, fields);
+    const bool is_chosen = !volume.spec.claimRef && claim.spec.volumeName.empty();
+    Reason reason(is_chosen ? "best-volume" : "named-volume");
+    if (is_chosen) reason.with("size", entry_of(claim.spec.resources.requests, "storage"));
+    return Effects().update(api::kPersistentVolumes, volume.metadata, fields).because(reason);
   }
   if (volume.status.phase != "Bound") return enter_phase(volume, "Bound");
   if (!claim.metadata.annotations.contains(api::kBindCompleted)) {

@@ -35,7 +35,8 @@ Effects delete_volume(const Volume& volume) {
                     volume.metadata.name));
   }
   const auto& path = volume.spec.hostPath->path;
-  if (path.contains("/tmp/") && path != "/tmp/") return Effects().remove(api::kPersistentVolumes, volume.metadata);
+  if (path.contains("/tmp/") && path != "/tmp/")
+    return Effects().remove(api::kPersistentVolumes, volume.metadata).because(Reason("reclaimed"));
   return fail_volume(volume, "VolumeFailedDelete",
                      "host_path deleter only supports /tmp/.+ but received provided " + path);
 }

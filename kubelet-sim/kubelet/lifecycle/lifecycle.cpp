@@ -100,8 +100,7 @@ bool Stepper::admit() {
     return false;
   }
   state_.is_admitted = true;
-  if (pod_.status.startTime.empty())
-    note("the node admits the pod: it has what the pod requests, and no rule forbids it");
+  if (pod_.status.startTime.empty()) note({"admitted"});
   // It ended before this process started, and left nothing behind.
   if (pod_.is_terminal() && observed_.pod_runtime->containers.empty()) state_.stage = Stage::kDone;
   return true;
@@ -112,7 +111,7 @@ void Stepper::refuse() {
   state_.rejection = *observed_.rejection;
   state_.stage = Stage::kDone;
   event("Warning", observed_.rejection->reason, observed_.rejection->message);
-  note("the node refuses the pod: " + observed_.rejection->message);
+  note({"refused", "", observed_.rejection->message});
   report(rejected_status(state_, observed_));
 }
 
@@ -138,14 +137,11 @@ void Stepper::event(std::string type, std::string reason, std::string message, c
 }
 
 // Notes what was done, for the story of the run.
-void Stepper::note(std::string step, std::optional<WorkStep::Wait> back_off) {
+void Stepper::note(WorkStep step) {
   constexpr std::size_t kMaxSteps = 100;
   if (state_.steps.size() >= kMaxSteps) return;
-  WorkStep one;
-  one.at = observed_.wall;
-  one.text = std::move(step);
-  one.back_off = std::move(back_off);
-  state_.steps.push_back(std::move(one));
+  step.at = observed_.wall;
+  state_.steps.push_back(std::move(step));
 }
 
 // Takes a new status, to be published at the end of the turn, unless it says the same as the one before.

@@ -19,6 +19,7 @@
 #include "kubelet-sim/runtime/references.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/runtime/timings.hpp"
+#include "libs/api/reason.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/boxed.hpp"
 #include "libs/base/rng.hpp"
@@ -77,9 +78,11 @@ struct WorkStep {
     std::string container;
     Duration delay{}, left{};
   };
+  std::string_view name;  // in libs/api/kubelet_steps.hpp
+  std::string subject{}, detail{};
+  api::Reason reason{};
+  std::optional<Wait> back_off{};
   WallTime at{};
-  std::string text;
-  std::optional<Wait> back_off;
 };
 struct ReportSteps {
   std::vector<WorkStep> steps;
@@ -135,6 +138,7 @@ struct Work {
   std::string container;  // of kStart and kStop
   std::string message;    // of kStop: of the Killing event
   Duration grace{};       // of kStop and kStopPod
+  api::Reason reason;     // of kStop
 };
 
 // What the work in progress is waiting for.

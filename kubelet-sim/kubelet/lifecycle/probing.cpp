@@ -6,7 +6,10 @@
 
 #include "kubelet-sim/kubelet/lifecycle/handlers.hpp"
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/reasons.hpp"
 #include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+#include "libs/base/text.hpp"
+#include "libs/os/images/failure_line.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -162,10 +165,13 @@ void Stepper::take_reply(const api::Container& container, ProbeKind kind, const 
   bool is_success = reply.kind == ProbeReply::Kind::kOk;
   memory.in_row = memory.was_success == is_success ? memory.in_row + 1 : 1;
   memory.was_success = is_success;
+  api::Reason reason;
   if (!is_success) {
     std::string ip = observed_.pod_runtime->sandbox ? observed_.pod_runtime->sandbox->ip : "";
-    event("Warning", "Unhealthy",
-          fmt::format("{} probe failed: {}", title_of(kind), probe_error(probe, container, ip, reply)), container.name);
+    const std::string error = probe_error(probe, container, ip, reply);
+    event("Warning", "Unhealthy", fmt::format("{} probe failed: {}", title_of(kind), error), container.name);
+    reason = api::Reason("probe-answer").with("times", memory.in_row);
+    if (!probe.exec || !may_print_secrets(pod_)) reason.with("answer", without_tokens(trim(error)));
   }
   auto threshold = is_success ? probe.successThreshold : probe.failureThreshold;
   if (memory.in_row < std::max<std::int64_t>(threshold, 1)) return;
@@ -174,7 +180,7 @@ void Stepper::take_reply(const api::Container& container, ProbeKind kind, const 
   if (!is_success && kind != ProbeKind::kReadiness) memory.is_on_hold = true;
   if (memory.result == before && !memory.is_on_hold) return;
   state_.is_sync_requested = true;
-  note(fmt::format("the {} probe of {} {}", name_of(kind), container.name, is_success ? "succeeds" : "fails"));
+  note({is_success ? "probed" : "probe-failed", container.name, std::string(name_of(kind)), reason});
   if (!memory.is_on_hold) refresh_status();
 }
 

@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/kubelet/lifecycle/handlers.hpp"
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/reasons.hpp"
 #include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/time.hpp"
@@ -33,7 +34,9 @@ void Stepper::fail_start(const api::Container& container, std::string reason, st
   known.reason = std::move(reason);
   known.message = std::move(message);
   if (!state_.requeue_after) requeue(timings_.backoff_first);
-  note(fmt::format("container {} does not start: {}", container.name, known.reason), std::move(back_off));
+  const char* rule = known.reason == "CrashLoopBackOff" ? "crash-back-off" : "back-off";
+  const auto why = back_off ? api::Reason(rule).with("seconds", back_off->delay / 1s) : api::Reason();
+  note({known.reason.contains("Image") ? "no-image" : "not-started", container.name, known.reason, why, back_off});
   finish_piece();
   auto is_this = [&](const api::Container& one) { return one.name == container.name; };
   if (std::ranges::any_of(pod_.spec.initContainers, is_this)) state_.queue.clear();
@@ -106,7 +109,7 @@ void Stepper::ensure_image(const api::Container& container) {
     event("Normal", "Pulled",
           fmt::format("Container image \"{}\" already present on machine and can be accessed by the pod", image),
           container.name);
-    note(fmt::format("image {} is on the node already", image));
+    note({"cached", image});
     create(container);
     return;
   }
@@ -142,7 +145,7 @@ void Stepper::finish_pull(const api::Container& container) {
                       container.image, format_go_duration(pull.took), format_go_duration(pull.with_waiting),
                       pull.size_bytes),
           container.name);
-    note(fmt::format("image {} is pulled, in {}", container.image, format_go_duration(pull.with_waiting)));
+    note({"pulled", container.image, format_go_duration(pull.with_waiting)});
     create(container);
     return;
   }
@@ -176,6 +179,7 @@ void Stepper::create(const api::Container& container) {
     return;
   }
   const auto* record = observed_.pod_runtime->latest(container.name);
+  if (record) note({"restarting", container.name, "", restart_reason(pod_, container, *record)});
   StartContainer op;
   op.container = container.name;
   op.attempt = record ? record->attempt + 1 : 0;
@@ -199,7 +203,7 @@ void Stepper::finish_start(const api::Container& container) {
     return;
   }
   event("Normal", "Started", "Container started", container.name);
-  note(fmt::format("container {} is created and started", container.name));
+  note({"started", container.name});
   state_.reasons.erase(container.name);
   if (!record || !container.lifecycle || !container.lifecycle->postStart) {
     finish_piece();
@@ -215,7 +219,7 @@ void Stepper::finish_post_start(const api::Container& container) {
   const auto& runtime = *observed_.pod_runtime;
   const ProbeReply& reply = *runtime.latest(container.name)->reply(HookKind::kPostStart);
   if (reply.kind == ProbeReply::Kind::kOk) {
-    note(fmt::format("the postStart hook of {} has run", container.name));
+    note({"post-start", container.name});
     finish_piece();
     return;
   }
@@ -226,6 +230,7 @@ void Stepper::finish_post_start(const api::Container& container) {
   stop.kind = Work::Kind::kStop;
   stop.container = container.name;
   stop.message = "FailedPostStartHook";
+  stop.reason = api::Reason("hook-failed");
   stop.grace = grace_of(pod_.spec);
   state_.queue.push_front(std::move(stop));
 }

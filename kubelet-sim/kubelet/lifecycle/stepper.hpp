@@ -22,7 +22,7 @@ class Stepper {
   void emit(Action action) { turn_.actions.push_back(std::move(action)); }
   void emit_op(RuntimeOp op) { emit(Action(std::move(op))); }
   void event(std::string type, std::string reason, std::string message, const std::string& container = "");
-  void note(std::string step, std::optional<WorkStep::Wait> back_off = std::nullopt);
+  void note(WorkStep step);
   void report(api::PodStatus status);
   void publish();
 
@@ -61,7 +61,7 @@ class Stepper {
   void plan_regular_containers();
   bool plan_unhealthy(const api::Container& container, bool is_init);
   void plan_start(const api::Container& container);
-  void plan_stop(const api::Container& container, std::string message, Duration grace);
+  void plan_stop(const api::Container& container, std::string message, Duration grace, api::Reason reason);
 
   // resize.cpp
   void allocate();

@@ -48,7 +48,7 @@ bool Stepper::continue_stop(const api::Container& container, bool is_its_turn) {
   if (it == state_.stops.end()) return !is_alive(container);
   if (!is_alive(container)) {
     state_.stops.erase(it);
-    note(fmt::format("container {} has ended", container.name));
+    note({"stopped", container.name});
     return true;
   }
   auto& stop = it->second;
@@ -66,7 +66,7 @@ bool Stepper::continue_stop(const api::Container& container, bool is_its_turn) {
     }
     stop.hook = Stop::Hook::kNone;
     const bool has_failed = !reply || reply->kind != ProbeReply::Kind::kOk;
-    note(fmt::format("the preStop hook of {} {}", container.name, has_failed ? "has failed" : "has run"));
+    note({has_failed ? "pre-stop-failed" : "pre-stop", container.name});
     if (has_failed) event("Warning", "FailedPreStopHook", "PreStopHook failed", container.name);
   }
   if (!stop.is_told && is_its_turn) {
@@ -75,7 +75,7 @@ bool Stepper::continue_stop(const api::Container& container, bool is_its_turn) {
     op.grace = std::max(stop.deadline - observed_.now, timings_.minimum_grace);
     emit_op(op);
     stop.is_told = true;
-    note(fmt::format("container {} gets SIGTERM, and SIGKILL after {}", container.name, format_go_duration(op.grace)));
+    note({"signalled", container.name, format_go_duration(op.grace)});
     return false;
   }
   if (record->exits_at != Instant::max()) wake_at(record->exits_at);

@@ -53,7 +53,7 @@ bool Stepper::prepare_devices() {
     event("Warning", "FailedPrepareDynamicResources", "Failed to prepare dynamic resources: " + devices.error());
     requeue(timings_.backoff_first);
   } else if (!devices->empty()) {
-    note(fmt::format("its devices are prepared: {}", fmt::join(*devices, ", ")));
+    note({"devices", "", fmt::format("{}", fmt::join(*devices, ", "))});
   }
   return devices.has_value();
 }
@@ -74,7 +74,7 @@ void Stepper::mount_volumes() {
   if (missing.empty()) {
     std::vector<std::string> names;
     for (const auto& volume : pod_.spec.volumes) names.push_back(volume.name);
-    if (!names.empty()) note(fmt::format("its volumes are mounted: {}", fmt::join(names, ", ")));
+    if (!names.empty()) note({"mounted", "", fmt::format("{}", fmt::join(names, ", "))});
     return;
   }
   Duration longest = kLastQuietDelay;  // only failures back off far
@@ -128,12 +128,12 @@ void Stepper::begin_mounting() {
 void Stepper::finish_sandbox() {
   finish_piece();
   if (const auto& error = observed_.pod_runtime->sandbox_error; !error.empty()) {
-    note("the sandbox cannot be created: " + error);
+    note({"no-sandbox", "", error});
     event("Warning", "FailedCreatePodSandBox", "Failed to create pod sandbox: " + error);
     requeue(timings_.backoff_first);
     return;
   }
-  note("its sandbox is ready, with the address " + observed_.pod_runtime->sandbox->ip);
+  note({"sandbox", "", observed_.pod_runtime->sandbox->ip});
   continue_sync();
 }
 
@@ -159,7 +159,8 @@ bool Stepper::plan_init_containers() {
         plan_start(container);
         if (!record) return false;
       } else if (resize(container)) {
-        plan_stop(container, fmt::format("Container {} resize requires restart", container.name), grace_of(pod_.spec));
+        plan_stop(container, fmt::format("Container {} resize requires restart", container.name), grace_of(pod_.spec),
+                  api::Reason("resize-policy"));
         plan_start(container);
       } else if (!plan_unhealthy(container, true) && !is_started(state_, observed_, container)) {
         return false;
@@ -190,11 +191,12 @@ void Stepper::plan_regular_containers() {
       is_any_left = true;
     } else if (record->spec_image != container.image) {
       plan_stop(container, fmt::format("Container {} definition changed, will be restarted", container.name),
-                grace_of(pod_.spec));
+                grace_of(pod_.spec), api::Reason("new-image").with("image", container.image));
       plan_start(container);
       is_any_left = true;
     } else if (resize(container)) {
-      plan_stop(container, fmt::format("Container {} resize requires restart", container.name), grace_of(pod_.spec));
+      plan_stop(container, fmt::format("Container {} resize requires restart", container.name), grace_of(pod_.spec),
+                api::Reason("resize-policy"));
       plan_start(container);
       is_any_left = true;
     } else {
@@ -211,8 +213,9 @@ void Stepper::plan_regular_containers() {
   state_.queue.push_back(std::move(stop));
 }
 
-void Stepper::plan_stop(const api::Container& container, std::string message, Duration grace) {
+void Stepper::plan_stop(const api::Container& container, std::string message, Duration grace, api::Reason reason) {
   Work work;
+  work.reason = std::move(reason);
   work.kind = Work::Kind::kStop;
   work.container = container.name;
   work.message = std::move(message);
@@ -242,7 +245,8 @@ bool Stepper::plan_unhealthy(const api::Container& container, bool is_init) {
     std::string message = is_init ? fmt::format("Init container {} failed {} probe", container.name, word)
                                   : fmt::format("Container {} failed {} probe{}", container.name, word,
                                                 is_started_again ? ", will be restarted" : "");
-    plan_stop(container, std::move(message), grace);
+    plan_stop(container, std::move(message), grace,
+              api::Reason("probe-threshold").with("probe", word).with("threshold", (*probe)->failureThreshold));
     if (is_started_again) plan_start(container);
     return true;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "kubelet-sim/kubelet/lifecycle/reasons.hpp"
 #include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -74,6 +75,7 @@ void Stepper::begin_next_piece() {
       } else if (piece.kind == Work::Kind::kStart) {
         start(*container);
       } else {
+        if (is_alive(*container)) note({"replacing", container->name, "", piece.reason});
         begin_stop(*container, piece.message, piece.grace);
         state_.activity = Activity::kStop;
       }
@@ -156,7 +158,10 @@ api::PodStatus Stepper::new_status(bool is_terminal) {
   }
   auto status = make_status(state_, observed_, is_terminal);
   for (const auto& [name, records] : observed_.pod_runtime->containers) {
-    if (!records.empty() && records.back().has_exited(observed_.now)) state_.ended[name] = records.back().id;
+    if (records.empty() || !records.back().has_exited(observed_.now)) continue;
+    const ContainerRecord& record = records.back();
+    const bool is_news = std::exchange(state_.ended[name], record.id) != record.id;
+    if (is_news && record.exit_code != 0 && !record.is_stopping) note({"crashed", name, "", exit_reason(pod_, record)});
   }
   return status;
 }

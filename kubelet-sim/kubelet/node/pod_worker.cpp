@@ -6,7 +6,9 @@
 #include "kubelet-sim/runtime/container_usage.hpp"
 #include "libs/api/codec/json_writer.hpp"
 #include "libs/api/codec/view.hpp"
+#include "libs/api/kubelet_steps.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/base/planted.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
@@ -274,7 +276,14 @@ void PodWorker::post_steps(const ReportSteps& report, client::Cause cause) {
       note.name("back_off").object().member("container", wait->container);
       note.member("delay_us", wait->delay / 1us).member("left_us", wait->left / 1us).end();
     }
-    note.member("step", step.text).end();
+    if (!step.detail.empty()) note.member("detail", step.detail);
+    note.member("name", step.name);
+    if (step.reason) note.name("reason").raw(step.reason.text());
+    const auto* known = api::find_kubelet_step(step.name);
+    must_hold(known != nullptr, "a kubelet notes only the steps of the table");
+    note.member("step", fmt::format(fmt::runtime(known->noted), "", step.subject, step.detail));
+    if (!step.subject.empty()) note.member("subject", step.subject);
+    note.end();
   }
   context_.tasks.spawn("steps", post_note(&context_, note.end().end().take(), cause));
 }

@@ -132,7 +132,7 @@ Result<std::vector<json>> run_controllers(const Dump& surroundings, std::vector<
     return !is_workload_kind(dump_kind(one)) && dump_kind(one) != "Pod" && dump_kind(one) != "Job";
   });
   for (auto part : {std::vector(manifests.begin(), pods.begin()), std::vector(pods.begin(), pods.end())}) {
-    scenario.steps.push_back({.text = "apply", .action = ApplyStep{std::move(part), "the manifests"}});
+    scenario.steps.push_back({.text = "apply", .action = ApplyStep{std::move(part)}});
     scenario.steps.push_back({.text = "sleep", .action = SleepStep{kQuiet}});
   }
   scenario.steps.push_back({.text = "barrier", .action = BarrierStep{kQuiet, kLongest}});

@@ -84,7 +84,8 @@ std::string steps_text(const RunReport& report, bool shows_all) {
   std::string out;
   for (const auto& step : report.steps) {
     bool is_passed = step.verdict == Verdict::kPassed;
-    if (is_passed && step.message.empty() && !shows_all) continue;
+    if (step.diagnosis) out += step.message + "\n";
+    if (step.diagnosis || (is_passed && step.message.empty() && !shows_all)) continue;
     double took = static_cast<double>((step.ended - step.started).count()) / 1e9;
     const char* mark = is_passed ? "ok  " : "FAIL";
     if (step.is_skipped) mark = "skip";
@@ -114,6 +115,7 @@ ordered story_json(const std::vector<StoryLine>& story) {
     if (line.revision != 0) entry["revision"] = line.revision;
     if (!line.hub.empty()) entry["apiserver"] = line.hub;
     if (!line.cause.empty()) entry["cause"] = line.cause;
+    if (!line.reason.empty()) entry["reason"] = ordered::parse(line.reason);
     if (line.code != 0) entry["code"] = line.code;
     if (!line.access.empty()) entry["access"] = line.access;
     auto details = line.details;
@@ -134,6 +136,7 @@ ordered report_json(const RunReport& report) {
                      {"ended", api::format_micro_time(step.ended)}};
     if (!step.message.empty()) entry["message"] = step.message;
     if (step.is_skipped) entry["skipped"] = true;
+    if (step.diagnosis) entry["diagnosis"] = diagnosis_json(*step.diagnosis);
     steps.push_back(std::move(entry));
   }
   for (const auto& pod : report.pods) {
@@ -248,11 +251,17 @@ std::string verdict_line(const RunReport& report) {
   return printable(text);
 }
 
+std::string title_text(const RunReport& report) {
+  return wrap_words("", report.scenario + (report.description.empty() ? "" : ": " + report.description), 2,
+                    kTitleWidth) +
+         "\n";
+}
+
 std::string to_text(const RunReport& report, Verbosity verbosity) {
   const std::string title = report.scenario + (report.description.empty() ? "" : ": " + report.description);
-  std::string out;
+  std::string out = "\n";
   if (verbosity == Verbosity::kPlain) {
-    out = wrap_words("", title, 2, kTitleWidth) + "\n" + to_text(report.plain_story, report.began) + "\n";
+    if (!report.is_told) out = title_text(report) + to_text(report.plain_story, report.began) + "\n";
   } else {
     out = title + "\n\n" + story_text(report, verbosity == Verbosity::kRequests) + "\n";
     std::string bars = gantt(report.pods);

@@ -53,6 +53,7 @@ struct RunReport {
   std::uint64_t loop_steps = 0;                // tasks and timers that the virtual loop has run
   std::vector<StoryLine> story;
   PlainStory plain_story;
+  bool is_told = false;  // the title and the plain story were printed while the run went on
   std::vector<PodPhases> pods;
   std::vector<Timing> shortened;  // timings that are shorter in real time than Kubernetes' defaults
   std::string history;            // hash of the whole flow log; virtual time only
@@ -76,7 +77,8 @@ enum class Verbosity : std::uint8_t {
   kWrites,    // each write with its cause, the phases of the pods, and all steps and checks
   kRequests,  // also the stages of the user's requests, and the rule that allowed each request
 };
-// A long story is cut, with a line that says so. Control characters are escaped.
+std::string title_text(const RunReport& report);
+// A long list of writes is cut, with a line that says so. Control characters are escaped.
 std::string to_text(const RunReport& report, Verbosity verbosity = Verbosity::kRequests);
 // {"format":1,"scenarios":[...]}
 std::string to_json_text(const std::vector<RunReport>& reports);

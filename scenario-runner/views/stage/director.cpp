@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "clusters/flow/reason_words.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/schema/schema.hpp"
@@ -144,6 +145,19 @@ void Director::absorb(std::uint64_t revision, const RecordedChange& change, Wall
   if (keep(revision, change, object, now) || was_known) absorbed_[change.key] = card_for(change.key, object, now);
 }
 
+// "" if the write is no news.
+std::string Director::reasoned_write(const Write& write) {
+  std::string predicate = write_in_words(write.name, write.before, write.after);
+  const json reason = data_of(write.event);
+  if (!is_wait_reason(reason))
+    return predicate.empty() || write.name.resource == "endpointslices" ? predicate : with_reason(predicate, reason);
+  const auto known = known_.find(write.key);
+  const std::string words = reason_in_words(reason);
+  if (known == known_.end() || std::exchange(known->second.wait, words) == words) return predicate;
+  return with_reason(predicate.empty() ? "waits with " + object_in_words(write.name) : predicate + ". It waits",
+                     reason);
+}
+
 void Director::take_commit(const Happening& commit) {
   const FlowEvent& event = commit.event;
   if (event.object_name().starts_with("leases/")) return take_lease(event);
@@ -161,7 +175,7 @@ void Director::take_commit(const Happening& commit) {
   if (is_by_client) start_ends_ = std::min(start_ends_, event.time);
 
   StageStep step = step_of(event, "write", write.key);
-  std::string predicate = write_in_words(write.name, write.before, write.after);
+  std::string predicate = reasoned_write(write);
   const bool is_system = is_system_object(write.name, is_gone ? write.before : write.after);
   step.is_quiet = !is_by_client && (predicate.empty() || is_system);
   if (predicate.empty())

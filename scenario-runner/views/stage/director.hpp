@@ -38,6 +38,7 @@ class Director {
   struct Known {
     std::string text;  // JSON
     std::uint64_t revision = 0;
+    std::string wait;  // why its controller does not go on
     // Of a pod:
     std::string last_verdict;  // why the scheduler has found no node
     PodProgress progress;
@@ -68,6 +69,7 @@ class Director {
   nlohmann::json state_of(const std::string& key) const;
   void tell_new_card(const std::string& key, WallTime now);
   void take_commit(const Happening& commit);
+  std::string reasoned_write(const Write& write);
   void take_lease(const FlowEvent& commit);
   void take_event(const FlowEvent& commit, const nlohmann::json& event);
   void tell_watch(const StageStep& effect);

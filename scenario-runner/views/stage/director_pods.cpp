@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "clusters/flow/reason_words.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 #include "scenario-runner/language/object_state.hpp"
@@ -57,17 +58,17 @@ void Director::take_decision(const FlowEvent& event, const json& note) {
     sees.details["label"] = "watch: pod";
     emit(std::move(sees));
   }
-  const auto predicates = decision_in_words(note);
   step.kind = "filter";
   step.text =
       full_sentence(earlier.empty() ? who : fmt::format("{} tries {} again. It", who, pod),
-                    verdict.empty() ? predicates.front() : fmt::format("finds no node for {}: {}", pod, verdict));
+                    verdict.empty() ? filtering_in_words(note) : fmt::format("finds no node for {}: {}", pod, verdict));
   StageStep filter = step;
   filter.details["decision"] = note;
   emit(std::move(filter));
-  if (!verdict.empty() || predicates.size() < 2) return;
+  const std::string scores = scoring_in_words(note);
+  if (!verdict.empty() || scores.empty()) return;
   step.kind = "score";
-  step.text = full_sentence(who, "scores the nodes that are left" + predicates[1].substr(predicates[1].find(':')));
+  step.text = full_sentence(who, "scores the nodes that are left: " + scores);
   emit(std::move(step));
 }
 
@@ -101,7 +102,7 @@ void Director::tell_that_kubelet_sees(const StageStep& deed, bool accepts) {
   // Its first status shows that it has accepted the pod, long before its note says so.
   if (!accepts || is_leaving || std::exchange(pod.is_accepted, true)) return;
   step.kind = "deed";
-  step.text = full_sentence(who, kubelet_step_in_words("the node admits the pod:", name).predicate);
+  step.text = full_sentence(who, kubelet_step_in_words({{"name", "admitted"}}, name).predicate);
   step.details["part"] = "admit";
   emit(std::move(step));
 }
@@ -134,21 +135,18 @@ void Director::take_deeds(const FlowEvent& event, const json& note) {
   Known& pod = known->second;
   const std::string name = short_name(object_parts(key)), who = actor_in_words(event.actor());
   for (const auto& entry : note["steps"]) {
-    const std::string& said = api::text_at(entry, "step");
-    const KubeletDeed deed = kubelet_step_in_words(said, name);
+    const KubeletDeed deed = kubelet_step_in_words(entry, name);
     const std::string_view part = deed.part;
     if (part == "admit" && std::exchange(pod.is_accepted, true)) continue;
-    if (said.starts_with("the readiness probe")) continue;  // see tell_probes()
+    if (part == "probe" && api::text_at(entry, "detail") == "readiness") continue;  // see tell_probes()
     StageStep step = step_of(event, "deed", key);
     // The kubelet's clock may be wrong.
     step.time =
         std::min(std::max(api::parse_time(api::text_at(entry, "at")).value_or(event.time), pod.seen_at), event.time);
     // A status that was written in the same turn is in the picture already.
     if (step.time + kOneTurn > pod.written_at) step.time = std::max(step.time, pod.written_at);
-    const std::string& predicate = deed.predicate;
-    const bool is_of_container = (part == "pull" || part == "start") && !deed.has_failed;
-    const bool names_pod = predicate.contains(" " + name) && !is_of_container;
-    step.text = full_sentence(names_pod ? who : fmt::format("For {}, {}", name, who), predicate);
+    const std::string predicate = with_reason(deed.predicate, api::member_of(entry, "reason"));
+    step.text = full_sentence(deed.names_pod ? who : fmt::format("For {}, {}", name, who), predicate);
     step.details["part"] = part;
     if (deed.has_failed) step.details["failed"] = true;
     if (const json& wait = api::member_of(entry, "back_off"); wait.is_object() && pod.back_offs.size() < kMaxBackOffs) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/request/request_context.hpp"
@@ -57,12 +58,13 @@ std::string wish_in_words(const std::string& verb, const ObjectParts& name) {
 }
 
 std::string admission_sentence(const ToldRequest& request, const std::string& object) {
-  for (const auto& note : request.notes) {
-    if (note.who.starts_with("the admission plugin")) continue;
-    return full_sentence("Admission: " + note.who, admission_in_words(note, object));
+  constexpr int kToldNotes = 2;  // the facts of the step have all
+  std::string text;
+  for (const auto& note : request.notes | std::views::take(kToldNotes)) {
+    text += " " + full_sentence(text.empty() ? "Admission: " + note.who : note.who, admission_in_words(note, object));
   }
-  const char* defaults = request.notes.empty() ? "" : ", add defaults";
-  return fmt::format("Admission: the plugins of the API server check {}{}, and let it pass.", object, defaults);
+  if (!text.empty()) return text.substr(1);
+  return fmt::format("Admission: the plugins of the API server check {}, and let it pass.", object);
 }
 
 }  // namespace
@@ -72,8 +74,7 @@ bool Director::tell_gates(const Happening& happening, const StageStep& outcome, 
   if (!happening.request || !is_client(outcome.actor) || happening.request->code == 0) return false;
   const ToldRequest& request = *happening.request;
   const ObjectParts name = object_parts(happening.event.object_name(), &objects_);
-  const bool has_own_rules = std::ranges::any_of(
-      request.notes, [](const AdmissionNote& note) { return !note.who.starts_with("the admission plugin"); });
+  const bool has_own_rules = !std::ranges::all_of(request.notes, &AdmissionNote::is_built_in);
   // A scenario writes all the time, and what it is about begins with its first pod.
   const bool is_due = outcome.actor == kScenarioActor
                           ? last_gates_at_ == WallTime{} && request.verb == "create" && leads_to_pods(name.resource)

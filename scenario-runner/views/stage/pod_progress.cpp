@@ -25,9 +25,8 @@ std::string_view phase_by_status(const json& pod) {
   if (text_at(pod, {"spec", "nodeName"}).empty()) return "waiting";
   if (status.is_null() || (api::text_at(status, "phase") == "Pending" && !status.contains("startTime"))) return "bound";
   if (has_condition(pod, "Ready")) return "ready";
-  const std::string trouble = container_trouble(status);
   const bool may_end = text_at(pod, {"spec", "restartPolicy"}) != "Always";
-  if (!trouble.empty() && !(may_end && trouble.ends_with(" has ended"))) return "blocked";
+  if (!container_trouble(status, may_end).empty()) return "blocked";
   if (has_running_container(member_of(status, "containerStatuses"))) return "started";
   const bool is_initializing = !has_condition(pod, "Initialized");
   return is_initializing && has_running_container(member_of(status, "initContainerStatuses")) ? "init" : "preparing";

@@ -10,10 +10,11 @@
 #include <utility>
 
 #include "clusters/flow/admission_words.hpp"
+#include "clusters/flow/reason_words.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
-#include "libs/base/printable.hpp"
-#include "libs/base/word_wrap.hpp"
+#include "scenario-runner/views/story/final_state.hpp"
+#include "scenario-runner/views/story/folding.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
 
 namespace kubeloop::simulator {
@@ -22,7 +23,7 @@ namespace {
 using api::member_of;
 using nlohmann::json;
 
-constexpr std::size_t kStoryWidth = 100;
+constexpr Duration kShortWait = std::chrono::seconds(5);  // a controller that goes on sooner has not stalled
 constexpr const char* kHubInWords = "the API server";
 
 bool is_being_deleted(const json& object) {
@@ -46,6 +47,7 @@ struct RequestPath {
   std::vector<std::string_view> stages;
   int code = 0;
   std::string user;
+  std::vector<std::string> additions;  // of admission
 
   bool has_passed(std::string_view stage) const {
     return std::ranges::any_of(stages, [&](std::string_view one) { return one.contains(stage); });
@@ -54,33 +56,24 @@ struct RequestPath {
 
 class Narrator {
  public:
-  Narrator(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame)
-      : events_(events), objects_(objects), frame_(frame) {}
+  explicit Narrator(const ObjectRecord& objects) : objects_(objects) {}
 
-  PlainStory tell() {
-    const auto first =
-        std::ranges::find_if(events_, [&](const auto& event) { return event.time >= frame_.first_step; });
-    tell_start({events_.begin(), first});
-    PlainStory story;
-    WallTime told_until = WallTime::max();
-    for (const auto& event : std::span(first, events_.end())) {
-      if (sentences_.size() + kubelet_steps_.size() >= kMaxSentences) {
-        story.has_more = true;
-        told_until = event.time;
-        break;
-      }
-      take(event);
+  std::vector<Sentence> tell(std::span<const FlowEvent> events, const StoryFrame& frame, WallTime until) {
+    events_ = events;
+    frame_ = frame;
+    if (!std::exchange(has_begun_, true)) {
+      while (next_ < events.size() && events[next_].time < frame.first_step) ++next_;
+      tell_start(events.first(next_));
     }
+    for (; next_ < events.size() && events[next_].time <= until; ++next_) take(events[next_]);
+    for (auto& [key, wait] : waits_) tell_if_long(wait, until);
     // At the same time: a write ends a step's wait, the next step begins, and a kubelet reacts to either.
-    story.sentences = std::move(sentences_);
-    for (const auto& sentence : frame_.outside) {
-      if (sentence.time <= told_until) story.sentences.push_back(sentence);
-    }
-    story.sentences.insert(story.sentences.end(), kubelet_steps_.begin(), kubelet_steps_.end());
-    std::ranges::stable_sort(story.sentences, {}, &Sentence::time);
-    story.has_more = story.has_more || story.sentences.size() > kMaxSentences;
-    if (story.has_more) story.sentences.resize(std::min(story.sentences.size(), kMaxSentences));
-    return story;
+    std::vector<Sentence> told = std::exchange(sentences_, {});
+    while (next_outside_ < frame.outside.size() && frame.outside[next_outside_].time <= until)
+      told.push_back(frame.outside[next_outside_++]);
+    std::ranges::move(std::exchange(kubelet_steps_, {}), std::back_inserter(told));
+    std::ranges::stable_sort(told, {}, &Sentence::time);
+    return told;
   }
 
  private:
@@ -92,11 +85,24 @@ class Narrator {
     bool is_seen_by_kubelet = false;
   };
 
-  void say(WallTime time, std::string subject, std::string predicate) {
-    if (!predicate.empty()) sentences_.push_back({time, std::move(subject), std::move(predicate)});
+  struct Wait {
+    Sentence sentence;
+    bool is_told = false;
+  };
+
+  Sentence sentence_of(WallTime time, std::string subject, std::string predicate, const json& reason) const {
+    Sentence sentence{time, std::move(subject), std::move(predicate)};
+    sentence.because = reason_in_words(reason);
+    classify_sentence(sentence, about_, api::text_at(reason, "rule") + member_of(reason, "code").dump());
+    sentence.about = about_.name;
+    return sentence;
   }
+  void say(WallTime time, std::string subject, std::string predicate, const json& reason = nullptr) {
+    if (!predicate.empty()) sentences_.push_back(sentence_of(time, std::move(subject), std::move(predicate), reason));
+  }
+  // The first sentence about a write has its reason.
   void say(const FlowEvent& event, std::string predicate) {
-    say(event.time, actor_in_words(event.actor()), std::move(predicate));
+    say(event.time, actor_in_words(event.actor()), std::move(predicate), std::exchange(reason_, nullptr));
   }
   // Says it unless it is what was last said about `topic`.
   void say_if_new(const FlowEvent& event, const std::string& topic, const std::string& predicate) {
@@ -122,6 +128,7 @@ class Narrator {
     if (event.kind == FlowKind::kCommit) {
       const std::size_t told = sentences_.size();
       take_commit(event);
+      reason_ = nullptr;
       if (sentences_.size() > told) tell_admission(event);
     }
     if (event.kind == FlowKind::kNote) take_note(event);
@@ -130,7 +137,7 @@ class Narrator {
     if (event.kind == FlowKind::kStage && event.code != 0) admission_notes_.erase(event.id());
     if (is_admission_note(event)) admission_notes_[event.id()].push_back(read_admission_note(event));
     if (event.kind == FlowKind::kGap)
-      say(sentences_.empty() ? frame_.first_step : sentences_.back().time, "the record",
+      say(next_ == 0 ? frame_.first_step : events_[next_ - 1].time, "the record",
           "has a gap here: more has happened than the API server could keep");
   }
 
@@ -151,6 +158,7 @@ class Narrator {
       if (event.kind != FlowKind::kStage || event.id() != arrival.id()) continue;
       if (event.code == 0) {
         path.stages.emplace_back(event.stage);
+        if (event.data && !is_admission_note(event)) path.additions.push_back(reason_in_words(data_of(event)));
         continue;
       }
       path.code = event.code;
@@ -170,6 +178,7 @@ class Narrator {
     const std::string& verb = arrival->verb();
     if (response.code != 403 && (verb == "get" || verb == "list" || verb == "watch")) return;
     const ObjectParts object = object_parts(response.object_name(), &objects_);
+    about_ = object;
     const RequestPath path = path_of(*arrival);
     const bool is_admission = has_notes && admission_notes_[response.id()].back().kind == AdmissionNote::Kind::kRefused;
     const std::string who = is_users && !path.user.empty() ? path.user : actor_in_words(response.actor());
@@ -186,17 +195,16 @@ class Narrator {
     }
   }
 
-  // Tells, once, what admission has noted about the event's request. Returns whether there was something.
-  bool tell_admission(const FlowEvent& event) {
+  // Tells, once, what admission has noted about the event's request.
+  void tell_admission(const FlowEvent& event) {
     const auto notes = admission_notes_.extract(event.id());
-    if (notes.empty()) return false;
+    if (notes.empty()) return;
     const std::string object = object_in_words(object_parts(event.object_name(), &objects_));
     std::set<std::string> told;  // an update may take several attempts
     for (const AdmissionNote& note : notes.mapped()) {
       std::string predicate = admission_in_words(note, object);
       if (told.insert(note.who + predicate).second) say(event.time, note.who, std::move(predicate));
     }
-    return true;
   }
 
   void tell_gates(const FlowEvent& commit, const ObjectParts& pod) {
@@ -208,10 +216,11 @@ class Narrator {
     }
     if (path.has_passed("authorization"))
       say(commit.time, kHubInWords, "authorizes the request: that user may create pods");
-    if (tell_admission(commit)) {
-      say(commit.time, kHubInWords, "admits the pod: no admission plugin objects");
-    } else if (path.has_passed("admission")) {
-      say(commit.time, kHubInWords, "admits the pod: the admission plugins check it, and none objects");
+    tell_admission(commit);
+    if (path.has_passed("admission")) {
+      const std::string work =
+          path.additions.empty() ? "check it" : fmt::format("add {}", fmt::join(path.additions, " and "));
+      say(commit.time, kHubInWords, "admits the pod: the admission plugins " + work + ", and none objects");
     }
     say(commit.time, kHubInWords,
         fmt::format("stores the pod, {} (in {}{})",
@@ -221,15 +230,42 @@ class Narrator {
 
   // --- Writes.
 
+  void tell_if_long(Wait& wait, WallTime now) {
+    if (wait.sentence.time + kShortWait <= now && !std::exchange(wait.is_told, true))
+      sentences_.push_back(wait.sentence);
+  }
+
+  // A wait lasts until its controller writes a status without it.
+  void take_reason(const FlowEvent& commit, const RecordedChange& change) {
+    const json reason = data_of(commit);
+    if (!is_wait_reason(reason) && about_.resource != "endpointslices") reason_ = reason;
+    if (about_.subresource != "status" && change.type != "DELETED") return;
+    if (const auto last = waits_.find(change.key); last != waits_.end()) {
+      if (last->second.sentence.because == reason_in_words(reason)) return;
+      tell_if_long(last->second, commit.time);
+      waits_.erase(last);
+    }
+    if (!is_wait_reason(reason)) return;
+    waits_[change.key] = {
+        sentence_of(commit.time, actor_in_words(commit.actor()), "waits with " + object_in_words(about_), reason)};
+  }
+
   void take_commit(const FlowEvent& event) {
     const ObjectParts object = object_parts(event.object_name(), &objects_);
     const RecordedChange* change = objects_.find(event.revision, event.object_name());
     if (!change || is_housekeeping(event.actor(), object)) return;
-    const json after = change->parsed();
     if (object.resource == "events") {
-      if (change->type != "DELETED") tell_warning(event, after);
+      if (change->type != "DELETED" && change->object.contains("Warning")) tell_warning(event, change->parsed());
+      if (change->type == "ADDED" && change->object.contains(R"("JobAlreadyActive")")) {
+        const json skipped = change->parsed();
+        say(event, fmt::format("skips a run of {}: {}", api::text_at(member_of(skipped, "involvedObject"), "name"),
+                               api::text_at(skipped, "message")));
+      }
       return;
     }
+    about_ = object;
+    take_reason(event, *change);
+    const json after = change->parsed();
     const RecordedChange* previous = event.previous == 0 ? nullptr : objects_.find(change->previous);
     const json earlier = previous ? previous->parsed() : json();
     if (change->type == "DELETED") {
@@ -281,6 +317,7 @@ class Narrator {
     if (member_of(warning, "type") != "Warning" || event.actor().starts_with("scheduler")) return;
     const json& about = member_of(warning, "involvedObject");
     if (!warned_.emplace(api::text_at(about, "uid"), api::text_at(warning, "reason")).second) return;
+    about_ = {.resource = api::text_at(about, "kind") == "Pod" ? "pods" : "", .name = api::text_at(about, "name")};
     say(event, fmt::format("warns about {}: {}", api::text_at(about, "name"), api::text_at(warning, "message")));
   }
 
@@ -315,7 +352,8 @@ class Narrator {
     }
     lead_.node = node;
     if (const json note = decision_for(event, pod); note.is_object()) {
-      for (auto& predicate : decision_in_words(note)) say(event, std::move(predicate));
+      say(event, filtering_in_words(note));
+      if (const auto scores = scoring_in_words(note); !scores.empty()) say(event, "scores them: " + scores);
     }
     say(event, fmt::format("binds {} to {}, and the API server stores that", lead_.name, node));
   }
@@ -323,12 +361,13 @@ class Narrator {
   void take_note(const FlowEvent& event) {
     const json note = data_of(event);
     const std::string key = "pods/" + api::text_at(note, "pod");
-    const std::string pod = short_name(object_parts(key));
+    about_ = object_parts(key);
+    const std::string pod = short_name(about_);
     if (const auto& verdict = api::text_at(note, "verdict"); !verdict.empty()) {
       say_if_new(event, "verdict " + key, fmt::format("finds no node for {}: {}", pod, verdict));
     }
     for (const auto& step : member_of(note, "steps")) {
-      auto deed = kubelet_step_in_words(api::text_at(step, "step"), pod);
+      auto deed = kubelet_step_in_words(step, pod);
       if (deed.is_routine && !is_lead(key)) continue;
       // The note follows the steps, and the kubelet's clock may be wrong.
       WallTime time = std::min(api::parse_time(api::text_at(step, "at")).value_or(event.time), event.time);
@@ -336,7 +375,9 @@ class Narrator {
         tell_that_kubelet_sees(event);
         time = std::max(time, lead_.delivered_to_kubelet.value_or(time));
       }
-      kubelet_steps_.push_back({time, actor_in_words(event.actor()), std::move(deed.predicate)});
+      kubelet_steps_.push_back(
+          sentence_of(time, actor_in_words(event.actor()), std::move(deed.predicate), member_of(step, "reason")));
+      kubelet_steps_.back().names_it = deed.names_pod;
     }
   }
 
@@ -355,12 +396,17 @@ class Narrator {
     const bool is_lead_pod = is_lead(object_key(event.object_name(), &objects_));
     if (is_lead_pod && event.actor().starts_with("kubelet-sim")) tell_that_kubelet_sees(event);
     say(event, fmt::format("reports {} as {}{}", short_name(object), state,
-                           is_lead_pod ? "; the API server stores that" : ""));
+                           is_lead_pod && reason_.is_null() ? "; the API server stores that" : ""));
   }
 
   std::span<const FlowEvent> events_;
   const ObjectRecord& objects_;
-  const StoryFrame& frame_;
+  StoryFrame frame_;
+  bool has_begun_ = false;
+  std::size_t next_ = 0, next_outside_ = 0;  // in events_ and in frame_.outside
+  ObjectParts about_;                        // the object of the event at hand
+  json reason_;                              // of the write at hand
+  std::map<std::string, Wait> waits_;        // by object
   std::vector<Sentence> sentences_, kubelet_steps_;
   LeadPod lead_;
   bool has_had_lead_ = false;
@@ -371,31 +417,24 @@ class Narrator {
 
 }  // namespace
 
-PlainStory tell_story(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame) {
-  return Narrator(events, objects, frame).tell();
+struct StoryTeller::State {
+  const ObjectRecord& objects;
+  Narrator narrator{objects};
+  Folding folding{};
+};
+
+StoryTeller::StoryTeller(const ObjectRecord& objects) : state_(new State{objects}) {}
+StoryTeller::~StoryTeller() = default;
+
+PlainStory StoryTeller::tell(std::span<const FlowEvent> events, const StoryFrame& frame, WallTime until) {
+  if (until < frame.first_step) return {};
+  PlainStory story{state_->folding.fold(state_->narrator.tell(events, frame, until), frame.acts, until)};
+  if (until == WallTime::max()) story.ending = final_state_in_words(state_->objects);
+  return story;
 }
 
-std::string to_text(const PlainStory& story, WallTime began) {
-  auto clock_of = [&](const Sentence& sentence) {
-    return fmt::format("{:.1f}s", std::chrono::duration<double>(sentence.time - began).count());
-  };
-  const std::size_t width = story.sentences.empty() ? 0 : clock_of(story.sentences.back()).size();
-  std::string out, last_subject, last_clock;
-  for (const auto& sentence : story.sentences) {
-    const std::string clock = clock_of(sentence);
-    const bool goes_on = sentence.subject == last_subject;
-    std::string text =
-        (goes_on && sentence.subject != "the user" && sentence.subject != "the scenario" ? "It" : sentence.subject) +
-        " " + sentence.predicate;
-    text[0] = static_cast<char>(std::toupper(text[0]));
-    if (!text.ends_with('.')) text += '.';
-    const std::string start = fmt::format("{:>{}}  ", goes_on && clock == last_clock ? "" : clock, width + 1);
-    out += wrap_words(start, printable_line(text), start.size() + 2, kStoryWidth);
-    last_subject = sentence.subject;
-    last_clock = clock;
-  }
-  if (story.has_more) out += "... and more; --report json=FILE and --report html=FILE have all of it.\n";
-  return out;
+PlainStory tell_story(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame) {
+  return StoryTeller(objects).tell(events, frame, WallTime::max());
 }
 
 }  // namespace kubeloop::simulator

@@ -4,6 +4,7 @@
 // story.hpp has the complete account. Pure.
 #pragma once
 #include <cstddef>
+#include <memory>
 #include <span>
 #include <string>
 #include <vector>
@@ -13,18 +14,23 @@
 
 namespace kubeloop::simulator {
 
-inline constexpr std::size_t kMaxSentences = 300;
-
 struct Sentence {
   WallTime time{};
   std::string subject;    // "the scheduler"
   std::string predicate;  // "binds web to node-1", without a full stop
   std::uint64_t next_event = UINT64_MAX;  // for one from outside the flow log: its place there, within the instant
+  std::string because{};
+  // Sentences with one shape differ only in names and numbers. One without a shape is never folded (folding.hpp).
+  std::string shape{};
+  std::string family{};    // of its object: "web" for the pods web-0 and web-1
+  std::size_t folded = 0;  // how many like it were left out before it
+  std::string about{};     // the name of its object
+  bool names_it = true;
 };
 
 struct PlainStory {
-  std::vector<Sentence> sentences;  // in order of time; at most kMaxSentences
-  bool has_more = false;
+  std::vector<Sentence> sentences;  // in order of time
+  std::string ending;               // the final state
 };
 
 // A node or a component that a step has stopped or started.
@@ -42,11 +48,26 @@ struct StoryFrame {
   WallTime first_step{};          // all that is earlier belongs to the start of the cluster
   std::vector<Sentence> outside;  // what the scenario does past the API server, and what its named steps find
   std::vector<ToldSwitch> switches;   // in order
+  std::vector<WallTime> acts;         // when the steps begin that do something
+};
+
+// Tells a run piece by piece, while it goes on. `objects` must outlive it.
+class StoryTeller {
+ public:
+  explicit StoryTeller(const ObjectRecord& objects);
+  ~StoryTeller();
+  // What has happened since the last call, up to `until`; WallTime::max() ends the story. `events` and `frame` may only
+  // grow from call to call.
+  PlainStory tell(std::span<const FlowEvent> events, const StoryFrame& frame, WallTime until);
+
+ private:
+  struct State;
+  std::unique_ptr<State> state_;
 };
 
 PlainStory tell_story(std::span<const FlowEvent> events, const ObjectRecord& objects, const StoryFrame& frame);
 
-// Lines of at most 100 characters, with times counted from `began`.
-std::string to_text(const PlainStory& story, WallTime began);
+// Lines of at most 100 characters, with times counted from `began` (plain_text.cpp).
+std::string to_text(const PlainStory& story, WallTime began, std::size_t clock_width = 0);
 
 }  // namespace kubeloop::simulator

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/kubelet_steps.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "scenario-runner/views/story/field_changes.hpp"
 
@@ -100,36 +101,19 @@ std::string first_changes(std::vector<std::string> changes) {
 
 // --- The scheduler.
 
-std::string filtering_in_words(const json& note) {
-  std::map<std::string, std::vector<std::string>> nodes_by_reason;
-  for (const auto& entry : member_of(note, "filtered")) {
-    const std::string& node = api::text_at(entry, "node");
-    nodes_by_reason[api::text_at(entry, "reason")].push_back(
-        node.empty() ? counted_noun(integer_at(entry, "count"), "node", "nodes") : node);
-  }
-  std::vector<std::string> refusals;
-  for (const auto& [reason, nodes] : nodes_by_reason) {
-    const std::string names =
-        nodes.size() > kToldNodes ? fmt::format("{} nodes", nodes.size()) : fmt::format("{}", fmt::join(nodes, ", "));
-    refusals.push_back(fmt::format("{} ({})", names, reason));
-  }
-  const std::int64_t all = integer_at(note, "nodes"), left = integer_at(note, "feasible");
-  if (all == 1) return "filters the nodes: there is only one, and the pod fits there";
-  if (refusals.empty()) return fmt::format("filters the {} nodes, and finds {} on which the pod fits", all, left);
-  return fmt::format("filters the {} nodes: it rules out {}, which leaves {}", all, fmt::join(refusals, " and "), left);
-}
-
-std::string what_plugin_rates(const std::string& plugin) {
-  static const std::map<std::string, std::string> kSubjects = {
-      {"NodeResourcesFit", "how full each is"},
-      {"NodeResourcesBalancedAllocation", "the balance of CPU and memory"},
-      {"ImageLocality", "the images that they have"},
-      {"TaintToleration", "their taints"},
-      {"NodeAffinity", "the pod's node affinity"},
-      {"InterPodAffinity", "the pods that run there"},
-      {"PodTopologySpread", "the spread of similar pods"}};
-  const auto known = kSubjects.find(plugin);
-  return known == kSubjects.end() ? "the plugin " + plugin : known->second;
+// What the node has for which the plugin gives more points. For NodeResourcesFit that depends on its strategy.
+std::string advantage_by(const std::string& plugin, const json& note) {
+  static const std::map<std::string, std::string> kAdvantages = {
+      {"LeastAllocated", "it is emptier"},
+      {"MostAllocated", "it is fuller (MostAllocated)"},
+      {"NodeResourcesBalancedAllocation", "its CPU and memory are used more evenly"},
+      {"ImageLocality", "it has more of the images"},
+      {"TaintToleration", "it has fewer PreferNoSchedule taints"},
+      {"NodeAffinity", "the pod's node affinity prefers it"},
+      {"InterPodAffinity", "the affinities between pods prefer it"},
+      {"PodTopologySpread", "fewer similar pods run there"}};
+  const auto known = kAdvantages.find(plugin == "NodeResourcesFit" ? api::text_at(note, "strategy") : plugin);
+  return known == kAdvantages.end() ? "the plugin " + plugin + " prefers it" : known->second;
 }
 
 // The plugin that gives the winner its largest lead over the other node; "" if none gives it any.
@@ -145,54 +129,6 @@ std::string deciding_plugin(const json& winner, const json& other) {
   }
   return deciding;
 }
-
-std::string scoring_in_words(const json& note) {
-  const json& scores = member_of(note, "scores");  // the best first
-  if (!scores.is_array() || scores.size() < 2) return "";
-  const std::int64_t tied = integer_at(member_of(note, "tie"), "count");
-  if (tied > 1) {
-    return fmt::format("scores them: {} tie with {} points, and it takes {}", tied, integer_at(scores[0], "total"),
-                       api::text_at(note, "selected"));
-  }
-  std::string text =
-      fmt::format("scores them: {0} ({1} points) beats {3} ({2})", api::text_at(scores[0], "node"),
-                  integer_at(scores[0], "total"), integer_at(scores[1], "total"), api::text_at(scores[1], "node"));
-  const std::string plugin = deciding_plugin(scores[0], scores[1]);
-  return plugin.empty() ? text : text + ", mainly on " + what_plugin_rates(plugin);
-}
-
-// --- The kubelet.
-
-// A step whose text is `begins`, anything, `between`, anything. In `predicate`, {0} is the pod, {1} and {2} are those.
-struct StepWording {
-  std::string_view begins, between, predicate;
-  bool is_routine;
-  std::string_view part;
-  bool has_failed = false;
-};
-constexpr StepWording kStepWordings[] = {
-    {"the node admits the pod", ":", "checks that the node has room for {0}, and accepts it", true, "admit"},
-    {"the node refuses the pod", ": ", "refuses {0}: {2}", false, "admit", true},
-    {"its volumes are mounted", ": ", "mounts the volumes of {0}", true, "volumes"},
-    {"its devices are prepared", ": ", "has their drivers prepare the devices of {0}: {2}", false, "volumes"},
-    {"its sandbox is ready", "address ", "has the container runtime make a sandbox for {0}, with the address {2}", true,
-     "sandbox"},
-    {"the sandbox cannot be created", ": ", "gets no sandbox for {0} from the container runtime: {2}", false, "sandbox",
-     true},
-    {"image ", " is pulled, in ", "has the runtime pull the image {1}, which takes {2}", true, "pull"},
-    {"image ", " is on the node already", "finds the image {1} on the node already", true, "pull"},
-    {"container ", " is created and started", "has the runtime create and start the container {1}", true, "start"},
-    {"container ", " does not start: ", "cannot start the container {1} of {0}: {2}", false, "start", true},
-    {"container ", " gets SIGTERM, and SIGKILL after ", "tells the container {1} of {0} to stop within {2}", true,
-     "stop"},
-    {"container ", " has ended", "sees that the container {1} of {0} has ended", true, "stop"},
-    {"the postStart hook of ", " has run", "runs the postStart hook of the container {1}", true, "hook"},
-    {"the preStop hook of ", " has run", "runs the preStop hook of the container {1} of {0}", false, "stop"},
-    {"the preStop hook of ", " has failed", "sees the preStop hook of the container {1} of {0} fail", false, "stop",
-     true},
-    {"the ", " succeeds", "runs the {1}, which succeeds", true, "probe"},
-    {"the ", " fails", "runs the {1} in {0}, which fails", false, "probe", true},
-};
 
 }  // namespace
 
@@ -226,7 +162,7 @@ std::string object_in_words(const ObjectParts& object) {
   return fmt::format("the {} {}", kind.empty() ? object.resource : kind, short_name(object));
 }
 
-std::string container_trouble(const json& status) {
+std::string container_trouble(const json& status, bool may_end) {
   for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
     for (const auto& container : member_of(status, list)) {
       const std::string& name = api::text_at(container, "name");
@@ -236,7 +172,7 @@ std::string container_trouble(const json& status) {
       const json& end = member_of(state, "terminated");
       const bool should_run =
           std::string_view(list) == "containerStatuses" && api::text_at(status, "phase") == "Running";
-      if (end.is_object() && integer_at(end, "exitCode") == 0 && should_run) return name + " has ended";
+      if (end.is_object() && integer_at(end, "exitCode") == 0 && should_run && !may_end) return name + " has ended";
       if (integer_at(end, "exitCode") == 0) continue;
       return fmt::format("{}: {}, exit code {}", name, api::text_at(end, "reason"), integer_at(end, "exitCode"));
     }
@@ -281,6 +217,11 @@ std::string update_in_words(const ObjectParts& object, const json& before, const
     const auto changes = status_changes_in_words(before, after);
     return changes.empty() ? "" : fmt::format("reports on {}: {}", name, first_changes(changes));
   }
+  const auto claim_of = [](const json& volume) -> const json& {
+    return member_of(member_of(volume, "spec"), "claimRef");
+  };
+  if (object.resource == "persistentvolumes" && !claim_of(before).contains("uid") && claim_of(after).contains("uid"))
+    return fmt::format("binds {} to the PVC {}", name, api::text_at(claim_of(after), "name"));
   const auto changes = spec_changes_in_words(before, after);
   return changes.empty() ? "" : fmt::format("changes {}: {}", name, first_changes(changes));
 }
@@ -320,24 +261,46 @@ std::string slice_in_words(const json& slice) {
                      api::text_at(labels, "kubernetes.io/service-name"));
 }
 
-std::vector<std::string> decision_in_words(const json& note) {
-  std::vector<std::string> predicates = {filtering_in_words(note)};
-  if (auto scoring = scoring_in_words(note); !scoring.empty()) predicates.push_back(std::move(scoring));
-  return predicates;
+std::string filtering_in_words(const json& note) {
+  std::map<std::string, std::vector<std::string>> nodes_by_reason;
+  for (const auto& entry : member_of(note, "filtered")) {
+    const std::string& node = api::text_at(entry, "node");
+    nodes_by_reason[api::text_at(entry, "reason")].push_back(
+        node.empty() ? counted_noun(integer_at(entry, "count"), "node", "nodes") : node);
+  }
+  std::vector<std::string> refusals;
+  for (const auto& [reason, nodes] : nodes_by_reason) {
+    const std::string names =
+        nodes.size() > kToldNodes ? fmt::format("{} nodes", nodes.size()) : fmt::format("{}", fmt::join(nodes, ", "));
+    refusals.push_back(fmt::format("{} ({})", names, reason));
+  }
+  const std::int64_t all = integer_at(note, "nodes"), left = integer_at(note, "feasible");
+  if (all == 1) return "filters the nodes: there is only one, and the pod fits there";
+  if (refusals.empty()) return fmt::format("filters the {} nodes, and finds {} on which the pod fits", all, left);
+  return fmt::format("filters the {} nodes: it rules out {}, which leaves {}", all, fmt::join(refusals, " and "), left);
 }
 
-KubeletDeed kubelet_step_in_words(std::string_view step, const std::string& pod) {
-  for (const auto& wording : kStepWordings) {
-    if (!step.starts_with(wording.begins)) continue;
-    const std::string_view rest = step.substr(wording.begins.size());
-    const auto middle = rest.find(wording.between);
-    if (middle == std::string_view::npos) continue;
-    const std::string_view first = rest.substr(0, middle), second = rest.substr(middle + wording.between.size());
-    const bool lacks_image = wording.part == "start" && second.contains("Image");
-    return {fmt::format(fmt::runtime(wording.predicate), pod, first, second), wording.is_routine,
-            lacks_image ? "pull" : wording.part, wording.has_failed};
+std::string scoring_in_words(const json& note) {
+  const json& scores = member_of(note, "scores");  // the best first
+  if (!scores.is_array() || scores.size() < 2) return "";
+  const std::int64_t tied = integer_at(member_of(note, "tie"), "count");
+  if (tied > 1) {
+    return fmt::format("{} tie with {} points, and it takes {}", tied, integer_at(scores[0], "total"),
+                       api::text_at(note, "selected"));
   }
-  return {fmt::format("works on {}: {}", pod, step), false};
+  std::string text =
+      fmt::format("{0} ({1} points) beats {3} ({2})", api::text_at(scores[0], "node"), integer_at(scores[0], "total"),
+                  integer_at(scores[1], "total"), api::text_at(scores[1], "node"));
+  const std::string plugin = deciding_plugin(scores[0], scores[1]);
+  return plugin.empty() ? text : text + ", mainly because " + advantage_by(plugin, note);
+}
+
+KubeletDeed kubelet_step_in_words(const json& step, const std::string& pod) {
+  using enum api::KubeletStep::Weight;
+  const auto* known = api::find_kubelet_step(api::text_at(step, "name"));
+  if (!known) return {.predicate = fmt::format("works on {}: {}", pod, api::text_at(step, "step")), .names_pod = true};
+  return {fmt::format(fmt::runtime(known->told), pod, api::text_at(step, "subject"), api::text_at(step, "detail")),
+          known->weight == kRoutine, known->part, known->weight == kFailure, known->told.contains("{0}")};
 }
 
 }  // namespace kubeloop::simulator

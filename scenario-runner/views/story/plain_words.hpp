@@ -24,7 +24,7 @@ std::string object_in_words(const ObjectParts& object);
 // "Running and Ready", "Pending (nginx: ImagePullBackOff)"
 std::string pod_state_in_words(const nlohmann::json& pod);
 // What keeps the first container that has any trouble from running; "" if none has. `status` is that of a pod.
-std::string container_trouble(const nlohmann::json& status);
+std::string container_trouble(const nlohmann::json& status, bool may_end = false);
 // Whether nothing but the usual start of its containers is under way.
 bool is_just_starting(const nlohmann::json& pod);
 
@@ -37,16 +37,18 @@ std::string_view refusal_in_words(int code, bool is_admission);
 // "lists 2 ready addresses for the Service web"
 std::string slice_in_words(const nlohmann::json& slice);
 
-// The predicates for filtering and scoring, from the scheduler's note about a decision.
-std::vector<std::string> decision_in_words(const nlohmann::json& note);
+// From the scheduler's note about a decision: the predicate for filtering, and the result of scoring, if there was any.
+std::string filtering_in_words(const nlohmann::json& note);
+std::string scoring_in_words(const nlohmann::json& note);
 
 struct KubeletDeed {
   std::string predicate;
   bool is_routine = false;  // part of every pod's start
   std::string_view part;    // of a pod's life, as the stage draws it: "admit", "pull", ...
   bool has_failed = false;
+  bool names_pod = false;
 };
-// From the text of a step in a kubelet's note.
-KubeletDeed kubelet_step_in_words(std::string_view step, const std::string& pod);
+// From a step in a kubelet's note.
+KubeletDeed kubelet_step_in_words(const nlohmann::json& step, const std::string& pod);
 
 }  // namespace kubeloop::simulator

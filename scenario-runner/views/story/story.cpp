@@ -11,6 +11,7 @@
 
 #include "clusters/flow/admission_words.hpp"
 #include "clusters/flow/flow_merge.hpp"
+#include "clusters/flow/reason_words.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
 #include "scenario-runner/views/story/field_changes.hpp"
@@ -207,6 +208,10 @@ class StoryBuilder {
     if (is_recorded && phrases.empty() && event.verb() != "create") return;  // a heartbeat, or nothing worth mentioning
     StoryLine line = line_of(event, parts.subresource == "binding" ? "bind" : event.verb());
     line.details = std::move(phrases);
+    if (const json reason = data_of(event); !reason_in_words(reason).empty()) {
+      line.reason = *event.data;
+      line.details.push_back((is_wait_reason(reason) ? "waits, because " : "because ") + reason_in_words(reason));
+    }
     add_admission(event, line);
     if (event.actor() == kScenarioActor) add_stages(event, line);
     lines_.push_back(std::move(line));
@@ -321,8 +326,8 @@ class StoryBuilder {
       auto at = api::parse_time(step.value("at", ""));
       if (!at) continue;
       if (!began) began = at;
-      line.details.push_back(
-          fmt::format("+{:.3f}s {}", std::chrono::duration<double>(*at - *began).count(), step.value("step", "")));
+      line.details.push_back(fmt::format("+{:.3f}s {}", std::chrono::duration<double>(*at - *began).count(),
+                                         with_reason(step.value("step", ""), api::member_of(step, "reason"))));
     }
     lines_.push_back(std::move(line));
   }

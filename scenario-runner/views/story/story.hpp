@@ -34,6 +34,7 @@ struct StoryLine {
   std::string access;                // for a request: who sent it, and which rule allowed or refused it
   std::string hub;                   // which of several API servers it was; "" = the only one
   bool reaches_etcd = false;         // the revision was written to etcd
+  std::string reason;                // that the actor has given, as JSON; `details` has it in words
 };
 
 // "authentication 2 us > authorization 2 us > ..."; "" when there are no stages.

@@ -47,7 +47,7 @@ spec:
   - {at: 17m, disk: power-cut, atCall: 2, carriedOut: true}
   steps:
   - component: {start: scheduler}
-  - apply: {file: everything-manifest.yaml}
+  - apply: {file: [everything-manifest.yaml], namespace: default}
   - apply:
       inline:
         apiVersion: apps/v1
@@ -128,6 +128,7 @@ spec:
   - delete: {object: deployment/default/web, gracePeriodSeconds: 5, propagationPolicy: Foreground}
   - delete: {objects: pods, namespace: default, selector: app=small}
   - barrier: {quiet: 1s, within: 1m}
+  - diagnose: {quiet: 1s, within: 1m, mayFail: true}
   - sleep: 500ms
   checks:
   - {name: gone, points: 2, object: deployment/default/web, absent: true, within: 1m, sustained: 10s}

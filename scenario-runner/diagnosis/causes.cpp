@@ -1,0 +1,111 @@
+// The helpers that all rules of the diagnosis share.
+#include "scenario-runner/diagnosis/causes.hpp"
+
+#include "clusters/spec/object_reference.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
+
+namespace kubeloop::simulator::diagnosis {
+
+Part template_of(const Part& object) {
+  if (object.kind() == "Pod") return object;
+  return (object.kind() == "CronJob" ? object["spec"]["jobTemplate"] : object)["spec"]["template"];
+}
+
+std::vector<Part> container_parts(const Part& spec) {
+  auto all = spec["initContainers"].items();
+  std::ranges::move(spec["containers"].items(), std::back_inserter(all));
+  return all;
+}
+
+std::vector<Part> templates_in(Evidence& evidence, const std::string& space) {
+  std::vector<Part> all;
+  for (const Part& manifest : evidence.inert()) {
+    if (template_of(manifest)) all.push_back(template_of(manifest));
+  }
+  for (const char* plural : {"deployments", "statefulsets", "daemonsets", "replicasets", "replicationcontrollers",
+                             "cronjobs", "jobs", "pods"}) {
+    for (const Part& object : evidence.list(plural, space)) {
+      if (!object["metadata"]["ownerReferences"]) all.push_back(template_of(object));
+    }
+  }
+  return all;
+}
+
+bool has_labels(const Part& object, const Part& wanted) {
+  const auto* labels = at(*object, {"metadata", "labels"});
+  for (const auto& label : (*wanted).items()) {
+    const auto* value = labels != nullptr ? at(*labels, {label.key()}) : nullptr;
+    if (value == nullptr || *value != label.value()) return false;
+  }
+  return true;
+}
+
+std::string labels_in_words(const Part& labels) {
+  std::string text;
+  for (const Part& label : labels.items()) text += (text.empty() ? "" : ",") + label.key() + "=" + label.shown();
+  return text;
+}
+
+std::string text_after(std::string_view text, std::string_view before, std::string_view ends) {
+  const auto start = text.find(before);
+  if (start == std::string_view::npos) return "";
+  text.remove_prefix(start + before.size());
+  return std::string(text.substr(0, text.find_first_of(ends)));
+}
+
+std::string choice_remedy(const std::string& given, std::vector<std::string> known, const std::string& otherwise) {
+  constexpr std::size_t kMaxChoices = 6;
+  std::erase_if(known, [](const std::string& one) {
+    return one.empty() || one == "kube-root-ca.crt" || one == "kubernetes" || one.starts_with("system");
+  });
+  if (const auto near = did_you_mean(given, known); !near.empty()) return "did you mean " + near + "?";
+  const std::set<std::string> choices(known.begin(), known.end());
+  if (choices.empty() || choices.size() > kMaxChoices) return otherwise;
+  return fmt::format("use {}, or {}", fmt::join(choices, " or "), otherwise);
+}
+
+Finding missing_object(Evidence& evidence, const std::string& plural, const Part& name) {
+  const auto resource = find_resource(plural);
+  if (name.text().empty() || !resource) return std::nullopt;
+  const std::string space = namespace_or_default(*resource, name.space());
+  if (evidence.find(plural, space, name.text())) return std::nullopt;
+  for (const Part& other : evidence.inert()) {
+    if (other.name() != name.text() && other["spec"]["secretName"].text() != name.text()) continue;
+    if (other.kind() == resource->kind)
+      return RootCause{fmt::format("the {} {} was refused", other.kind(), other.name())};
+    if (find_served_kind(other.kind()) != nullptr) continue;
+    return RootCause{fmt::format("there is no {} {}; no operator runs here that could make it from the {} {}",
+                                 resource->kind, name.text(), other.kind(), other.name()),
+                     "add a stand-in for this check",
+                     {name}};
+  }
+  return RootCause{
+      fmt::format("there is no {} {}{}", resource->kind, name.text(),
+                  space.empty() ? "" : " in the namespace " + space),
+      choice_remedy(name.text(), evidence.names(plural, space), fmt::format("add that {}", resource->kind)),
+      {name}};
+}
+
+RootCause as_warning(RootCause cause) {
+  cause.is_warning = true;
+  return cause;
+}
+
+RootCause reached_by(std::string link, RootCause cause) {
+  cause.chain.insert(cause.chain.begin(), std::move(link));
+  return cause;
+}
+
+std::vector<std::string> guesses_about(Evidence& evidence, const Part& pod, const std::string& container) {
+  std::vector<std::string> guesses;
+  if (!pod["spec"]["nodeName"]) return guesses;
+  const auto target =
+      fmt::format("/api/v1/nodes/{}/proxy/guesses/{}/{}", pod["spec"]["nodeName"].text(), pod.space(), pod.name());
+  const auto answer = nlohmann::json::parse(evidence.answer(target), nullptr, false);
+  for (const Part& guess : Part(answer)["guesses"].items()) {
+    if (container.empty() || guess["container"].text() == container) guesses.push_back(guess["text"].text());
+  }
+  return guesses;
+}
+
+}  // namespace kubeloop::simulator::diagnosis

@@ -1,0 +1,173 @@
+// Chooses the rules for each object, and has those for the kinds that need only a few.
+#include "scenario-runner/diagnosis/diagnose.hpp"
+
+#include "clusters/spec/object_reference.hpp"
+#include "libs/api/schema/custom_groups.hpp"
+#include "libs/api/schema/schema.hpp"
+#include "scenario-runner/diagnosis/causes.hpp"
+#include "scenario-runner/diagnosis/workload_state.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
+
+namespace kubeloop::simulator {
+
+namespace diagnosis {
+namespace {
+
+void diagnose_claim(Evidence& evidence, const Part& claim, ObjectDiagnosis& out) {
+  out.state = "is " + claim["status"]["phase"].text();
+  if (auto cause = claim_cause(evidence, claim, claim["spec"])) out.causes = {*cause};
+  if (out.causes.empty() && claim["status"]["phase"].text() == "Pending")
+    out.state += " until a pod that uses it is scheduled";
+}
+
+void diagnose_node(Evidence& /*evidence*/, const Part& node, ObjectDiagnosis& out) {
+  out.state = has_condition(*node, "Ready") ? "is Ready" : "is not Ready";
+  for (const Part& taint : node["spec"]["taints"].items())
+    out.state += fmt::format(", with the taint {}:{}", taint["key"].text(), taint["effect"].text());
+  if (auto cause = node_cause(node)) out.causes = {*cause};
+}
+
+void diagnose_autoscaler(Evidence& evidence, const Part& scaler, ObjectDiagnosis& out) {
+  const Part target = scaler["spec"]["scaleTargetRef"], conditions = scaler["status"]["conditions"];
+  const Part able = conditions.find("type", "AbleToScale"), active = conditions.find("type", "ScalingActive");
+  const std::string plural = to_lower(target["kind"].text()) + "s", &message = active["message"].text();
+  if (able["reason"].text() == "FailedGetScale") {
+    out.causes = {missing_object(evidence, plural, target["name"])
+                      .value_or(RootCause{able["message"].text(), "name a workload that can be scaled", {target}})};
+  } else if (message.contains("missing request for ") && is_workload_resource(plural)) {
+    const Part containers =
+        template_of(evidence.find(plural, scaler.space(), target["name"].text()))["spec"]["containers"];
+    const Part requests = containers.find("name", text_after(message, "in container ", " "))["resources"]["requests"];
+    out.causes = {{message,
+                   "a utilization is a share of the request, so every container needs one",
+                   {requests[text_after(message, "missing request for ", " ")]}}};
+  } else if (active["status"].text() == "False") {
+    out.causes = {as_warning({message, ""})};
+  }
+  out.state = out.causes.empty() ? "wants the size " + scaler["status"]["desiredReplicas"].shown() : "cannot scale";
+}
+
+// For PDBs and NetworkPolicies.
+void diagnose_selection(Evidence& evidence, const Part& object, ObjectDiagnosis& out) {
+  const auto cause = selector_cause(
+      evidence, object["spec"][object.kind() == "NetworkPolicy" ? "podSelector" : "selector"]["matchLabels"]);
+  out.state = cause ? "selects no pod" : "is in effect";
+  if (cause) out.causes = {as_warning(*cause)};
+}
+
+void diagnose_binding(Evidence& evidence, const Part& binding, ObjectDiagnosis& out) {
+  const Part role = binding["roleRef"];
+  if (auto missing = missing_object(evidence, to_lower(role["kind"].text()) + "s", role["name"]))
+    out.causes = {as_warning(*missing)};
+  for (const Part& subject : binding["subjects"].items()) {
+    const std::string& space = subject["namespace"] ? subject["namespace"].text() : binding.space();
+    if (subject["kind"].text() != "ServiceAccount" || evidence.find("serviceaccounts", space, subject["name"].text()))
+      continue;
+    out.causes.push_back(
+        as_warning({fmt::format("there is no ServiceAccount {} in the namespace {}", subject["name"].text(), space),
+                    "correct the subject, or add that ServiceAccount",
+                    {subject["name"], subject["namespace"]}}));
+  }
+  out.state = out.causes.empty() ? "is in effect" : "names something that does not exist";
+}
+
+using Rules = void (*)(Evidence&, const Part&, ObjectDiagnosis&);
+
+Rules rules_for(const std::string& plural) {
+  static const std::map<std::string, Rules> kRules = {{"services", diagnose_service},
+                                                      {"ingresses", diagnose_ingress},
+                                                      {"persistentvolumeclaims", diagnose_claim},
+                                                      {"nodes", diagnose_node},
+                                                      {"horizontalpodautoscalers", diagnose_autoscaler},
+                                                      {"poddisruptionbudgets", diagnose_selection},
+                                                      {"networkpolicies", diagnose_selection},
+                                                      {"rolebindings", diagnose_binding},
+                                                      {"clusterrolebindings", diagnose_binding}};
+  if (is_workload_resource(plural)) return diagnose_workload;
+  return kRules.contains(plural) ? kRules.at(plural) : nullptr;
+}
+
+// Without a state if there is nothing to say.
+ObjectDiagnosis examine(Evidence& evidence, const Patient& patient) {
+  const Part manifest(patient.manifest);
+  ObjectDiagnosis out{manifest.kind(), manifest.space(), manifest.name()};
+  const auto target = target_of(patient.manifest);
+  const std::string& version = manifest["apiVersion"].text();
+  const bool is_custom = api::is_custom_group(api::group_of(version));
+  const auto* namesake = is_custom && patient.refusal ? find_served_kind(out.kind) : nullptr;
+  const bool is_misspelled =
+      namesake != nullptr &&
+      (version.contains(".k8s.") || !did_you_mean(version, std::vector{namesake->api_version()}).empty());
+  if (is_custom && !is_misspelled && (!patient.refusal || patient.refusal->message.contains("no matches for kind"))) {
+    out.state = "is not checked";
+    out.causes = {as_warning({patient.refusal ? "the cluster has no CRD for it in " + version
+                                              : "kubeloop stores a custom resource, but has no rules for it",
+                              ""})};
+  } else if (patient.refusal) {
+    out.state = "is refused by the API server";
+    out.causes = {refusal_cause(evidence, manifest, *patient.refusal)};
+  } else if (const std::string plural(target ? target->resource.plural : ""); rules_for(plural) != nullptr) {
+    const Part object = evidence.find(plural, target->namespace_, out.name);
+    if (object["metadata"]["deletionTimestamp"] && object["metadata"]["finalizers"]) {
+      out.state = "is Terminating";
+      out.causes = {{"it waits for the finalizers " + object["metadata"]["finalizers"].shown(),
+                     "let their controllers finish; a PVC waits for the pods that use it",
+                     {object["metadata"]["finalizers"]}}};
+    } else if (object) {
+      rules_for(plural)(evidence, object, out);
+    } else if (!patient.may_be_gone) {
+      out.state = "no longer exists";
+      out.causes = {
+          missing_object(evidence, "nodes", manifest["spec"]["nodeName"])
+              .value_or(RootCause{"something has deleted it; the story tells why", "", {manifest["metadata"]}})};
+    }
+  }
+  return out;
+}
+
+}  // namespace
+}  // namespace diagnosis
+
+bool can_diagnose(const std::string& plural) {
+  return diagnosis::rules_for(plural) != nullptr;
+}
+
+awaitable<Result<Diagnosis>> diagnose(client::ApiClient& client, const std::vector<Patient>& patients, WallTime now) {
+  std::vector<diagnosis::Part> inert;
+  for (const Patient& patient : patients) {
+    if (patient.refusal || !target_of(patient.manifest)) inert.emplace_back(patient.manifest);
+  }
+  diagnosis::Evidence evidence(now, std::move(inert));
+  Diagnosis found;
+  for (const Patient& patient : patients) {
+    ObjectDiagnosis one = diagnosis::examine(evidence, patient);
+    while (!evidence.is_complete()) {
+      const auto fetched = co_await evidence.fetch(client);
+      if (!fetched) co_return failure(fetched.error());
+      one = diagnosis::examine(evidence, patient);
+    }
+    if (!one.state.empty()) found.objects.push_back(std::move(one));
+  }
+  co_return found;
+}
+
+Duration reaction_time(const nlohmann::json& manifest) {
+  constexpr std::int64_t kLongest = 3600, kUsualPeriod = 10, kUsualThreshold = 3;
+  const auto bounded = [&](const diagnosis::Part& value, std::int64_t usual) {
+    return std::clamp<std::int64_t>(value.number(usual), 0, kLongest);
+  };
+  const diagnosis::Part root(manifest);
+  std::int64_t seconds = bounded(root["spec"]["minReadySeconds"], 0);
+  for (const auto& container : container_parts(template_of(root)["spec"])) {
+    for (const std::string kind : {"startupProbe", "livenessProbe", "readinessProbe"}) {
+      const auto probe = container[kind];
+      const auto tries = kind == "livenessProbe" ? bounded(probe["failureThreshold"], kUsualThreshold) + 1 : 1;
+      if (probe)
+        seconds = std::max(
+            seconds, bounded(probe["initialDelaySeconds"], 0) + tries * bounded(probe["periodSeconds"], kUsualPeriod));
+    }
+  }
+  return std::chrono::seconds(std::min(seconds, kLongest));
+}
+
+}  // namespace kubeloop::simulator

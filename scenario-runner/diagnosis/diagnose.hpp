@@ -1,0 +1,25 @@
+// Diagnoses objects of a running cluster, for the step `diagnose` and for `kubeloop explain`.
+#pragma once
+#include <optional>
+
+#include "libs/client/api_client.hpp"
+#include "scenario-runner/diagnosis/diagnosis.hpp"
+
+namespace kubeloop::simulator {
+
+struct Patient {
+  nlohmann::json manifest;          // at least apiVersion, kind, name and, if it has one, its namespace
+  std::optional<Status> refusal{};  // if the API server has not taken it
+  bool may_be_gone = false;
+};
+
+// Whether there are rules for the built-in resource with this name.
+bool can_diagnose(const std::string& plural);
+
+// Leaves out the objects that were accepted and for which there are no rules. Errors: those of the requests.
+awaitable<Result<Diagnosis>> diagnose(client::ApiClient& client, const std::vector<Patient>& patients, WallTime now);
+
+// How long the probes and minReadySeconds of a manifest may take to show that something is wrong. Pure.
+Duration reaction_time(const nlohmann::json& manifest);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,101 @@
+// Writes a diagnosis as text and as JSON.
+#include "scenario-runner/diagnosis/diagnosis.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "libs/base/printable.hpp"
+#include "libs/base/word_wrap.hpp"
+#include "scenario-runner/language/source.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+template <class Named>
+std::string diagnosed_name(const Named& object) {
+  const bool is_plain = object.namespace_.empty() || object.namespace_ == "default";
+  return object.kind + " " + (is_plain ? "" : object.namespace_ + "/") + object.name;
+}
+
+std::string labelled_lines(std::string_view label, const std::string& text) {
+  constexpr std::size_t kIndent = 13, kWidth = 100;
+  return wrap_words(fmt::format("{:>11}  ", label), printable_line(text), kIndent, kWidth);
+}
+
+}  // namespace
+
+bool ObjectDiagnosis::is_ready() const {
+  return std::ranges::all_of(causes, &RootCause::is_warning);
+}
+
+bool Diagnosis::is_ready() const {
+  return std::ranges::all_of(objects, &ObjectDiagnosis::is_ready);
+}
+
+std::string diagnosis_text(const Diagnosis& diagnosis) {
+  std::string out;
+  for (const auto& object : diagnosis.objects) {
+    const char* mark = object.is_ready() ? "warning" : "NOT READY";
+    out += labelled_lines(object.causes.empty() ? "ready" : mark, diagnosed_name(object) + " " + object.state);
+    for (const auto& cause : object.causes) {
+      for (const auto& link : cause.chain) out += labelled_lines("", link);
+      out += labelled_lines("cause:", cause.text);
+      for (const auto& field : cause.fields) {
+        const std::string place = field.file.empty() ? "" : fmt::format("{}:{}: ", field.file, field.line);
+        out += labelled_lines(&field == cause.fields.data() ? "field:" : "or:",
+                              place + field_of_pointer(field.pointer) + " of " + diagnosed_name(field));
+      }
+      if (!cause.remedy.empty()) out += labelled_lines("remedy:", cause.remedy);
+    }
+    for (const auto& guess : object.guesses) out += labelled_lines("guessed:", guess);
+  }
+  return out;
+}
+
+std::string diagnosis_summary(const Diagnosis& diagnosis) {
+  constexpr std::size_t kMaxNames = 5;
+  std::vector<std::string> names;
+  for (const auto& object : diagnosis.objects) {
+    if (!object.is_ready()) names.push_back(diagnosed_name(object));
+  }
+  if (diagnosis.objects.empty()) return "there is no workload, Service or PVC to check";
+  if (names.empty()) return "everything is ready";
+  const std::string more = names.size() > kMaxNames ? fmt::format(" and {} more", names.size() - kMaxNames) : "";
+  names.resize(std::min(names.size(), kMaxNames));
+  return printable_line(fmt::format("not ready: {}{}", fmt::join(names, ", "), more));
+}
+
+nlohmann::ordered_json diagnosis_json(const Diagnosis& diagnosis) {
+  using Ordered = nlohmann::ordered_json;
+  Ordered objects = Ordered::array();
+  for (const auto& object : diagnosis.objects) {
+    Ordered causes = Ordered::array();
+    for (const auto& cause : object.causes) {
+      Ordered fields = Ordered::array();
+      for (const auto& field : cause.fields) {
+        fields.push_back({{"kind", field.kind},
+                          {"namespace", field.namespace_},
+                          {"name", field.name},
+                          {"field", field_of_pointer(field.pointer)}});
+        if (!field.file.empty()) fields.back().update({{"file", printable_line(field.file)}, {"line", field.line}});
+      }
+      causes.push_back({{"chain", cause.chain},
+                        {"cause", printable_line(cause.text)},
+                        {"fields", fields},
+                        {"remedy", cause.remedy},
+                        {"warning", cause.is_warning}});
+    }
+    objects.push_back({{"kind", object.kind},
+                       {"namespace", object.namespace_},
+                       {"name", object.name},
+                       {"ready", object.is_ready()},
+                       {"state", object.state},
+                       {"causes", causes},
+                       {"guesses", object.guesses}});
+  }
+  return objects;
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,45 @@
+// A diagnosis as data, text and JSON: for each object, whether it is ready, and if not the root cause. Pure.
+#pragma once
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+namespace kubeloop::simulator {
+
+struct FaultyField {
+  std::string kind, namespace_, name;
+  std::string pointer;  // "/spec/containers/0/image"; the field may be missing
+  std::string file{};   // "" if no manifest has the object
+  int line = 0;
+};
+
+struct RootCause {
+  std::string text, remedy;
+  std::vector<FaultyField> fields{};  // the likeliest first
+  std::vector<std::string> chain{};   // what leads from the object to the cause
+  bool is_warning = false;            // it may be meant
+};
+
+struct ObjectDiagnosis {
+  std::string kind, namespace_, name;
+  std::string state{};  // "has 1 of 3 pods ready"
+  std::vector<RootCause> causes{};
+  std::vector<std::string> guesses{};  // what the simulation has assumed
+  bool is_runaway = false;             // its controller makes new pods as fast as the kubelets refuse them
+
+  [[nodiscard]] bool is_ready() const;
+};
+
+struct Diagnosis {
+  std::vector<ObjectDiagnosis> objects;
+
+  [[nodiscard]] bool is_ready() const;
+};
+
+std::string diagnosis_text(const Diagnosis& diagnosis);
+// "not ready: Deployment web, Service web"
+std::string diagnosis_summary(const Diagnosis& diagnosis);
+nlohmann::ordered_json diagnosis_json(const Diagnosis& diagnosis);
+
+}  // namespace kubeloop::simulator

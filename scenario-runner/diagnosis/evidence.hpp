@@ -1,0 +1,90 @@
+// What a diagnosis reads. The rules are pure: what they ask for and is not there yet is noted and seems empty. Their
+// caller fetches it, and runs them again.
+#pragma once
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "clusters/spec/cluster_view.hpp"
+#include "libs/base/text.hpp"
+#include "libs/client/api_client.hpp"
+#include "scenario-runner/diagnosis/diagnosis.hpp"
+
+namespace kubeloop::simulator::diagnosis {
+
+// A value within an object, which knows its place there. The value may be missing. The object must outlive it.
+class Part {
+ public:
+  Part();
+  explicit Part(const nlohmann::json& object) : object_(&object), value_(&object) {}
+
+  Part operator[](const std::string& key) const;
+  [[nodiscard]] Part below(const std::string& pointer) const;
+  // The elements of a list, or the members of a map.
+  [[nodiscard]] std::vector<Part> items() const;
+  // The element of a list that has this member; a missing one with the place of the list if there is none.
+  [[nodiscard]] Part find(const std::string& member, const std::string& text) const;
+  [[nodiscard]] Part object() const { return Part(*object_); }
+
+  explicit operator bool() const { return !value_->is_null(); }
+  const nlohmann::json& operator*() const { return *value_; }
+  [[nodiscard]] const std::string& text() const;
+  [[nodiscard]] std::string shown() const { return value_->is_string() ? text() : value_->dump(); }
+  [[nodiscard]] std::int64_t number(std::int64_t otherwise = 0) const;
+  [[nodiscard]] std::string key() const;
+
+  // Of the object.
+  [[nodiscard]] const std::string& kind() const;
+  [[nodiscard]] const std::string& name() const;
+  [[nodiscard]] const std::string& space() const;
+  [[nodiscard]] const std::string& uid() const;
+
+  operator FaultyField() const { return {kind(), space(), name(), pointer_}; }
+
+ private:
+  const nlohmann::json *object_, *value_;
+  std::string pointer_;
+};
+
+class Evidence {
+ public:
+  Evidence(WallTime now, std::vector<Part> inert) : now_(now), inert_(std::move(inert)) {}
+  // The manifests that have had no effect: refused ones, and custom resources.
+  [[nodiscard]] const std::vector<Part>& inert() const { return inert_; }
+  [[nodiscard]] WallTime now() const { return now_; }
+
+  // `plural` is built in, and `space` is "" for a resource without namespaces.
+  std::vector<Part> list(const std::string& plural, const std::string& space);
+  Part find(const std::string& plural, const std::string& space, const std::string& name);
+  std::vector<std::string> names(const std::string& plural, const std::string& space);
+  std::vector<Part> owned_by(const Part& owner, const std::string& plural);
+  // The message of the object's latest Event with this reason that contains `words`; "" if there is none.
+  std::string event(const Part& object, std::string_view reason, std::string_view words = "",
+                    const std::string& container = "");
+  // The response to a GET; "" if it fails.
+  const std::string& answer(const std::string& target);
+
+  [[nodiscard]] bool is_complete() const { return wanted_lists_.empty() && wanted_answers_.empty(); }
+  // Fails if a list cannot be read.
+  awaitable<Result<void>> fetch(client::ApiClient& client);
+
+ private:
+  using ListKey = std::pair<std::string, std::string>;
+  struct List {
+    std::map<std::string, nlohmann::json> objects;              // by name
+    std::multimap<std::string, const nlohmann::json*> related;  // by the uid of their owner, or an Event's object
+  };
+  const List& read(const std::string& plural, const std::string& space);
+
+  WallTime now_;
+  std::vector<Part> inert_;
+  std::map<ListKey, List> lists_;
+  std::map<std::string, std::string> answers_;
+  std::set<ListKey> wanted_lists_;
+  std::set<std::string> wanted_answers_;
+};
+
+}  // namespace kubeloop::simulator::diagnosis

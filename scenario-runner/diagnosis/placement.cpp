@@ -1,0 +1,124 @@
+// Finds the field that keeps a pod from every node, starting from the scheduler's verdict. Declared in causes.hpp.
+#include "libs/api/quantity.hpp"
+#include "scenario-runner/diagnosis/causes.hpp"
+
+namespace kubeloop::simulator::diagnosis {
+namespace {
+
+constexpr const char* kRequiredTerms = "requiredDuringSchedulingIgnoredDuringExecution";
+constexpr const char* kOwnNodes = "; `kubeloop run --config` takes a description of your nodes";
+
+RootCause shortage_cause(const PodCase& at, const std::string& resource) {
+  const Part amount = amount_field(at, "requests", resource);
+  std::string largest = "0";
+  for (const Part& node : at.evidence.list("nodes", "")) {
+    const Part has = node["status"]["allocatable"][resource];
+    if (has && api::quantity_milli(has.text()) > api::quantity_milli(largest)) largest = has.text();
+  }
+  RootCause cause{fmt::format("no suitable node has enough {} left", resource),
+                  std::string("request less, or add nodes") + kOwnNodes,
+                  {amount}};
+  if (amount && api::quantity_milli(amount.shown()) > api::quantity_milli(largest)) {
+    cause.text = fmt::format("it requests {} of {}, and the largest node has {}", amount.shown(), resource, largest);
+    cause.remedy = std::string("request less, or use larger nodes") + kOwnNodes;
+  } else if (const Part replicas = at.spec.object()["spec"]["replicas"]; replicas.number() > 1) {
+    cause.fields.push_back(replicas);
+  }
+  return cause;
+}
+
+Part host_port_field(const Part& spec) {
+  for (const Part& container : container_parts(spec)) {
+    for (const Part& port : container["ports"].items()) {
+      if (port["hostPort"]) return port["hostPort"];
+    }
+  }
+  return spec["hostNetwork"];
+}
+
+// The scheduler names the first filter that refuses each node, so the latest filter is about the best nodes.
+RootCause verdict_cause(const PodCase& at, const std::string& verdict) {
+  const Part affinity = at.spec["affinity"], replicas = at.spec.object()["spec"]["replicas"];
+  if (verdict.contains("pod affinity rules"))
+    return {"no node is near a pod that its pod affinity selects",
+            "correct the labelSelector or the topologyKey",
+            {affinity["podAffinity"][kRequiredTerms]}};
+  if (verdict.contains("anti-affinity rules"))
+    return {"a pod anti-affinity keeps it off every suitable node",
+            "make the rule a preferred one, run fewer pods, or add nodes",
+            {affinity["podAntiAffinity"][kRequiredTerms]}};
+  if (verdict.contains("topology spread constraints"))
+    return {verdict.contains("missing required label") ? "no suitable node has the label of its topologyKey"
+                                                       : "every suitable node would exceed its maxSkew",
+            std::string("correct the constraint, or use ScheduleAnyway") + kOwnNodes,
+            {at.spec["topologySpreadConstraints"]}};
+  if (verdict.contains("olume"))
+    return {"no suitable node can use its volumes",
+            "check the node affinity and the access modes of their PVs",
+            {at.spec["volumes"]}};
+  if (verdict.contains("claim"))
+    return {"no node can give it its devices", "check its ResourceClaims", {at.spec["resourceClaims"]}};
+  if (verdict.contains("Insufficient "))
+    return shortage_cause(at, std::string(trim(text_after(verdict, "Insufficient ", ", "), ".")));
+  if (verdict.contains("Too many pods"))
+    return {"every suitable node has its maximum of pods",
+            "run fewer pods, or add nodes (--nodes)",
+            {replicas ? replicas : at.spec}};
+  if (verdict.contains("free ports"))
+    return {"its port on the host is taken on every suitable node",
+            "use a Service instead, or run fewer pods",
+            {host_port_field(at.spec)}};
+  const bool is_selective = verdict.contains("node affinity/selector");
+  const auto is_selected = [&](const Part& node) { return has_labels(node, at.spec["nodeSelector"]); };
+  const bool selects_some = at.spec["nodeSelector"] && std::ranges::any_of(at.evidence.list("nodes", ""), is_selected);
+  if (is_selective && (!selects_some || affinity["nodeAffinity"])) return node_selection_cause(at);
+  for (const Part& node : at.evidence.list("nodes", "")) {
+    if (!is_selected(node)) continue;
+    if (auto cause = node_cause(node)) return {cause->text, cause->remedy, cause->fields};
+  }
+  if (verdict.contains("taint"))
+    return {"it does not tolerate the taints of any suitable node",
+            "add a toleration, or remove the taint",
+            {at.spec["tolerations"]}};
+  return {"no node can take it", "add nodes"};
+}
+
+}  // namespace
+
+RootCause node_selection_cause(const PodCase& at) {
+  const auto nodes = at.evidence.list("nodes", "");
+  for (const Part& label : at.spec["nodeSelector"].items()) {
+    std::vector<std::string> values(nodes.size());
+    std::ranges::transform(nodes, values.begin(),
+                           [&](const Part& node) { return node["metadata"]["labels"][label.key()].text(); });
+    if (std::ranges::any_of(nodes,
+                            [&](const Part& node) { return *node["metadata"]["labels"][label.key()] == *label; }))
+      continue;
+    return {fmt::format("no node has the label {}={}", label.key(), label.text()),
+            choice_remedy(label.text(), values, std::string("label a node") + kOwnNodes),
+            {label}};
+  }
+  if (const Part terms = at.spec["affinity"]["nodeAffinity"][kRequiredTerms])
+    return {
+        "no usable node matches its node affinity", std::string("correct it, or label a node") + kOwnNodes, {terms}};
+  return {"no node has all labels of its nodeSelector, and only taints that it tolerates",
+          std::string("correct one of them") + kOwnNodes,
+          {at.spec["nodeSelector"], at.spec["tolerations"]}};
+}
+
+RootCause placement_cause(const PodCase& at) {
+  if (at.pod["spec"]["schedulingGates"])
+    return {"it has a scheduling gate", "remove the gate", {at.spec["schedulingGates"]}};
+  if (auto cause = volume_cause(at)) return *cause;
+  const std::string& message = at.pod["status"]["conditions"].find("type", "PodScheduled")["message"].text();
+  const std::string verdict = message.substr(0, std::min(message.find(" preemption:"), message.find(" no new claims")));
+  if (!verdict.empty()) return reached_by("the scheduler says: " + verdict, verdict_cause(at, verdict));
+  const Part scheduler = at.spec["schedulerName"];
+  if (scheduler.text() == "default-scheduler")
+    return {"the scheduler has not tried it yet", "check that the scheduler runs"};
+  return {"no scheduler named " + scheduler.text() + " has tried it",
+          "remove the field, or run that scheduler",
+          {scheduler}};
+}
+
+}  // namespace kubeloop::simulator::diagnosis

@@ -1,0 +1,139 @@
+// Checks the ConfigMaps, Secrets and PVCs that a pod names. Declared in causes.hpp.
+#include "libs/api/quantity.hpp"
+#include "scenario-runner/diagnosis/causes.hpp"
+
+namespace kubeloop::simulator::diagnosis {
+namespace {
+
+// `reference` names a ConfigMap or a Secret, and may have a `key` or `items`.
+Finding data_cause(Evidence& evidence, const std::string& plural, const Part& reference) {
+  if (!reference || *reference["optional"] == true) return std::nullopt;
+  const Part name = reference[reference["secretName"] ? "secretName" : "name"];
+  if (auto missing = missing_object(evidence, plural, name)) return missing;
+  const Part source = evidence.find(plural, name.space(), name.text());
+  std::vector<std::string> keys;
+  for (const char* data : {"data", "binaryData"}) {
+    for (const Part& entry : source[data].items()) keys.push_back(entry.key());
+  }
+  auto uses = reference["items"].items();
+  uses.push_back(reference);
+  for (const Part& use : uses) {
+    const Part key = use["key"];
+    if (!key || std::ranges::count(keys, key.text()) > 0) continue;
+    return RootCause{fmt::format("the {} {} has no key {}", source.kind(), source.name(), key.text()),
+                     choice_remedy(key.text(), keys, "add that key"),
+                     {key, source["data"]}};
+  }
+  return std::nullopt;
+}
+
+Finding either_data_cause(Evidence& evidence, const Part& holder, const std::string& suffix) {
+  auto cause = data_cause(evidence, "configmaps", holder["configMap" + suffix]);
+  return cause ? cause : data_cause(evidence, "secrets", holder["secret" + suffix]);
+}
+
+// What keeps a PV from a PVC, in the order of the fields.
+std::vector<RootCause> volume_mismatches(const Part& volume, const Part& claim, const Part& spec) {
+  std::vector<RootCause> found;
+  const Part has = volume["spec"], wants = claim["spec"];
+  const auto differ = [&](const std::string& pointer, const Part& offered) {
+    const auto shown = [](const Part& value) { return value && !value.shown().empty() ? value.shown() : "none"; };
+    found.push_back({fmt::format("the PVC asks for the {} {}, and the PV {} has {}", wants.below(pointer).key(),
+                                 shown(wants.below(pointer)), volume.name(), shown(offered)),
+                     "make the two agree",
+                     {spec.below(pointer), offered}});
+  };
+  for (const std::string key : {"storageClassName", "volumeMode"}) {
+    if (has[key].text() != wants[key].text()) differ("/" + key, has[key]);
+  }
+  const auto& modes = *has["accessModes"];
+  if (std::ranges::any_of(*wants["accessModes"],
+                          [&](const auto& mode) { return std::count(modes.begin(), modes.end(), mode) == 0; }))
+    differ("/accessModes", has["accessModes"]);
+  const Part size = has["capacity"]["storage"];
+  if (api::quantity_value(size.text()) < api::quantity_value(wants["resources"]["requests"]["storage"].text()))
+    differ("/resources/requests/storage", size);
+  if (!has_labels(volume, wants["selector"]["matchLabels"]))
+    differ("/selector/matchLabels", volume["metadata"]["labels"]);
+  return found;
+}
+
+// The mismatches of the free PV that has the fewest; nothing if there is no free PV.
+std::optional<std::vector<RootCause>> nearest_volume(Evidence& evidence, const Part& claim, const Part& spec) {
+  std::optional<std::vector<RootCause>> nearest;
+  for (const Part& volume : evidence.list("persistentvolumes", "")) {
+    const Part taken = volume["spec"]["claimRef"], named = claim["spec"]["volumeName"];
+    if ((taken && taken["name"].text() != claim.name()) || (named && named.text() != volume.name())) continue;
+    auto mismatches = volume_mismatches(volume, claim, spec);
+    if (!nearest || mismatches.size() < nearest->size()) nearest = std::move(mismatches);
+  }
+  return nearest;
+}
+
+}  // namespace
+
+Finding environment_cause(Evidence& evidence, const Part& container) {
+  for (const Part& source : container["envFrom"].items()) {
+    if (auto cause = either_data_cause(evidence, source, "Ref")) return cause;
+  }
+  for (const Part& variable : container["env"].items()) {
+    if (auto cause = either_data_cause(evidence, variable["valueFrom"], "KeyRef")) return cause;
+  }
+  return std::nullopt;
+}
+
+Finding volume_cause(const PodCase& at) {
+  const auto of_claim = [&](const std::string& name, const Part& written) -> Finding {
+    const Part claim = at.evidence.find("persistentvolumeclaims", at.pod.space(), name);
+    auto cause = claim ? claim_cause(at.evidence, claim, written ? written : claim["spec"]) : std::nullopt;
+    if (!cause) return cause;
+    return reached_by(fmt::format("its PVC {} is {}", name, claim["status"]["phase"].text()), *cause);
+  };
+  for (const Part& model : at.spec.object()["spec"]["volumeClaimTemplates"].items()) {
+    if (auto cause = of_claim(model["metadata"]["name"].text() + "-" + at.pod.name(), model["spec"])) return cause;
+  }
+  for (const Part& volume : at.spec["volumes"].items()) {
+    const Part name = volume["persistentVolumeClaim"]["claimName"];
+    // A volumeClaimTemplate replaces the volume of its name.
+    if (*at.pod["spec"]["volumes"].find("name", volume["name"].text())["persistentVolumeClaim"]["claimName"] != *name)
+      continue;
+    Finding cause = missing_object(at.evidence, "persistentvolumeclaims", name);
+    if (!cause && name) cause = of_claim(name.text(), Part());
+    if (volume["ephemeral"])
+      cause = of_claim(at.pod.name() + "-" + volume["name"].text(), volume["ephemeral"]["volumeClaimTemplate"]["spec"]);
+    auto sources = volume["projected"]["sources"].items();
+    sources.push_back(volume);
+    for (const Part& source : sources) {
+      if (!cause && at.pod["spec"]["nodeName"]) cause = either_data_cause(at.evidence, source, "");
+    }
+    if (cause) return cause;
+  }
+  return std::nullopt;
+}
+
+Finding claim_cause(Evidence& evidence, const Part& claim, const Part& spec) {
+  if (claim["status"]["phase"].text() == "Bound") return std::nullopt;
+  if (auto missing = missing_object(evidence, "persistentvolumes", spec["volumeName"])) return missing;
+  const Part storage = evidence.find("storageclasses", "", claim["spec"]["storageClassName"].text());
+  const bool waits = storage["volumeBindingMode"].text() == "WaitForFirstConsumer";
+  const std::string& provisioner = storage["provisioner"].text();
+  if (!storage || spec["volumeName"] || spec["selector"] || provisioner == "kubernetes.io/no-provisioner") {
+    const auto mismatches = nearest_volume(evidence, claim, spec);
+    if (mismatches && !mismatches->empty()) return mismatches->front();
+    if (mismatches && waits) return std::nullopt;
+    if (auto missing = missing_object(evidence, "storageclasses", spec["storageClassName"])) return missing;
+    return RootCause{"no free PV fits, and no provisioner makes one",
+                     "add a PV, or name a StorageClass with a provisioner",
+                     {spec[spec["volumeName"] ? "volumeName" : "storageClassName"]}};
+  }
+  if (const auto failure = evidence.event(claim, "ProvisioningFailed"); !failure.empty()) {
+    const Part field = failure.contains("plugin") ? storage["provisioner"] : spec["accessModes"];
+    return RootCause{failure, "ask only for what the StorageClass offers", {field}};
+  }
+  if (waits && !claim["metadata"]["annotations"]["volume.kubernetes.io/selected-node"]) return std::nullopt;
+  return RootCause{"the provisioner " + provisioner + " has made no PV",
+                   "check its name; kubeloop simulates only the usual provisioners",
+                   {storage["provisioner"], spec["storageClassName"]}};
+}
+
+}  // namespace kubeloop::simulator::diagnosis

@@ -1,0 +1,163 @@
+// Follows a Service to the ports of its pods, and an Ingress to its Services. Declared in causes.hpp.
+#include "libs/os/images/catalogue.hpp"
+#include "scenario-runner/diagnosis/causes.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
+#include "scenario-runner/language/object_state.hpp"
+
+namespace kubeloop::simulator::diagnosis {
+namespace {
+
+// Nothing if the pod answers on the target of this port of a Service.
+Finding port_cause(Evidence& evidence, const Part& port, const Part& pod) {
+  const Part target = port["targetPort"];
+  Part declared;
+  std::string holder = pod["spec"]["containers"]["0"]["name"].text();
+  std::vector<std::string> choices;
+  const std::string key = target.text().empty() ? "containerPort" : "name";
+  for (const Part& container : container_parts(pod["spec"])) {
+    for (const Part& one : container["ports"].items()) {
+      if (one[key]) choices.push_back(one[key].shown());
+      if (*one[key] != *target) continue;
+      declared = one;
+      holder = container["name"].text();
+    }
+  }
+  const auto written_ports = [&] { return case_of(evidence, pod).spec["containers"].find("name", holder)["ports"]; };
+  if (!declared && key == "name")
+    return RootCause{fmt::format("the pod {} has no port named {}", pod.name(), target.text()),
+                     choice_remedy(target.text(), choices, "name a port of the container so"),
+                     {target, written_ports()}};
+  if (port["protocol"].text() != "TCP") {
+    const bool is_only_tcp = declared && !(*pod["spec"]).dump().contains((*port["protocol"]).dump());
+    return is_only_tcp
+               ? RootCause{"the pod declares this port only for TCP", "make the protocols agree", {port["protocol"]}}
+               : Finding();
+  }
+  const auto number = declared["containerPort"].number(target.number());
+  const auto question = fmt::format("/api/v1/nodes/{}/proxy/reach/{}/{}?to={}:{}", pod["spec"]["nodeName"].text(),
+                                    pod.space(), pod.name(), pod["status"]["podIP"].text(), number);
+  const auto answer = nlohmann::json::parse(evidence.answer(question), nullptr, false);
+  const std::string why = text_after(Part(answer)["reason"].text(), "refused: ", "");
+  if (why.contains("listens on port")) {
+    RootCause cause{why, "set targetPort to a port on which the container listens", {target}};
+    if (kubelet_sim::find_known_image(pod["spec"]["containers"].find("name", holder)["image"].text()) == nullptr)
+      cause.text += "; an unknown image is assumed to listen only on the ports that it declares";
+    if (declared)
+      cause.fields.insert(key == "name" ? cause.fields.begin() : cause.fields.end(),
+                          written_ports().find(key, target.shown())["containerPort"]);
+    return cause;
+  }
+  return std::nullopt;
+}
+
+Finding backend_cause(Evidence& evidence, const Part& backend) {
+  if (!backend || backend["port"]["name"].text() == "use-annotation") return std::nullopt;  // an action of an AWS ALB
+  if (auto missing = missing_object(evidence, "services", backend["name"])) return missing;
+  const Part spec = evidence.find("services", backend.space(), backend["name"].text())["spec"];
+  const bool is_named = static_cast<bool>(backend["port"]["name"]);
+  const Part wanted = backend["port"][is_named ? "name" : "number"];
+  const char* key = is_named ? "name" : "port";
+  if (spec["externalName"]) return std::nullopt;
+  if (const Part port = spec["ports"].find(key, wanted.shown())) {
+    const auto pods = evidence.list("pods", backend.space());
+    const auto pod = std::ranges::find_if(
+        pods, [&](const Part& one) { return has_labels(one, spec["selector"]) && is_ready_pod(*one); });
+    const bool is_one_of_several =
+        spec["selector"] && (*spec["ports"]).size() > 1;  // otherwise the Service fails itself
+    return is_one_of_several && pod != pods.end() ? port_cause(evidence, port, *pod) : std::nullopt;
+  }
+  std::vector<std::string> choices;
+  for (const Part& port : spec["ports"].items()) choices.push_back(port[key] ? port[key].shown() : "");
+  return RootCause{fmt::format("the Service {} has no port {}", spec.name(), wanted.shown()),
+                   choice_remedy(wanted.shown(), choices, "add that port to the Service"),
+                   {wanted, spec["ports"]["0"][key]}};
+}
+
+}  // namespace
+
+Finding selector_cause(Evidence& evidence, const Part& labels) {
+  const auto is_selected = [&](const Part& one) { return has_labels(one, labels); };
+  if ((*labels).empty() || std::ranges::any_of(evidence.list("pods", labels.space()), is_selected)) return std::nullopt;
+  const auto templates = templates_in(evidence, labels.space());
+  if (std::ranges::any_of(templates, is_selected)) return std::nullopt;
+  RootCause cause{fmt::format("no pod in the namespace {} has the labels {}", labels.space(), labels_in_words(labels)),
+                  "add the workload to this namespace, or correct the selector",
+                  {labels}};
+  if (templates.empty()) return cause;
+  const auto distance = [&](const Part& model) {
+    int sum = 0;
+    for (const Part& label : labels.items())
+      sum += edit_distance(label.text(), model["metadata"]["labels"][label.key()].text());
+    return std::pair(sum, edit_distance(model.name(), labels.name()));
+  };
+  const Part nearest = std::ranges::min(templates, {}, distance)["metadata"]["labels"];
+  cause.remedy = fmt::format("make the selector and the labels agree; the pod template of the {} {} has {}",
+                             nearest.kind(), nearest.name(), nearest ? labels_in_words(nearest) : "none");
+  cause.fields.clear();
+  for (const Part& label : labels.items()) {
+    if (*nearest[label.key()] != *label) cause.fields.insert(cause.fields.end(), {label, nearest[label.key()]});
+  }
+  return cause;
+}
+
+void diagnose_service(Evidence& evidence, const Part& service, ObjectDiagnosis& out) {
+  const Part spec = service["spec"], selector = spec["selector"];
+  out.state = "has no selector, and is not checked";
+  if ((*selector).empty() || spec["externalName"]) return;
+  std::vector<Part> pods = evidence.list("pods", service.space()), ready;
+  std::erase_if(pods, [&](const Part& pod) { return !has_labels(pod, selector) || has_ended(*pod); });
+  std::ranges::copy_if(pods, std::back_inserter(ready), [](const Part& pod) { return is_ready_pod(*pod); });
+  out.state = fmt::format("selects {} ready pod{}", ready.size(), ready.size() == 1 ? "" : "s");
+  if (pods.empty()) {
+    out.state = "selects no pod";
+    if (evidence.is_complete())
+      out.causes = {
+          selector_cause(evidence, selector).value_or(as_warning({"the workload that it selects has no pod now", ""}))};
+    return;
+  }
+  if (ready.empty()) {
+    const auto cause = pod_cause(case_of(evidence, pods.front()));
+    out.causes = {reached_by("the pod " + pods.front().name() + " is not Ready",
+                             cause.value_or(RootCause{"one of its containers has ended"}))};
+    return;
+  }
+  std::map<std::string, Part> samples;  // one of each owner and image
+  for (const Part& pod : ready)
+    samples.emplace(
+        pod["metadata"]["ownerReferences"]["0"]["uid"].text() + pod["spec"]["containers"]["0"]["image"].text(), pod);
+  for (const Part& port : spec["ports"].items()) {
+    std::vector<RootCause> closed;
+    for (const auto& [owner, pod] : samples) {
+      if (auto cause = port_cause(evidence, port, pod)) closed.push_back(*cause);
+    }
+    if (!closed.empty() && closed.size() < samples.size())
+      closed = {{closed.front().text, "the selector also matches pods of another workload: narrow it", {selector}}};
+    // A pod without a port of that name is no endpoint.
+    if (closed.size() == samples.size() || (!closed.empty() && port["targetPort"].text().empty()))
+      out.causes.push_back(closed.front());
+  }
+  // Services often list a port that is switched off, and a headless one may be there only for its DNS names.
+  const bool is_usable = out.causes.size() < (*spec["ports"]).size() || spec["clusterIP"].text() == "None";
+  for (auto& cause : out.causes) cause.is_warning = is_usable;
+}
+
+void diagnose_ingress(Evidence& evidence, const Part& ingress, ObjectDiagnosis& out) {
+  const Part spec = ingress["spec"];
+  std::vector<Part> backends = {spec["defaultBackend"]};
+  for (const Part& rule : spec["rules"].items()) {
+    for (const Part& path : rule["http"]["paths"].items()) backends.push_back(path["backend"]);
+  }
+  for (const Part& backend : backends) {
+    if (auto cause = backend_cause(evidence, backend["service"])) out.causes.push_back(*cause);
+  }
+  out.state = out.causes.empty() ? "finds its Services" : "has a broken backend";
+  // Both often come from elsewhere.
+  if (auto missing = missing_object(evidence, "ingressclasses", spec["ingressClassName"]))
+    out.causes.push_back(as_warning(*missing));
+  for (const Part& tls : spec["tls"].items()) {
+    if (auto missing = missing_object(evidence, "secrets", tls["secretName"]))
+      out.causes.push_back(as_warning(*missing));
+  }
+}
+
+}  // namespace kubeloop::simulator::diagnosis

@@ -1,0 +1,18 @@
+// How far a workload is, by its status alone. Pure.
+#pragma once
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+namespace kubeloop::simulator {
+
+// Pods, and the built-in resources that make them.
+bool is_workload_resource(std::string_view plural);
+
+struct WorkloadState {
+  std::string text;  // "has 1 of 3 pods ready"
+  bool is_complete = false;
+};
+WorkloadState workload_state(std::string_view plural, const nlohmann::json& object);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,160 @@
+// Follows a workload to the pod that shows what is wrong, or to the refusal of its pods. Declared in causes.hpp.
+#include "clusters/flow/reason_words.hpp"
+#include "libs/api/time.hpp"
+#include "libs/http/url.hpp"
+#include "libs/os/images/catalogue.hpp"
+#include "scenario-runner/diagnosis/causes.hpp"
+#include "scenario-runner/diagnosis/workload_state.hpp"
+
+namespace kubeloop::simulator::diagnosis {
+namespace {
+
+std::string workload_plural(const Part& object) {
+  return to_lower(object.kind()) + "s";
+}
+
+// What makes the current pods: the newest ReplicaSet of a Deployment, the last Job of a CronJob, or the workload.
+Part maker_of(Evidence& evidence, const Part& workload) {
+  if (workload.kind() != "Deployment" && workload.kind() != "CronJob") return workload;
+  const auto rank = [&](const Part& one) {
+    const auto revision =
+        leading_number<std::int64_t>(one["metadata"]["annotations"]["deployment.kubernetes.io/revision"].text());
+    const std::string& created = one["metadata"]["creationTimestamp"].text();
+    // A Job that has only just begun tells nothing.
+    const bool is_telling = one["status"]["conditions"] || created < api::format_time(evidence.now() - 30s);
+    return std::tuple(revision, is_telling, created);
+  };
+  const auto made = evidence.owned_by(workload, workload.kind() == "CronJob" ? "jobs" : "replicasets");
+  return made.empty() ? Part() : std::ranges::max(made, {}, rank);
+}
+
+// What the controller has said with its last status.
+std::string wait_of(Evidence& evidence, const Part& workload) {
+  const std::string object =
+      fmt::format("{}/{}/{}/status", workload_plural(workload), workload.space(), workload.name());
+  const auto lines = trim(evidence.answer("/kubeloop/v1/flow?kinds=commit&object=" + http::url_encode(object)));
+  const auto last = nlohmann::json::parse(lines.substr(lines.rfind('\n') + 1), nullptr, false);
+  return reason_in_words(*Part(last)["data"]);
+}
+
+bool was_ended_by_kubelet(const Part& pod) {
+  return pod["status"]["phase"].text() == "Failed" && pod["status"]["reason"];
+}
+
+// What keeps no pod from being Ready here, but looks like a mistake.
+void add_doubts(Evidence& evidence, const Part& spec, ObjectDiagnosis& out) {
+  if (auto missing = missing_object(evidence, "services", spec.object()["spec"]["serviceName"]))
+    out.causes.push_back(as_warning(reached_by("its pods get no DNS names", *missing)));
+  for (const Part& secret : spec["imagePullSecrets"].items()) {
+    if (auto missing = missing_object(evidence, "secrets", secret["name"])) out.causes.push_back(as_warning(*missing));
+  }
+  for (const Part& container : out.is_ready() ? container_parts(spec) : std::vector<Part>()) {
+    const bool is_guessed = container["ports"] && kubelet_sim::find_known_image(container["image"].text()) == nullptr;
+    for (const Part& probe : {container["startupProbe"], container["livenessProbe"], container["readinessProbe"]}) {
+      const Part port = probe[probe["httpGet"] ? "httpGet" : "tcpSocket"]["port"];
+      if (!port || container["ports"].find(port.text().empty() ? "containerPort" : "name", port.shown())) continue;
+      const std::string text = fmt::format("the {} of {} uses the port {}, which the container does not declare",
+                                           probe.key(), container["name"].text(), port.shown());
+      if (!port.text().empty())
+        out.causes.push_back(as_warning({text + ", so it never runs", "correct the name", {port}}));
+      if (port.text().empty() && is_guessed) out.guesses.push_back(text + "; it is assumed to answer");
+    }
+  }
+}
+
+// A pod whose trouble has a field comes before one that is only starting or stopping.
+Finding worst_pod_cause(Evidence& evidence, const Part& spec, const std::vector<Part>& pods, bool is_complete) {
+  Finding worst;
+  for (const Part& pod : pods) {
+    // An eviction for which the pod itself is to blame will happen again.
+    const bool recurs =
+        was_ended_by_kubelet(pod) && !has_condition(*pod, "DisruptionTarget") && !spec.kind().ends_with("Job");
+    const bool is_replaced =
+        pod["metadata"]["deletionTimestamp"] || (pod["status"]["phase"].text() == "Failed" && !recurs);
+    auto cause = is_complete && is_replaced ? std::nullopt : pod_cause({evidence, spec, pod});
+    if (!cause || (worst && cause->fields.empty())) continue;
+    worst = spec.kind() == "Pod"
+                ? *cause
+                : reached_by(fmt::format("the pod {} {}", pod.name(), workload_state("pods", *pod).text), *cause);
+    if (!worst->fields.empty()) break;
+  }
+  return worst;
+}
+
+// For a workload that is not complete although none of its pods is to blame.
+RootCause shortfall_cause(Evidence& evidence, const Part& workload, const Part& maker) {
+  const Part spec = template_of(workload)["spec"], conditions = maker["status"]["conditions"];
+  const Part job = (workload.kind() == "CronJob" ? workload["spec"]["jobTemplate"] : workload)["spec"];
+  if (*workload["spec"]["paused"] == true)
+    return {"its rollout is paused", "kubectl rollout resume", {workload["spec"]["paused"]}};
+  if (auto missing = missing_object(evidence, "nodes", spec["nodeName"])) return *missing;
+  if (const Part failed = conditions.find("type", "Failed")) {
+    if (failed["reason"].text() == "DeadlineExceeded")
+      return {failed["message"].text(), "give it more time", {job["activeDeadlineSeconds"]}};
+    const Part container = spec["containers"]["0"];
+    return {failed["message"].text(),
+            "correct the command; restartPolicy Never keeps the failed pods and their logs",
+            {container[container["args"] ? "args" : "command"]}};
+  }
+  if (maker["status"]["active"].number() > 0)
+    return as_warning(
+        {"its pods still run", "if they should have ended, check their commands and sidecars", {spec["containers"]}});
+  std::string refusal = conditions.find("type", "ReplicaFailure")["message"].text();
+  if (refusal.empty() && maker.kind() != "ReplicaSet")
+    refusal = evidence.event(maker ? maker : workload, maker ? "FailedCreate" : "ReplicaSetCreateError");
+  if (!refusal.empty())
+    return reached_by("the API server refuses what its controller creates",
+                      pod_refusal_cause({evidence, spec}, refusal));
+  if (const Part wait = workload["spec"]["minReadySeconds"]; wait.number() > 0)
+    return {"its pods have not been Ready for long enough", "wait", {wait}};
+  return {"its controller has not finished yet", "wait, and check that the controller manager runs"};
+}
+
+}  // namespace
+
+PodCase case_of(Evidence& evidence, const Part& pod) {
+  Part top = pod;
+  for (int level = 0; level < 2; ++level) {
+    const Part owner = top["metadata"]["ownerReferences"].find("controller", "true");
+    const std::string plural = to_lower(owner["kind"].text()) + "s";
+    const Part found = is_workload_resource(plural) ? evidence.find(plural, pod.space(), owner["name"].text()) : Part();
+    if (found && maker_of(evidence, found).uid() == (level == 0 ? found : top).uid()) top = found;
+  }
+  return {evidence, template_of(top)["spec"], pod};
+}
+
+void diagnose_workload(Evidence& evidence, const Part& workload, ObjectDiagnosis& out) {
+  const bool is_pod = workload.kind() == "Pod";
+  const Part maker = maker_of(evidence, workload), spec = template_of(workload)["spec"];
+  WorkloadState state = workload_state(workload_plural(workload), *workload);
+  if (workload.kind() == "CronJob" && maker) {
+    const WorkloadState job = workload_state("jobs", *maker);
+    state = {state.text + "; its last Job " + job.text, job.is_complete};
+  }
+  out.state = state.text;
+  std::vector<Part> pods;
+  if (maker) pods = is_pod ? std::vector{workload} : evidence.owned_by(maker, "pods");
+  Finding cause =
+      is_pod ? pod_cause(case_of(evidence, workload)) : worst_pod_cause(evidence, spec, pods, state.is_complete);
+  if (!evidence.is_complete() && pods.empty()) return;
+  if (!pods.empty())
+    out.guesses = guesses_about(
+        evidence, std::ranges::max(pods, {}, [](const Part& one) { return one["spec"]["nodeName"].text(); }));
+  constexpr std::int64_t kRunawayPods = 50;
+  out.is_runaway =
+      std::ranges::count_if(pods, was_ended_by_kubelet) > kRunawayPods + workload["spec"]["replicas"].number();
+  const bool is_late = maker["status"]["conditions"].find("type", "Failed")["reason"].text() == "DeadlineExceeded";
+  if ((!cause || is_late) && !state.is_complete && !is_pod) cause = shortfall_cause(evidence, workload, maker);
+  if (cause && !is_pod) {
+    if (const std::string wait = wait_of(evidence, workload); !wait.empty())
+      cause = reached_by("it waits, because " + wait, *cause);
+  }
+  if (!cause && workload.kind() == "DaemonSet" && pods.empty()) {
+    cause = node_selection_cause({evidence, spec});
+    cause->is_warning = spec["nodeSelector"]["kubernetes.io/os"].text() == "windows";
+  }
+  if (cause) out.causes.push_back(*cause);
+  add_doubts(evidence, spec, out);
+}
+
+}  // namespace kubeloop::simulator::diagnosis

@@ -1,0 +1,32 @@
+// Asks the story teller for news several times a second.
+#include "scenario-runner/run/live_story.hpp"
+
+#include <algorithm>
+
+namespace kubeloop::simulator {
+
+awaitable<void> LiveStory::follow() {
+  // The flow log and the objects come over different connections, so the story stays a little behind.
+  constexpr Duration kLag = 500ms, kPeriod = 250ms, kLongStep = 8s;
+  bool has_warned = !options.on_long_step;
+  while (!has_ended) {
+    const WallTime now = env.clock.wall();
+    tell(now - kLag);
+    const bool is_long = !report.steps.empty() && report.steps.back().started + kLongStep < now;
+    if (is_long && !std::exchange(has_warned, true)) options.on_long_step();
+    co_await sleep_for(env, kPeriod);
+  }
+}
+
+void LiveStory::tell(WallTime until) {
+  constexpr std::size_t kClockWidth = 5;
+  has_ended = until == WallTime::max();
+  const auto first = std::ranges::find_if(flow.events(), [this](const FlowEvent& one) { return one.time >= since; });
+  if (!options.print_story || first == flow.events().end()) return;
+  const PlainStory news = teller.tell({first, flow.events().end()}, frame_of(report.steps, scenario, store), until);
+  if (news.sentences.empty() && !has_ended) return;
+  const std::string title = std::exchange(report.is_told, true) ? "" : title_text(report);
+  options.print_story(title + to_text(news, first->time, kClockWidth));
+}
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,181 @@
+// Applies manifests as an installer would, and waits until a diagnosis of them is final.
+#include "scenario-runner/steps/installation.hpp"
+
+#include <numeric>
+
+#include "clusters/spec/object_reference.hpp"
+#include "scenario-runner/diagnosis/evidence.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/language/source.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using nlohmann::json;
+
+// What admission reads comes before the workloads, and what could refuse the other objects comes last.
+int install_phase(const json& object) {
+  static const auto kSettings = split(
+      "ResourceQuota LimitRange PriorityClass RuntimeClass StorageClass IngressClass PersistentVolume ServiceAccount "
+      "Secret ConfigMap Role ClusterRole RoleBinding ClusterRoleBinding",
+      ' ');
+  const std::string kind = text_at(object, {"kind"});
+  if (kind == "Namespace" || kind == "CustomResourceDefinition") return 0;
+  if (std::ranges::count(kSettings, kind) > 0) return 1;
+  return kind.ends_with("WebhookConfiguration") || kind == "APIService" ? 3 : 2;
+}
+
+std::string helm_hook_of(const json& object) {
+  return text_at(object, {"metadata", "annotations", "helm.sh/hook"});
+}
+
+bool is_about_manifest(const Status& error) {
+  return (error.code < 500 && error.code != 409 && error.code != 429) || error.message.contains("webhook");
+}
+
+// The Job controller deletes a pod that has failed too often, and the cause goes with it.
+void keep_causes_of_jobs(const Diagnosis& earlier, Diagnosis& now) {
+  for (std::size_t i = 0; i < std::min(earlier.objects.size(), now.objects.size()); ++i) {
+    ObjectDiagnosis& job = now.objects[i];
+    const ObjectDiagnosis& before = earlier.objects[i];
+    if (!job.kind.ends_with("Job") || job.name != before.name || job.is_ready() || before.is_ready()) continue;
+    if (job.causes.front().chain.empty() && !before.causes.front().fields.empty()) job.causes = before.causes;
+  }
+}
+
+// A Service whose pods are not ready would repeat all that is said about their workload.
+void shorten_repetitions(Diagnosis& found) {
+  std::map<std::string, std::string> told;
+  for (const auto& object : found.objects) {
+    if (object.kind != "Service" && !object.causes.empty())
+      told.emplace(object.causes.front().text, object.kind + " " + object.name);
+  }
+  for (auto& object : found.objects) {
+    if (object.kind != "Service" || object.causes.empty() || object.causes.front().chain.empty()) continue;
+    if (const auto same = told.find(object.causes.front().text); same != told.end())
+      object.causes = {{.text = "the same as for the " + same->second, .is_warning = object.causes.front().is_warning}};
+  }
+}
+
+}  // namespace
+
+awaitable<Result<void>> Installation::apply(const ApplyStep& step) {
+  std::vector<std::size_t> order(step.objects.size());
+  std::iota(order.begin(), order.end(), 0);
+  if (step.is_diagnosed)
+    std::ranges::stable_sort(order, {}, [&](std::size_t i) { return install_phase(step.objects[i]); });
+  for (const std::size_t i : order) {
+    const std::string hook = step.is_diagnosed ? helm_hook_of(step.objects[i]) : "";
+    if (!hook.empty() && !hook.contains("install") && !hook.contains("upgrade")) continue;
+    auto applying = step.is_diagnosed ? install(step.objects[i]) : applier_.apply(step.objects[i]);
+    const auto applied = co_await std::move(applying);
+    if (!applied && !(step.is_diagnosed && is_about_manifest(applied.error()))) co_return applied;
+    remember(step, i, applied);
+  }
+  co_return Result<void>();
+}
+
+awaitable<Result<void>> Installation::install(json object) {
+  const auto target = target_of(object);
+  const std::string_view kind = target ? target->resource.kind : "";
+  const std::string name = text_at(object, {"metadata", "name"});
+  // A Job that is gone cannot be judged.
+  if (kind == "Job" && at(object, {"spec", "ttlSecondsAfterFinished"}) != nullptr)
+    object["spec"].erase("ttlSecondsAfterFinished");
+  if (kind == "Job" && !helm_hook_of(object).empty() && places_.contains({"Job", target->namespace_, name})) {
+    const std::string options = R"({"propagationPolicy":"Background"})";
+    const auto removed = co_await client_.remove(api::kJobs, target->namespace_, name, options, client::Cause());
+    if (!removed && removed.error().code != 404) co_return failure(removed.error());
+  }
+  const auto applied = co_await applier_.apply(object, true);
+  if (applied && kind == "ResourceQuota") co_await sleep_for(context_.env, 1s);  // until it has a status
+  if (!applied || kind != "CronJob") co_return applied;
+  const auto stored = co_await client_.get(api::kCronJobs, target->namespace_, name, client::Cause());
+  if (!stored) co_return failure(stored.error());
+  object = json::parse(*stored);
+  co_return co_await start_trial_job(object);
+}
+
+// As `kubectl create job --from=cronjob/NAME` does: its schedule may be days away.
+awaitable<Result<void>> Installation::start_trial_job(const json& cron_job) {
+  const diagnosis::Part owner(cron_job);
+  if (*owner["spec"]["suspend"] == true) co_return Result<void>();
+  json job = *owner["spec"]["jobTemplate"];
+  job["spec"].erase("ttlSecondsAfterFinished");
+  job["metadata"].erase("name");
+  job["metadata"]["generateName"] = owner.name() + "-trial-";
+  job["metadata"]["ownerReferences"].push_back(
+      {{"apiVersion", "batch/v1"}, {"kind", "CronJob"}, {"name", owner.name()}, {"uid", owner.uid()}});
+  const auto created = co_await client_.create(api::kJobs, owner.space(), job.dump(), client::Cause());
+  if (!created) co_return failure(created.error());
+  co_return Result<void>();
+}
+
+void Installation::remember(const ApplyStep& step, std::size_t index, const Result<void>& outcome) {
+  Patient patient{step.objects[index]};
+  if (!outcome) patient.refusal = outcome.error();
+  if (const auto target = target_of(patient.manifest)) {
+    patient.manifest["metadata"].erase("namespace");
+    if (!target->namespace_.empty()) patient.manifest["metadata"]["namespace"] = target->namespace_;
+  }
+  const diagnosis::Part object(patient.manifest);
+  Place& place = places_.try_emplace({object.kind(), object.space(), object.name()}, patients_.size()).first->second;
+  place.origin = step.origins.empty() ? nullptr : step.origins[index].get();
+  patients_.resize(places_.size());
+  patients_[place.patient] = std::move(patient);
+}
+
+void Installation::note_deletion() {
+  for (auto& patient : patients_) patient.may_be_gone = true;
+}
+
+void Installation::locate(FaultyField& field) const {
+  const auto place = places_.find({field.kind, field.namespace_, field.name});
+  if (place == places_.end() || place->second.origin == nullptr) return;
+  const auto& [path, document] = *place->second.origin;
+  if (field.pointer == "/data" && document.value.contains("stringData")) field.pointer = "/stringData";
+  std::string written = field.pointer;  // or the nearest field around it
+  while (!written.empty() && !document.positions.contains(written)) written.resize(written.rfind('/'));
+  const auto key = document.key_positions.find(written);
+  field.file = path;
+  field.line = key == document.key_positions.end() ? Source(path, document).line(written) : key->second.line;
+}
+
+awaitable<Result<Diagnosis>> Installation::diagnose_when_settled(const DiagnoseStep& step) {
+  constexpr Duration kPeriod = 1min, kFirstLook = 8s;  // before a Job's first retry
+  const Env& env = context_.env;
+  Duration reaction{};
+  for (const auto& patient : patients_) reaction = std::max(reaction, reaction_time(patient.manifest));
+  const Duration quiet = step.quiet + reaction, patience = std::max(step.within, step.quiet) + reaction;
+  const Instant began = std::max(env.clock.now(), context_.wait_policy.healed_at);
+  Instant deadline = began + patience;
+  Instant look = began + std::min(kFirstLook, quiet);
+  std::set<std::string> states;  // a new one is progress
+  for (Diagnosis last;; look = std::min(deadline, env.clock.now() + kPeriod)) {
+    const Instant since = env.clock.now();
+    const auto quiet_at = [&] { return std::max(context_.flow.last_activity(), began) + quiet; };
+    const auto next = [&] { return quiet_at() > since ? std::min(quiet_at(), look) : look; };
+    while (env.clock.now() < next()) co_await sleep_until(env, next());
+    const Instant now = env.clock.now();
+    const bool is_quiet = now >= quiet_at();
+    auto found = co_await diagnose(client_, patients_, env.clock.wall());
+    if (!found) co_return found;
+    keep_causes_of_jobs(last, *found);
+    for (const auto& one : found->objects) {
+      if (!states.insert(one.kind + one.namespace_ + "/" + one.name + one.state).second) continue;
+      deadline = std::max(deadline, now + patience);
+    }
+    last = std::move(*found);
+    const bool has_open_job = std::ranges::any_of(
+        last.objects, [](const auto& one) { return one.kind.ends_with("Job") && !one.causes.empty(); });
+    const bool is_hopeless = std::ranges::any_of(last.objects, &ObjectDiagnosis::is_runaway);
+    if (now < deadline && !is_hopeless && !(is_quiet && last.is_ready() && !has_open_job)) continue;
+    shorten_repetitions(last);
+    for (auto& object : last.objects) {
+      for (auto& cause : object.causes) std::ranges::for_each(cause.fields, [this](auto& field) { locate(field); });
+    }
+    co_return last;
+  }
+}
+
+}  // namespace kubeloop::simulator

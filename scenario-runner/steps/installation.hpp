@@ -1,0 +1,40 @@
+// The objects that a scenario has applied, and the step `diagnose`, which judges them (docs/manifests.md).
+#pragma once
+#include <map>
+
+#include "scenario-runner/diagnosis/diagnose.hpp"
+#include "scenario-runner/steps/apply.hpp"
+#include "scenario-runner/steps/engine.hpp"
+
+namespace kubeloop::simulator {
+
+class Installation {
+ public:
+  // All arguments must outlive it.
+  Installation(const StepContext& context, client::ApiClient& client, const Scenario& scenario)
+      : context_(context), client_(client), applier_(context.env, client, scenario.applies_like_kubectl) {}
+
+  // Stops at the first refusal, unless the step is diagnosed.
+  awaitable<Result<void>> apply(const ApplyStep& step);
+  // From now on, an object that is gone is no finding.
+  void note_deletion();
+  awaitable<Result<Diagnosis>> diagnose_when_settled(const DiagnoseStep& step);
+
+ private:
+  awaitable<Result<void>> install(nlohmann::json object);
+  awaitable<Result<void>> start_trial_job(const nlohmann::json& cron_job);
+  void remember(const ApplyStep& step, std::size_t index, const Result<void>& outcome);
+  void locate(FaultyField& field) const;
+
+  struct Place {
+    std::size_t patient = 0;
+    const Manifest* origin = nullptr;
+  };
+  const StepContext& context_;
+  client::ApiClient& client_;
+  Applier applier_;
+  std::vector<Patient> patients_;
+  std::map<std::tuple<std::string, std::string, std::string>, Place> places_;  // by kind, namespace and name
+};
+
+}  // namespace kubeloop::simulator

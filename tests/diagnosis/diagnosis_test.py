@@ -1,0 +1,203 @@
+"""Runs manifests as a user does, and breaks healthy ones to see whether the diagnosis finds the line.
+
+KUBELOOP names the program.
+"""
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from applications import APPLICATIONS, BREAKS, application, as_yaml, break_field, manifest
+
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+sys.path += [str(TESTS / "released"), str(TESTS / "tools")]
+import suite  # noqa: E402
+from home import Home, wait_until  # noqa: E402
+
+
+def pod_spec(*command, image="busybox:1.36", **fields):
+    return {"containers": [{"name": "main", "image": image, "command": list(command)}], **fields}
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).parent)
+        self.home = Home(self.root)
+
+    def write(self, name, objects):
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / name).write_text(as_yaml(objects)[0])
+
+    def told(self, *words, code=0):
+        return " ".join(self.home.kubeloop(*words, code=code).split())
+
+    def causes(self, objects, *options, code=4):
+        out = self.home.run("kubeloop", "run", "-", "-o", "json", *options, stdin=as_yaml(objects)[0], code=code)
+        self.assertNotIn("hunter2-canary", out)
+        found = json.loads(out)["scenarios"][0]["steps"][-1]["diagnosis"]
+        return [cause for one in found for cause in one["causes"]]
+
+    def cause_of(self, one, code=4):
+        return self.causes({"only": one}, code=code)[0]["cause"]
+
+
+class BrokenFields(Case):
+    def test_a_healthy_application_gets_no_complaint(self):
+        for name in APPLICATIONS:
+            with self.subTest(name):
+                self.assertEqual(self.causes(application(name), code=0), [])
+
+    def test_the_first_field_of_each_cause_is_the_broken_one(self):
+        for name in APPLICATIONS:
+            for path, value in BREAKS:
+                with self.subTest(name=name, path=path, value=value):
+                    objects = application(name)
+                    broken = break_field(name, objects, path, value)
+                    lines = as_yaml(objects)[1]
+                    blamed = {lines[one["fields"][0]["line"] - 1] for one in self.causes(objects) if one["fields"]}
+                    self.assertEqual(blamed, {broken})
+
+
+class Manifests(Case):
+    def test_a_stalled_rollout_is_told_diagnosed_and_saved(self):
+        objects = application("site")
+        for kind, one in objects.items():
+            self.write(f"v1/{kind}/object.yaml", {kind: one})
+        break_field("site", objects, "MAIN/image", "ngnix:1.27")
+        self.write("v2.yaml", objects)
+        (self.root / "saved").mkdir()
+        words = ["run", "v1", "--then", "v2.yaml", "-n", "shop", "--nodes", "2"]
+        story = self.told(*words, "--save", "saved/mine.yaml", "--report=text", "--report=junit=out.xml", code=4)
+        for part in ["2 nodes register", "waits with the Deployment shop/site, because the new ReplicaSet",
+                     "2 pods are available and maxUnavailable 0 requires 2", "In the end, the Deployment shop/site",
+                     "Diagnosis so far: everything is ready", "did you mean nginx?", "field: v2.yaml:"]:
+            self.assertIn(part, story)
+            self.assertIn(part.removeprefix("field: "), self.told("run", "saved/mine.yaml", code=4))
+        self.assertIn("did you mean nginx?", (self.root / "out.xml").read_text())
+        self.told(*words, "--save", "v2.yaml", code=1)
+        self.assertIn("guessed:", self.told(*words, "--image", "ngnix:1.27"))
+        self.assertIn("Diagnosis so far: not ready", self.told("run", "v2.yaml", "--then", "v1"))
+
+    def test_a_job_is_judged_although_it_would_be_gone_or_not_yet_due(self):
+        for policy in ["Never", "OnFailure"]:
+            spec = pod_spec("sh", "-c", "echo no such table; exit 2", restartPolicy=policy)
+            job = {"ttlSecondsAfterFinished": 0, "backoffLimit": 2, "template": {"spec": spec}}
+            self.assertIn("no such table", self.cause_of(manifest("batch/v1", "Job", "once", spec=job)))
+            yearly = manifest("batch/v1", "CronJob", "yearly",
+                              spec={"schedule": "0 0 1 6 *", "jobTemplate": {"spec": job}})
+            self.assertIn("no such table", self.cause_of(yearly))
+        spec["containers"][0]["command"] = ["true"]
+        yearly["spec"]["schedule"] = "* * * * *"
+        self.assertEqual(self.causes({"CronJob": yearly}, code=0), [])
+
+    def test_pods_that_the_kubelet_refuses_or_evicts_again_and_again(self):
+        objects = application("site")
+        break_field("site", objects, "SPEC/securityContext/sysctls", [{"name": "net.core.somaxconn", "value": "9"}])
+        self.assertIn("SysctlForbidden", self.causes(objects)[0]["cause"])
+        filler = pod_spec("sh", "-c", "dd if=/dev/zero of=/d/a bs=1M count=2; sleep 9999",
+                          volumes=[{"name": "d", "emptyDir": {"sizeLimit": "1Mi"}}])
+        filler["containers"][0]["volumeMounts"] = [{"name": "d", "mountPath": "/d"}]
+        break_field("site", objects, "SPEC", filler)
+        self.assertIn("Evicted", self.cause_of(objects["Deployment"]))
+
+    def test_each_container_answers_for_its_own_probe(self):
+        containers = [{"name": "a", "image": "redis:7", "readinessProbe": {"tcpSocket": {"port": 1}}},
+                      {"name": "b", "image": "nginx", "readinessProbe": {"httpGet": {"port": 80, "path": "/no"}}}]
+        self.assertIn("refused", self.cause_of(manifest("v1", "Pod", "two", spec={"containers": containers})))
+
+    def test_a_misspelled_group_is_no_custom_resource(self):
+        found = self.causes({"Role": manifest("rbac.authorization.io/v1", "Role", "reader")})
+        self.assertEqual(found[0]["fields"][0]["field"], "apiVersion")
+
+    def test_a_late_crash_is_no_pass(self):
+        late = manifest("v1", "Pod", "late", spec=pod_spec("sh", "-c", "sleep 100; exit 1"))
+        self.assertIn("exits with code 1", self.cause_of(late))
+
+    def test_the_log_of_a_pod_with_a_secret_stays_hidden(self):
+        objects = application("site")
+        break_field("site", objects, "MAIN/command", ["sh", "-c", "echo error $TOKEN; exit 1"])
+        self.assertIn("reads a Secret", self.causes(objects)[0]["cause"])
+
+    def test_a_custom_resource_without_its_crd_is_named_as_unchecked(self):
+        self.assertIn("no CRD", self.cause_of(manifest("monitoring.coreos.com/v1", "ServiceMonitor", "a"), code=0))
+
+    def test_wrong_input_is_refused(self):
+        self.write("app/site.yaml", application("site"))
+        self.told("run", "app", "pod-creation", code=2)
+        self.told("run", "pod-creation", "--nodes", "2", code=2)
+        self.told("run", "app", "--then", "missing.yaml", code=1)
+        (self.root / "app/kustomization.yaml").write_text("resources: [site.yaml]")
+        self.told("run", "app", code=1)
+
+
+class Stories(Case):
+    def story_of(self, objects):
+        steps = [{"apply": {"inline": objects}}, {"sleep": "4m"}]
+        self.home.write("s.yaml", manifest("kubeloop.dev/v1", "Scenario", "s", spec={"restless": True, "steps": steps}))
+        return self.told("run", "s.yaml", "--time=virtual", "--report=text", "--report=html=page.html")
+
+    def test_no_secret_and_no_token_is_quoted(self):
+        expands = pod_spec("$(P)", image="nginx")
+        expands["containers"][0]["envFrom"] = [{"secretRef": {"name": "s"}}]
+        prints = pod_spec("sh", "-c", "cat /var/run/secrets/kubernetes.io/serviceaccount/token; exit 1")
+        story = self.story_of([manifest("v1", "Secret", "s", stringData={"P": "hunter2"}),
+                               manifest("v1", "Pod", "a", spec=expands), manifest("v1", "Pod", "b", spec=prints)])
+        self.assertIn("its log says: (hidden token)", story)
+        self.assertIn("its command cannot be started", story)
+        self.assertNotRegex(story + (self.root / "page.html").read_text(), "hunter2|eyJhbGci")
+
+    def test_different_failures_are_not_folded_and_exit_code_0_is_none(self):
+        story = self.story_of([manifest("v1", "Pod", f"app-{code}", spec=pod_spec("sh", "-c", f"exit {code}"))
+                               for code in range(7)])
+        for code in range(1, 7):
+            self.assertIn(f"exits with code {code}", story)
+        self.assertNotIn("attempt has failed", story)
+
+    def test_a_forbidden_run_is_told(self):
+        job = {"spec": {"template": {"spec": pod_spec("sleep", "999", restartPolicy="Never")}}}
+        self.assertIn("skips a run of c", self.story_of([manifest("batch/v1", "CronJob", "c", spec={
+            "schedule": "* * * * *", "concurrencyPolicy": "Forbid", "jobTemplate": job})]))
+
+
+class RealTime(Case):
+    def test_explain_follows_each_kind_to_the_crash(self):
+        self.addCleanup(self.home.remove_clusters)
+        self.home.create_cluster("kubeloop")
+        objects = application("orders")
+        break_field("orders", objects, "MAIN/env/1/name", "POSTGRES_PASWORD")
+        self.write("db.yaml", objects)
+        self.home.write("apply.yaml", manifest("kubeloop.dev/v1", "Scenario", "a", spec={
+            "steps": [{"apply": {"file": ["db.yaml"]}}]}))
+        self.told("run", "apply.yaml", "--on", "kubeloop")
+        wait_until("it has crashed", lambda: "exits with code 1" in self.told("explain", "sts/orders"))
+        self.assertIn("it waits, because orders-0 must become Ready", self.told("explain", "sts/orders"))
+        for name in ["statefulset/orders", "svc/orders", "orders-0"]:
+            self.assertRegex(self.told("explain", name), r"^NOT READY .*password .*env\[1\].name of StatefulSet orders")
+        self.assertFalse(self.home.kubeloop_json("explain", "pod/orders-0")["diagnosis"]["ready"])
+        self.assertIn("is Bound", self.told("explain", "pvc/orders"))
+        self.assertIn("is Ready", self.told("explain", "node/node-1"))
+        self.told("explain", "deploy/orders", code=1)
+
+    def test_the_story_and_the_web_ui_come_while_the_run_goes_on(self):
+        steps = [{"apply": manifest("v1", "Pod", "web", spec=pod_spec("sleep", "9999"))}, {"sleep": "100s"}]
+        self.home.write("slow.yaml", manifest("kubeloop.dev/v1", "Scenario", "slow", spec={"steps": steps}))
+        with subprocess.Popen(["kubeloop", "run", "slow.yaml", "--time=real", "--ui", "--no-browser"], cwd=self.root,
+                              env=self.home.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              text=True) as run:
+            wanted = {"Watch the run at http", "reports web as Running and Ready", "--time virtual"}
+            while wanted and "In the end" not in (line := run.stdout.readline() or "In the end"):
+                wanted = {part for part in wanted if part not in line}
+            run.terminate()
+            rest = run.stdout.read()
+        self.assertEqual(wanted, set())
+        self.assertIn("interrupted", rest)
+        self.assertIn("In the end, the pod web is Running and Ready.", rest)
+        self.assertNotIn("binds web", rest)
+
+
+if __name__ == "__main__":
+    suite.main()

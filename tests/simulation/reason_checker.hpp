@@ -1,0 +1,35 @@
+// Judges the reasons in the flow log of a run. It computes each value anew from the objects as the author of the reason
+// saw them, and shares no code with the components.
+#pragma once
+#include <map>
+
+#include "clusters/flow/flow_text.hpp"
+#include "clusters/observe/observer.hpp"
+
+namespace kubeloop::simulator {
+
+struct StatedReason {
+  nlohmann::json reason;
+  std::string object;      // "pods/default/web"
+  std::uint64_t revision;  // of the write, or the latest one before a kubelet's note
+  std::string container{};
+};
+
+class ReasonChecker final : public Observer {
+ public:
+  void committed(const apiserver::Change& change, Instant at) override;
+
+  // The reasons in a flow log. What needs one and has none is added to `problems`.
+  std::vector<StatedReason> collect(const std::vector<FlowEvent>& events, std::vector<std::string>& problems) const;
+  // "" if the reason is right.
+  [[nodiscard]] std::string check(const StatedReason& stated) const;
+
+  // Null if the object did not exist at that revision.
+  [[nodiscard]] const nlohmann::json& state(const std::string& key, std::uint64_t revision) const;
+  [[nodiscard]] const auto& history() const { return history_; }
+
+ private:
+  std::map<std::string, std::map<std::uint64_t, nlohmann::json>> history_;
+};
+
+}  // namespace kubeloop::simulator
