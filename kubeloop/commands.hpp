@@ -142,15 +142,24 @@ struct ImportCommand {
 };
 int run_import(const ImportCommand& command);
 
+struct GenerateCommand {
+  std::string folder = "generated";
+  std::uint64_t seed = 1;
+  int nodes = 24, pods = 0;
+};
+int run_sched_generate(const GenerateCommand& command);
+
 struct SchedCommand {
+  GenerateCommand generate;
   RunCommand selection;  // its files, selector, settings and seed
   std::vector<std::string> schedulers, scheduler_names;
   Duration scheduler_timeout = std::chrono::seconds(30);
+  int own_queue = 20;
   // record
   std::string file = "-", config, against;
   // diff
   std::vector<std::string> configs, builds, reports, limits;
-  std::string format = "text";
+  std::string format = "text", shrunk;
   bool lists_all = false, is_lockstep = false;
 };
 // Both return 4 when a scenario fails or tests nothing; diff also when the two sides differ.
@@ -158,11 +167,15 @@ int run_sched_record(const SchedCommand& command);
 int run_sched_diff(SchedCommand command);
 
 struct WhatIfCommand {
+  std::string removal, namespace_;
+  bool tries_each_node = false, tries_each_zone = false, shows_page = false;
+  int plays = 0;
+  PageOptions page;
   std::vector<std::string> dumps, removed_nodes, removed_zones, additions, manifests;
   bool wants_fewest_nodes = false, lists_all = false;
   std::string config, output = "text";
 };
-// Returns 4 when a pod would be left without a node, or a budget blocks the change.
+// Returns 4 when a workload does not survive the change, or a drain does not finish.
 int run_what_if(const WhatIfCommand& command);
 
 struct LintCommand {

@@ -47,6 +47,7 @@ Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watc
   }
   history.move_into(dump);
   dump.header.format = simulator::kStateFormat;
+  dump.header.is_one_by_one = true;
   begin_dump_phase(dump, terminal, "Checking", 1, "objects");
   if (auto settled = simulator::settle_dump(dump); !settled) return settled;
   // An imported state names its gaps already.

@@ -11,6 +11,7 @@
 #include "clusters/launcher/cluster_directory.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/run.hpp"
+#include "scenario-runner/scheduling/cases/cases.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -41,20 +42,6 @@ std::string counts_text(const std::map<std::string, std::size_t>& counts) {
   std::string text;
   for (const auto& [what, count] : counts) text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count, what);
   return text;
-}
-
-Result<void> write_imported(const std::filesystem::path& folder, const std::string& state) {
-  std::error_code error;
-  std::filesystem::create_directories(folder, error);
-  if (error) return failure(500, "InternalError", folder.string() + ": " + error.message());
-  const nlohmann::json name = std::filesystem::canonical(folder, error).filename().string() + "-replay";
-  const std::map<std::string, std::string> files = {{"cluster.yaml", kImportedCluster},
-                                                    {"replay.yaml", fmt::format(kReplayScenario, name.dump())}};
-  for (const auto& [file, text] : files) {
-    if (std::filesystem::exists(folder / file, error)) continue;  // the user may have edited it
-    if (auto written = write_file(folder / file, text, 0644); !written) return written;
-  }
-  return write_file(folder / "state.json", state, 0644);
 }
 
 // They may have plugins that only another scheduler knows.
@@ -127,6 +114,42 @@ int run_import(const ImportCommand& command) {
   if (!written) return terminal.fail(written.error());
   terminal.done();
   print_import(command, kinds, summary, terminal);
+  return 0;
+}
+
+Result<void> write_imported(const std::filesystem::path& folder, const std::string& state) {
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  if (error) return failure(500, "InternalError", folder.string() + ": " + error.message());
+  const nlohmann::json name = std::filesystem::canonical(folder, error).filename().string() + "-replay";
+  const std::map<std::string, std::string> files = {{"cluster.yaml", kImportedCluster},
+                                                    {"replay.yaml", fmt::format(kReplayScenario, name.dump())}};
+  for (const auto& [file, text] : files) {
+    if (std::filesystem::exists(folder / file, error)) continue;  // the user may have edited it
+    if (auto written = write_file(folder / file, text, 0644); !written) return written;
+  }
+  return write_file(folder / "state.json", state, 0644);
+}
+
+Result<void> check_has_no_state(const std::filesystem::path& folder) {
+  if (std::error_code ignored; !std::filesystem::exists(folder / "state.json", ignored)) return {};
+  return failure(409, "AlreadyExists",
+                 (folder / "state.json").string() + " exists already; remove it, or name another directory");
+}
+
+int run_sched_generate(const GenerateCommand& command) {
+  constexpr int kPodsPerNode = 10;
+  Terminal terminal;
+  const int pods = command.pods > 0 ? command.pods : command.nodes * kPodsPerNode;
+  Dump dump{.header = {.format = kStateFormat, .is_one_by_one = true}};
+  auto done = check_has_no_state(command.folder);
+  if (done) done = parse_dump(nlohmann::json(generate_cluster(command.seed, command.nodes, pods)).dump(), "", dump);
+  if (done) done = settle_dump(dump);
+  if (done) done = write_imported(command.folder, state_text(dump));
+  if (!done) return terminal.fail(done.error());
+  terminal.line(fmt::format("generated: {} nodes and {} pods, with seed {}", command.nodes, pods, command.seed));
+  fmt::print("kubeloop sched record {} -o golden.json\n",
+             shell_word(std::filesystem::path(command.folder) / "replay.yaml"));
   return 0;
 }
 

@@ -53,6 +53,7 @@ int main(int argc, char** argv) {
   if (line.has_command("lint")) return run_lint(commands.lint);
   if (line.has_command("import")) return run_import(commands.import);
   if (line.has_command("sched record")) return run_sched_record(commands.sched);
+  if (line.has_command("sched generate")) return run_sched_generate(commands.sched.generate);
   if (line.has_command("sched diff")) return run_sched_diff(commands.sched);
   if (line.has_command("whatif")) return run_what_if(commands.what_if);
   if (line.has_command("completion")) return run_completion(commands.completion);

@@ -4,7 +4,10 @@
 #include <fmt/ranges.h>
 
 #include "kubeloop/built_in_files.hpp"
+#include "kubeloop/dump_reading.hpp"
 #include "kubeloop/sched_sides.hpp"
+#include "scenario-runner/scheduling/cases/cases.hpp"
+#include "scenario-runner/scheduling/replay/direct_replay.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -69,7 +72,8 @@ class Comparison {
     if (done) done = obtain(side_b, a_, b_);
     // Only now is it known which other nodes A should rate. A program might decide otherwise a second time.
     const bool can_repeat = side_a.recording.empty() && side_a.program.line.empty();
-    if (done && can_repeat && has_estimates(compare_recordings(a_, b_))) done = obtain(side_a, b_, a_);
+    const bool must_adapt = std::ranges::count(b_, DecidedBy::kEarlierRelease, &RecordedRun::decided_by) > 0;
+    if (done && can_repeat && (must_adapt || has_estimates(compare_recordings(a_, b_)))) done = obtain(side_a, b_, a_);
     if (!done) return failure(done.error());
     auto differences = compare_recordings(a_, b_);
     std::vector<OutcomeLimit> limits;
@@ -117,6 +121,43 @@ class Comparison {
   SchedRecording a_, b_;
 };
 
+bool can_shrink(const std::array<Side, 2>& sides, const std::vector<SelectedRun>& runs) {
+  const auto runs_here = [](const Side& side) { return side.recording.empty() && side.build.empty(); };
+  if (!std::ranges::all_of(sides, runs_here) || runs.size() != 1) return false;
+  const Scenario& scenario = runs.front().scenario;
+  const ComponentSetup own = scheduler_setup(scenario.components);
+  return is_direct_replay(scenario) && scenario.state.reschedules_all && own.config.empty() && own.program.line.empty();
+}
+
+Result<void> shrink(const SchedCommand& command, std::array<Side, 2> sides, SelectedRun run, const RunDifference& found,
+                    Terminal& terminal) {
+  Dump dump;
+  if (auto read = read_dump(run.scenario.state.path, dump); !read) return read;
+  dump.header.gaps.clear();
+  const auto served = served_names(setup_of_side(sides[0], run.scenario).value()).value();
+  for (auto& object : dump.objects) {  // or a pod would go with the node that it had
+    const bool is_free =
+        dump_kind(object) == "Pod" && annotation_of(object, kPinnedAnnotation).empty() && object.contains("spec");
+    if (is_free && served.contains(object["spec"].value("schedulerName", "default-scheduler")))
+      object["spec"].erase("nodeName");
+  }
+  if (!found.changed.empty()) sides[0].own_queue = sides[1].own_queue = 0;
+  const auto is_minimal = shrink_dump(dump, [&](const Dump& trial) -> Result<bool> {
+    run.scenario.state.text = std::make_shared<const std::string>(state_text(trial));
+    run.scenario.name = fmt::format("shrinking: {} objects", trial.objects.size());
+    Comparison comparison(command, sides, {run}, terminal);
+    const auto runs = comparison.run();
+    if (!runs) return failure(runs.error());
+    return runs->front().differs() && runs->front().problem.empty();
+  });
+  if (!is_minimal) return failure(is_minimal.error());
+  terminal.line(fmt::format("shrunk to {} nodes and {} pods{}: {}/replay.yaml",
+                            std::ranges::count(dump.objects, "Node", dump_kind),
+                            std::ranges::count(dump.objects, "Pod", dump_kind),
+                            *is_minimal ? "" : ", and --shrink may get further on that", command.shrunk));
+  return write_imported(command.shrunk, state_text(dump));
+}
+
 std::string report_text(const std::string& report, const SchedCommand& command, const std::array<Side, 2>& sides,
                         const std::vector<RunDifference>& differences) {
   const std::string a = sides[0].name(), b = sides[1].name() + (command.is_lockstep ? ", in lockstep" : "");
@@ -139,6 +180,7 @@ bool print_recorded(const RecordedRun& run, const SchedRecording& all, Terminal&
   for (const auto& line : run.untested) {
     if (run.is_imported || is_empty) terminal.line("  not tested: " + line);
   }
+  if (!run.queue_difference.untested.empty()) terminal.line("  not tested: " + run.queue_difference.untested);
   if (!run.failure.empty() || is_empty) {
     terminal.error(run.scenario + " fails: " + (run.failure.empty() ? kNothingTested : run.failure));
   }
@@ -180,13 +222,24 @@ int run_sched_diff(SchedCommand command) {
   command.selection.files = std::move(*paths);
   auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
-  Comparison comparison(command, *sides, std::move(*runs), terminal);
+  if (!command.shrunk.empty()) {
+    if (!can_shrink(*sides, *runs))
+      return refuse_usage(terminal,
+                          "--shrink needs one replay.yaml as `import` writes it, and both sides must decide anew: give "
+                          "them by --config or --scheduler");
+    if (auto free = check_has_no_state(command.shrunk); !free) return terminal.fail(free.error());
+  }
+  Comparison comparison(command, *sides, *runs, terminal);
   const auto differences = comparison.run();
   if (!differences) return terminal.fail(differences.error());
   command.reports.push_back(command.format + "=-");
   for (const auto& report : command.reports) {
     const auto written =
         write_output(report.substr(report.find('=') + 1), report_text(report, command, *sides, *differences));
+    if (!written) return terminal.fail(written.error());
+  }
+  if (!command.shrunk.empty() && differences->front().differs() && differences->front().problem.empty()) {
+    const auto written = shrink(command, *sides, runs->front(), differences->front(), terminal);
     if (!written) return terminal.fail(written.error());
   }
   return std::ranges::any_of(*differences, &RunDifference::differs) ? static_cast<int>(Verdict::kAssertion) : 0;

@@ -59,7 +59,7 @@ awaitable<int> run_to_end(const Env* env, simulator::ProgramCall call, Result<si
 
 Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const Side& side,
                                           const Counterpart& counterpart, const simulator::Spectator& spectator) {
-  simulator::RecordOptions options{.spectator = &spectator};
+  simulator::RecordOptions options{.spectator = &spectator, .own_queue = side.own_queue};
   if (counterpart.other != nullptr) options.other = simulator::find_run(*counterpart.other, scenario.name);
   if (counterpart.leader != nullptr) options.leader = simulator::find_run(*counterpart.leader, scenario.name);
   if (counterpart.follower != nullptr) {
@@ -86,7 +86,7 @@ std::string Side::name() const {
 }
 
 Side side_with(const SchedCommand& command, const std::string& line, const std::string& config) {
-  Side side{.config = config, .is_ours = line == kOurScheduler};
+  Side side{.config = config, .own_queue = command.own_queue, .is_ours = line == kOurScheduler};
   if (side.is_ours) return side;
   side.program.line = line;
   side.program.names.insert(command.scheduler_names.begin(), command.scheduler_names.end());

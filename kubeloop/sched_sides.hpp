@@ -15,6 +15,7 @@ struct Side {
   std::string recording;  // a file; "" = the scenarios are run
   std::string config, build;
   simulator::SchedulerCommand program;
+  int own_queue = 0;     // see RecordOptions
   bool is_ours = false;  // even if a scenario names a program
 
   std::string name() const;

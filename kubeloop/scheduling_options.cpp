@@ -3,6 +3,7 @@
 #include <array>
 
 #include "kubeloop/options.hpp"
+#include "kubeloop/ui.hpp"
 #include "scenario-runner/scheduling/regression/outcome.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
@@ -54,6 +55,11 @@ void add_program_options(CommandLine& command, SchedCommand& sched, const std::s
       .repeatable();
   command.add("--scheduler-timeout", sched.scheduler_timeout,
               "how long the program may take to start or to answer (30s)");
+  command
+      .add("--own-queue", sched.own_queue,
+           "for so many moments of a replay, the program also runs its own queue; 0 = never")
+      .in_range(0, 100'000)
+      .shows_default();
 }
 
 void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
@@ -79,6 +85,8 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
   diff.add("--report", sched.reports, "also write text=FILE, json=FILE, junit=FILE or html=FILE")
       .checked(check_diff_report, "FORMAT=FILE")
       .repeatable();
+  diff.add("--shrink", sched.shrunk, "reduce a replay to a few nodes and pods that still differ, and write it there")
+      .named("DIR");
   diff.add("--all", sched.lists_all, "list all pods that changed, not only the first of each scenario");
 }
 
@@ -95,25 +103,50 @@ void define_sched(CommandLine& line, SchedCommand& sched) {
       .named("FILE");
   add_program_options(record, sched, "let this program decide: \"./my-scheduler --config c.yaml\"");
   define_sched_diff(command, sched);
+  auto generate =
+      command.add_command("generate", "write a random cluster that gives every plugin work, as if imported");
+  generate.set_examples("kubeloop sched generate --seed 7 --out random");
+  generate.add("-o,--out", sched.generate.folder, "directory for state.json, cluster.yaml and replay.yaml")
+      .named("DIR")
+      .shows_default();
+  generate.add("--seed", sched.generate.seed, "the same seed gives the same cluster").shows_default();
+  generate.add("--nodes", sched.generate.nodes, "how many nodes").in_range(1, 5000).shows_default();
+  generate.add("--pods", sched.generate.pods, "how many pods (default: 10 for each node)").in_range(1, 150'000);
 }
 
 void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
-  auto command =
-      line.add_command("whatif", "say where pods would go if a cluster changed (exit code 4 if not all can)");
+  auto command = line.add_command(
+      "whatif", "play a change on a copy of a cluster (exit code 4 if a workload does not survive it)");
   command.set_examples(
       "kubeloop whatif dump.yaml --remove-zone east\nkubeloop whatif prod --apply web.yaml --add-nodes 2");
   command.add("DUMP", what_if.dumps, "what `kubeloop import` reads, or the folder that it has written")
       .required()
       .named("DUMP...");
-  command.add("--remove-node", what_if.removed_nodes, "this node is gone").named("NAME").repeatable();
-  command.add("--remove-zone", what_if.removed_zones, "all nodes of this zone are gone").named("NAME").repeatable();
+  command.add("--remove-node", what_if.removed_nodes, "drain and delete this node").named("NAME").repeatable();
+  command.add("--remove-zone", what_if.removed_zones, "all nodes of this zone fail").named("NAME").repeatable();
+  command
+      .add("--removal", what_if.removal, "how all those nodes go: they fail, are drained and deleted, or only deleted")
+      .one_of({"outage", "drain", "delete"});
   command
       .add("--add-nodes", what_if.additions,
            "more nodes of the most common sort: 3; like one node: 3:NODE; or 3:zone=east,cpu=8,memory=32Gi")
       .checked([](const std::string& text) { return problem_in(simulator::parse_node_addition(text)); }, "COUNT")
       .repeatable();
-  command.add("--apply", what_if.manifests, "these manifests are applied").named("FILE").repeatable();
-  command.add("--fewest-nodes", what_if.wants_fewest_nodes, "then remove every node whose pods find room elsewhere");
+  command.add("--apply", what_if.manifests, "apply a file, a directory or - as kubectl does, and roll it out")
+      .named("FILE")
+      .repeatable();
+  command.add("-n,--namespace", what_if.namespace_, "the namespace of those manifests").named("NAME");
+  const auto fewest =
+      command.add("--fewest-nodes", what_if.wants_fewest_nodes, "then drain every node that is not needed");
+  const auto page = command.add("--ui", what_if.shows_page, "show the play in a browser");
+  add_page_options(command, what_if.page);
+  command.add("--each-node", what_if.tries_each_node, "then let each node fail, one at a time")
+      .excludes(fewest)
+      .excludes(page);
+  command.add("--each-zone", what_if.tries_each_zone, "the same for each zone").excludes(fewest).excludes(page);
+  command
+      .add("--plays", what_if.plays, "how often to play it, with other ties and timing (default: 16, fewer if large)")
+      .in_range(1, 1000);
   command.add("--config", what_if.config, "a KubeSchedulerConfiguration").named("FILE");
   add_output_option(command, what_if.output);
   command.add("--all", what_if.lists_all, "list all pods, not only the first");

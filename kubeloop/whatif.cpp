@@ -7,6 +7,7 @@
 #include "kubeloop/commands.hpp"
 #include "kubeloop/dump_reading.hpp"
 #include "kubeloop/long_work.hpp"
+#include "kubeloop/ui.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 
@@ -16,12 +17,11 @@ namespace {
 constexpr std::size_t kListedFates = 30;  // of each sort, without --all
 
 Result<void> read_manifests(const std::string& path, std::vector<nlohmann::json>& manifests) {
-  const auto text = read_user_file(path);
-  auto documents = text ? simulator::parse_manifests(*text, path) : failure(text.error());
+  const auto documents = simulator::read_manifests(path, Pipes::kRemember);
   if (!documents) return failure(documents.error());
   if (documents->empty()) return failure(400, "BadRequest", path + ": the file has no manifests");
-  for (auto& document : *documents) {
-    nlohmann::json& manifest = document.value;
+  for (const auto& one : *documents) {
+    nlohmann::json manifest = one->document.value;
     if (!manifest.is_object() || !manifest["kind"].is_string() || !manifest["apiVersion"].is_string() ||
         !manifest["metadata"].is_object()) {
       return failure(400, "BadRequest", path + ": expected manifests with apiVersion, kind and metadata");
@@ -36,6 +36,14 @@ Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
   question.removed_nodes.insert(command.removed_nodes.begin(), command.removed_nodes.end());
   question.removed_zones.insert(command.removed_zones.begin(), command.removed_zones.end());
   question.wants_fewest_nodes = command.wants_fewest_nodes;
+  question.tries_each_node = command.tries_each_node;
+  question.tries_each_zone = command.tries_each_zone;
+  question.wants_page = command.shows_page;
+  question.namespace_ = command.namespace_;
+  question.plays = command.plays;
+  for (std::size_t i = 0; i < simulator::kRemovalNames.size(); ++i) {
+    if (command.removal == simulator::kRemovalNames.at(i)) question.removal = static_cast<simulator::Removal>(i);
+  }
   for (const auto& text : command.additions) question.additions.push_back(simulator::parse_node_addition(text).value());
   for (const auto& path : command.manifests) {
     if (auto read = read_manifests(path, question.manifests); !read) return failure(read.error());
@@ -51,8 +59,11 @@ Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
 int run_what_if(const WhatIfCommand& command) {
   Terminal terminal;
   if (command.removed_nodes.empty() && command.removed_zones.empty() && command.additions.empty() &&
-      command.manifests.empty() && !command.wants_fewest_nodes) {
-    terminal.error("whatif needs a change: --remove-node, --remove-zone, --add-nodes, --apply or --fewest-nodes");
+      command.manifests.empty() && !command.wants_fewest_nodes && !command.tries_each_node &&
+      !command.tries_each_zone) {
+    terminal.error(
+        "whatif needs a change: --remove-node, --remove-zone, --add-nodes, --apply, --fewest-nodes, --each-node or "
+        "--each-zone");
     return static_cast<int>(simulator::Verdict::kUsage);
   }
   const auto question = read_question(command);
@@ -64,8 +75,7 @@ int run_what_if(const WhatIfCommand& command) {
   const Interruption interruption;
   simulator::Dump dump;
   if (auto read = read_dumps(paths, false, dump, terminal); !read) return terminal.fail(read.error());
-  const auto answer =
-      simulator::answer_what_if(std::move(dump), *question, progress_spectator(terminal, "Scheduling", 1));
+  const auto answer = simulator::answer_what_if(std::move(dump), *question, progress_spectator(terminal, "Playing", 1));
   terminal.done();
   if (Interruption::is_requested()) return terminal.fail({500, kInterruptedReason, "interrupted"});
   if (!answer) return terminal.fail(answer.error());
@@ -74,6 +84,7 @@ int run_what_if(const WhatIfCommand& command) {
   } else {
     print_text(simulator::what_if_text(*answer, command.lists_all ? SIZE_MAX : kListedFates));
   }
+  if (const int code = command.shows_page ? serve_recording(answer->page, command.page) : 0; code != 0) return code;
   return answer->is_fine() ? 0 : static_cast<int>(simulator::Verdict::kAssertion);
 }
 

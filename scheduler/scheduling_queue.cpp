@@ -50,6 +50,12 @@ SchedulingQueue::SchedulingQueue(std::span<const Profile> profiles, QueueOptions
       error_backoff_(BackoffOrder{this}) {}
 
 bool SchedulingQueue::is_before(const QueuedPod& a, const QueuedPod& b) const {
+  if (options_.is_one_by_one) {
+    const auto arrival = [](const QueuedPod& one) {
+      return one.attempts > 0 ? std::string_view() : std::string_view(one.pod->pod->metadata.creationTimestamp);
+    };
+    if (const auto order = arrival(a) <=> arrival(b); order != 0) return order < 0;
+  }
   for (const auto& sort : profiles_.front().queue_sort) {
     if (sort.point->less(a, b)) return true;
     if (sort.point->less(b, a)) return false;
@@ -140,9 +146,10 @@ SchedulingQueue::PodPtr SchedulingQueue::extract(const std::string& uid) {
 
 // Precondition: the pod is in none of the sets.
 void SchedulingQueue::requeue(const PodPtr& pod, Strategy strategy, Instant now) {
+  const bool is_next = options_.is_one_by_one && pod->has_rejectors() && !nominator_.node_of(pod->pod->uid()).empty();
   if (strategy == Strategy::kSkip || !pass_pre_enqueue(*pod)) {
     insert(pod, SubQueue::kUnschedulable);
-  } else if (strategy == Strategy::kAfterBackoff && is_backing_off(*pod, now)) {
+  } else if (strategy == Strategy::kAfterBackoff && !is_next && is_backing_off(*pod, now)) {
     insert(pod, pod->has_rejectors() ? SubQueue::kBackoff : SubQueue::kErrorBackoff);
   } else {
     insert(pod, SubQueue::kActive);

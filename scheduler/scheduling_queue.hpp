@@ -43,6 +43,8 @@ struct QueueOptions {
   Duration max_unschedulable = std::chrono::minutes(5);
   Duration unschedulable_flush_period = std::chrono::seconds(30);
   bool orders_by_creation = false;  // pods that the profiles rank alike; otherwise by their arrival in the queue
+  // As if each pod arrived at its creation, after the earlier ones were decided: priority lets none overtake.
+  bool is_one_by_one = false;
 };
 
 class SchedulingQueue {

@@ -164,7 +164,7 @@ add_test(NAME etcd/cluster COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e
 set_tests_properties(etcd/cluster PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 add_dependencies(test_etcd apiserver scheduler controller-manager kubelet-sim kubeloop)
 
-foreach(suite import diff program whatif devices)
+foreach(suite import diff program whatif verdicts mutants devices)
   add_test(NAME scheduling/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/scheduling/${suite}_test.py)
   set_tests_properties(scheduling/${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 endforeach()

@@ -30,6 +30,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     }
     chosen.steering = options.steering;
     chosen.queue.orders_by_creation = options.orders_by_creation;
+    chosen.queue.is_one_by_one = options.is_one_by_one;
     chosen.connect_extender = connect_real_extender;
     if (chosen.election) chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_scheduler_flags(options.flags_of(name), chosen.election);

@@ -34,7 +34,7 @@ struct VirtualClusterOptions {
   std::map<std::string, ComponentSetup> components;
   std::vector<apiserver::Change> objects;  // are in the store before the hub starts
   scheduler::Steering steering;
-  bool orders_by_creation = false;  // the scheduler's queue
+  bool orders_by_creation = false, is_one_by_one = false;  // the scheduler's queue
   // The latency between a component and the hub, in one direction.
   Duration latency = std::chrono::microseconds(100);
   // For tests: the scheduler is killed as soon as it has sent its first binding, and this binding reaches the hub only

@@ -34,10 +34,18 @@ inline constexpr const char* kWasOnAnnotation = "kubeloop.dev/was-on";
 inline constexpr const char* kArrivesAnnotation = "kubeloop.dev/arrives";
 inline constexpr const char* kLeavesAnnotation = "kubeloop.dev/leaves";
 
+// On a pod that had a node, but was not Ready.
+inline constexpr const char* kWasUnreadyAnnotation = "kubeloop.dev/was-unready";
+// On a workload: the digests of the pod templates that would start no rollout, and the imported fields of the manifest
+// that was last applied.
+inline constexpr const char* kDigestsAnnotation = "kubeloop.dev/template-digests";
+inline constexpr const char* kAppliedAnnotation = "kubeloop.dev/applied";
+
 // What state.json says besides its objects.
 struct StateHeader {
   int format = 0;  // 0: a dump as kubectl has written it
   bool is_redacted = false;
+  bool is_one_by_one = false;              // a replay decides about each pod before the next one arrives
   std::set<std::string> kept_annotations;  // besides those that are always kept
   std::vector<std::string> gaps;           // what the dump has lacked, as "not tested" says it
 
@@ -89,6 +97,20 @@ void add_missing(DumpIndex& index, const char* version, const char* kind, const 
 void settle_pod(nlohmann::json& pod, DumpIndex& index);
 // What decides about the pods but is not in the settled dump.
 std::vector<std::string> find_gaps(const Dump& dump);
+
+// For a pod or a template. Of volumes that do not matter for scheduling, only the name is imported.
+void drop_plain_volumes(nlohmann::json& pod);
+// state_maker.cpp. Replaces what was not imported but is required.
+void complete_spec(nlohmann::json& object);
+
+// applied_version.cpp.
+bool has_rollouts(std::string_view kind);
+// Six hex digits for the whole pod template, with its defaults.
+std::string template_digest(nlohmann::json workload);
+// Sets kDigestsAnnotation and kAppliedAnnotation. The workload must still have all its fields.
+struct KeptFields;
+void note_applied_version(nlohmann::json& workload, const KeptFields& kept);
+void forget_applied_version(nlohmann::json& object);
 
 // custom_objects.cpp.
 bool is_custom_object(const nlohmann::json& object);

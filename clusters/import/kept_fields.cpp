@@ -17,7 +17,8 @@ $object { apiVersion kind metadata {
     volume.kubernetes.io/selected-node storageclass.kubernetes.io/is-default-class
     storage.alpha.kubernetes.io/migrated-plugins api-approved.kubernetes.io
     volume.beta.kubernetes.io/storage-class resource.kubernetes.io/pod-claim-name scheduling.k8s.io/group-name
-    kubeloop.dev/stand-in-for kubeloop.dev/arrives kubeloop.dev/leaves } } }
+    kubeloop.dev/stand-in-for kubeloop.dev/arrives kubeloop.dev/leaves kubeloop.dev/was-unready
+    kubeloop.dev/template-digests kubeloop.dev/applied } } }
 $container { name image resources restartPolicy ports { containerPort hostPort hostIP protocol } }
 $claim { accessModes resources selector storageClassName volumeAttributesClassName volumeMode volumeName }
 $disk {
@@ -50,6 +51,7 @@ ReplicationController { $object spec { $workload } }
 DaemonSet { $object spec { $workload } }
 StatefulSet { $object spec {
   $workload serviceName podManagementPolicy ordinals volumeClaimTemplates { metadata { name } spec { $claim } } } }
+HorizontalPodAutoscaler { $object spec { scaleTargetRef minReplicas maxReplicas } }
 Service { $object spec { selector } }
 PriorityClass { $object value globalDefault preemptionPolicy }
 RuntimeClass { $object handler overhead scheduling }

@@ -186,7 +186,7 @@ class DumpReader {
     report_position(static_cast<std::size_t>(at_ - text_.data()));
     const std::string kind = kind_of_list.empty() ? text_in_block(lines, "kind") : kind_of_list;
     std::optional<json> object;
-    if (is_custom_object({{"apiVersion", text_in_block(lines, "apiVersion")}})) {
+    if (has_rollouts(kind) || is_custom_object({{"apiVersion", text_in_block(lines, "apiVersion")}})) {
       object = read_block(lines, KeptFields());
     } else if (const KeptFields* wanted = kept_.find(kind)) {
       object = read_block(lines, *wanted);
@@ -222,6 +222,7 @@ class DumpReader {
     if (is_custom_object(object)) return take_custom(std::move(object), kind);
     const KeptFields* wanted = kept_.find(kind);
     const api::KindInfo* info = wanted ? find_served_kind(kind) : nullptr;
+    if (kind == "HorizontalPodAutoscaler") object.erase("apiVersion");  // its versions agree in what is kept
     const std::string version = text_at(object, "apiVersion");
     if (!info || (!version.empty() && version != info->api_version())) {
       ++dump_.left_out[info ? kind + " of " + version : kind];
@@ -230,6 +231,7 @@ class DumpReader {
     const std::string name = text_at(member(object, "metadata"), "name");
     if (name.empty()) throw broken("a " + kind + " has no name");
     if (dump_.objects.size() >= kMaxDumpObjects) throw broken(fmt::format("more than {} objects", kMaxDumpObjects));
+    if (has_rollouts(kind) && dump_.header.format == 0) note_applied_version(object, *wanted);
     wanted->prune(object);
     auto decoded = api::decode_document(api::Schema::builtin(), *info, std::move(object));
     if (!decoded) throw broken(fmt::format("{} {}: {}", kind, json(name).dump(), decoded.error().message));

@@ -189,6 +189,7 @@ std::string find_unredacted_name(json configuration) {
 void redact(Dump& dump, std::span<json> configurations) {
   dump.header.is_redacted = true;
   strip_custom_objects(dump);
+  std::ranges::for_each(dump.objects, forget_applied_version);
   std::map<std::string, std::string> codes;
   std::vector<std::string> words;
   const Rewrite collect = [&](const std::string& word) {

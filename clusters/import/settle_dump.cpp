@@ -39,6 +39,8 @@ std::string why_left_out(const json& object, const DumpIndex& index) {
     return "perDeviceNodeSelection";
   }
   if (kind == "Service" && member(spec, "selector").empty()) return "no selector";
+  if (kind == "HorizontalPodAutoscaler" && is_custom_object(member(spec, "scaleTargetRef"))) return "custom target";
+  if (kind == "HorizontalPodAutoscaler" && member(spec, "minReplicas") == 0) return "scales to zero";
   if (kind == "ReplicaSet" && member(spec, "replicas") == 0) return "no replicas";
   // It would not recognise its pods, and create them once more.
   if (kind == "Deployment" && dump_has(index, "Pod/") && !dump_has(index, "ReplicaSet/")) return "no ReplicaSets";
@@ -49,12 +51,6 @@ void drop_entries(json& object, const char* list, const std::function<bool(const
   if (!object.contains(list)) return;
   std::erase_if(object[list].get_ref<json::array_t&>(), is_dropped);
   if (object[list].empty()) object.erase(list);
-}
-
-// Of Secrets, ConfigMaps and other volumes that do not matter for scheduling, only the name is left.
-void drop_plain_volumes(json& pod) {
-  pod.emplace("spec", json::object());
-  drop_entries(pod["spec"], "volumes", [](const json& volume) { return volume.size() <= 1; });
 }
 
 // A kubelet would heal a node that is not Ready.
@@ -166,6 +162,11 @@ Result<void> settle_dump(Dump& dump) {
   for (auto& [key, object] : index) dump.objects.push_back(std::move(object));
   if (dump.header.is_by_arrival()) order_nodes_by_arrival(dump.objects);
   return {};
+}
+
+void drop_plain_volumes(json& pod) {
+  pod.emplace("spec", json::object());
+  drop_entries(pod["spec"], "volumes", [](const json& volume) { return volume.size() <= 1; });
 }
 
 }  // namespace kubeloop::simulator

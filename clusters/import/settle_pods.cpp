@@ -119,6 +119,10 @@ std::set<std::string> gaps_of_pod(const json& pod, const std::set<std::string>& 
 void settle_pod(json& pod, DumpIndex& index) {
   settle_owners(pod, index);
   settle_classes(pod["spec"], index);
+  for (const json& condition : member(member(pod, "status"), "conditions")) {
+    if (text_at(condition, "type") == "Ready" && text_at(condition, "status") == "False")
+      pod["metadata"]["annotations"][kWasUnreadyAnnotation] = "true";
+  }
   settle_resize(pod);
   settle_device_claims(pod, index);
 }

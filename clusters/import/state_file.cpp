@@ -71,6 +71,7 @@ class WrittenLines {
 std::string state_text(const Dump& dump) {
   const StateHeader& header = dump.header;
   std::string text = fmt::format("{}{},", kStateBegins, kStateFormat);
+  if (header.is_one_by_one) text += R"("oneByOne":true,)";
   if (header.is_redacted) text += R"("redacted":true,)";
   if (!header.kept_annotations.empty()) {
     text += fmt::format(R"("keptAnnotations":{},)", api::json_text(json(header.kept_annotations)));

@@ -40,32 +40,6 @@ void complete_volumes(json& pod_spec) {
   }
 }
 
-// Replaces what was not imported but is required.
-void complete_spec(json& object) {
-  const std::string& kind = text_at(object, "kind");
-  if (!object.contains("spec")) return;
-  json& spec = object["spec"];
-  if (kind == "Pod") complete_volumes(spec);
-  if (spec.contains("template")) complete_volumes(spec["template"]["spec"]);
-  if (spec.contains("template")) describe_containers(spec["template"]);
-  // Their templates have lost fields, so their pods look outdated.
-  if (kind == "DaemonSet" || kind == "StatefulSet") spec["updateStrategy"]["type"] = "OnDelete";
-  if (kind == "Service") {
-    spec.update(
-        {{"clusterIP", "None"}, {"clusterIPs", {"None"}}, {"ipFamilies", {"IPv4"}}, {"ipFamilyPolicy", "SingleStack"}});
-  }
-  if (kind != "PersistentVolume") return;
-  static constexpr std::array kSources = {"csi",       "awsElasticBlockStore", "gcePersistentDisk", "cinder",
-                                          "azureDisk", "portworxVolume"};
-  if (std::ranges::none_of(kSources, [&spec](const char* source) { return spec.contains(source); })) {
-    spec["hostPath"]["path"] = "/volumes/" + text_at(object["metadata"], "name");
-  }
-  if (spec.contains("claimRef")) {
-    spec["claimRef"]["uid"] =
-        imported_uid(dump_key({{"kind", "PersistentVolumeClaim"}, {"metadata", spec["claimRef"]}}));
-  }
-}
-
 // Looking a kind up by any of its names is slow.
 const apiserver::Endpoint& endpoint_of_kind(const std::string& name) {
   thread_local std::map<std::string, apiserver::Endpoint> known;
@@ -275,6 +249,37 @@ void StateMaker::complete_device_claim(json& claim) const {
   }
   if (status.is_null()) status = json::object();
   if (status.contains("allocation")) claim["metadata"]["finalizers"] = {api::kClaimFinalizer};
+}
+
+void complete_spec(json& object) {
+  const std::string& kind = text_at(object, "kind");
+  if (!object.contains("spec")) return;
+  if (has_rollouts(kind)) forget_applied_version(object);
+  json& spec = object["spec"];
+  if (kind == "Pod") complete_volumes(spec);
+  if (spec.contains("template")) complete_volumes(spec["template"]["spec"]);
+  if (spec.contains("template")) describe_containers(spec["template"]);
+  // Their templates have lost fields, so their pods look outdated.
+  if (kind == "DaemonSet" || kind == "StatefulSet") spec["updateStrategy"]["type"] = "OnDelete";
+  // Without a metric that can be read, it only enforces its bounds.
+  if (kind == "HorizontalPodAutoscaler") {
+    spec["metrics"] = json::parse(R"([{"type": "External", "external": {
+        "metric": {"name": "not-imported"}, "target": {"type": "Value", "value": "1"}}}])");
+  }
+  if (kind == "Service") {
+    spec.update(
+        {{"clusterIP", "None"}, {"clusterIPs", {"None"}}, {"ipFamilies", {"IPv4"}}, {"ipFamilyPolicy", "SingleStack"}});
+  }
+  if (kind != "PersistentVolume") return;
+  static constexpr std::array kSources = {"csi",       "awsElasticBlockStore", "gcePersistentDisk", "cinder",
+                                          "azureDisk", "portworxVolume"};
+  if (std::ranges::none_of(kSources, [&spec](const char* source) { return spec.contains(source); })) {
+    spec["hostPath"]["path"] = "/volumes/" + text_at(object["metadata"], "name");
+  }
+  if (spec.contains("claimRef")) {
+    spec["claimRef"]["uid"] =
+        imported_uid(dump_key({{"kind", "PersistentVolumeClaim"}, {"metadata", spec["claimRef"]}}));
+  }
 }
 
 }  // namespace kubeloop::simulator

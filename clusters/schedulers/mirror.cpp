@@ -17,25 +17,6 @@ namespace {
 using apiserver::Change;
 using nlohmann::json;
 
-// No scheduler reads these, or they would make the server itself act.
-bool is_mirrored(const apiserver::Header& header) {
-  constexpr std::array<std::string_view, 9> kResources = {"secrets",
-                                                          "events",
-                                                          "endpoints",
-                                                          "serviceaccounts",
-                                                          "podtemplates",
-                                                          "controllerrevisions.apps",
-                                                          "endpointslices.discovery.k8s.io",
-                                                          "ipaddresses.networking.k8s.io",
-                                                          "servicecidrs.networking.k8s.io"};
-  constexpr std::array<std::string_view, 7> kGroups = {
-      ".coordination.k8s.io",       ".events.k8s.io",       ".admissionregistration.k8s.io", ".apiregistration.k8s.io",
-      ".rbac.authorization.k8s.io", ".certificates.k8s.io", ".flowcontrol.apiserver.k8s.io"};
-  if (header.resource == "services" && header.namespace_ == "default" && header.name == "kubernetes") return false;
-  return std::ranges::count(kResources, header.resource) == 0 &&
-         std::ranges::none_of(kGroups, [&header](std::string_view group) { return header.resource.ends_with(group); });
-}
-
 // How the coscheduling plugin, Volcano and Koordinator name the group of a pod; "" if it has none.
 std::string gang_name(const json& pod) {
   constexpr std::array kMarks = {"scheduling.x-k8s.io/pod-group", "pod-group.scheduling.sigs.k8s.io",
@@ -163,10 +144,9 @@ std::optional<Change> Mirror::shown(const std::string& key) {
   pod["spec"]["nodeName"] = node;
   pod["metadata"]["finalizers"] = json::array({"kubeloop.dev/ends-with-the-other-victims"});
   if (!pod["status"].contains("startTime")) {
-    // Otherwise kube-scheduler reads its clock when it compares victims. These are later than any real start.
-    constexpr std::chrono::sys_days kLateDay = std::chrono::year(2100) / 1 / 1;
+    // Otherwise kube-scheduler reads its clock when it compares victims.
     const auto [time, is_new] = start_times_.try_emplace(key);
-    if (is_new) time->second = api::format_time(kLateDay + std::chrono::seconds(++starts_));
+    if (is_new) time->second = late_start_time(++starts_);
     pod["status"]["startTime"] = time->second;
   }
   return pod_change(std::move(pod));
@@ -198,6 +178,30 @@ std::vector<std::string> Mirror::gang_of(const std::string& key) const {
   std::ranges::copy_if(gangs_.at(gang->second), std::back_inserter(keys),
                        [&](const std::string& other) { return other != key && node_of(objects_.at(other)).empty(); });
   return keys;
+}
+
+// No scheduler reads these, or they would make the server itself act.
+bool is_mirrored(const apiserver::Header& header) {
+  constexpr std::array<std::string_view, 9> kResources = {"secrets",
+                                                          "events",
+                                                          "endpoints",
+                                                          "serviceaccounts",
+                                                          "podtemplates",
+                                                          "controllerrevisions.apps",
+                                                          "endpointslices.discovery.k8s.io",
+                                                          "ipaddresses.networking.k8s.io",
+                                                          "servicecidrs.networking.k8s.io"};
+  constexpr std::array<std::string_view, 7> kGroups = {
+      ".coordination.k8s.io",       ".events.k8s.io",       ".admissionregistration.k8s.io", ".apiregistration.k8s.io",
+      ".rbac.authorization.k8s.io", ".certificates.k8s.io", ".flowcontrol.apiserver.k8s.io"};
+  if (header.resource == "services" && header.namespace_ == "default" && header.name == "kubernetes") return false;
+  return std::ranges::count(kResources, header.resource) == 0 &&
+         std::ranges::none_of(kGroups, [&header](std::string_view group) { return header.resource.ends_with(group); });
+}
+
+std::string late_start_time(std::int64_t number) {
+  constexpr std::chrono::sys_days kLateDay = std::chrono::year(2100) / 1 / 1;
+  return api::format_time(kLateDay + std::chrono::seconds(number));
 }
 
 }  // namespace kubeloop::simulator

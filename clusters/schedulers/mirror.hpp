@@ -18,6 +18,10 @@ namespace kubeloop::simulator {
 std::string pod_store_key(const std::string& key);
 apiserver::Change pod_change(nlohmann::json pod);
 
+bool is_mirrored(const apiserver::Header& header);
+// For the pod that was placed as the `number`th, and that no kubelet starts. It is later than any real start.
+std::string late_start_time(std::int64_t number);
+
 class Mirror {
  public:
   void note_change(const apiserver::Change& change, Instant at);

@@ -76,6 +76,13 @@ struct MirrorServer::State {
     request.peer.common_name = "system:kube-scheduler";
     request.peer.organizations.assign(1, "system:masters");
     was_asked_for_pods = was_asked_for_pods || request.target.substr(0, request.target.find('?')).ends_with("/pods");
+    const std::string path = request.target.substr(0, request.target.find('?'));
+    const bool is_held = std::ranges::any_of(held_paths, [&path](const auto& part) { return path.contains(part); });
+    if (is_held && request.method != "GET") {
+      const auto release = std::make_shared<Signal>();
+      held.push_back({path, request.body, release});
+      co_await release->wait();
+    }
     co_return co_await hub.handle(std::move(request));
   }
 
@@ -135,6 +142,8 @@ struct MirrorServer::State {
   TaskGroup tasks{env};
   std::string token, kubeconfig;
   bool was_asked_for_pods = false;
+  std::set<std::string> held_paths;
+  std::vector<HeldWrite> held;
   apiserver::Revision seen = 0;
   std::map<std::string, apiserver::Change> objects;
   std::vector<apiserver::Change> unread;
@@ -155,6 +164,8 @@ Result<std::unique_ptr<MirrorServer>> MirrorServer::open() {
 }
 
 MirrorServer::~MirrorServer() {
+  state_->held_paths.clear();
+  for (const auto& one : state_->held) one.release->notify();
   [[maybe_unused]] const auto stopped = state_->finish(state_->stop());
   state_->tasks.stop();
   while (state_->tasks.live() > 0) state_->context.run_one();
@@ -189,6 +200,14 @@ Result<void> MirrorServer::erase(const std::string& key) {
 std::vector<apiserver::Change> MirrorServer::take_foreign_changes() {
   state_->catch_up();
   return std::exchange(state_->unread, {});
+}
+
+std::vector<HeldWrite>& MirrorServer::held_writes() {
+  return state_->held;
+}
+
+void MirrorServer::hold_writes(std::set<std::string> parts) {
+  state_->held_paths.merge(parts);
 }
 
 }  // namespace kubeloop::simulator

@@ -3,13 +3,21 @@
 // block, and meanwhile virtual time stands still.
 #pragma once
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "apiserver/storage/store.hpp"
 #include "libs/base/result.hpp"
+#include "libs/base/signal.hpp"
 
 namespace kubeloop::simulator {
+
+// A request of the program that is served only when `release` is notified.
+struct HeldWrite {
+  std::string path, body;
+  std::shared_ptr<Signal> release;
+};
 
 class MirrorServer {
  public:
@@ -34,6 +42,10 @@ class MirrorServer {
   Result<void> erase(const std::string& key);
   // What others have written since the last call.
   std::vector<apiserver::Change> take_foreign_changes();
+
+  // From now on, writes wait in held_writes() if their path contains one of these parts.
+  void hold_writes(std::set<std::string> parts);
+  std::vector<HeldWrite>& held_writes();
 
  private:
   struct State;

@@ -109,4 +109,8 @@ std::string ProgramProcess::take_log() {
   return text;
 }
 
+void ProgramProcess::freeze(bool is_frozen) const {
+  if (process_.pid > 0) kill(-process_.pid, is_frozen ? SIGSTOP : SIGCONT);
+}
+
 }  // namespace kubeloop::simulator

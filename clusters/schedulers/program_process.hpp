@@ -23,6 +23,7 @@ class ProgramProcess {
   std::string how_it_ended();
   // Whether any thread of it or of its children has work to do.
   bool is_busy() const;
+  void freeze(bool is_frozen) const;
 
   // What it has logged since the last call, at most kMaxLogBytes of it. The file is emptied.
   std::string take_log();

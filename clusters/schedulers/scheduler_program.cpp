@@ -15,7 +15,6 @@ namespace {
 
 using apiserver::Change;
 
-constexpr Duration kProgramLookPeriod = std::chrono::milliseconds(20);
 // A scheduler may keep silent about a gang that is not complete.
 constexpr Duration kGangSilence = std::chrono::seconds(5);
 constexpr int kWritesBetweenPauses = 200;  // so that the program's watches do not fall too far behind
@@ -54,11 +53,7 @@ Result<SchedulerAnswer> SchedulerProgram::ask(const scheduler::Attempt& attempt,
   if (!done) return failure(done.error());
   if (pods.empty() || pods.front().key != own) return SchedulerAnswer{.message = "the pod is gone"};
   process_->take_log();
-  for (const auto& pod : pods) {
-    if (done) done = server_->erase(pod.key);
-    if (done) done = server_->put(pod);
-    mirror_.mark_stale(pod.key);
-  }
+  done = put_offered(pods);
   Offer offer(pods, [this](const std::string& key) { return server_->find(key); });
   if (done) done = wait_for_answers(offer, attempt.pod);
   if (!done) return failure(done.error());
@@ -78,26 +73,31 @@ Result<SchedulerAnswer> SchedulerProgram::ask(const scheduler::Attempt& attempt,
   return done ? Result<SchedulerAnswer>(std::move(answers[own])) : failure(done.error());
 }
 
+// A gang plugin counts the siblings that it has heard of, so it must hear of all before it tries the first.
+Result<void> SchedulerProgram::put_offered(const std::vector<Change>& pods) {
+  if (pods.size() > 1 && launch_.takes_flags && can_be_plugged_) {
+    const auto is_held = plug_queue(kGangSilence);
+    if (!is_held) return failure(is_held.error());
+    can_be_plugged_ = *is_held;
+  }
+  Result<void> done;
+  for (const auto& pod : pods) {
+    if (done) done = server_->erase(pod.key);
+    if (done) done = server_->put(pod);
+    mirror_.mark_stale(pod.key);
+  }
+  if (!server_->held_writes().empty()) wait_until_calm();
+  for (const auto& held : std::exchange(server_->held_writes(), {})) held.release->notify();
+  return done;
+}
+
 // The nodes come later, one by one: from a list, kube-scheduler takes them in any order.
 Result<void> SchedulerProgram::start() {
   auto opened = MirrorServer::open();
   if (!opened) return failure(opened.error());
   server_ = std::move(*opened);
   if (auto shown = show_stale_objects(false); !shown) return shown;
-  for (;;) {
-    process_ = std::make_unique<ProgramProcess>();
-    if (auto started = process_->start(launch_, server_->kubeconfig()); !started) return started;
-    const auto is_there = wait_until([this] { return server_->was_asked_for_pods(); }, launch_.command.patience);
-    if (is_there && *is_there) break;
-    if (is_there) {
-      return failed(fmt::format("has not asked the API server of $KUBECONFIG for pods within {}",
-                                format_go_duration(launch_.command.patience)));
-    }
-    if (!launch_.takes_flags || !has_refused_flags(process_->log_end())) return failure(is_there.error());
-    launch_.takes_flags = false;
-  }
-  wait_until_calm();
-  return {};
+  return start_process();
 }
 
 // Returns whether anything was written.
@@ -176,49 +176,15 @@ Result<void> SchedulerProgram::wait_for_answers(Offer& offer, const scheduler::P
     if (done && offer.has_leaving_victims()) done = end_victims(offer);
     return done ? Result<bool>(offer.is_answered()) : failure(done.error());
   };
-  const bool is_gang = mirror_.is_in_gang(pod_store_key(pod.key));
+  const bool is_gang = holds_pods_ || mirror_.is_in_gang(pod_store_key(pod.key));
   const Duration longest = is_gang ? std::min(kGangSilence, launch_.command.patience) : launch_.command.patience;
   const auto has_answered = wait_until(is_answered, longest);
   if (!has_answered) return failure(has_answered.error());
-  if (*has_answered || (is_gang && wait_until_calm())) return {};
+  if (*has_answered) return {};
+  if (!is_gang) holds_pods_ = simulator::tells_scores(process_->take_log());
+  if ((is_gang || holds_pods_) && wait_until_calm()) return react(offer);
   return failed(fmt::format("has neither bound nor refused the pod {} (schedulerName {}) within {}", pod.key,
                             pod.pod->spec.schedulerName, format_go_duration(longest)));
-}
-
-// False if the time has run out.
-Result<bool> SchedulerProgram::wait_until(const std::function<Result<bool>()>& is_done, Duration longest) {
-  const Duration began = monotonic_time();
-  for (Duration next_look = kProgramLookPeriod;; server_->serve(kProgramLookPeriod)) {
-    if (auto done = is_done(); !done || *done) return done;
-    const Duration waited = monotonic_time() - began;
-    if (waited < next_look) continue;
-    next_look = waited + kProgramLookPeriod;
-    if (has_quit_ && has_quit_()) return failure(500, "Interrupted", "interrupted");
-    if (const auto ending = process_->how_it_ended(); !ending.empty()) return failed(ending);
-    if (waited >= longest) return false;
-  }
-}
-
-// Watches, and the handlers of one watch, may overtake each other. A write on loopback wakes its reader at once, so the
-// program has taken in all of them when neither it nor the server has anything to do.
-bool SchedulerProgram::wait_until_calm() {
-  constexpr int kCalmLooks = 3;
-  constexpr Duration kLongest = std::chrono::seconds(2);
-  const Duration began = monotonic_time();
-  int calm = 0;
-  while (calm < kCalmLooks && monotonic_time() - began < kLongest) {
-    const bool has_served = server_->serve(std::chrono::milliseconds(1));
-    calm = has_served || process_->is_busy() ? 0 : calm + 1;
-  }
-  return calm == kCalmLooks;
-}
-
-std::unexpected<Status> SchedulerProgram::failed(const std::string& how) {
-  process_->take_log();
-  const std::string end = end_of_log(process_->log_end());
-  return failure(500, "InternalError",
-                 fmt::format("the scheduler `{}` {}; {}", printable_line(launch_.command.line), how,
-                             end.empty() ? "it has logged nothing" : "its log ends with: " + end));
 }
 
 }  // namespace kubeloop::simulator

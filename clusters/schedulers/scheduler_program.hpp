@@ -11,18 +11,17 @@
 
 #include "clusters/observe/observer.hpp"
 #include "clusters/schedulers/mirror.hpp"
-#include "clusters/schedulers/mirror_server.hpp"
 #include "clusters/schedulers/offer.hpp"
-#include "clusters/schedulers/program_process.hpp"
+#include "clusters/schedulers/running_program.hpp"
 
 namespace kubeloop::simulator {
 
 // It must observe the cluster from its start. The program starts with the first question.
-class SchedulerProgram final : public Observer {
+class SchedulerProgram final : public Observer, private RunningScheduler {
  public:
   // `has_quit` ends any waiting; it may be null.
   SchedulerProgram(ProgramLaunch launch, std::function<bool()> has_quit)
-      : launch_(std::move(launch)), has_quit_(std::move(has_quit)) {}
+      : RunningScheduler(std::move(launch), std::move(has_quit)) {}
 
   void committed(const apiserver::Change& change, Instant at) override { mirror_.note_change(change, at); }
 
@@ -46,19 +45,14 @@ class SchedulerProgram final : public Observer {
   Result<void> wait_for_answers(Offer& offer, const scheduler::PodInfo& pod);
   Result<void> react(Offer& offer);
   Result<void> end_victims(Offer& offer);
-  Result<bool> wait_until(const std::function<Result<bool>()>& is_done, Duration longest);
-  bool wait_until_calm();
-  std::unexpected<Status> failed(const std::string& how);
+  Result<void> put_offered(const std::vector<apiserver::Change>& pods);
 
-  ProgramLaunch launch_;
-  std::function<bool()> has_quit_;
   Mirror mirror_;
-  std::unique_ptr<MirrorServer> server_;
-  std::unique_ptr<ProgramProcess> process_;               // ends before the server
   std::map<std::string, SchedulerAnswer> early_answers_;  // for the rest of a gang, by uid
   std::set<std::string> plugin_names_;
   std::optional<Status> error_;
-  bool tells_scores_ = false;
+  bool tells_scores_ = false, can_be_plugged_ = true;
+  bool holds_pods_ = false;  // it has let a pod without a known gang wait in Permit
 };
 
 }  // namespace kubeloop::simulator

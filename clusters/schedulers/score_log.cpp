@@ -57,4 +57,12 @@ std::string end_of_log(std::string_view log) {
   return printable_line(fmt::to_string(fmt::join(rest.first(std::min(kLines, rest.size())), " | ")));
 }
 
+std::vector<std::string> read_tried_pods(std::string_view log) {
+  std::vector<std::string> pods;
+  for (const auto line : split(log, '\n')) {
+    if (line.contains("\"Attempting to schedule pod\"")) pods.emplace_back(logged_value(line, "pod"));
+  }
+  return pods;
+}
+
 }  // namespace kubeloop::simulator

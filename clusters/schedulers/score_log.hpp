@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace kubeloop::simulator {
 
@@ -20,6 +21,8 @@ bool is_score_line(std::string_view line);
 // `pod` is "namespace/name".
 LoggedScores read_logged_scores(std::string_view log, const std::string& pod);
 
+// The pods that it has taken from its queue, in order, as "namespace/name".
+std::vector<std::string> read_tried_pods(std::string_view log);
 // The last lines as one, or from the line of a panic on.
 std::string end_of_log(std::string_view log);
 

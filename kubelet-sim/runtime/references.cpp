@@ -57,7 +57,8 @@ std::string key_error(const api::Pod& pod, const ReferencedObjects& objects, Ref
 bool can_mount_claim(const api::Pod& pod, const api::PersistentVolumeClaim& claim, const api::PersistentVolume* volume,
                      const ReferencedObjects& objects) {
   if (!volume) return claim.status.phase == "Lost";
-  const bool is_disk = volume->spec.csi && volume->spec.csi->driver == api::kDiskDriver;
+  const bool is_disk = (volume->spec.csi && volume->spec.csi->driver == api::kDiskDriver) ||
+                       volume->metadata.annotations.contains(api::kNeedsAttachment);
   return !is_disk || objects.attached.contains({volume->metadata.name, pod.spec.nodeName});
 }
 

@@ -21,6 +21,8 @@ inline constexpr const char* kProvisionedBy = "pv.kubernetes.io/provisioned-by";
 inline constexpr const char* kIsDefaultClass = "storageclass.kubernetes.io/is-default-class";
 // The simulated CSI driver whose volumes must be attached to a node before its pods can mount them.
 inline constexpr const char* kDiskDriver = "disk.kubeloop.dev";
+// With this annotation, kubelets also wait for the attachment of a PV of another driver.
+inline constexpr const char* kNeedsAttachment = "kubeloop.dev/needs-attachment";
 // The provisioner of a class whose volumes are all made by hand.
 inline constexpr const char* kNoProvisioner = "kubernetes.io/no-provisioner";
 

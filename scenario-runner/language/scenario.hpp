@@ -144,6 +144,12 @@ struct PerfStep {
   std::shared_ptr<const PerfOperation> operation;
 };
 
+// Code of a command that builds its own scenario (engine.hpp). No file has such a step.
+struct StepCode;
+struct CodeStep {
+  std::shared_ptr<const StepCode> code;
+};
+
 // Whether a step works in real time, in virtual time or in both.
 enum class StepTime { kBoth, kReal, kVirtual };
 
@@ -163,7 +169,7 @@ struct Step {
   std::optional<Refusal> refusal;        // passes only if the server refuses the request in this way
   std::variant<ApplyStep, WaitStep, AssertStep, InvariantStep, EventuallyStep, SustainedStep, NodeStep, ComponentStep,
                SleepStep, DeleteStep, BarrierStep, PatchStep, ScaleStep, UndoStep, DrainStep, CreateStep, LoadStep,
-               ExecStep, ExplainStep, FaultStep, PerfStep, HealStep, DiagnoseStep>
+               ExecStep, ExplainStep, FaultStep, PerfStep, HealStep, DiagnoseStep, CodeStep>
       action;
 };
 

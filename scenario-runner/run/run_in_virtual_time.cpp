@@ -72,11 +72,18 @@ void add_violations(const Checkers& checkers, const SimLoop& loop, RunReport& re
   if (checkers.count() > 1) report.message += fmt::format(" (and {} more)", checkers.count() - 1);
 }
 
-Result<StartState> start_state_of(const Scenario& scenario) {
+Result<StartState> start_state_of(const Scenario& scenario, const StartState* given) {
+  if (given) {
+    StartState own = *given;  // a store packs its objects, so only their texts are shared
+    for (auto& one : own.objects) one.object = std::make_shared<api::Object>(one.object->stored(), one.revision);
+    own.header.is_one_by_one = false;
+    return own;
+  }
   if (scenario.state.path.empty()) return StartState();
   const auto rescheduled = rescheduled_names(scenario.state, scheduler_setup(scenario.components));
   auto start = rescheduled ? load_start_state(scenario.state, {*rescheduled}) : failure(rescheduled.error());
   if (start && rescheduled->empty()) start->timeline.clear();
+  if (start && rescheduled->empty()) start->header.is_one_by_one = false;
   return start;
 }
 
@@ -113,7 +120,7 @@ RunReport beyond_horizon(RunReport report, const Scenario& scenario, Duration ho
 RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   RunReport report = empty_report(scenario, options);
   const bool is_imported = !scenario.state.path.empty();
-  auto start = start_state_of(scenario);
+  auto start = start_state_of(scenario, options.start);
   if (!start) return with_error(std::move(report), start.error());
   Timeline timeline(std::move(start->timeline));
   const auto limit = scenario.horizon.value_or(options.horizon) * options.patience + options.lasts + timeline.length();
@@ -140,6 +147,7 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
   {
     auto chosen = cluster_options(scenario, options);
     start_from(*start, options.spectator, chosen);
+    chosen.is_one_by_one = start->header.is_one_by_one && !options.keeps_old_order;
     chosen.observer = &observers;
     chosen.observes_requests = options.observer || options.has_checkers || options.detail != Detail::kSteps;
     VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));
@@ -149,6 +157,8 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
     driver.spawn("scenario", run.drive());
     const Instant horizon = Instant{} + limit;
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
+    if (options.before_jump)
+      loop.on_jump([&](Duration jump) { options.before_jump(cluster, loop.now(), loop.now() + jump); });
     auto is_over = [&] {
       if (options.spectator.has_quit && options.spectator.has_quit()) return true;
       if (size.is_exceeded()) return true;

@@ -43,6 +43,7 @@ struct Spectator {
 
 class Observer;
 class VirtualCluster;
+struct StartState;
 
 struct VirtualRunOptions {
   std::uint64_t seed = 1;
@@ -56,10 +57,13 @@ struct VirtualRunOptions {
   std::set<FaultArea> fault_areas;
   // Used instead of the scenario's and the drawn faults.
   std::optional<std::vector<PlannedFault>> faults;
+  const StartState* start = nullptr;  // used instead of the scenario's state file; runs may share it
+  bool keeps_old_order = false;       // of rescheduled pods, in spite of StateHeader::is_one_by_one
   Spectator spectator;
   scheduler::Steering steering;
   Observer* commit_observer = nullptr;               // like `observer`, but cheaper: it gets only the changes
   std::function<void(VirtualCluster&)> after_steps;  // may be null
+  std::function<void(VirtualCluster&, Instant, Instant)> before_jump;  // from and to; replaces spectator.on_jump
   // false: runs without the checkers of clusters/observe/; for benchmarks.
   bool has_checkers = true;
   // The run is aborted as timed out when the virtual clock reaches this.

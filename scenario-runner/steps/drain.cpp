@@ -1,4 +1,5 @@
 // Runs the step `drain`: evicts the pods of a node as `kubectl drain` does. Declared in step_actions.hpp.
+#include "clusters/import/import.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
 
 #include <fmt/format.h>
@@ -25,6 +26,7 @@ struct DrainedPod {
 bool is_skipped_by_drain(const json& pod) {
   const auto& metadata = pod["metadata"];
   if (metadata.value("annotations", json::object()).contains("kubernetes.io/config.mirror")) return true;
+  if (!annotation_of(pod, kPinnedAnnotation).empty()) return true;
   const auto owners = metadata.value("ownerReferences", json::array());
   return std::ranges::any_of(owners, [](const json& owner) {
     return owner.value("controller", false) && owner.value("kind", "") == "DaemonSet";
@@ -90,8 +92,8 @@ awaitable<Result<void>> process_pods(const Env& env, client::ApiClient& client, 
   co_return Result<void>();
 }
 
-std::string describe_remaining_pods(const DrainStep& step, const std::vector<DrainedPod>& pods) {
-  std::string text = fmt::format("{} is not empty within {}:", step.node, format_duration(step.within));
+std::string describe_remaining_pods(const std::vector<DrainedPod>& pods) {
+  std::string text;
   for (const auto& drained : pods) {
     if (drained.is_gone) continue;
     text += fmt::format(" pod {}/{}{}", drained.namespace_, drained.name,
@@ -108,7 +110,8 @@ std::string eviction_of(const std::string& namespace_, const std::string& name) 
   return eviction.dump();
 }
 
-awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, const DrainStep& step) {
+awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, const DrainStep& step,
+                                   const std::function<awaitable<bool>()>* goes_on) {
   Instant deadline = env.clock.now() + step.within;
   client::Cause cause;
   std::string cordon = json{{"spec", {{"unschedulable", true}}}}.dump();
@@ -121,7 +124,14 @@ awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, co
     auto done = co_await process_pods(env, client, *pods);
     if (!done) co_return done;
     if (std::ranges::all_of(*pods, &DrainedPod::is_gone)) co_return Result<void>();
-    if (env.clock.now() >= deadline) co_return failure(504, "Timeout", describe_remaining_pods(step, *pods));
+    if (env.clock.now() >= deadline)
+      co_return failure(504, "Timeout",
+                        fmt::format("{} is not empty within {}:{}", step.node, format_duration(step.within),
+                                    describe_remaining_pods(*pods)));
+    if (goes_on) {
+      const bool is_patient = co_await (*goes_on)();
+      if (!is_patient) co_return failure(504, "Timeout", std::string(trim(describe_remaining_pods(*pods), " ;")));
+    }
     co_await sleep_until(env, std::min(deadline, env.clock.now() + kCheckPeriod));
   }
 }

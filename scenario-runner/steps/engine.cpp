@@ -340,6 +340,10 @@ bool is_skipped(const StepContext& context, const Step& step) {
 // reason. If the object is missing when the step is repeated, an earlier attempt has deleted it, and only the response
 // was lost.
 awaitable<Outcome> run_with_retries(Runner& runner, const StepContext& context, const Step& step, std::size_t number) {
+  if (const auto* own = std::get_if<CodeStep>(&step.action)) {
+    const auto done = co_await own->code->run(context);
+    co_return outcome_of(done);
+  }
   Instant deadline = context.wait_policy.deadline(context.env.clock.now(), kRetryTime);
   for (bool is_first = true;; is_first = false) {
     Outcome outcome = co_await run_step(runner, step, number);

@@ -70,6 +70,10 @@ struct StepContext {
   std::function<void(std::int64_t done, std::int64_t all)> progress = nullptr;  // during steps with many objects
 };
 
+struct StepCode {
+  std::function<awaitable<Result<void>>(const StepContext&)> run;
+};
+
 // Stops at the first step that fails. Calls `on_step` before each step, unless `underFaults: false` skips it.
 awaitable<ScenarioOutcome> run_steps(StepContext context, const Scenario& scenario,
                                      std::function<void(const Step&)> on_step);

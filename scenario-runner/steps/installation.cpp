@@ -13,18 +13,6 @@ namespace {
 
 using nlohmann::json;
 
-// What admission reads comes before the workloads, and what could refuse the other objects comes last.
-int install_phase(const json& object) {
-  static const auto kSettings = split(
-      "ResourceQuota LimitRange PriorityClass RuntimeClass StorageClass IngressClass PersistentVolume ServiceAccount "
-      "Secret ConfigMap Role ClusterRole RoleBinding ClusterRoleBinding",
-      ' ');
-  const std::string kind = text_at(object, {"kind"});
-  if (kind == "Namespace" || kind == "CustomResourceDefinition") return 0;
-  if (std::ranges::count(kSettings, kind) > 0) return 1;
-  return kind.ends_with("WebhookConfiguration") || kind == "APIService" ? 3 : 2;
-}
-
 std::string helm_hook_of(const json& object) {
   return text_at(object, {"metadata", "annotations", "helm.sh/hook"});
 }
@@ -176,6 +164,17 @@ awaitable<Result<Diagnosis>> Installation::diagnose_when_settled(const DiagnoseS
     }
     co_return last;
   }
+}
+
+int install_phase(const json& object) {
+  static const auto kSettings = split(
+      "ResourceQuota LimitRange PriorityClass RuntimeClass StorageClass IngressClass PersistentVolume ServiceAccount "
+      "Secret ConfigMap Role ClusterRole RoleBinding ClusterRoleBinding",
+      ' ');
+  const std::string kind = text_at(object, {"kind"});
+  if (kind == "Namespace" || kind == "CustomResourceDefinition") return 0;
+  if (std::ranges::count(kSettings, kind) > 0) return 1;
+  return kind.ends_with("WebhookConfiguration") || kind == "APIService" ? 3 : 2;
 }
 
 }  // namespace kubeloop::simulator

@@ -37,4 +37,7 @@ class Installation {
   std::map<std::tuple<std::string, std::string, std::string>, Place> places_;  // by kind, namespace and name
 };
 
+// What admission reads comes before the workloads, and what could refuse the other objects comes last.
+int install_phase(const nlohmann::json& object);
+
 }  // namespace kubeloop::simulator

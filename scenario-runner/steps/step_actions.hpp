@@ -14,7 +14,9 @@ namespace kubeloop::simulator {
 // Does what `kubectl drain NODE --ignore-daemonsets` does, with the same requests: marks the node unschedulable and
 // evicts its pods, except those of DaemonSets and static pods. An eviction that a PodDisruptionBudget forbids (429) is
 // retried every 5 s. Returns when all evicted pods are gone; 504 with the remaining pods after `step.within`.
-awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, const DrainStep& step);
+// `goes_on` is asked every second, and may end it early.
+awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, const DrainStep& step,
+                                   const std::function<awaitable<bool>()>* goes_on = nullptr);
 
 // The body of the request that evicts a pod.
 std::string eviction_of(const std::string& namespace_, const std::string& name);

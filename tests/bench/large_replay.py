@@ -15,10 +15,10 @@ OURS = pathlib.Path(__file__).resolve().parents[2] / "build/bin/kubeloop"
 NODES, REPLICAS = 5000, 20
 
 
-def objects(pods):
+def objects(pods, nodes=NODES):
     rng = random.Random(1)
     room = {"cpu": "32", "memory": "128Gi", "pods": "110"}
-    for i in range(NODES):
+    for i in range(nodes):
         labels = {"kubernetes.io/hostname": f"node-{i:05}", "topology.kubernetes.io/zone": f"z{i % 3}"}
         joined = f"2026-02-{1 + i % 28:02}T00:00:00Z"  # not in the order of their names
         yield {"apiVersion": "v1", "kind": "Node",
@@ -38,7 +38,7 @@ def objects(pods):
         made = f"2026-03-01T{app // 3600:02}:{app // 60 % 60:02}:{app % 60:02}Z"
         for replica in range(REPLICAS):
             yield {"apiVersion": "v1", "kind": "Pod", "status": {"phase": "Running"},
-                   "spec": {**spec, "nodeName": f"node-{rng.randrange(NODES):05}"},
+                   "spec": {**spec, "nodeName": f"node-{rng.randrange(nodes):05}"},
                    "metadata": {"name": f"{name}-{replica}", "namespace": namespace, "labels": labels,
                                 "creationTimestamp": made, "ownerReferences": [owner]}}
 

@@ -51,7 +51,9 @@ TEST_CASE_FIXTURE(RegressionHome, "all ways to compare name the pod that a weigh
   const std::string in_lockstep = run(4, {"sched", "diff", replay, "--config", roomy, "--lockstep"});
   const std::string manual = read_text(source_folder() + "/docs/regression-testing.md");
   CHECK(manual.contains(in_lockstep.substr(in_lockstep.find("prod-replay:"))));
-  CHECK(manual.contains(run(0, {"whatif", file("prod"), "--remove-zone", "east"})));
+  const std::string outage = run(4, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone", "east"});
+  CHECK(read_text(source_folder() + "/docs/whatif.md").contains(outage));
+  expect(0, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone=east", "--removal=delete"}, "It works");
   CHECK(read_text(file("junit.xml")).contains(R"(tests="1" failures="1")"));
   expect(4, {"sched", "diff", a, replay, "--config", roomy}, change);
   expect(4, {"sched", "diff", replay, "--config", profile("{}"), "--config", roomy}, change);

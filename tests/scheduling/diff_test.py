@@ -1,7 +1,9 @@
 """`kubeloop sched diff`: lockstep, outcomes and their limits, and tests of nothing."""
+import json
+
 import clusters
 from clusters import GPU, kubeloop
-from small_cases import Case, main, node, owned, pod
+from small_cases import Case, main, node, owned, passing, pod
 
 PACKING = {"pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}],
            "plugins": {"score": {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeResourcesFit"}]}}}
@@ -26,6 +28,35 @@ class Lockstep(Case):
         self.assertEqual(self.diff(golden, replay, "--lockstep")["ties"], 1)
         self.assertEqual(len(self.diff(golden, replay, code=4)["changed"]), 1)
 
+    def test_a_lost_preference_is_no_tie_also_where_the_recording_lacks_most_nodes(self):
+        nodes = [node(f"n{i:02}") for i in range(30)]
+        for one in nodes[:20]:
+            one["spec"] = {"taints": [{"key": "old", "effect": "PreferNoSchedule"}]}
+        replay = self.replay([*nodes, pod("web")])
+        recording = json.loads(kubeloop("sched", "record", replay))
+        blind = self.config({"plugins": {"score": {"disabled": [{"name": "TaintToleration"}]}}})
+        for side in ([], [self.write("golden.json", recording)]):
+            self.diff(*side, replay, "--lockstep", "--config", blind, code=4)
+        moved = json.dumps(recording).replace(recording["runs"][0]["pods"][0]["node"], "n29")
+        self.assertEqual(self.diff(self.write("golden.json", moved), replay, "--lockstep")["ties"], 1)
+
+    def test_a_later_pod_preempts_but_older_recordings_and_imports_keep_their_order(self):
+        objects = [node("a"), pod("batch", "3"), pod("urgent", "3", second=1, priority=9)]
+        replay, state = self.replay(objects), self.folder / "state.json"
+        self.assertEqual(self.recorded(replay)["urgent"]["victims"], ["default/batch"])
+        state.write_text(state.read_text().replace('"oneByOne":true,', ""))
+        self.assertEqual(self.nodes(replay), {"urgent": "a", "batch": None})
+        golden = self.write("golden.json", kubeloop("sched", "record", replay))
+        self.assertIn("no pod has preempted", " ".join(self.diff(golden, self.replay(objects))["notTested"]))
+
+    def test_a_difference_shrinks(self):
+        kubeloop("sched", "generate", "-o", self.folder)
+        options, small = ["--lockstep", "--config", self.config(HEAVIER)], self.folder / "small"
+        self.diff(self.folder / "replay.yaml", *options, "--shrink", small, code=4)
+        self.assertLessEqual(self.diff(small / "replay.yaml", *options, code=4)["pods"], 5)
+        self.assertLessEqual((small / "state.json").read_text().count('"kind":"Node"'), 3)
+        self.assertIn("exists already", kubeloop("sched", "generate", "-o", small, codes=(1,)))
+
     def test_a_test_of_nothing_fails(self):
         replay = self.replay([node("a")])
         for options in ([], ["--lockstep"], ["--fail-if", "pending>0"]):
@@ -45,6 +76,16 @@ class Outcomes(Case):
         outcomes = self.diff(*self.sides, code=4)["outcomes"]
         for side, expected in (("a", (1, 2, 50, 2)), ("b", (1, 1, 100, 2))):
             self.assertEqual(tuple(outcomes[side][key] for key in ("pending", "nodes", "cpu", "stranded-gpus")), expected)
+
+    def test_a_period_is_judged_over_time(self):
+        self.replay([node("a"), node("b"), *(passing(pod(f"job-{i}", "2"), "12:00") for i in range(2)),
+                     passing(pod("wide", "4", second=60), "11:01")])
+        page = self.folder / "diff.html"
+        outcomes = self.diff(*self.sides, f"--report=html={page}", code=4)["outcomes"]
+        for figure, expected in {"nodes": (2, 2), "node-hours": (4, 3), "nodes-average": (2, 1.5), "cpu": (50, 100),
+                                 "wait": (3600, 0), "wait-average": (1200, 0), "pending-peak": (1, 0)}.items():
+            self.assertEqual((outcomes["a"][figure], outcomes["b"][figure]), expected, figure)
+        self.assertIn(">2h0m1s</text>", page.read_text())
 
     def test_limits_judge_instead_of_moves(self):
         for limit, code in (("pending>+0", 0), ("pending>0", 4), ("nodes<-50%", 0), ("nodes<=-50%", 4), ("cpu>99.5", 4),

@@ -5,7 +5,7 @@ import sys
 
 import clusters
 from clusters import kubeloop, thing
-from small_cases import Case, main, node, pod
+from small_cases import Case, main, node, passing, pod
 
 DAEMON = str(clusters.KUBELOOP.parent / "scheduler")
 GANGS = f"{sys.executable} {pathlib.Path(__file__).resolve().parent}/gang_scheduler.py {{kubeconfig}}"
@@ -52,6 +52,23 @@ class Others(Case):
             member["metadata"]["labels"]["scheduling.x-k8s.io/pod-group"] = "job"
         found = self.nodes(self.replay([node("a"), node("b"), *members]), "--scheduler", GANGS, "--scheduler-name", "gangs")
         self.assertEqual(found, {"job-0": "b", "job-1": "b", "job-2": "b"})
+
+    def test_a_slow_gang_agrees_with_its_recording_and_a_hasty_scheduler_does_not(self):
+        members = [passing(pod(f"job-{i}", second=i), "11:00") for i in range(2)]
+        for member in members:
+            member["metadata"]["labels"]["scheduling.x-k8s.io/pod-group"] = "job"
+        words = [self.replay([node("a"), *members]), "--own-queue=0", "--scheduler"]
+        golden = self.write("golden.json", kubeloop("sched", "record", *words, f"{GANGS} 2"))
+        self.assertIn("own queue", self.diff(golden, *words, f"{GANGS} 2", "--lockstep")["notTested"][-1])
+        self.diff(golden, *words, f"{GANGS} 1", "--lockstep", code=4)
+
+    def test_another_order_of_its_own_queue_is_a_change(self):
+        replay = self.replay([node("a"), pod("one"), pod("two")])
+        golden = self.write("golden.json", kubeloop("sched", "record", replay, "--scheduler", f"{GANGS} 1"))
+        self.diff(golden, replay, "--scheduler", f"{GANGS} 1")
+        for side in ([golden], [golden, "--lockstep"], ["--scheduler", f"{GANGS} 1", "--lockstep"]):
+            self.assertIn("A tries default/one at 0s, but B tries default/two",
+                          self.diff(replay, *side, "--scheduler", f"{GANGS} 1 -1", code=4)["ownQueue"])
 
     def test_a_failure_is_one_line_with_the_end_of_the_log(self):
         replay = self.replay([node("a"), pod("web")])

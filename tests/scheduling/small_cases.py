@@ -11,7 +11,7 @@ from clusters import kubeloop, thing
 sys.path.insert(0, str(clusters.CHECKOUT / "tests/tools"))
 from suite import main  # noqa: E402
 
-__all__ = ["Case", "main", "node", "owned", "pod"]
+__all__ = ["Case", "main", "node", "owned", "passing", "pod"]
 
 
 def node(name, cpu="4", zone="east", **more):
@@ -27,9 +27,16 @@ def pod(name, cpu="1", second=0, **spec):
     return made
 
 
-def owned(one, kind="Job", version="batch/v1"):
+def owned(one, kind="Job", version="batch/v1", name="owner"):
     one["metadata"]["ownerReferences"] = [
-        {"apiVersion": version, "kind": kind, "name": "owner", "uid": "1", "controller": True}]
+        {"apiVersion": version, "kind": kind, "name": name, "uid": "1", "controller": True}]
+    return one
+
+
+def passing(one, leaves):
+    """As an imported watch has the pod: it arrives when it is created, and leaves at that time of the day."""
+    one["metadata"]["annotations"] = {"kubeloop.dev/arrives": one["metadata"]["creationTimestamp"],
+                                      "kubeloop.dev/leaves": f"2026-03-01T{leaves}:00Z"}
     return one
 
 

@@ -1,4 +1,5 @@
 """`kubeloop whatif`."""
+import copy
 import json
 
 from clusters import kubeloop, thing
@@ -12,17 +13,130 @@ def deployment(name, replicas, cpu):
         "template": {"metadata": {"labels": labels}, "spec": pod(name, cpu)["spec"]}})
 
 
-class WhatIf(Case):
+def running(manifest, *nodes):
+    """The workload as a dump has it, with a pod on each of the nodes."""
+    objects = [copy.deepcopy(manifest)]
+    name = manifest["metadata"]["name"]
+    if manifest["kind"] == "Deployment":
+        objects.append(owned(thing("apps/v1", "ReplicaSet", f"{name}-1", "default", {"app": name},
+                                   spec=copy.deepcopy(manifest["spec"])), "Deployment", "apps/v1", name))
+    owner = objects[-1]
+    for number, place in enumerate(nodes):
+        spec = copy.deepcopy(manifest["spec"]["template"]["spec"])
+        objects.append(owned(pod(f"{name}-{number}", **spec, nodeName=place), owner["kind"], "apps/v1", owner["metadata"]["name"]))
+    return objects
+
+
+def budget(name, app, **spec):
+    return thing("policy/v1", "PodDisruptionBudget", name, "default", spec={"selector": {"matchLabels": {"app": app}}, **spec})
+
+
+def pod_spec(manifest):
+    return manifest["spec"]["template"]["spec"]
+
+
+class Asking(Case):
+    def ask(self, *words, code=0):
+        answer = json.loads(kubeloop("whatif", self.dump(self.objects), *words, "-o", "json", codes=(code,)))
+        self.assertEqual(answer["works"], code == 0)
+        return answer, {one["pod"].split("/")[1]: one for one in answer["pods"]}
+
+    def apply(self, manifest, *words, code=0):
+        return self.ask("--apply", self.write("release.json", manifest), *words, code=code)
+
+
+class Releases(Asking):
+    def setUp(self):
+        super().setUp()
+        self.web = deployment("web", 2, "3")
+        self.objects = [node("a"), node("b"), *running(self.web, "a", "b")]
+
+    def test_only_a_changed_manifest_rolls_out_even_if_the_field_is_not_imported(self):
+        for kind, code in (("Deployment", 4), ("StatefulSet", 0)):
+            manifest = {**deployment("web", 2, "3"), "kind": kind}
+            self.objects[2:] = running(manifest, "a", "b")
+            self.replay(self.objects)
+            words = ["whatif", self.folder, "--apply", self.write("web.json", manifest)]
+            self.assertIn("no pod has to move", kubeloop(*words))
+            pod_spec(manifest)["containers"][0]["args"] = ["--fast"]
+            self.write("web.json", manifest)
+            self.assertIn("does not finish" if code else "2 before, 1 at the lowest", kubeloop(*words, codes=(code,)))
+
+    def test_missing_replicas_are_kept_also_if_the_dump_lacks_the_owners(self):
+        self.web = deployment("web", 0, "1")
+        del self.web["spec"]["replicas"], self.web["metadata"]["namespace"]
+        for _ in range(3):
+            self.assertEqual(self.apply(self.web)[0]["workloads"],
+                             [{"workload": "Deployment default/web", "before": 2, "lowest": 2, "after": 2, "wanted": 2}])
+            del self.objects[2]
+        self.assertEqual(self.apply(self.web, "-n", "new")[0]["workloads"][0]["workload"], "Deployment new/web")
+
+    def test_the_minimum_of_an_hpa(self):
+        scaler = thing("autoscaling/v1", "HorizontalPodAutoscaler", "web", "default", spec={
+            "minReplicas": 3, "maxReplicas": 5, "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}})
+        self.assertIn("only 2 of 3", self.apply(scaler, code=4)[0]["problems"][0])
+        scaler["spec"]["minReplicas"] = 2
+        self.objects.append(scaler)
+        self.assertEqual(self.apply(deployment("web", 1, "3"))[0]["workloads"][0]["after"], 2)
+
+    def test_a_sidecar_from_a_webhook_comes_again(self):
+        for one in self.objects[-2:]:
+            one["spec"]["containers"].insert(0, {"name": "proxy", "image": "envoy", "resources": {"requests": {"cpu": "500m"}}})
+        self.assertEqual(self.apply(self.web)[1], {})
+        self.apply(deployment("web", 2, "500m"), code=4)
+        self.ask("--remove-node=a", "--add-nodes=1:cpu=3", code=4)
+        self.assertIn("sidecars", self.apply(deployment("new", 1, "100m"))[0]["notTested"][0])
+
+    def test_a_node_name_on_a_full_node(self):
+        fixed = deployment("fixed", 1, "2")
+        pod_spec(fixed)["nodeName"] = "a"
+        for manifest in (fixed, pod("fixed", "2", nodeName="a")):
+            self.assertIn("enough resource: cpu", self.apply(manifest, code=4)[0]["refused"][0])
+
+
+class Volumes(Asking):
+    SPEC = {"accessModes": ["ReadWriteOnce"], "storageClassName": "fast", "resources": {"requests": {"storage": "6Gi"}}}
+
+    def setUp(self):
+        super().setUp()
+        version = "storage.k8s.io/v1"
+        self.objects = [node("a"), node("b"), thing(version, "CSIDriver", "disks.example.com", spec={"storageCapacity": True}),
+                        thing(version, "StorageClass", "fast", provisioner="disks.example.com", volumeBindingMode="WaitForFirstConsumer"),
+                        thing(version, "CSIStorageCapacity", "pool", "default", storageClassName="fast", nodeTopology={}, capacity="15Gi")]
+
+    def add_database(self, **volume):
+        manifest = deployment("db", 1, "3")
+        pod_spec(manifest)["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+        self.objects += [*running(manifest, "a"), thing("v1", "PersistentVolumeClaim", "data", "default", spec={**self.SPEC, "volumeName": "data"}),
+                         thing("v1", "PersistentVolume", "data", spec={**self.SPEC, **volume, "capacity": {"storage": "6Gi"},
+                                                                       "csi": {"driver": "disks.example.com", "volumeHandle": "1"}})]
+        return manifest
+
+    def test_storage_capacity_runs_out(self):
+        for replicas, code in ((2, 0), (3, 4)):
+            manifest = {**deployment("db", replicas, "1"), "kind": "StatefulSet"}
+            manifest["spec"].update(podManagementPolicy="Parallel", volumeClaimTemplates=[{"metadata": {"name": "data"}, "spec": self.SPEC}])
+            self.assertEqual(self.apply(manifest, code=code)[0]["workloads"][0]["after"], 2)
+
+    def test_a_disk_follows_a_drain_but_not_a_surge(self):
+        manifest = self.add_database()
+        self.assertEqual(self.ask("--remove-node=a")[1]["db-0"]["to"], "b")
+        pod_spec(manifest)["containers"][0]["image"] = "nginx:2"
+        self.assertIn("attached to another node", self.apply(manifest, code=4)[0]["pods"][0]["why"])
+
+    def test_a_new_node_lacks_the_disk_of_its_model(self):
+        self.objects[0]["metadata"]["labels"]["example.com/machine"] = "17"
+        self.add_database(nodeAffinity={"required": {"nodeSelectorTerms": [
+            {"matchExpressions": [{"key": "example.com/machine", "operator": "In", "values": ["17"]}]}]}})
+        self.assertIn("node affinity", self.ask("--remove-node=a", "--add-nodes=1:a", code=4)[1]["db-0"]["why"])
+
+
+class Nodes(Asking):
     def setUp(self):
         super().setUp()
         agents = [owned(pod(f"agent-{name}", "100m", nodeName=name), "DaemonSet", "apps/v1") for name in "abc"]
         self.objects = [node("a"), node("b"), node("c", zone="west"), *agents, owned(pod("web-1", "3", nodeName="a")),
                         owned(pod("web-2", "2", nodeName="b")), owned(pod("db", "1", nodeName="c"))]
-
-    def ask(self, *words, code=0):
-        answer = json.loads(kubeloop("whatif", self.dump(self.objects), *words, "-o", "json", codes=(code,)))
-        self.assertEqual(answer["works"], code == 0)
-        return answer, {one["pod"].split("/")[1]: one for one in answer["pods"]}
 
     def test_a_node_goes_and_only_its_pods_move(self):
         _, pods = self.ask("--remove-node", "c")
@@ -48,9 +162,39 @@ class WhatIf(Case):
         self.assertEqual(len(pods), 1)
         self.assertIn("exceeded quota", answer["refused"][0])
 
-    def test_the_fewest_nodes(self):
+    def test_two_budgets_on_one_pod_block_a_drain(self):
+        self.objects += [budget(name, "db", minAvailable=0) for name in ("one", "two")]
+        self.assertIn("more than one PodDisruptionBudget", self.ask("--remove-node=c", code=4)[0]["problems"][0])
+        self.assertEqual(self.ask("--remove-node=c", "--removal=delete")[0]["nodes"]["removal"], {"c": "delete"})
+
+    def test_a_pod_that_is_not_ready_uses_up_the_budget(self):
+        self.objects += [budget("api", "api", maxUnavailable=1), *running(deployment("api", 2, "1m"), "c", "a")]
+        self.ask("--remove-node=c")
+        self.objects[-1]["status"] = {"conditions": [{"type": "Ready", "status": "False"}]}
+        self.ask("--remove-node=c", code=4)
+        self.objects[-1]["status"] = {}
+        self.objects[-5]["status"] = {"expectedPods": 2, "currentHealthy": 1, "desiredHealthy": 1}
+        self.ask("--remove-node=c", code=4)
+
+    def test_a_pod_without_a_controller_is_lost(self):
+        self.objects.append(pod("lone", "1m", nodeName="c"))
+        self.assertIn("no controller", self.ask("--remove-node=c", code=4)[1]["lone"]["why"])
+
+    def test_the_order_of_evictions_decides(self):
+        self.objects = [node("a", "5"), node("b", "3"), node("c", "2"), *running(deployment("big", 1, "3"), "a"),
+                        *running(deployment("small", 1, "2"), "a")]
+        self.assertTrue(self.ask("--remove-node=a", code=4)[0]["dependsOnChance"])
+
+    def test_each_single_failure(self):
+        answer, _ = self.ask("--each-node", "--each-zone", code=4)
+        self.assertEqual({one.get("node") or one["zone"]: one["works"] for one in answer["each"]},
+                         {"a": False, "b": True, "c": True, "east": False, "west": True})
+
+    def test_the_fewest_nodes_keep_zones_and_budgets(self):
         answer, pods = self.ask("--fewest-nodes")
-        self.assertEqual((answer["nodes"]["after"], answer["nodes"]["notNeeded"], pods["db"]["to"]), (2, ["c"], "b"))
+        self.assertEqual((answer["nodes"]["after"], answer["nodes"]["notNeeded"], pods["web-2"]["to"]), (2, ["b"], "c"))
+        self.objects.append(budget("web", "web", minAvailable=2))
+        self.assertEqual(self.ask("--fewest-nodes")[0]["nodes"]["notNeeded"], [])
 
     def test_a_mistake_is_named(self):
         for words, cause in ((["--remove-node", "x"], 'no node "x"'), (["--remove-zone", "north"], "north"),

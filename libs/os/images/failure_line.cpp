@@ -39,8 +39,13 @@ std::string failure_line(std::string_view image, std::string_view log, bool may_
 }
 
 std::string without_tokens(std::string_view text) {
-  const auto start = text.find("eyJ");  // {" in Base64, with which a JWT begins
-  return std::string(text.substr(0, start)) + (start == std::string_view::npos ? "" : "(hidden token)");
+  constexpr std::string_view kStart = "eyJhbGci";  // {"alg" in Base64, with which a JWT begins
+  std::string out;
+  for (auto start = text.find(kStart); start != std::string_view::npos; start = text.find(kStart)) {
+    out.append(text.substr(0, start)).append("(hidden token)");
+    text.remove_prefix(std::min(text.find_first_of(" \n\"'", start), text.size()));
+  }
+  return out.append(text);
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -13,7 +13,7 @@ const ServerNeed* unmet_need(std::string_view image, std::string_view log);
 // of images is returned, or "".
 std::string failure_line(std::string_view image, std::string_view log, bool may_have_secrets);
 
-// Cuts the text where a token begins. Nearly every pod has one of its ServiceAccount.
+// Hides each token in the text. Nearly every pod has one of its ServiceAccount.
 std::string without_tokens(std::string_view text);
 
 }  // namespace kubeloop::kubelet_sim

@@ -16,6 +16,12 @@ bool is_rated_best(const scheduler::Verdict& verdict, const std::string& node) {
   return std::ranges::count(tied, node) > 0 && std::ranges::count(tied, verdict.node) > 0;
 }
 
+bool could_take_node_of(const Choice& a, const Choice& b) {
+  if (is_rated_best(*a.verdict, b.verdict->node)) return true;
+  if (!a.unrated_ties || a.verdict->tied().empty()) return false;
+  return a.unrated_ties == 0U || !b.tells_scores || a.unrated_ties == digest_of_ties(*b.verdict);
+}
+
 // Nothing if the verdict does not say how good its candidates are.
 std::optional<bool> could_evict_on(const scheduler::Verdict& verdict, const scheduler::NodeInfo* node) {
   const auto& candidates = verdict.preemption.candidates;
@@ -23,7 +29,7 @@ std::optional<bool> could_evict_on(const scheduler::Verdict& verdict, const sche
   return std::ranges::any_of(candidates, [node](const auto& one) { return one.node == node && one.is_among_best; });
 }
 
-Agreement judge_evictions(const scheduler::Verdict& a, const scheduler::Verdict& b) {
+Agreement judge_evictions(const scheduler::Verdict& a, const scheduler::Verdict& b, bool are_programs) {
   const auto *first = a.preemption.chosen(), *second = b.preemption.chosen();
   if (first == nullptr || second == nullptr) return Agreement::kChanged;
   const auto have_same = [&](const auto& part) {
@@ -31,6 +37,14 @@ Agreement judge_evictions(const scheduler::Verdict& a, const scheduler::Verdict&
   };
   if (have_same([](const auto& victim) -> const std::string& { return victim->uid(); })) return Agreement::kSame;
   if (!have_same([](const auto& victim) { return victim->priority; })) return Agreement::kChanged;
+  if (are_programs) return Agreement::kUnknown;
+  // Between nodes, only the start of the first victim counts.
+  const auto start = [](const auto& victim) { return std::string_view(victim->pod->status.startTime); };
+  const auto earliest = [&](const auto* candidate) {
+    return start(std::ranges::min(
+        candidate->victims, {}, [&](const auto& one) { return std::pair(-std::int64_t{one->priority}, start(one)); }));
+  };
+  if (first->node == second->node ? !have_same(start) : earliest(first) != earliest(second)) return Agreement::kChanged;
   const bool is_as_good = first->node == second->node ||
                           could_evict_on(b, first->node).value_or(could_evict_on(a, second->node).value_or(true));
   return is_as_good ? Agreement::kTie : Agreement::kChanged;
@@ -73,22 +87,24 @@ bool passes_filters(const scheduler::Attempt& attempt, const std::string& name) 
 Agreement judge_agreement(const Choice& a, const Choice& b, const scheduler::Snapshot& snapshot) {
   const scheduler::Verdict &first = *a.verdict, &second = *b.verdict;
   if (first.preemption.chosen() != nullptr || second.preemption.chosen() != nullptr) {
-    return judge_evictions(first, second);
+    return judge_evictions(first, second, a.is_by_program && b.is_by_program);
   }
   if (first.node == second.node) return first.node.empty() ? Agreement::kSame : judge_devices(a, b, snapshot);
   if (first.node.empty() || second.node.empty()) return Agreement::kChanged;
+  if (a.tells_scores && !could_take_node_of(a, b)) return Agreement::kChanged;
   if (b.tells_scores) return is_rated_best(second, first.node) ? Agreement::kTie : Agreement::kChanged;
-  return is_rated_best(first, second.node) ? Agreement::kTie : Agreement::kUnknown;
+  return a.tells_scores && is_rated_best(first, second.node) ? Agreement::kTie : Agreement::kUnknown;
 }
 
-SchedulerAnswer recorded_answer(const PodDecision& recorded, bool counts_attempts, const scheduler::Attempt& attempt,
-                                const scheduler::Verdict& own, const PodNames& names) {
+SchedulerAnswer recorded_answer(const PodDecision& recorded, bool counts_attempts, bool is_early,
+                                const scheduler::Attempt& attempt, const scheduler::Verdict& own,
+                                const PodNames& names) {
   if (!recorded.victims.empty()) {
     if (auto evicting = remaining_victims(recorded, attempt.snapshot, names); !evicting.victims.empty())
       return evicting;
   }
   const bool may_have_waited = counts_attempts ? recorded.attempts > 1 : own.node.empty();
-  if (recorded.node.empty() || (may_have_waited && !passes_filters(attempt, recorded.node))) {
+  if (recorded.node.empty() || is_early || (may_have_waited && !passes_filters(attempt, recorded.node))) {
     const std::string message = recorded.node.empty() ? recorded.message : "it waits for " + recorded.node;
     return {.message = message, .keeps_nomination = !recorded.victims.empty()};
   }

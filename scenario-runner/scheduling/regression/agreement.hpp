@@ -8,17 +8,18 @@ namespace kubeloop::simulator {
 
 enum class Agreement : std::uint8_t {
   kSame,
-  kTie,  // B could as well have chosen what A has
+  kTie,  // each side could as well have chosen what the other has
   kChanged,
-  kUnknown,  // they differ, and B does not tell how it has rated A's node
+  kUnknown,  // they differ, and only asking B again can show a tie
 };
 
 Agreement judge_agreement(const Choice& a, const Choice& b, const scheduler::Snapshot& snapshot);
 
 // A recording has only the last attempt about a pod, and the victims of all. So the pod evicts those that are still
-// there. If it was tried several times, it then waits until our filters let it onto its node. `counts_attempts`: the
-// recording is new enough to say how often.
-SchedulerAnswer recorded_answer(const PodDecision& recorded, bool counts_attempts, const scheduler::Attempt& attempt,
-                                const scheduler::Verdict& own, const PodNames& names);
+// there. If it was tried several times, it then waits until our filters let it onto its node, and while `is_early`.
+// `counts_attempts`: the recording is new enough to say how often.
+SchedulerAnswer recorded_answer(const PodDecision& recorded, bool counts_attempts, bool is_early,
+                                const scheduler::Attempt& attempt, const scheduler::Verdict& own,
+                                const PodNames& names);
 
 }  // namespace kubeloop::simulator

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "scenario-runner/scheduling/regression/recording.hpp"
 
@@ -118,6 +119,18 @@ std::vector<std::string> untested_in(const RecordedRun& a, const RecordedRun& b)
   return lines;
 }
 
+void add_queue_and_settings(RunDifference& run, const QueueDifference& queue, const api::StringMap& a,
+                            const api::StringMap* b) {
+  run.queue_change = queue.change;
+  if (!queue.untested.empty()) run.untested.push_back(queue.untested);
+  if (b == nullptr || run.has_changes()) return;
+  api::StringMap changed;
+  std::ranges::set_symmetric_difference(a, *b, std::inserter(changed, changed.end()));
+  if (changed.empty()) return;
+  run.untested.insert(run.untested.begin(), fmt::format("changed settings that made no difference here: {}",
+                                                        fmt::join(std::views::keys(changed), ", ")));
+}
+
 RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
   RunDifference difference{.scenario = a.scenario, .a = &a, .b = &b, .untested = untested_in(a, b)};
   if (!a.failure.empty()) difference.problem = "the scenario fails in A: " + a.failure;
@@ -135,6 +148,14 @@ RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
   }
   for (const auto& [pod, after] : unmatched) difference.changed.push_back(explain_difference(nullptr, after));
   difference.pods = a.pods.size() + unmatched.size();
+  const bool are_known = a.decided_by != DecidedBy::kEarlierRelease && b.decided_by != DecidedBy::kEarlierRelease;
+  QueueDifference queue;
+  if (a.queue || b.queue) queue.untested = "the program's own queue: only one side has run one";
+  if (a.queue && b.queue) queue = compare_queues(*a.queue, *b.queue);
+  add_queue_and_settings(difference, queue, a.settings, are_known ? &b.settings : nullptr);
+  if (a.is_one_by_one != b.is_one_by_one || (a.outcome && b.outcome && a.outcome->is_period != b.outcome->is_period))
+    difference.untested.emplace_back(
+        "an earlier release has ordered or measured one side in another way; record with --against");
   return difference;
 }
 
@@ -162,6 +183,8 @@ std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs) {
       if (!is_tie) difference.changed.push_back(explain_difference(a ? &*a : nullptr, b ? &*b : nullptr));
       if (!is_tie && !b) ++difference.pods;
     }
+    add_queue_and_settings(difference, run.queue_difference, run.settings,
+                           run.rival_settings ? &*run.rival_settings : nullptr);
     differences.push_back(std::move(difference));
   }
   return differences;
@@ -175,9 +198,10 @@ Result<void> apply_limits(std::vector<RunDifference>& runs, const std::vector<Ou
       const auto a = figure_in(*run.a, *limit.figure), b = figure_in(*run.b, *limit.figure);
       if (!b || (!a && limit.is_change)) {
         if (!run.problem.empty()) continue;
-        return failure(400, "BadRequest",
-                       fmt::format("{}: {} has no figure for {}; record it again with this kubeloop", run.scenario,
-                                   b ? "A" : "B", limit.text));
+        return failure(
+            400, "BadRequest",
+            fmt::format("{}: {} has no figure for {}: no time passes in it, or an earlier release has recorded it",
+                        run.scenario, b ? "A" : "B", limit.text));
       }
       if (!limit.is_broken(a.value_or(0), *b)) continue;
       run.broken_limits->push_back(fmt::format("{} ({} -> {})", limit.text, a ? figure_text(*limit.figure, *a) : "?",

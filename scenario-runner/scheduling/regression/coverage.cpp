@@ -8,12 +8,38 @@
 #include <span>
 
 #include "libs/api/codec/json_member.hpp"
+#include "libs/base/text.hpp"
+#include "scheduler/cache.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
 using api::member_of;
 using nlohmann::json;
+
+constexpr std::string_view kNoGates = "SchedulingGates (preEnqueue): no pod was held back",
+                           kNoOvertaking =
+                               "PrioritySort (queueSort): no pods with different priorities arrived together",
+                           kNoVictims = "DefaultPreemption (postFilter): no pod has preempted another",
+                           kNoClaims = "VolumeBinding (reserve, preBind): no pod with a PVC was placed",
+                           kNoDevices = "DynamicResources (reserve, preBind): no pod with a ResourceClaim was placed",
+                           kNoRetries = "queueing hints and back-off: no pod was placed at a later attempt",
+                           kFewNodes = "percentageOfNodesToScore: it needs more than 100 nodes";
+constexpr std::array kUnexercised = {kNoGates, kNoOvertaking, kNoVictims, kNoClaims, kNoDevices, kNoRetries, kFewNodes};
+
+// Whether a node that is not among the best would be, without this plugin.
+bool is_decisive(const scheduler::ScoreTable& table, std::size_t column) {
+  const auto scores = std::span(table.scores).subspan(column * table.nodes.size(), table.nodes.size());
+  if (std::ranges::adjacent_find(scores, std::not_equal_to()) == scores.end()) return false;
+  const auto without = [&](std::size_t row) {
+    return table.totals[row] - (scores[row] * std::max<std::int64_t>(table.columns[column].weight, 1));
+  };
+  const auto best = static_cast<std::size_t>(std::ranges::max_element(table.totals) - table.totals.begin());
+  for (std::size_t row = 0; row < scores.size(); ++row) {
+    if (table.totals[row] < table.totals[best] && without(row) >= without(best)) return true;
+  }
+  return false;
+}
 
 std::string pods_text(std::size_t count) {
   return fmt::format("{} pod{}", count, count == 1 ? "" : "s");
@@ -46,24 +72,52 @@ void Coverage::note_pod(const std::string& scheduler_name, bool has_node, bool i
 
 void Coverage::note_attempt(const scheduler::PodInfo& pod, const scheduler::Verdict& verdict, bool is_first) {
   if (is_first) ++by_scheduler_[pod.pod->spec.schedulerName].tried;
+  if (verdict.preemption.chosen() != nullptr) exercised_.insert(kNoVictims);
+  if (!verdict.node.empty() && !pod.claims.empty()) exercised_.insert(kNoClaims);
+  if (!verdict.node.empty() && !pod.pod->spec.resourceClaims.empty()) exercised_.insert(kNoDevices);
   const auto& table = verdict.scores;
   for (std::size_t column = 0; !verdict.node.empty() && column < table.columns.size(); ++column) {
     const std::string_view plugin = table.columns[column].plugin;
     if (deciding_.contains(plugin)) continue;
     if (!scoring_.contains(plugin)) scoring_.emplace(plugin);
-    const auto scores = std::span(table.scores).subspan(column * table.nodes.size(), table.nodes.size());
-    if (std::ranges::adjacent_find(scores, std::not_equal_to()) != scores.end()) deciding_.emplace(plugin);
+    if (is_decisive(table, column)) deciding_.emplace(plugin);
   }
 }
 
-void Coverage::note_resources(const json& configuration, const scheduler::Snapshot& snapshot) {
-  for (const auto& name : scored_resource_names(configuration)) {
-    const auto has_it = [&name](const scheduler::NodeInfo* node) { return node->allocatable.get(name) > 0; };
-    if (std::ranges::none_of(snapshot.nodes, has_it)) missing_resources_.insert(name);
+void Coverage::note_filters(const scheduler::Attempt& attempt, const scheduler::Verdict& own) {
+  if (profiles_.insert(&attempt.profile).second) {
+    for (const auto& entry : attempt.profile.filter) filters_.emplace(entry.plugin->name());
+    for (const auto& entry : attempt.profile.score) scoring_.emplace(entry.plugin->name());
   }
-  if (scoring_.empty()) return;
-  // These skip the pods that give them nothing to do.
-  scoring_.insert({"InterPodAffinity", "NodeAffinity", "PodTopologySpread"});
+  refusing_.insert(own.diagnosis.unschedulable_plugins.begin(), own.diagnosis.unschedulable_plugins.end());
+  const std::string_view created = attempt.pod.pod->metadata.creationTimestamp;
+  if (created <= last_creation_ && attempt.pod.priority < last_priority_ && !refused_.contains(attempt.pod.uid()))
+    exercised_.insert(kNoOvertaking);
+  last_creation_ = created;
+  last_priority_ = attempt.pod.priority;
+  if (own.node.empty()) refused_.insert(attempt.pod.uid());
+  if (!own.node.empty() && refused_.erase(attempt.pod.uid()) > 0) exercised_.insert(kNoRetries);
+}
+
+void Coverage::note_gate() {
+  exercised_.insert(kNoGates);
+}
+
+void Coverage::note_configuration(const json& configuration, const scheduler::Cache& cache) {
+  if (scheduler::nodes_to_find(cache.nodes().size(), 1) < cache.nodes().size()) exercised_.insert(kFewNodes);
+  for (const json& profile : member_of(configuration, "profiles")) {
+    for (const auto& point : member_of(profile, "plugins").items()) {
+      for (const json& plugin : member_of(point.value(), "enabled")) {
+        const std::string& name = api::text_at(plugin, "name");
+        if (std::ranges::count(scheduler::plugin_names(), name) == 0)
+          point.key() == "score" ? void(scoring_.insert(name)) : void(foreign_.insert(name));
+      }
+    }
+  }
+  for (const auto& name : scored_resource_names(configuration)) {
+    const auto has_it = [&name](const auto& node) { return node.second->allocatable.get(name) > 0; };
+    if (std::ranges::none_of(cache.nodes(), has_it)) missing_resources_.insert(name);
+  }
 }
 
 std::vector<std::string> Coverage::untested(const std::set<std::string>& served) const {
@@ -88,12 +142,49 @@ std::vector<std::string> Coverage::untested(const std::set<std::string>& served)
   for (const auto& name : missing_resources_) {
     lines.push_back(fmt::format("the scores for {}: no node has this resource", name));
   }
-  std::vector<std::string> silent;
+  if (!profiles_.empty()) add_idle_plugins(lines);
+  return lines;
+}
+
+void Coverage::add_idle_plugins(std::vector<std::string>& lines) const {
+  std::vector<std::string> idle, silent;
+  std::ranges::set_difference(filters_, refusing_, std::back_inserter(idle));
+  if (!idle.empty()) lines.push_back(fmt::format("the filters of {}: they refused no node", fmt::join(idle, ", ")));
   std::ranges::set_difference(scoring_, deciding_, std::back_inserter(silent));
   if (!silent.empty()) {
-    lines.push_back(fmt::format("the scores of {}: they never told nodes apart", fmt::join(silent, ", ")));
+    lines.push_back(fmt::format("the scores of {}: they decided about no pod", fmt::join(silent, ", ")));
   }
-  return lines;
+  for (const auto line : kUnexercised) {
+    if (!exercised_.contains(line)) lines.emplace_back(line);
+  }
+  if (!foreign_.empty())
+    lines.push_back(fmt::format("whether each extension point of {} had work: a program logs only its scores",
+                                fmt::join(foreign_, ", ")));
+}
+
+api::StringMap settings_of(const json& configuration) {
+  api::StringMap settings;
+  const auto add = [&settings](const std::string& name, const json& value) {
+    if (!value.is_null()) settings[name] = fmt::format("{:x}", fnv1a(settings[name] + value.dump()) % UINT32_MAX);
+  };
+  for (const char* name : {"percentageOfNodesToScore", "podInitialBackoffSeconds", "podMaxBackoffSeconds", "extenders"})
+    add(name, member_of(configuration, name));
+  for (const json& profile : member_of(configuration, "profiles")) {
+    const std::string& own = api::text_at(profile, "schedulerName");
+    const std::string of = own.empty() || own == "default-scheduler" ? "" : " of " + own;
+    add("percentageOfNodesToScore" + of, member_of(profile, "percentageOfNodesToScore"));
+    for (const json& plugin : member_of(profile, "pluginConfig")) {
+      for (const auto& argument : member_of(plugin, "args").items())
+        add(fmt::format("{} ({}){}", api::text_at(plugin, "name"), argument.key(), of), argument.value());
+    }
+    for (const auto& point : member_of(profile, "plugins").items()) {
+      for (const char* list : {"enabled", "disabled"}) {
+        for (const json& plugin : member_of(point.value(), list))
+          add(fmt::format("{} ({}){}", api::text_at(plugin, "name"), point.key(), of), json::array({list, plugin}));
+      }
+    }
+  }
+  return settings;
 }
 
 }  // namespace kubeloop::simulator

@@ -12,25 +12,41 @@
 
 namespace kubeloop::simulator {
 
+// A digest of each setting of a KubeSchedulerConfiguration, by a name such as "NodeAffinity (score)". The values
+// themselves could be credentials.
+api::StringMap settings_of(const nlohmann::json& configuration);
+
 class Coverage {
  public:
   // Every pod, when it first exists.
   void note_pod(const std::string& scheduler_name, bool has_node, bool is_pinned);
+  void note_gate();
   void note_attempt(const scheduler::PodInfo& pod, const scheduler::Verdict& verdict, bool is_first);
+  // `own` is the verdict of our plugins, also if a program decides.
+  void note_filters(const scheduler::Attempt& attempt, const scheduler::Verdict& own);
   // Call it at the end. `configuration` is a KubeSchedulerConfiguration.
-  void note_resources(const nlohmann::json& configuration, const scheduler::Snapshot& snapshot);
+  void note_configuration(const nlohmann::json& configuration, const scheduler::Cache& cache);
 
   // `served` are the scheduler names of the run's profiles.
   std::vector<std::string> untested(const std::set<std::string>& served) const;
 
  private:
+  void add_idle_plugins(std::vector<std::string>& lines) const;
+
   struct Pods {
     std::size_t placed = 0, waiting = 0, tried = 0;
   };
 
   std::map<std::string, Pods> by_scheduler_;
   std::size_t pinned_ = 0;
-  std::set<std::string, std::less<>> scoring_, deciding_;  // plugins; the latter have told nodes apart
+  std::set<std::string, std::less<>> scoring_,
+      deciding_;  // plugins; without the latter, another node would have been among the best
+  std::set<std::string> filters_, refusing_, foreign_;
+  std::set<const scheduler::Profile*> profiles_;
+  std::set<std::string_view> exercised_;  // the lines of kUnexercised that do not apply
+  std::set<std::string> refused_;         // uids
+  std::string last_creation_;
+  std::int64_t last_priority_ = 0;
   std::set<std::string> missing_resources_;
 };
 

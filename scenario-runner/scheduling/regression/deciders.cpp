@@ -34,18 +34,26 @@ Choice Decider::choose(const scheduler::Attempt& attempt, bool leads) {
     last_ = refusing_verdict("the scheduler has no profile \"" + name + "\"");
   }
   Choice choice = choice_of(last_);
-  choice.is_foreign = program_ != nullptr;
+  choice.is_foreign = choice.is_by_program = program_ != nullptr;
   choice.tells_scores = !program_ || program_->tells_scores();
   return choice;
 }
 
 // If it takes any of N nodes by chance, it misses one of them in 12 N answers about once in 160,000 pods.
-bool Decider::takes_by_chance(const scheduler::Attempt& attempt, const std::string& node) {
+bool Decider::takes_by_chance(const scheduler::Attempt& attempt, const scheduler::Verdict& other) {
+  const auto essence = [](const scheduler::Verdict& verdict) {
+    std::set<std::string> taken;
+    if (!verdict.node.empty()) taken.insert(verdict.node);
+    if (const auto* chosen = verdict.preemption.chosen()) {
+      for (const auto& victim : chosen->victims) taken.insert(victim->uid());
+    }
+    return taken;
+  };
   constexpr std::size_t kAnswersPerNode = 12, kMostAnswers = 2000;
-  std::set<std::string> seen = {last_.node};
+  std::set<std::set<std::string>> seen = {essence(last_)};
   for (std::size_t asked = 0; asked < std::min(kAnswersPerNode * (seen.size() + 1), kMostAnswers); ++asked) {
-    const std::string answer = program_->decide(attempt, false).node;
-    if (answer == node) return true;
+    const auto answer = essence(program_->decide(attempt, false));
+    if (answer == essence(other)) return true;
     if (answer.empty()) break;
     seen.insert(answer);
   }

@@ -19,8 +19,8 @@ class Decider {
 
   // Valid until the next call, and while the snapshot is. `leads`: see SchedulerProgram::decide().
   Choice choose(const scheduler::Attempt& attempt, bool leads);
-  // For a program that does not tell its scores: whether it takes that node too, if it is asked often enough.
-  bool takes_by_chance(const scheduler::Attempt& attempt, const std::string& node);
+  // For a program: whether it takes that node or those victims too, if it is asked often enough.
+  bool takes_by_chance(const scheduler::Attempt& attempt, const scheduler::Verdict& other);
 
   // Null for our own scheduler.
   SchedulerProgram* program() const { return program_.get(); }

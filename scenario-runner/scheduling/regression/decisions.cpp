@@ -7,12 +7,11 @@
 #include <optional>
 #include <set>
 
+#include "libs/base/text.hpp"
 #include "scheduler/devices/pod_devices.hpp"
 
 namespace kubeloop::simulator {
 namespace {
-
-constexpr std::size_t kMaxFullyRated = 20;  // nodes; in a larger cluster only the winner and the runner-up are rated
 
 // The rows of the table that a recording keeps.
 std::vector<std::size_t> kept_rows(const scheduler::Verdict& verdict, const std::string& rival) {
@@ -128,10 +127,24 @@ PodDecision describe_choice(const Choice& choice, const scheduler::PodInfo& pod,
   }
   rate_scored_nodes(decision, verdict, rival);
   rate_refused_nodes(decision, verdict, rival);
+  if (verdict.node_count > kMaxFullyRated) decision.ties = digest_of_ties(verdict);
   if (!verdict.node.empty()) decision.nodes[verdict.node];
   if (rival.empty() || decision.nodes.contains(rival)) return decision;
   if (auto rating = rating_of_absent(choice)) decision.nodes[rival] = std::move(*rating);
   return decision;
+}
+
+std::uint32_t digest_of_ties(const scheduler::Verdict& verdict) {
+  const auto& table = verdict.scores;
+  const std::int64_t best = table.totals.empty() ? 0 : std::ranges::max(table.totals);
+  if (std::ranges::count(table.totals, best) < 3) return 0;
+  std::uint64_t sum = 0;
+  for (std::size_t row = 0; row < table.totals.size(); ++row) {
+    if (table.totals[row] != best) continue;
+    const std::uint64_t hash = fnv1a(table.nodes[row]->name);
+    sum += hash * hash * hash;  // hashes of similar names are evenly spaced
+  }
+  return static_cast<std::uint32_t>(sum % UINT32_MAX) + 1;
 }
 
 }  // namespace kubeloop::simulator

@@ -29,8 +29,14 @@ struct Choice {
   std::vector<std::string> devices;  // as in PodDecision
   bool is_foreign = false;           // it has no diagnosis
   bool tells_scores = true;          // if several nodes fit, they are all in its table
+  bool is_by_program = false;
+  // Of a recording that has only the best two nodes: PodDecision::ties, or 0 if it is too old for that.
+  std::optional<std::uint32_t> unrated_ties{};
 };
 
+inline constexpr std::size_t kMaxFullyRated = 20;  // nodes; in a larger cluster only the best two are rated
+// For the set of nodes with the best total; 0 for fewer than three.
+std::uint32_t digest_of_ties(const scheduler::Verdict& verdict);
 // Plans the devices if the verdict has no plan yet, and leaves that plan in it.
 Choice choice_of(scheduler::Verdict& verdict);
 

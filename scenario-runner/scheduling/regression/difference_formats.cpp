@@ -40,7 +40,9 @@ std::string pod_difference_text(const PodDifference& change) {
 // A table of the figures that both sides have, or "" if they are all equal.
 std::string outcomes_text(const RunDifference& run) {
   if (!run.a || !run.b) return "";
-  std::string text = fmt::format("  {:<42}{:>9}{:>9}\n", "outcome", "A", "B");
+  std::string text =
+      fmt::format("  {:<42}{:>9}{:>9}\n",
+                  run.b->outcome && run.b->outcome->is_period ? "outcome over the period" : "outcome", "A", "B");
   bool differs = run.broken_limits.has_value();
   for (const auto& figure : outcome_figures()) {
     const auto a = figure_in(*run.a, figure), b = figure_in(*run.b, figure);
@@ -98,6 +100,7 @@ std::string run_headline(const RunDifference& run) {
   std::string text = run.changed.empty()
                          ? fmt::format("the same decisions for {} pod{}", run.pods, run.pods == 1 ? "" : "s")
                          : fmt::format("{} of {} pods changed ({})", run.changed.size(), run.pods, causes);
+  if (!run.queue_change.empty()) text = run.changed.empty() ? run.queue_change : text + "; " + run.queue_change;
   if (run.ties > 0) text += fmt::format("; {} {}", *run.ties, run.ties == 1 ? "is a tie" : "are ties");
   if (!run.problem.empty()) text += "; " + run.problem;
   if (!run.broken_limits) return text;
@@ -125,6 +128,7 @@ std::string differences_json(const std::vector<RunDifference>& runs) {
                                   {"a", side_json(change.a, change)},
                                   {"b", side_json(change.b, change)}});
     }
+    if (!run.queue_change.empty()) entry["ownQueue"] = run.queue_change;
     if (run.ties) entry["ties"] = *run.ties;
     if (run.b) entry["outcomes"] = {{"a", outcome_json(run.a)}, {"b", outcome_json(run.b)}};
     if (run.broken_limits) entry["brokenLimits"] = *run.broken_limits;

@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 
+#include "libs/base/time.hpp"
 #include "scenario-runner/scheduling/regression/recording.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
@@ -41,6 +43,8 @@ small, .hint { color: var(--soft); } .passes { color: var(--good); } .fails { co
 .key { display: inline-block; width: 9px; height: 9px; }
 .squares > i { width: 10px; height: 14px; background: linear-gradient(to top, var(--side) var(--f), var(--line) 0); }
 .squares > .moved { box-shadow: 0 2px 0 var(--moved); }
+svg { width: 100%; } svg text { fill: var(--soft); font-size: 10px; } svg line { stroke: var(--line); }
+svg path { fill: none; stroke: var(--side); stroke-width: 1.5; } svg .a { stroke-width: 4; opacity: .55; }
 table { border-collapse: collapse; width: 100%; font-size: .9rem; }
 th, td { text-align: left; vertical-align: top; padding: .3rem .6rem .3rem 0; border-top: 1px solid var(--line); }
 td:not(:last-child) { min-width: 5em; }
@@ -64,6 +68,40 @@ std::string figures_html(const RunDifference& run) {
                         bar_row("B", *b * scale, figure_text(figure, *b), "b"));
   }
   return R"(<h3>Outcomes</h3><div class="figures">)" + html + "</div>";
+}
+
+std::string time_chart(const char* title, std::size_t column, const RunOutcome& a, const RunOutcome& b) {
+  constexpr double kWidth = 300, kHeight = 100;
+  const double length = std::max({a.series.back().front(), b.series.back().front(), 1.0});
+  double top = 1;
+  for (const auto* side : {&a, &b}) {
+    for (const auto& point : side->series) top = std::max(top, point.at(column));
+  }
+  std::string html =
+      fmt::format(R"(<div class="figure"><b>{0}</b>)"
+                  R"(<svg viewBox="-32 -10 356 130" role="img" aria-label="{0} over time">)"
+                  R"(<text x="-4" y="4" text-anchor="end">{1}</text><text x="-4" y="103" text-anchor="end">0</text>)",
+                  title, top);
+  for (const double share : {0.0, 0.5, 1.0}) {
+    html += fmt::format(R"(<line x1="{0}" x2="{0}" y2="104"/><text x="{0}" y="115" text-anchor="middle">{1}</text>)",
+                        share * kWidth, format_go_duration(std::chrono::seconds(std::llround(share * length))));
+  }
+  for (const auto* side : {&a, &b}) {
+    html += fmt::format(R"(<path class="{}" d="M0 100)", side == &a ? "a" : "b");
+    for (const auto& point : side->series)
+      html += fmt::format("H{:.1f}V{:.1f}", kWidth * point.front() / length, kHeight * (1 - (point.at(column) / top)));
+    html += R"("/>)";
+  }
+  return html + "</svg></div>";
+}
+
+std::string series_html(const RunDifference& run) {
+  const auto &a = run.a->outcome, &b = run.b->outcome;
+  if (!a || !b || a->series.empty() || b->series.empty()) return "";
+  return fmt::format(
+      R"(<h3>Over time</h3><p class="hint">A is the wide grey line, B the thin blue one.</p><div class="sides">{}{}{}</div>)",
+      time_chart("nodes in use", 1, *a, *b), time_chart("Pending pods", 2, *a, *b),
+      time_chart("CPU requested on them, %", 3, *a, *b));
 }
 
 std::string node_tile(const NodeLoad& node, const std::vector<std::string>& moved, bool is_large) {
@@ -125,7 +163,7 @@ std::string run_html(const RunDifference& run) {
                                  run.differs() ? "fails" : "passes", run.differs() ? "Fails" : "Passes",
                                  escape_markup(run_headline(run)));
   if (run.a == nullptr) return html;
-  if (run.b != nullptr) html += figures_html(run);
+  if (run.b != nullptr) html += figures_html(run) + series_html(run);
   html += R"(<h3>Placement at the end</h3><p class="hint">Bars show what is requested. <i class="key"></i> marks )"
           R"(where pods have changed.</p><div class="sides">)";
   html += placement_html(run, *run.a, true) + (run.b != nullptr ? placement_html(run, *run.b, false) : "") + "</div>";

@@ -1,5 +1,6 @@
 // What comes of a run as a whole, in a few figures, and the limits for them that make a diff fail. Pure.
 #pragma once
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -9,11 +10,6 @@
 #include <vector>
 
 #include "libs/base/result.hpp"
-
-namespace kubeloop::scheduler {
-struct Snapshot;
-struct ResourceAmounts;
-}  // namespace kubeloop::scheduler
 
 namespace kubeloop::simulator {
 
@@ -25,6 +21,9 @@ struct OutcomeFigure {
 // In the order of the reports. docs/regression-testing.md defines them.
 std::span<const OutcomeFigure> outcome_figures();
 
+inline constexpr double kWholeInPercent = 100;
+double to_tenths(double value);
+
 struct NodeLoad {
   std::string name, zone;
   std::int64_t pods = 0, cpu = 0, memory = 0;  // the last two in percent of what it can allocate
@@ -33,16 +32,14 @@ struct NodeLoad {
 struct RunOutcome {
   std::map<std::string, double> figures;  // by name
   std::vector<NodeLoad> nodes;            // by name
+  bool is_period = false;                 // the figures are peaks and averages, and not those of the end
+  // From a second on: the nodes in use, the Pending pods, and the requested CPU in percent.
+  using Point = std::array<double, 4>;
+  std::vector<Point> series;
 };
-
-// Whether the pod requests an extended resource with "gpu" in its name.
-bool wants_gpus(const scheduler::ResourceAmounts& requests);
 
 // The figures that need no more than this: pending, evictions and wait.
 std::map<std::string, double> figures_of_decisions(const std::vector<PodDecision>& pods);
-// `snapshot` is the end of the run; `gpu_pods` are the different requests of its pods that want GPUs.
-RunOutcome measure_outcome(const std::vector<PodDecision>& pods, const scheduler::Snapshot& snapshot,
-                           std::span<const scheduler::ResourceAmounts> gpu_pods);
 
 // "3", "61.5 %", "12 s"; with `has_sign`, "+3".
 std::string figure_text(const OutcomeFigure& figure, double value, bool has_sign = false);

@@ -12,19 +12,22 @@
 namespace kubeloop::simulator {
 namespace {
 
-// Tells the coverage of the pods that a cluster creates.
-struct NewPods final : Observer {
-  explicit NewPods(Coverage& c) : coverage(c) {}
-
-  void committed(const apiserver::Change& change, Instant) override {
-    const bool is_new = change.kind == apiserver::Change::Kind::kPut && change.create_revision == change.revision;
-    if (!is_new || change.header->resource != "pods") return;
+// Tells the recorder of the pods that a cluster creates and deletes.
+struct PodChanges final : Observer {
+  explicit PodChanges(Recorder& r) : recorder(r) {}
+  void committed(const apiserver::Change& change, Instant at) override {
+    if (change.header->resource != "pods") return;
+    last = at;
+    if (change.kind == apiserver::Change::Kind::kDelete) recorder.meter().end_wait(change.header->uid, at);
+    if (change.kind != apiserver::Change::Kind::kPut || change.create_revision != change.revision) return;
     const bool has_node = !apiserver::header_field(*change.header, "spec.nodeName").empty();
-    coverage.note_pod(apiserver::header_field(*change.header, "spec.schedulerName"), has_node,
-                      has_node && change.object->text().contains(kPinnedAnnotation));
+    const std::string& text = change.object->stored()->json;
+    recorder.coverage().note_pod(apiserver::header_field(*change.header, "spec.schedulerName"), has_node,
+                                 text.contains(kPinnedAnnotation));
+    if (text.contains("schedulingGates")) recorder.coverage().note_gate();
   }
-
-  Coverage& coverage;
+  Recorder& recorder;
+  Instant last;
 };
 
 class ScenarioRecording {
@@ -44,13 +47,70 @@ class ScenarioRecording {
       return failure(is_done.error().code, is_done.error().reason, scenario_.name + ": " + is_done.error().message);
     RecordedRun run = recorder_->finish(served_);
     run.failure = failure_;
+    note_sides(run);
+    if (auto traced = trace_queues(run); !traced) return failure(traced.error());
     return run;
   }
 
  private:
+  const RecordedRun* rival() const { return options_.leader ? options_.leader : options_.other; }
+
+  static DecidedBy decided_by(const std::optional<Decider>& side) {
+    if (!side || !side->program()) return DecidedBy::kKubeloop;
+    return side->program()->tells_scores() ? DecidedBy::kFramework : DecidedBy::kSilentProgram;
+  }
+
+  void note_sides(RecordedRun& run) const {
+    run.decided_by = decided_by(program_);
+    run.is_one_by_one = is_one_by_one_;
+    run.settings = settings_of(configurations_.front());
+    if (follower_) run.rival_settings = settings_of(configurations_.back());
+    if (options_.leader && options_.leader->decided_by != DecidedBy::kEarlierRelease)
+      run.rival_settings = options_.leader->settings;
+    if (!std::ranges::all_of(programs_, &SchedulerProgram::tells_scores))
+      run.untested.emplace_back("whether a tie is one for the program too: it does not log its scores");
+  }
+
+  Result<QueueTrace> trace_queue(const ComponentSetup& setup, DecidedBy by, const QueueTrace* other) const {
+    std::vector<apiserver::Change> objects;
+    const StateOptions options{rescheduled_names(scenario_.state, setup_).value(),
+                               [&](const auto& kind, std::string key, nlohmann::json object) {
+                                 objects.push_back(make_change(kind, std::move(key), std::move(object)));
+                               }};
+    auto start = load_start_state(scenario_.state, options);
+    const auto launch = start ? read_launch(setup) : failure(start.error());
+    if (!launch) return failure(launch.error());
+    start->objects = std::move(objects);
+    if (options.rescheduled.empty()) start->timeline.clear();
+    return record_own_queue(*start, {*launch, by == DecidedBy::kFramework, options_.own_queue, has_user_quit_}, other);
+  }
+
+  Result<void> trace_queues(RecordedRun& run) {
+    if (programs_.empty()) return {};
+    const QueueTrace* other = rival() && rival()->queue ? &*rival()->queue : nullptr;
+    const bool has_pair = follower_ ? programs_.size() == 2 : !rival() || other;
+    const bool is_decided = std::ranges::any_of(run.divergences, [](const auto& one) { return !one.is_tie; });
+    for (const auto& [applies, why] : {std::pair(options_.own_queue == 0, "--own-queue is 0"),
+                                       {!is_direct_replay(scenario_), "that needs the replay of an import"},
+                                       {!has_pair, "the other side has not run one"},
+                                       {is_decided, "its decisions differ already"}}) {
+      if (!applies) continue;
+      run.untested.push_back(fmt::format("the program's own queue (queueSort, queueing hints, Permit): {}", why));
+      return {};
+    }
+    const auto own = trace_queue(setup_, run.decided_by, other);
+    const auto second = own && options_.follower ? trace_queue(*options_.follower, decided_by(follower_), &*own) : own;
+    if (!second) return failure(second.error());
+    run.queue = *own;
+    run.queue_difference = compare_queues(other ? *other : *own, *second);
+    return {};
+  }
+
   Result<void> prepare() {
     if (!scenario_.state.path.empty()) header_ = peek_state_header(scenario_.state);
-    const ComponentSetup setup = scheduler_setup(scenario_.components);
+    const bool reschedules = scenario_.state.reschedules_all || !scenario_.state.rescheduled.empty();
+    is_one_by_one_ = header_.is_one_by_one && reschedules && (rival() == nullptr || rival()->is_one_by_one);
+    const ComponentSetup& setup = setup_ = scheduler_setup(scenario_.components);
     if (auto checked = check_names(setup); !checked) return checked;
     served_ = served_names(setup).value();
     if (!setup.program.line.empty()) {
@@ -101,30 +161,30 @@ class ScenarioRecording {
     return observers;
   }
 
-  void measure(scheduler::Cache& cache) {
-    recorder_->measure(cache.snapshot(), configurations_);
-    if (options_.at_end) options_.at_end(cache);
-  }
-
   Result<bool> record_directly() {
     Observers observers = begin();
     ReplayHooks hooks;
     hooks.review = [this](const auto& attempt, auto& verdict) { recorder_->review(attempt, verdict); };
     hooks.on_new_pod = [this](const api::Pod& pod) {
+      if (!pod.spec.schedulingGates.empty()) recorder_->coverage().note_gate();
       recorder_->coverage().note_pod(pod.spec.schedulerName, !pod.spec.nodeName.empty(),
                                      pod.metadata.annotations.contains(kPinnedAnnotation));
     };
-    hooks.at_end = [this](scheduler::Cache& cache) { measure(cache); };
+    hooks.on_gone_pod = std::bind_front(&OutcomeMeter::end_wait, &recorder_->meter());
+    hooks.before_jump = std::bind_front(&OutcomeMeter::sample, &recorder_->meter());
+    hooks.at_end = [this](const auto& cache, Instant now) { recorder_->measure(cache, now, configurations_); };
+    hooks.is_one_by_one = is_one_by_one_;
     if (!programs_.empty()) hooks.observer = &observers;
     hooks.spectator = spectator_;
-    hooks.replaces_victims = options_.replaces_victims;
     return replay_directly(scenario_, hooks);
   }
 
   Result<bool> record_on_cluster() {
     Observers observers = begin();
-    NewPods new_pods(recorder_->coverage());
-    observers.add(new_pods);
+    PodChanges changes(*recorder_);
+    observers.add(changes);
+    recorder_->meter().is_period = std::ranges::any_of(
+        scenario_.steps, [](const Step& step) { return std::holds_alternative<LoadStep>(step.action); });
     VirtualRunOptions options;
     options.seed = scenario_.seed;
     options.shuffle_seed = scenario_.shuffle_seed;
@@ -134,8 +194,17 @@ class ScenarioRecording {
     options.commit_observer = &observers;
     options.steering.review = [this](const auto& attempt, auto& verdict) { recorder_->review(attempt, verdict); };
     if (!programs_.empty()) options.steering.pause_after_plans = kPauseAfterPlans;
-    options.after_steps = [this](VirtualCluster& cluster) {
-      if (cluster.scheduler()) measure(*cluster.scheduler()->cache().copy());
+    options.keeps_old_order = !is_one_by_one_;
+    Instant now, sampled;
+    options.before_jump = [&](VirtualCluster& cluster, Instant from, Instant to) {
+      now = to;
+      // While the clock moves in small steps, requests are under way.
+      const bool is_due = to - from > 10ms || from - sampled > 1s;
+      if (cluster.scheduler() && is_due && sampled <= changes.last + 1s)
+        recorder_->meter().sample(cluster.scheduler()->cache(), sampled = from);
+    };
+    options.after_steps = [&](VirtualCluster& cluster) {
+      if (cluster.scheduler()) recorder_->measure(cluster.scheduler()->cache(), now, configurations_);
     };
     const RunReport report = run_in_virtual_time(scenario_, options);
     if (report.verdict == Verdict::kPassed) return true;
@@ -149,6 +218,8 @@ class ScenarioRecording {
   Spectator spectator_;
   std::function<bool()> has_user_quit_;
   StateHeader header_;
+  bool is_one_by_one_ = false;
+  ComponentSetup setup_;  // as it was given
   std::set<std::string> served_;
   std::vector<nlohmann::json> configurations_;
   std::optional<Decider> program_, follower_;

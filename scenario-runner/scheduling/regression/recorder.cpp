@@ -9,8 +9,6 @@
 namespace kubeloop::simulator {
 namespace {
 
-constexpr std::size_t kMaxGpuPodSizes = 1000;
-
 const PodDecision* find_decision(const auto& decisions, const std::string& pod) {
   const auto found = decisions.find(pod);
   return found == decisions.end() ? nullptr : found->second;
@@ -24,16 +22,23 @@ Recorder::Recorder(RecordedRun run, const RecordOptions& options, Decider* progr
     if (from == nullptr) continue;
     for (const auto& decision : from->pods) (*to)[decision.pod] = &decision;
   }
+  if (const RecordedRun* leader = options.leader) {
+    const auto has_scores = [](const PodDecision& one) { return !one.weights.empty(); };
+    leader_tells_scores_ = leader->decided_by == DecidedBy::kEarlierRelease
+                               ? program == nullptr || std::ranges::any_of(leader->pods, has_scores)
+                               : leader->decided_by != DecidedBy::kSilentProgram;
+  }
 }
 
 void Recorder::review(const scheduler::Attempt& attempt, scheduler::Verdict& verdict) {
   const std::size_t number = names_.number(attempt.pod);
   const bool follows = options_.leader != nullptr;
-  Choice choice = program_ != nullptr ? program_->choose(attempt, !follows) : choice_of(verdict);
+  Choice choice = program_ != nullptr ? program_->choose(attempt, true) : choice_of(verdict);
+  coverage_.note_filters(attempt, verdict);
   coverage_.note_attempt(attempt.pod, *choice.verdict, number == run_.pods.size());
   choice = follows ? follow_recording(attempt, verdict, choice) : take(verdict, std::move(choice));
   if (follower_ != nullptr) {
-    const Choice second = follower_->choose(attempt, false);
+    const Choice second = follower_->choose(attempt, program_ != nullptr);
     coverage_.note_attempt(attempt.pod, *second.verdict, false);
     compare(attempt, choice, second, follower_, nullptr);
   }
@@ -60,12 +65,29 @@ Choice Recorder::follow_recording(const scheduler::Attempt& attempt, scheduler::
     b.verdict->preemption = {};
     return take(verdict, b);
   }
-  const auto answer = recorded_answer(*recorded, options_.leader->outcome.has_value(), attempt, verdict, names_);
+  const auto answer = recorded_answer(*recorded, options_.leader->outcome.has_value(), is_early(attempt, *recorded, b),
+                                      attempt, verdict, names_);
   scheduler::Verdict first = verdict_of_answer(answer, attempt, plugin_names_);
-  const Choice a{&first, first.node.empty() ? std::vector<std::string>() : recorded->devices, true, false};
+  const DecidedBy by = options_.leader->decided_by;
+  Choice a{&first, first.node.empty() ? std::vector<std::string>() : recorded->devices, true, leader_tells_scores_};
+  a.is_by_program = by == DecidedBy::kEarlierRelease ? !leader_tells_scores_ : by != DecidedBy::kKubeloop;
+  if (recorded->ties != 0 || (by == DecidedBy::kEarlierRelease && first.node_count > kMaxFullyRated))
+    a.unrated_ties = recorded->ties;
   if (compare(attempt, a, b, program_, recorded)) return take(verdict, b);
   verdict.state.erase<scheduler::DevicePlan>();  // it is for B's node
   return take(verdict, a);
+}
+
+// Whether A had not placed the pod yet at this attempt. If B never does, add_missed_pods() notices.
+bool Recorder::is_early(const scheduler::Attempt& attempt, const PodDecision& recorded, const Choice& b) {
+  const std::size_t number = names_.number(attempt.pod);
+  const int earlier = number < run_.pods.size() ? run_.pods[number].attempts : 0;
+  const Duration waited = earlier > 0 ? attempt.now - first_attempts_[number] : Duration::zero();
+  const bool is_too_soon = waited + 1s <= recorded.waited;
+  if (b.verdict->node.empty()) return earlier + 1 < recorded.attempts || is_too_soon;
+  // Our own retries in a scenario depend on its timing, which may change between releases.
+  const bool is_by_program = options_.leader->decided_by > DecidedBy::kKubeloop;
+  return is_by_program && (earlier == 0 ? recorded.attempts > 1 : is_too_soon && run_.is_imported);
 }
 
 bool Recorder::compare(const scheduler::Attempt& attempt, const Choice& a, const Choice& b, Decider* b_decider,
@@ -74,7 +96,7 @@ bool Recorder::compare(const scheduler::Attempt& attempt, const Choice& a, const
   if (agreement == Agreement::kSame) return true;
   const auto earlier = divergences_.find(names_.number(attempt.pod));
   if (earlier != divergences_.end() && !earlier->second.is_tie) return false;
-  if (agreement == Agreement::kUnknown && b_decider->takes_by_chance(attempt, a.verdict->node)) {
+  if (agreement == Agreement::kUnknown && b_decider->takes_by_chance(attempt, *a.verdict)) {
     agreement = Agreement::kTie;
   }
   Divergence& divergence = divergences_[names_.number(attempt.pod)] = {.is_tie = agreement == Agreement::kTie};
@@ -108,15 +130,16 @@ void Recorder::note(const scheduler::Attempt& attempt, const Choice& choice, std
   homeless_.erase(number);
   if (choice.verdict->node.empty() && pod.pod->metadata.annotations.contains(kWasOnAnnotation))
     homeless_.insert(number);
-  const auto& requests = pod.requests.real;
-  if (wants_gpus(requests) && gpu_pods_.size() < kMaxGpuPodSizes && std::ranges::count(gpu_pods_, requests) == 0) {
-    gpu_pods_.push_back(requests);
-  }
+  meter_.note_attempt(pod, !choice.verdict->node.empty(), attempt.now);
 }
 
-void Recorder::measure(const scheduler::Snapshot& snapshot, const std::vector<nlohmann::json>& configurations) {
-  run_.outcome = measure_outcome(run_.pods, snapshot, gpu_pods_);
-  for (const auto& configuration : configurations) coverage_.note_resources(configuration, snapshot);
+void Recorder::measure(const scheduler::Cache& cache, Instant now, const std::vector<nlohmann::json>& configurations) {
+  const RecordedRun* other = options_.other;
+  const bool is_old = other != nullptr && other->decided_by == DecidedBy::kEarlierRelease;
+  if (is_old && meter_.is_period)
+    run_.untested.emplace_back("peaks and averages: an earlier release has recorded only the end; record again");
+  run_.outcome = meter_.finish(cache, now, run_.pods, is_old);
+  for (const auto& configuration : configurations) coverage_.note_configuration(configuration, cache);
 }
 
 // Those of the leading recording that have never come, or never got their node.

@@ -10,6 +10,7 @@
 
 #include "scenario-runner/scheduling/regression/coverage.hpp"
 #include "scenario-runner/scheduling/regression/deciders.hpp"
+#include "scenario-runner/scheduling/regression/outcome_meter.hpp"
 
 namespace kubeloop::simulator {
 
@@ -20,15 +21,17 @@ class Recorder {
 
   void review(const scheduler::Attempt& attempt, scheduler::Verdict& verdict);
   // At the end of the steps. `configurations` are those of the sides.
-  void measure(const scheduler::Snapshot& snapshot, const std::vector<nlohmann::json>& configurations);
+  void measure(const scheduler::Cache& cache, Instant now, const std::vector<nlohmann::json>& configurations);
   RecordedRun finish(const std::set<std::string>& served);
 
+  OutcomeMeter& meter() { return meter_; }
   Coverage& coverage() { return coverage_; }
 
  private:
   using Decisions = std::unordered_map<std::string_view, const PodDecision*>;  // by pod
 
   Choice follow_recording(const scheduler::Attempt& attempt, scheduler::Verdict& verdict, const Choice& b);
+  bool is_early(const scheduler::Attempt& attempt, const PodDecision& recorded, const Choice& b);
   static Choice take(scheduler::Verdict& verdict, Choice choice);
   // Whether they agree. `recorded` is A's decision, if A is a recording.
   bool compare(const scheduler::Attempt& attempt, const Choice& a, const Choice& b, Decider* b_decider,
@@ -45,7 +48,8 @@ class Recorder {
   std::vector<Instant> first_attempts_;            // like run_.pods
   std::set<std::size_t> homeless_;                 // positions in run_.pods
   std::map<std::size_t, Divergence> divergences_;  // by such a position
-  std::vector<scheduler::ResourceAmounts> gpu_pods_;
+  OutcomeMeter meter_;
+  bool leader_tells_scores_ = false;
   std::set<std::string> plugin_names_;
 };
 

@@ -8,13 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "clusters/schedulers/own_queue.hpp"
 #include "clusters/spec/cluster_spec.hpp"
 #include "libs/base/result.hpp"
 #include "scenario-runner/scheduling/regression/outcome.hpp"
-
-namespace kubeloop::scheduler {
-class Cache;
-}
 
 namespace kubeloop::simulator {
 
@@ -46,6 +43,7 @@ struct PodDecision {
   PluginNumbers weights;          // 0: unknown, and the scores include it
   std::map<std::string, NodeRating> nodes;  // of a large cluster only the best, and the choice of the other run
   std::vector<std::string> devices;         // that its claims have got: "REQUEST=DRIVER/POOL/DEVICE"
+  std::uint32_t ties = 0;                   // a digest of the nodes with the best total, if `nodes` lacks some of them
   int attempts = 1;
   Duration waited{};  // from its first attempt to its last
 };
@@ -56,6 +54,14 @@ struct Divergence {
   bool is_tie = false;
 };
 
+// At most one member is set.
+struct QueueDifference {
+  std::string change, untested;
+};
+
+// Who has decided. A program is silent if it does not log its scores.
+enum class DecidedBy : std::uint8_t { kEarlierRelease, kKubeloop, kFramework, kSilentProgram };
+
 struct RecordedRun {
   std::string scenario;
   std::uint64_t seed = 0;
@@ -63,7 +69,13 @@ struct RecordedRun {
   std::vector<PodDecision> pods;  // in the order of their first attempts
   std::optional<RunOutcome> outcome;  // older recordings have none
   std::vector<std::string> untested;
+  DecidedBy decided_by = DecidedBy::kEarlierRelease;
+  bool is_one_by_one = false;  // see StateHeader
+  api::StringMap settings;     // see settings_of()
+  std::optional<QueueTrace> queue;
   // These are not in the file.
+  std::optional<api::StringMap> rival_settings;  // in lockstep
+  QueueDifference queue_difference;              // in lockstep
   bool is_imported = false;
   std::vector<std::string> homeless;  // the pods that have a node in the dump, but have found none
   std::vector<Divergence> divergences;
@@ -79,8 +91,7 @@ struct RecordOptions {
   const RecordedRun* leader = nullptr;
   std::optional<ComponentSetup> follower;
   const Spectator* spectator = nullptr;
-  bool replaces_victims = false;                  // see ReplayHooks
-  std::function<void(scheduler::Cache&)> at_end;  // may be null
+  int own_queue = 0;  // for so many moments of a replay, a program also runs its own queue
 };
 
 // Runs the scenario in virtual time. Fails when the cluster does not start, or a scheduler's program fails; a step that
@@ -88,6 +99,12 @@ struct RecordOptions {
 Result<RecordedRun> record_run(const Scenario& scenario, const RecordOptions& options);
 // Null if there is none.
 const RecordedRun* find_run(const SchedRecording& recording, const std::string& scenario);
+
+// --- queue_traces.cpp
+
+QueueDifference compare_queues(const QueueTrace& a, const QueueTrace& b);
+// Keeps only what two runs have in common, unless the first agrees with `rival`, which may be null.
+Result<QueueTrace> record_own_queue(const StartState& start, const OwnQueueRun& run, const QueueTrace* rival);
 
 // --- recording_file.cpp
 
@@ -121,7 +138,10 @@ struct RunDifference {
   std::vector<std::string> untested;
   std::optional<std::vector<std::string>> broken_limits;  // if there are limits, they alone decide, not `changed`
 
-  bool differs() const { return !problem.empty() || (broken_limits ? !broken_limits->empty() : !changed.empty()); }
+  std::string queue_change;
+
+  bool has_changes() const { return !changed.empty() || !queue_change.empty(); }
+  bool differs() const { return !problem.empty() || (broken_limits ? !broken_limits->empty() : has_changes()); }
 };
 
 // One entry for each scenario. The result points into the recordings.

@@ -17,6 +17,7 @@ namespace {
 using nlohmann::json;
 
 constexpr int kRecordingFormat = 1;
+constexpr std::array kDeciderNames = {"", "kubeloop", "framework", "program"};
 constexpr std::size_t kMaxRecordingBytes = 1U << 30U;
 
 // Appends `"name":`, after a comma unless it is the first member.
@@ -46,6 +47,8 @@ void append_decision(std::string& out, const PodDecision& decision) {
   if (!decision.victims.empty()) append_recorded_member(out, "victims", decision.victims);
   if (!decision.devices.empty()) append_recorded_member(out, "devices", decision.devices);
   if (decision.attempts > 1) append_recorded_member(out, "attempts", decision.attempts);
+  if (decision.waited >= 1s) append_recorded_member(out, "waited", decision.waited / 1s);
+  if (decision.ties != 0) append_recorded_member(out, "ties", decision.ties);
   if (!decision.nodes.empty()) out += R"(,"nodes":{)";
   for (const auto& [node, rating] : decision.nodes) {
     begin_member(out, node);
@@ -71,6 +74,34 @@ void append_outcome(std::string& out, const RunOutcome& outcome) {
     api::append_document(out, json::array({node.name, node.zone, node.pods, node.cpu, node.memory}));
   }
   out += "\n]";
+  if (outcome.is_period) append_recorded_member(out, "period", true);
+  if (!outcome.series.empty()) append_recorded_member(out, "series", outcome.series);
+}
+
+void append_method(std::string& out, const RecordedRun& run) {
+  append_recorded_member(out, "scheduler", kDeciderNames.at(std::to_underlying(run.decided_by)));
+  append_recorded_member(out, "oneByOne", run.is_one_by_one);
+  append_recorded_member(out, "settings", run.settings);
+  if (!run.queue) return;
+  out += ",\"ownQueue\":[";
+  for (const auto& step : run.queue->steps) {
+    out += out.ends_with('[') ? "\n" : ",\n";
+    api::append_document(out, json::array({step.second, step.verb, step.pod, step.node}));
+  }
+  out += "\n]";
+  append_recorded_member(out, "ownQueueCut", run.queue->cut);
+}
+
+void read_method(const json& entry, RecordedRun& run) {
+  for (std::size_t i = 0; i < kDeciderNames.size(); ++i) {
+    if (entry.value("scheduler", "") == kDeciderNames.at(i)) run.decided_by = static_cast<DecidedBy>(i);
+  }
+  run.is_one_by_one = entry.value("oneByOne", false);
+  run.settings = entry.value("settings", run.settings);
+  if (!entry.contains("ownQueue")) return;
+  QueueTrace& trace = run.queue.emplace();
+  trace.cut = entry.at("ownQueueCut");
+  for (const json& step : entry["ownQueue"]) trace.steps.push_back({step.at(0), step.at(1), step.at(2), step.at(3)});
 }
 
 PluginNumbers read_numbers(const json& numbers) {
@@ -84,6 +115,8 @@ PodDecision read_decision(const json& line) {
   decision.victims = line.value("victims", decision.victims);
   decision.devices = line.value("devices", decision.devices);
   decision.attempts = line.value("attempts", 1);
+  decision.waited = std::chrono::seconds(line.value("waited", 0));
+  decision.ties = line.value("ties", 0U);
   decision.weights = read_numbers(api::member_of(line, "weights"));
   for (const auto& [node, entry] : api::member_of(line, "nodes").items()) {
     NodeRating& rating = decision.nodes[node] = {entry.value("filter", ""), entry.value("reason", "")};
@@ -97,12 +130,15 @@ RecordedRun read_run(const json& entry) {
   RecordedRun run{entry.at("scenario"), entry.at("seed"), entry.value("failure", "")};
   for (const json& line : entry.at("pods")) run.pods.push_back(read_decision(line));
   run.untested = entry.value("notTested", run.untested);
+  read_method(entry, run);
   if (!entry.contains("outcome")) return run;
   RunOutcome outcome;
   entry["outcome"].get_to(outcome.figures);
   for (const json& node : entry.at("load")) {
     outcome.nodes.push_back({node.at(0), node.at(1), node.at(2), node.at(3), node.at(4)});
   }
+  outcome.is_period = entry.value("period", false);
+  outcome.series = entry.value("series", outcome.series);
   run.outcome = std::move(outcome);
   return run;
 }
@@ -124,6 +160,7 @@ std::string recording_text(const SchedRecording& recording) {
     text += "\n]";
     if (run.outcome) append_outcome(text, *run.outcome);
     if (!run.untested.empty()) append_recorded_member(text, "notTested", run.untested);
+    append_method(text, run);
     text += '}';
   }
   text += "\n]}\n";

@@ -27,6 +27,7 @@ class DirectReplay {
 
   Result<bool> run() {
     is_by_arrival_ = options_.queue.orders_by_creation = peek_state_header(scenario_.state).is_by_arrival();
+    options_.queue.is_one_by_one = hooks_.is_one_by_one;
     if (!is_by_arrival_ && hooks_.observer != nullptr) return false;
     if (hooks_.spectator.on_step) hooks_.spectator.on_step("replay");
     const auto timeline = load();
@@ -35,11 +36,12 @@ class DirectReplay {
     all_ = static_cast<std::int64_t>(cluster_->queue().active_count() + timeline->size());
     bool goes_on = schedule_all();
     for (auto next = timeline->begin(); goes_on && next != timeline->end(); ++next) {
+      if (Instant() + next->after > cluster_->now()) hooks_.before_jump(cluster_->cache(), cluster_->now());
       cluster_->apply(next->change, Instant() + next->after);
       if (next + 1 == timeline->end() || (next + 1)->after != next->after) goes_on = schedule_all();
     }
     if (has_quit()) return failure(500, "Interrupted", kInterruptedMessage);
-    if (goes_on) hooks_.at_end(cluster_->cache());
+    if (goes_on) hooks_.at_end(cluster_->cache(), cluster_->now());
     return goes_on;
   }
 

@@ -13,10 +13,11 @@ namespace kubeloop::simulator {
 struct ReplayHooks {
   std::function<void(const scheduler::Attempt&, scheduler::Verdict&)> review;
   std::function<void(const api::Pod&)> on_new_pod;
-  std::function<void(scheduler::Cache&)> at_end;
+  std::function<void(const std::string& uid, Instant)> on_gone_pod;
+  std::function<void(const scheduler::Cache&, Instant)> before_jump, at_end;  // of the clock
+  bool is_one_by_one = false;                                                 // see StateHeader
   Observer* observer = nullptr;  // gets what a hub would commit; may be null
   Spectator spectator;
-  bool replaces_victims = false;  // a victim that has a controller waits for a node again
 };
 
 // Whether the scenario has an imported state, only barriers for steps, and only our scheduler, without extenders.

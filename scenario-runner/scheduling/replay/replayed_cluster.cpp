@@ -90,6 +90,7 @@ void ReplayedCluster::add_pod(PodPtr pod) {
 void ReplayedCluster::remove_pod(const std::string& key) {
   const auto gone = pods_.extract(key);
   if (!gone) return;
+  hooks_.on_gone_pod(gone.mapped()->metadata.uid, now_);
   report_pod(*gone.mapped(), Change::Kind::kDelete);
   changes_.on_pod(gone.mapped(), nullptr, now_, 0);
   release_devices(*gone.mapped());
@@ -142,6 +143,7 @@ bool ReplayedCluster::bind(const scheduler::QueuedPod& queued, scheduler::Verdic
   api::Pod& pod = *pods_.at(info->key);
   pod.spec.nodeName = verdict.node;
   pod.status.nominatedNodeName.clear();
+  if (hooks_.is_one_by_one) pod.status.startTime = late_start_time(++starts_);  // the youngest is the first victim
   cache_.add_pod(info);
   queue_.note_placed(info, verdict.node, now_);
   queue_.done(info->uid());
@@ -170,17 +172,7 @@ void ReplayedCluster::refuse(const scheduler::QueuedPod& queued, const scheduler
     after->status.nominatedNodeName.clear();
     changes_.on_pod(std::exchange(pods_.at(other->key), after), after, now_, 0);
   }
-  for (const auto& victim : chosen->victims) {
-    remove_pod(victim->key);
-    const auto& metadata = victim->pod->metadata;
-    const bool has_owner = api::controller_of(metadata) != nullptr || metadata.annotations.contains(kStandInAnnotation);
-    if (!hooks_.replaces_victims || !has_owner || metadata.annotations.contains(kPinnedAnnotation)) continue;
-    // It keeps its uid, and so its claims.
-    auto next = std::make_shared<api::Pod>(*victim->pod);
-    next->spec.nodeName.clear();
-    next->status.startTime.clear();
-    add_pod(std::move(next));
-  }
+  for (const auto& victim : chosen->victims) remove_pod(victim->key);
 }
 
 void ReplayedCluster::report(Change change) {
@@ -201,6 +193,7 @@ void ReplayedCluster::report_pod(const api::Pod& pod, Change::Kind kind) {
   if (known == reported_pods_.end()) return;
   json object = known->second.object->copy_document();
   if (!pod.spec.nodeName.empty()) object["spec"]["nodeName"] = pod.spec.nodeName;
+  if (!pod.status.startTime.empty()) object["status"]["startTime"] = std::string_view(pod.status.startTime);
   Change change = pod_change(std::move(object));
   change.kind = kind;
   report(std::move(change));

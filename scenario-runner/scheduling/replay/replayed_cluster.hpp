@@ -65,6 +65,7 @@ class ReplayedCluster {
   bool has_begun_ = false;
   Instant now_{};
   std::size_t writes_ = 0;
+  std::int64_t starts_ = 0;
 };
 
 }  // namespace kubeloop::simulator

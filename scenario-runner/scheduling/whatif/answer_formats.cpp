@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
@@ -33,19 +34,32 @@ const char* origin_word(Origin origin) {
 std::string fate_text(const std::string& key, const PodFate& fate) {
   const std::string from = fate.origin == Origin::kNew ? "new" : fate.from;
   std::string text =
-      fmt::format("{}: {} -> {}", key, from.empty() ? "Pending" : from, fate.to.empty() ? "Pending" : fate.to);
+      fmt::format("{}: {} -> {}", key, from.empty() ? "Pending" : from, fate.to.empty() ? "nowhere" : fate.to);
   if (fate.origin == Origin::kEvicted) text += " (evicted)";
   if (!fate.victims.empty()) text += fmt::format(", evicts {}", fmt::join(fate.victims, ", "));
-  if (!fate.has_controller && fate.origin == Origin::kRemovedNode)
-    text += " (it has no controller that would make it again)";
   return fate.to.empty() ? text + "\n    " + fate.why : text;
 }
 
 std::string objection_text(const BudgetObjection& one) {
-  const std::string facts = fmt::format("{} of its pods must go, and it allows {}", one.leaving, one.allowed);
-  if (!one.blocks()) return fmt::format("{} slows the change: {} at a time", one.budget, facts);
-  return fmt::format("{} blocks the change: {}{}", one.budget, facts,
-                     one.allowed > 0 ? fmt::format("; {} would find no node", one.homeless) : "");
+  return fmt::format("{} {} the drain: {} of its pods must go, and it allows {} at a time", one.budget,
+                     one.blocks ? "blocks" : "slows", one.leaving, one.allowed);
+}
+
+// The worst first.
+std::vector<std::string> availability_lines(const WhatIfAnswer& answer) {
+  std::multimap<double, std::string> by_share;
+  for (const auto& [name, one] : answer.workloads) {
+    by_share.emplace(one.before == 0 ? 1 : static_cast<double>(one.lowest) / static_cast<double>(one.before),
+                     fmt::format("{}: {} before, {} at the lowest, {} of {} in the end", name, one.before, one.lowest,
+                                 one.after, one.wanted));
+  }
+  const auto lines = std::views::values(by_share);
+  return {lines.begin(), lines.end()};
+}
+
+std::vector<std::string> removed_names(const WhatIfAnswer& answer) {
+  const auto names = std::views::keys(answer.removed);
+  return {names.begin(), names.end()};
 }
 
 std::string section_text(const std::string& heading, std::span<const std::string> lines, std::size_t limit) {
@@ -72,29 +86,52 @@ std::string what_if_text(const WhatIfAnswer& answer, std::size_t limit) {
   }
   objections.reserve(answer.budgets.size());
   for (const auto& one : answer.budgets) objections.push_back(objection_text(one));
-  std::string text = fmt::format("nodes: {} -> {}\n", answer.nodes_before, answer.nodes_after());
-  text += nodes_line("added", answer.added, limit) + nodes_line("removed", answer.removed, limit) +
+  std::string text = answer.played.empty() ? "" : fmt::format("played: {}\n", fmt::join(answer.played, "; then "));
+  text += fmt::format("nodes: {} -> {}\n", answer.nodes_before, answer.nodes_after());
+  text += nodes_line("added", answer.added, limit) + nodes_line("removed", removed_names(answer), limit) +
           nodes_line("not needed", answer.spare, limit);
+  text += section_text("nodes that cannot be drained", answer.needed, limit);
+  text += section_text("Ready pods", availability_lines(answer), limit);
   text += section_text("with a node, " + number_of(placed.size(), "pod"), placed, limit);
-  text += section_text("Pending, " + number_of(lost.size(), "pod"), lost, limit);
+  text += section_text("Pending or lost, " + number_of(lost.size(), "pod"), lost, limit);
   text += section_text("Pending as before, " + number_of(as_before.size(), "pod"), as_before, limit);
-  text += section_text("not even created", answer.refusals, limit);
-  text += section_text("budgets that object", objections, limit);
-  text += section_text("not tested", answer.notes, SIZE_MAX);
-  if (answer.is_fine()) return text + (answer.pods.empty() ? "It works: no pod has to move.\n" : "It works.\n");
+  text += section_text("refused", answer.refusals, limit);
+  text += section_text("PDBs", objections, limit);
+  text += section_text("not tested", answer.notes, limit);
+  text += section_text("problems", answer.problems, answer.failures.empty() ? limit : SIZE_MAX);
+  if (answer.depends_on_chance())
+    return text + fmt::format("It depends on chance: {} of {} plays fail, which differ only in ties and timing.\n",
+                              answer.plays - answer.good_plays, answer.plays);
+  if (answer.is_fine())
+    return text + (answer.pods.empty() && answer.failures.empty() ? "It works: no pod has to move.\n" : "It works.\n");
   return text + "It does not work.\n";
 }
 
 nlohmann::ordered_json what_if_json(const WhatIfAnswer& answer) {
   using nlohmann::ordered_json;
   ordered_json all = {{"format", 1}, {"works", answer.is_fine()}};
+  if (!answer.failed_kind.empty()) all[answer.failed_kind] = answer.failed_name;
+  all["dependsOnChance"] = answer.depends_on_chance();
+  all["plays"] = {{"all", answer.plays}, {"good", answer.good_plays}};
+  all["played"] = answer.played;
+  all["problems"] = answer.problems;
   all["nodes"] = {{"before", answer.nodes_before},
                   {"after", answer.nodes_after()},
                   {"added", answer.added},
-                  {"removed", answer.removed},
+                  {"removed", removed_names(answer)},
                   {"notNeeded", answer.spare}};
   const auto node_or_null = [](const std::string& node) { return node.empty() ? ordered_json() : ordered_json(node); };
-  all["pods"] = all["budgets"] = ordered_json::array();
+  for (const char* list : {"workloads", "pods", "budgets"}) all[list] = ordered_json::array();
+  all["nodes"]["removal"] = ordered_json::object();
+  for (const auto& [name, removal] : answer.removed)
+    all["nodes"]["removal"][name] = kRemovalNames.at(std::to_underlying(removal));
+  for (const auto& [name, one] : answer.workloads) {
+    all["workloads"].push_back({{"workload", name},
+                                {"before", one.before},
+                                {"lowest", one.lowest},
+                                {"after", one.after},
+                                {"wanted", one.wanted}});
+  }
   for (const auto& [key, fate] : answer.pods) {
     ordered_json pod = {{"pod", key},
                         {"origin", origin_word(fate.origin)},
@@ -107,10 +144,11 @@ nlohmann::ordered_json what_if_json(const WhatIfAnswer& answer) {
   }
   for (const auto& one : answer.budgets) {
     all["budgets"].push_back(
-        {{"budget", one.budget}, {"leaving", one.leaving}, {"allowed", one.allowed}, {"blocks", one.blocks()}});
+        {{"budget", one.budget}, {"leaving", one.leaving}, {"allowed", one.allowed}, {"blocks", one.blocks}});
   }
   all["refused"] = answer.refusals;
   all["notTested"] = answer.notes;
+  for (const auto& one : answer.failures) all["each"].push_back(what_if_json(one));
   return all;
 }
 

@@ -1,54 +1,24 @@
-// Applies manifests to a small cluster in virtual time, which has the dump's classes, limits and quotas but no
-// scheduler, and takes what is made there into the dump. Declared in whatif.hpp.
+// Makes manifests fit an imported cluster, whose objects have lost most fields. Declared in whatif.hpp.
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <memory>
-#include <utility>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
-#include "clusters/cluster/virtual_cluster.hpp"
+#include "clusters/import/imported_pods.hpp"
 #include "clusters/import/kept_fields.hpp"
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/codec/json.hpp"
-#include "libs/api/volume_rules.hpp"
-#include "scenario-runner/language/run_size.hpp"
-#include "scenario-runner/run/run_scenario.hpp"
+#include "libs/api/patch/client_apply.hpp"
+#include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "scenario-runner/steps/installation.hpp"
+#include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
-using apiserver::member;
+using diagnosis::Part;
 using nlohmann::json;
-
-constexpr const char* kMakersOfPods =
-    "deployment,replicaset,replicationcontroller,statefulset,daemonset,job,resourcequota,ephemeral-volume,"
-    "resourceclaim-controller,persistentvolume-binder";
-
-bool is_workload_kind(const std::string& kind) {
-  return kind == "Deployment" || kind == "ReplicaSet" || kind == "ReplicationController" || kind == "StatefulSet" ||
-         kind == "DaemonSet";
-}
-
-bool is_kept_as_it_is(const std::string& kind) {
-  return kind == "Namespace" || kind.starts_with("PersistentVolume") || kind == "ResourceClaim";
-}
-
-// Whether the object is a pod or a ReplicaSet of the manifest's workload.
-bool is_selected_by_workload(const json& manifest, const json& object) {
-  const std::string kind = dump_kind(object);
-  if (!is_workload_kind(dump_kind(manifest)) || (kind != "Pod" && kind != "ReplicaSet")) return false;
-  if (apiserver::text_at(manifest["metadata"], "namespace") != apiserver::text_at(object["metadata"], "namespace"))
-    return false;
-  const json& selector = member(member(manifest, "spec"), "selector");
-  const json& wanted = dump_kind(manifest) == "ReplicationController" ? selector : member(selector, "matchLabels");
-  const json& labels = member(object["metadata"], "labels");
-  const auto pairs = wanted.items();
-  return wanted.is_object() && !wanted.empty() && std::all_of(pairs.begin(), pairs.end(), [&](const auto& one) {
-           return member(labels, one.key()) == one.value();
-         });
-}
 
 // A misspelt kind or field would make the answer better than the truth. "" if there is none.
 std::string misspelling_in(const json& manifest) {
@@ -56,157 +26,169 @@ std::string misspelling_in(const json& manifest) {
   const std::string& name = apiserver::text_at(manifest, "kind");
   const auto* kind = find_served_kind(name);
   if (kind == nullptr || kind->kind != name) return "there is no kind \"" + name + "\"";
-  if (kind->api_version() != apiserver::text_at(manifest, "apiVersion")) return "";
+  if (manifest["apiVersion"] != kind->api_version())
+    return manifest["apiVersion"] == "autoscaling/v1" ? "" : name + " needs the apiVersion " + kind->api_version();
   const auto decoded = api::decode_document(api::Schema::builtin(), *kind, manifest);
-  if (!decoded || decoded->warnings.empty()) return "";
+  if (!decoded) return decoded.error().message;
+  if (decoded->warnings.empty()) return "";
   return fmt::format("{} {}: {}", name, apiserver::text_at(manifest["metadata"], "name"), decoded->warnings.front());
 }
 
-// Leaves the manifests that matter for scheduling, and removes from the dump what they replace.
-void prepare_manifests(Dump& dump, std::vector<json>& manifests, WhatIfAnswer& answer) {
-  const KeptFields kept = kept_fields_with({});
-  std::set<std::string> keys;
-  for (const json& object : dump.objects) keys.insert(dump_key(object));
-  std::vector<json> applied;
-  for (json& manifest : manifests) {
+class Releases {
+ public:
+  Releases(Dump& dump, std::vector<std::string>& notes) : dump_(dump), notes_(notes) {
+    for (json& object : dump.objects) live_[dump_key(object)] = &object;
+  }
+
+  void add(const json& manifest) {
     const std::string kind = dump_kind(manifest);
     if (is_custom_object(manifest) || kind == "CronJob")
-      answer.notes.push_back("the pods, if any, of the " + kind + " " +
-                             apiserver::text_at(manifest["metadata"], "name"));
-    if (kind != "Job" && (kept.find(kind) == nullptr || is_definition(manifest))) continue;
-    if (find_served_kind(kind)->is_namespaced) manifest["metadata"].emplace("namespace", "default");
-    if (is_kept_as_it_is(kind) && keys.contains(dump_key(manifest))) continue;
-    // No pod becomes Ready here, for which the next one could wait.
-    if (kind == "StatefulSet" && member(manifest, "spec").is_object())
-      manifest["spec"]["podManagementPolicy"] = "Parallel";
-    std::size_t replaced = 0;
-    std::erase_if(dump.objects, [&, key = dump_key(manifest)](const json& object) {
-      const bool goes = dump_key(object) == key || is_selected_by_workload(manifest, object);
-      replaced += goes && dump_kind(object) == "Pod" ? 1 : 0;
-      return goes;
-    });
-    if (replaced > 0) {
-      answer.notes.push_back(fmt::format("the way of the rollout of {} {}: its {} old pods are simply gone", kind,
-                                         names_in_dump(manifest), replaced));
+      notes_.push_back(fmt::format("the pods, if any, of the {} {}", kind, Part(manifest).name()));
+    if (kind.contains("Admission") || kind.contains("Webhook"))
+      notes_.push_back(fmt::format("the effect of the {} {}", kind, Part(manifest).name()));
+    if (kind != "Job" && (kept_.find(kind) == nullptr || is_definition(manifest))) return;
+    if (!live_.contains("Namespace//" + Part(manifest).space()))
+      add_missing(made_, "v1", "Namespace", Part(manifest).space(), nullptr);
+    Release release{manifest, reduced(manifest)};
+    const auto found = live_.find(dump_key(manifest));
+    json* live = found == live_.end() ? make_missing_owner(release.reduced) : found->second;
+    // These have no field that may change and matters for scheduling.
+    if (live != nullptr && (kind.starts_with("PersistentVolume") || kind == "ResourceClaim")) return;
+    release.rolls_out = has_rollouts(kind) && (live == nullptr || changes_template(release, *live));
+    if (live != nullptr && kind != "Pod" && kind != "Node") note_last_manifest(*live);
+    complete(release);
+    releases_.push_back(std::move(release));
+  }
+
+  std::vector<Release> finish() {
+    for (auto& [key, object] : made_) dump_.objects.push_back(std::move(object));
+    std::ranges::stable_sort(releases_, {}, [](const Release& one) { return install_phase(one.written); });
+    return std::move(releases_);
+  }
+
+ private:
+  [[nodiscard]] json reduced(json manifest) const {
+    const std::string kind = dump_kind(manifest);
+    manifest["apiVersion"] = find_served_kind(kind)->api_version();
+    if (kind == "Job") {
+      kept_.find("Deployment")->find("spec")->find("template")->prune(manifest["spec"]["template"]);
+      manifest["spec"].erase("activeDeadlineSeconds");  // its pods never end here
+    } else {
+      kept_.find(kind)->prune(manifest);
     }
-    applied.push_back(std::move(manifest));
+    if (auto decoded = api::decode_document(api::Schema::builtin(), *find_served_kind(kind), manifest))
+      manifest = std::move(decoded->object);
+    for (const char* field : {"ownerReferences", "creationTimestamp", "resourceVersion"})
+      manifest["metadata"].erase(field);
+    if (kind != "Node") manifest.erase("status");
+    if (kind == "Pod") drop_plain_volumes(manifest);
+    if (Part(manifest)["spec"]["template"]) drop_plain_volumes(manifest["spec"]["template"]);
+    return manifest;
   }
-  std::ranges::stable_partition(applied, [](const json& one) { return dump_kind(one) == "Namespace"; });
-  manifests = std::move(applied);
-}
 
-// Without the workloads, and with pods only where a quota counts them.
-Result<Dump> surroundings_of(const Dump& dump, const std::vector<json>& manifests) {
-  std::set<std::string> with_quota;
-  for (const auto* objects : {&dump.objects, &manifests}) {
-    for (const json& object : *objects) {
-      if (dump_kind(object) == "ResourceQuota") with_quota.insert(apiserver::text_at(object["metadata"], "namespace"));
+  static void complete(Release& release) {
+    json& object = release.reduced;
+    complete_spec(object);
+    const Part one(object);
+    if (one.kind() == "Pod") describe_containers(object);
+    if (one["spec"]["claimRef"]) object["spec"]["claimRef"].erase("uid");
+    if (one["metadata"]["labels"]) object["metadata"]["labels"].erase("pod-security.kubernetes.io/enforce");
+    if (!release.rolls_out) return;
+    object["spec"]["template"]["metadata"]["annotations"][kDigestsAnnotation] = template_digest(release.written);
+    if (one.kind() == "Deployment") return;
+    json& strategy = object["spec"]["updateStrategy"] = *Part(release.written)["spec"]["updateStrategy"];
+    strategy.emplace("type", "RollingUpdate");
+  }
+
+  bool changes_template(const Release& release, const json& live) {
+    const std::string& digests = annotation_of(live, kDigestsAnnotation);
+    if (!digests.empty()) return !digests.contains(template_digest(release.written));
+    if (template_digest(live) != template_digest(release.reduced)) return true;
+    notes_.push_back(
+        fmt::format("a rollout of {} {} for a change in env, command or the like: this import cannot tell one",
+                    dump_kind(live), names_in_dump(live)));
+    return false;
+  }
+
+  // Helm and server-side apply leave no annotation, and also remove what the manifest no longer has.
+  static void note_last_manifest(json& live) {
+    if (!live.contains("spec")) return;
+    json last = {{"spec", live["spec"]}};
+    last["spec"].erase("replicas");
+    const std::string known = annotation_of(live, kAppliedAnnotation);
+    live["metadata"]["annotations"][api::kLastApplied] = known.empty() ? last.dump() : known;
+  }
+
+  // For a dump that has the pods of the workload, but not the workload itself. It will adopt them.
+  json* make_missing_owner(const json& manifest) {
+    const Part wanted(manifest);
+    if (wanted.kind() != "Deployment" && wanted.kind() != "StatefulSet") return nullptr;
+    const bool is_deployment = wanted.kind() == "Deployment";
+    const auto selector = api::view_of<api::SelectorSpec>(*wanted["spec"]["selector"]);
+    const std::string prefix = "Pod/" + wanted.space() + "/";
+    int replicas = 0;
+    for (auto one = live_.lower_bound(prefix); one != live_.end() && one->first.starts_with(prefix); ++one) {
+      json& pod = *one->second;
+      const Part reference = Part(pod)["metadata"]["ownerReferences"]["0"];
+      const std::string owner = reference ? reference["kind"].text() + "/" + reference["name"].text()
+                                          : annotation_of(pod, kStandInAnnotation);
+      const bool is_its = is_deployment ? owner.substr(0, owner.rfind('-')) == "ReplicaSet/" + wanted.name()
+                                        : owner == "StatefulSet/" + wanted.name();
+      if (!is_its || !scheduler::selects(selector, pod["metadata"].value("labels", api::StringMap()))) continue;
+      ++replicas;
+      if (reference) continue;
+      pod["metadata"]["annotations"].erase(kStandInAnnotation);
+      if (is_deployment) count_in_replica_set(owner.substr(owner.find('/') + 1), pod);
     }
+    if (replicas == 0) return nullptr;
+    json& owner = made_[dump_key(manifest)] = manifest;
+    owner["metadata"]["annotations"][kDigestsAnnotation] = "unknown";
+    owner["spec"]["replicas"] = replicas;
+    if (is_deployment) owner["spec"]["paused"] = true;
+    notes_.push_back(fmt::format("whether {} {} changes at all: the dump has only its pods", wanted.kind(),
+                                 names_in_dump(manifest)));
+    return &owner;
   }
-  Dump part;
-  for (const json& object : dump.objects) {
-    const std::string kind = dump_kind(object);
-    const bool is_idle_pod = kind == "Pod" && !with_quota.contains(apiserver::text_at(object["metadata"], "namespace"));
-    if (!is_idle_pod && !is_workload_kind(kind)) part.objects.push_back(object);
-  }
-  DumpIndex namespaces;
-  for (const json& manifest : manifests) {
-    add_missing(namespaces, "v1", "Namespace", apiserver::text_at(manifest["metadata"], "namespace"), nullptr);
-  }
-  for (auto& [key, object] : namespaces) part.objects.insert(part.objects.begin(), std::move(object));
-  auto settled = settle_dump(part);
-  return settled ? Result<Dump>(std::move(part)) : failure(settled.error());
-}
 
-// All objects of the cluster after the manifests have had their effect.
-Result<std::vector<json>> run_controllers(const Dump& surroundings, std::vector<json> manifests) {
-  constexpr Duration kQuiet = std::chrono::seconds(15), kLongest = std::chrono::minutes(30);
-  Scenario scenario;
-  scenario.nodes = 0;
-  scenario.state = {.path = "the dump", .text = std::make_shared<const std::string>(state_text(surroundings))};
-  scenario.components["scheduler"].is_off = scenario.components["kubelet-sim"].is_off = true;
-  scenario.components["controller-manager"].flags = {{"controllers", kMakersOfPods}};
-  scenario.components["apiserver"].flags = {{"disable-admission-plugins", "ServiceAccount"}};
-  // Quotas are counted before any pod is made.
-  const auto pods = std::ranges::stable_partition(manifests, [](const json& one) {
-    return !is_workload_kind(dump_kind(one)) && dump_kind(one) != "Pod" && dump_kind(one) != "Job";
-  });
-  for (auto part : {std::vector(manifests.begin(), pods.begin()), std::vector(pods.begin(), pods.end())}) {
-    scenario.steps.push_back({.text = "apply", .action = ApplyStep{std::move(part)}});
-    scenario.steps.push_back({.text = "sleep", .action = SleepStep{kQuiet}});
+  void count_in_replica_set(const std::string& name, json& pod) {
+    json& labels = pod["metadata"]["labels"];
+    labels.emplace("pod-template-hash", "imported");
+    const std::string& space = Part(pod).space();
+    const json spec = {{"selector", {{"matchLabels", labels}}}, {"template", stand_in_template(pod)["template"]}};
+    add_missing(made_, "apps/v1", "ReplicaSet", name,
+                {{"metadata", {{"namespace", space}, {"labels", labels}}}, {"spec", spec}});
+    json& made = made_[fmt::format("ReplicaSet/{}/{}", space, name)]["spec"];
+    made["replicas"] = made.value("replicas", 0) + 1;
   }
-  scenario.steps.push_back({.text = "barrier", .action = BarrierStep{kQuiet, kLongest}});
-  if (const auto oversize = find_oversize(scenario)) {
-    return failure(400, "BadRequest",
-                   fmt::format("--apply: the manifests ask for {} pods; the limit is {}", oversize->pods, kMaxRunPods));
-  }
-  VirtualRunOptions options;
-  options.has_checkers = false;
-  options.detail = Detail::kSteps;
-  std::vector<json> objects;
-  options.after_steps = [&objects](VirtualCluster& cluster) {
-    if (!cluster.read_store()) return;
-    for (const auto& [key, object] : cluster.stored_objects()) objects.push_back(json::parse(object->text()));
-  };
-  const RunReport report = run_in_virtual_time(scenario, options);
-  if (report.verdict == Verdict::kPassed) return objects;
-  return failure(400, "BadRequest",
-                 "--apply: " + (report.steps.empty() ? report.message : report.steps.back().message));
-}
 
-// Does what the class's provisioner would do at once. Every node reaches the volume.
-void provision_at_once(json& claim, const Dump& dump, std::vector<json>& made) {
-  const std::string key = "StorageClass//" + apiserver::text_at(claim["spec"], "storageClassName");
-  const auto is_provisioner = [&key](const json& object) {
-    return dump_key(object) == key && apiserver::text_at(object, "volumeBindingMode") != "WaitForFirstConsumer" &&
-           apiserver::text_at(object, "provisioner") != "kubernetes.io/no-provisioner";
-  };
-  const bool has_one = std::ranges::any_of(dump.objects, is_provisioner) || std::ranges::any_of(made, is_provisioner);
-  if (!has_one || claim["spec"].contains("volumeName")) return;
-  claim["spec"]["volumeName"] = "pvc-" + apiserver::text_at(claim["metadata"], "uid");
-  claim["metadata"]["annotations"][api::kBindCompleted] = "yes";
-  json volume = {
-      {"apiVersion", "v1"}, {"kind", "PersistentVolume"}, {"metadata", {{"name", claim["spec"]["volumeName"]}}}};
-  volume["spec"] = {{"accessModes", claim["spec"]["accessModes"]},
-                    {"capacity", claim["spec"]["resources"]["requests"]}};
-  made.push_back(std::move(volume));
-}
+  Dump& dump_;
+  std::vector<std::string>& notes_;
+  KeptFields kept_ = kept_fields_with(dump_.header.kept_annotations);
+  std::map<std::string, json*> live_;  // by dump_key()
+  DumpIndex made_;
+  std::vector<Release> releases_;
+};
 
 }  // namespace
 
-Result<std::set<std::string>> apply_manifests(Dump& dump, std::vector<json> manifests, WhatIfAnswer& answer) {
-  for (const json& manifest : manifests) {
-    const std::string mistake = misspelling_in(manifest);
+Result<std::vector<Release>> prepare_releases(Dump& dump, const WhatIfQuestion& question,
+                                              std::vector<std::string>& notes) {
+  if (question.manifests.empty()) return {};
+  if (dump.header.is_redacted)
+    notes.emplace_back("updates of existing objects: the import is redacted, so their names differ");
+  Releases releases(dump, notes);
+  for (json manifest : question.manifests) {
+    std::string mistake = misspelling_in(manifest);
+    const std::string &given = question.namespace_, own = Part(manifest).space();
+    if (!given.empty() && !own.empty() && own != given)
+      mistake = fmt::format("{} {} is not in the namespace {}", dump_kind(manifest), names_in_dump(manifest), given);
     if (!mistake.empty()) return failure(400, "BadRequest", "--apply: " + mistake);
+    if (own.empty()) manifest["metadata"]["namespace"] = given.empty() ? "default" : given;
+    if (!is_custom_object(manifest) && !find_served_kind(dump_kind(manifest))->is_namespaced)
+      manifest["metadata"].erase("namespace");
+    releases.add(manifest);
   }
-  prepare_manifests(dump, manifests, answer);
-  const auto surroundings = surroundings_of(dump, manifests);
-  auto objects = surroundings ? run_controllers(*surroundings, std::move(manifests)) : failure(surroundings.error());
-  if (!objects) return failure(objects.error());
-  std::set<std::string> known, pods;
-  for (const json& object : dump.objects) known.insert(dump_key(object));
-  std::map<std::string, std::string> refusals;  // the last of each workload
-  std::vector<json> made, claims;
-  for (json& object : *objects) {
-    const std::string kind = dump_kind(object);
-    if (kind == "Event" && apiserver::text_at(object, "reason").starts_with("Failed") &&
-        apiserver::text_at(object, "reason").contains("Creat")) {
-      const json& about = member(object, "involvedObject");
-      refusals[apiserver::text_at(about, "kind") + " " + apiserver::text_at(about, "namespace") + "/" +
-               apiserver::text_at(about, "name")] = apiserver::text_at(object, "message");
-    }
-    // A volume may have been bound to a new claim.
-    if (known.contains(dump_key(object)) && kind != "PersistentVolume") continue;
-    if (kind == "Pod") pods.insert(names_in_dump(object));
-    (kind == "PersistentVolumeClaim" ? claims : made).push_back(std::move(object));
-  }
-  for (json& claim : claims) provision_at_once(claim, dump, made);
-  for (const auto& [workload, message] : refusals) answer.refusals.push_back(fmt::format("{}: {}", workload, message));
-  std::ranges::move(claims, std::back_inserter(made));
-  const auto read = parse_dump(json(std::move(made)).dump(), "--apply", dump);
-  if (!read) return failure(read.error());
-  if (pods.empty() && refusals.empty()) answer.notes.emplace_back("--apply: the manifests make no pod");
-  return pods;
+  return releases.finish();
 }
 
 }  // namespace kubeloop::simulator

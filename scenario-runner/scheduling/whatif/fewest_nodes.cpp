@@ -1,9 +1,10 @@
 // Drains one node after the other on the scheduler's cache, and takes a drain back if a pod finds no other node. That
-// gives few nodes that really suffice with this scheduler, not always the fewest possible. Declared in whatif.hpp.
+// is only a guess, which plays must confirm: it knows no PDB and no extender. Declared in whatif.hpp.
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
+#include "controller-manager/framework/effects.hpp"
 #include "libs/api/device_rules.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -23,8 +24,8 @@ class NodeDrains {
     for (auto& profile : profiles_) profile.post_filter.clear();  // nobody is evicted for this
   }
 
-  // If all its pods find other nodes, the node is gone, and `moves` has their new nodes.
-  bool drain(const std::string& name, std::map<std::string, PodFate>& moves) {
+  // If all its pods find other nodes, the node is gone.
+  bool drain(const std::string& name) {
     const scheduler::NodeInfo info = *cache_.nodes().at(name);
     auto movable = info.pods;
     std::erase_if(movable, [](const auto& pod) { return pod->pod->metadata.annotations.contains(kPinnedAnnotation); });
@@ -37,9 +38,8 @@ class NodeDrains {
     release_claims(movable);
     std::vector<PodInfoPtr> placed;
     const bool all_fit = std::ranges::all_of(movable, [&](const PodInfoPtr& pod) { return place(*pod, placed); });
-    for (const auto& pod : placed)
-      all_fit ? void(moves[pod->key].to = pod->pod->spec.nodeName) : cache_.remove_pod(pod->uid());
     if (all_fit) return true;
+    for (const auto& pod : placed) cache_.remove_pod(pod->uid());
     for (const auto& [key, claim] : claims_before_) cache_.objects().set(cache_.objects().device_claims, key, claim);
     cache_.add_node(info.node);
     for (const auto& pod : info.pods) cache_.add_pod(pod);
@@ -104,21 +104,27 @@ double fullness_of(const scheduler::NodeInfo& node) {
 
 }  // namespace
 
-void remove_spare_nodes(scheduler::Cache& cache, const std::string& config, const std::function<bool()>& has_quit,
-                        WhatIfAnswer& answer) {
-  const std::set<std::string> added(answer.added.begin(), answer.added.end());
+SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config,
+                             const std::set<std::string>& candidates, const std::vector<std::string>& added) {
   // Small nodes go before large ones, since fewer large ones suffice.
-  std::set<std::tuple<bool, std::int64_t, double, std::string>> order;
+  std::set<std::tuple<bool, std::int64_t, double, std::string, std::string>> order;
+  std::map<std::string, int> in_zone;
   for (const auto* node : cache.snapshot().nodes) {
     if (node->labels().contains("node-role.kubernetes.io/control-plane")) continue;
-    order.emplace(!added.contains(node->name), node->allocatable.milli_cpu, fullness_of(*node), node->name);
+    const std::string zone = controller_manager::entry_of(node->labels(), "topology.kubernetes.io/zone");
+    ++in_zone[zone];
+    if (!candidates.contains(node->name)) continue;
+    order.emplace(std::ranges::count(added, node->name) == 0, node->allocatable.milli_cpu, fullness_of(*node),
+                  node->name, zone);
   }
+  SpareNodes spare;
   NodeDrains drains(cache, config);
-  for (const auto& [was_there, cpu, fullness, name] : order) {
-    if ((has_quit && has_quit()) || answer.nodes_after() == 1) break;
-    if (drains.drain(name, answer.pods)) answer.spare.push_back(name);
+  for (const auto& [was_there, cpu, fullness, name, zone] : order) {
+    const bool goes = in_zone[zone] > 1 && drains.drain(name);
+    in_zone[zone] -= goes ? 1 : 0;
+    (goes ? spare.likely : spare.others).push_back(name);
   }
-  std::ranges::sort(answer.spare);
+  return spare;
 }
 
 }  // namespace kubeloop::simulator

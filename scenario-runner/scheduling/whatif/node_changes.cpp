@@ -1,4 +1,4 @@
-// Adds nodes to a dump and removes them, with what belongs to each: its pods, its CSINode and its slices of devices.
+// Finds the nodes that a question names, and copies nodes with their static pods, CSINodes and ResourceSlices.
 // Declared in whatif.hpp.
 #include <fmt/format.h>
 
@@ -7,6 +7,7 @@
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
+#include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
@@ -46,7 +47,7 @@ std::unexpected<Status> not_in_dump(const char* what, const std::string& name, c
       fmt::format("the dump has no {} \"{}\"{}", what, name, guess.empty() ? "" : "; did you mean " + guess + "?"));
 }
 
-std::set<std::string> names_of_nodes(const std::map<std::string, const json*>& nodes) {
+std::set<std::string> names_of_nodes(const auto& nodes) {
   std::set<std::string> names;
   for (const auto& [name, node] : nodes) names.insert(name);
   return names;
@@ -70,11 +71,41 @@ std::vector<const json*> usual_nodes(const std::map<std::string, const json*>& n
   return models;
 }
 
-// A new node is healthy, and has no images.
-void make_new_node(json& node, const std::string& name, const NodeAddition& addition) {
+// The labels by which a volume is tied to one machine: storage selects by them, and no two nodes share the value.
+using OwnLabels = std::set<std::pair<std::string, json>>;
+OwnLabels labels_of_local_disks(const Dump& dump) {
+  std::set<std::string> keys;
+  std::map<OwnLabels::value_type, int> uses;
+  for (const json& object : dump.objects) {
+    const diagnosis::Part one(object);
+    for (const auto& driver : one["spec"]["drivers"].items()) {
+      for (const auto& key : driver["topologyKeys"].items()) keys.insert(key.text());
+    }
+    for (const auto& term : one["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"].items()) {
+      for (const auto& expression : term["matchExpressions"].items()) keys.insert(expression["key"].text());
+    }
+    if (one.kind() != "Node") continue;
+    for (const auto& label : one["metadata"]["labels"].items()) ++uses[{label.key(), *label}];
+  }
+  OwnLabels own;
+  for (const auto& [label, count] : uses) {
+    const bool is_wide = label.first.contains("zone") || label.first.contains("region") || label.first.ends_with("/os");
+    if (count == 1 && keys.contains(label.first) && !is_wide) own.insert(label);
+  }
+  return own;
+}
+
+// A new node is healthy, and has neither images nor the disks of its model.
+void make_new_node(json& node, const std::string& name, const NodeAddition& addition, const OwnLabels& own) {
+  const json old_zone = zone_in_dump(node);
   json& metadata = node["metadata"];
   metadata.erase("annotations");
   metadata["labels"]["kubernetes.io/hostname"] = name;
+  for (const auto& label : metadata["labels"].items()) {
+    if (own.contains({label.key(), label.value()})) label.value() = name;
+    if (!addition.zone.empty() && label.key().contains("zone") && label.value() == old_zone)
+      label.value() = addition.zone;
+  }
   if (!addition.zone.empty()) metadata["labels"][kNodeZoneLabel] = addition.zone;
   json taints = json::array();
   for (const json& taint : member(member(node, "spec"), "taints")) {
@@ -89,12 +120,11 @@ void make_new_node(json& node, const std::string& name, const NodeAddition& addi
 }
 
 // Nothing for what a new node would not have.
-std::optional<json> copy_for_node(json object, const std::string& name, const NodeAddition& addition) {
+std::optional<json> copy_for_node(json object, const std::string& name) {
   const std::string kind = dump_kind(object);
   json& metadata = object["metadata"];
   if (kind == "Node" || kind == "CSINode") {
     metadata["name"] = name;
-    if (kind == "Node") make_new_node(object, name, addition);
     return object;
   }
   if (kind != "ResourceSlice" && annotation_of(object, kPinnedAnnotation).empty()) return std::nullopt;
@@ -143,11 +173,11 @@ Result<NodeAddition> parse_node_addition(std::string_view text) {
 }
 
 Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuestion& question) {
+  if (question.additions.empty()) return {};
   const auto nodes = nodes_in_dump(dump);
+  const OwnLabels own_labels = labels_of_local_disks(dump);
   std::multimap<std::string, const json*> belongings;
-  for (const json& object : dump.objects) {
-    if (!question.additions.empty()) belongings.emplace(node_in_dump(object), &object);
-  }
+  for (const json& object : dump.objects) belongings.emplace(node_in_dump(object), &object);
   std::vector<std::string> names;
   std::vector<json> made;
   std::size_t number = 0;
@@ -161,7 +191,9 @@ Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuesti
       while (name.empty() || nodes.contains(name)) name = fmt::format("added-{}", ++number);
       const auto [first, last] = belongings.equal_range(node_in_dump(*models[i % models.size()]));
       for (auto one = first; one != last; ++one) {
-        if (auto copy = copy_for_node(*one->second, name, addition)) made.push_back(std::move(*copy));
+        auto copy = copy_for_node(*one->second, name);
+        if (copy && dump_kind(*copy) == "Node") make_new_node(*copy, name, addition, own_labels);
+        if (copy) made.push_back(std::move(*copy));
       }
       names.push_back(std::move(name));
     }
@@ -170,31 +202,27 @@ Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuesti
   return names;
 }
 
-Result<std::vector<std::string>> remove_nodes(Dump& dump, const WhatIfQuestion& question,
-                                              const std::vector<std::string>& added) {
-  auto nodes = nodes_in_dump(dump);
-  for (const auto& name : added) nodes.erase(name);
-  std::set<std::string> removed = question.removed_nodes, zones;
-  for (const auto& [name, node] : nodes) {
-    const std::string& zone = zone_in_dump(*node);
-    if (!zone.empty()) zones.insert(zone);
-    if (question.removed_zones.contains(zone)) removed.insert(name);
+api::StringMap zones_by_node(const Dump& dump) {
+  api::StringMap zones;
+  for (const auto& [name, node] : nodes_in_dump(dump)) zones[name] = zone_in_dump(*node);
+  return zones;
+}
+
+Result<std::map<std::string, Removal>> removed_nodes(const api::StringMap& zones, const WhatIfQuestion& question) {
+  std::map<std::string, Removal> removed;
+  std::set<std::string> known;
+  for (const auto& [name, zone] : zones) {
+    if (!zone.empty()) known.insert(zone);
+    if (question.removed_zones.contains(zone)) removed[name] = question.removal.value_or(Removal::kOutage);
   }
   for (const auto& name : question.removed_nodes) {
-    if (!nodes.contains(name)) return not_in_dump("node", name, names_of_nodes(nodes));
+    if (!zones.contains(name)) return not_in_dump("node", name, names_of_nodes(zones));
+    removed[name] = question.removal.value_or(Removal::kDrain);
   }
   for (const auto& zone : question.removed_zones) {
-    if (!zones.contains(zone)) return not_in_dump("zone", zone, zones);
+    if (!known.contains(zone)) return not_in_dump("zone", zone, known);
   }
-  for (json& object : dump.objects) {
-    const bool is_displaced = dump_kind(object) == "Pod" && removed.contains(node_in_dump(object)) &&
-                              annotation_of(object, kPinnedAnnotation).empty();
-    if (!is_displaced) continue;
-    object["metadata"]["annotations"][kWasOnAnnotation] = object["spec"]["nodeName"];
-    object["spec"].erase("nodeName");
-  }
-  std::erase_if(dump.objects, [&removed](const json& object) { return removed.contains(node_in_dump(object)); });
-  return std::vector(removed.begin(), removed.end());
+  return removed;
 }
 
 }  // namespace kubeloop::simulator

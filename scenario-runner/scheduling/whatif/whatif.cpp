@@ -1,133 +1,212 @@
-// Changes the dump as the question says, replays it, and reads the fates of the pods from the recording.
+// Prepares the cluster, and decides which plays answer the question: several for one change, since ties and timing can
+// turn its outcome; and several changes for --each-node, --each-zone and --fewest-nodes.
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <memory>
-#include <utility>
+#include <deque>
 
-#include "apiserver/kinds/strategies/strategy.hpp"
+#include "scenario-runner/diagnosis/evidence.hpp"
+#include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "scenario-runner/scheduling/whatif/play.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
-using apiserver::member;
 using nlohmann::json;
 
-// How each pod stands before the replay. Those that have a node are "evicted" if they appear in the answer.
-std::map<std::string, PodFate> pods_before(const Dump& dump, const std::set<std::string>& created) {
-  std::map<std::string, PodFate> pods;
-  for (const json& object : dump.objects) {
-    if (dump_kind(object) != "Pod") continue;
-    const std::string key = names_in_dump(object);
-    PodFate& fate = pods[key];
-    fate.has_controller =
-        object["metadata"].contains("ownerReferences") || !annotation_of(object, kStandInAnnotation).empty();
-    fate.from = fate.to = apiserver::text_at(member(object, "spec"), "nodeName");
-    if (created.contains(key)) {
-      fate = {.origin = PodFate::Origin::kNew, .to = fate.to};
-    } else if (!fate.from.empty()) {
-      fate.origin = PodFate::Origin::kEvicted;
-    } else if (const std::string& was_on = annotation_of(object, kWasOnAnnotation); !was_on.empty()) {
-      fate.origin = PodFate::Origin::kRemovedNode;
-      fate.from = was_on;
+constexpr std::size_t kMostPlays = 16;           // of one change, unless the user asks for more
+constexpr std::size_t kObjectsInPlays = 10'000;  // of one change together; a larger cluster is played once
+constexpr int kMostSpareTrials = 32;
+
+class Inquiry {
+ public:
+  Inquiry(const WhatIfQuestion& question, const Spectator& spectator)
+      : question_(question), cluster_{question, spectator} {}
+
+  Result<void> prepare(Dump dump) {
+    change_.notes = dump.header.gaps;
+    const auto arrivals =
+        std::erase_if(dump.objects, [](const json& one) { return !annotation_of(one, kArrivesAnnotation).empty(); });
+    if (arrivals > 0)
+      change_.notes.push_back(
+          fmt::format("the arrivals of the watched period ({}): only its beginning is played", arrivals));
+    zones_ = zones_by_node(dump);
+    change_.nodes_before = zones_.size();
+    if (zones_.empty())
+      return failure(400, "BadRequest", "the dump has no node at the beginning of its watched period");
+    auto removed = removed_nodes(zones_, question_);
+    auto added = removed ? add_copied_nodes(dump, question_) : failure(removed.error());
+    auto releases = added ? prepare_releases(dump, question_, change_.notes) : failure(added.error());
+    if (!releases) return failure(releases.error());
+    change_.removed = std::move(*removed);
+    change_.added = std::move(*added);
+    cluster_.releases = std::move(*releases);
+    if (change_.nodes_after() == 0) return failure(400, "BadRequest", "no node would be left");
+    if (auto settled = settle_dump(dump); !settled) return settled;
+    restore_real_conditions(dump, cluster_.releases, change_.notes);
+    zones_ = zones_by_node(dump);
+    for (const json& object : dump.objects) {
+      const diagnosis::Part one(object);
+      if (one.kind() == "Node" && one["metadata"]["labels"]["node-role.kubernetes.io/control-plane"])
+        control_plane_.insert(one.name());
     }
-    if (!fate.to.empty()) continue;
-    fate.why =
-        member(object, "spec").contains("schedulingGates")
-            ? "it has scheduling gates"
-            : fmt::format("it was not tried: \"{}\" has no profile here (see --config), or a ResourceClaim is missing",
-                          member(object, "spec").value("schedulerName", "default-scheduler"));
+    auto start = make_start_state(std::move(dump), {});
+    if (!start) return failure(start.error());
+    cluster_.start = std::move(*start);
+    cluster_.start.timeline.clear();
+    return count_plays();
   }
-  return pods;
-}
 
-Scenario replay_of(const Dump& dump, const std::string& config) {
-  Scenario scenario;
-  scenario.name = "whatif";
-  scenario.nodes = 0;
-  scenario.state = {.path = "the dump", .text = std::make_shared<const std::string>(state_text(dump))};
-  scenario.components["controller-manager"].is_off = scenario.components["kubelet-sim"].is_off = true;
-  scenario.components["scheduler"].config = config;
-  constexpr Duration kQuiet = std::chrono::seconds(15);
-  scenario.steps.push_back({.text = "barrier", .action = BarrierStep{kQuiet, std::chrono::hours(1)}});
-  return scenario;
-}
+  Result<WhatIfAnswer> answer() {
+    SpareNodes spare;
+    auto answer = judge(change_, question_.wants_fewest_nodes ? &spare : nullptr);
+    if (answer && answer->is_fine() && question_.wants_fewest_nodes) answer = remove_spare(std::move(*answer), spare);
+    if (answer && answer->is_fine() && (question_.tries_each_node || question_.tries_each_zone))
+      answer = try_each(std::move(*answer));
+    if (!answer) return answer;
+    const auto is_lost = [&](const std::string& node) {
+      return change_.removed.contains(node) || !answer->failures.empty();
+    };
+    if (std::ranges::any_of(control_plane_, is_lost))
+      answer->notes.emplace_back("the loss of control plane nodes: the API server and etcd stay up here");
+    if (plays_ == 1)
+      answer->notes.emplace_back("whether ties or timing can turn the outcome: it was played once; see --plays");
+    if (!question_.wants_page) return answer;
+    auto shown = play_change(cluster_, change_, {.number = answer->is_fine() ? 1 : failed_play_, .makes_page = true});
+    if (!shown) return shown;
+    answer->page = std::move(shown->page);
+    return answer;
+  }
 
-void read_fates(const RecordedRun& run, std::map<std::string, PodFate> before, WhatIfAnswer& answer) {
-  for (const auto& decision : run.pods) {
-    for (const auto& victim : decision.victims) {
-      before[victim].to.clear();
-      before[victim].why = "it is evicted, and nothing replaces it";
+ private:
+  Result<void> count_plays() {
+    std::int64_t pods = 0;
+    for (const auto& release : cluster_.releases) {
+      const auto spec = diagnosis::Part(release.reduced)["spec"];
+      pods += std::max<std::int64_t>(
+          {spec["replicas"].number(), spec["parallelism"].number(), spec["minReplicas"].number()});
     }
+    if (pods > kMaxRunPods)
+      return failure(400, "BadRequest",
+                     fmt::format("--apply: the manifests ask for {} pods; the limit is {}", pods, kMaxRunPods));
+    const std::size_t affordable = kObjectsInPlays / (cluster_.start.objects.size() + static_cast<std::size_t>(pods));
+    plays_ =
+        question_.plays > 0 ? question_.plays : static_cast<int>(std::clamp<std::size_t>(affordable, 1, kMostPlays));
+    return {};
   }
-  for (const auto& decision : run.pods) {
-    PodFate& fate = before[decision.pod];
-    fate.victims = decision.victims;
-    // A pod without a controller is not tried again after it was evicted.
-    if (fate.why.starts_with("it is evicted") && !fate.has_controller) continue;
-    fate.to = decision.node;
-    fate.why = decision.message;
-  }
-  for (auto& [key, fate] : before) {
-    const auto moved = answer.pods.find(key);  // from a spare node
-    const bool has_stayed = fate.origin == PodFate::Origin::kEvicted && fate.to == fate.from;
-    if (moved != answer.pods.end()) fate.to = moved->second.to;
-    if (moved != answer.pods.end() && has_stayed) fate.origin = PodFate::Origin::kRemovedNode;
-    if (moved != answer.pods.end() || !has_stayed) answer.pods[key] = std::move(fate);
-  }
-}
 
-Result<std::set<std::string>> change_dump(Dump& dump, const WhatIfQuestion& question, WhatIfAnswer& answer) {
-  std::erase_if(dump.objects, [](const json& object) { return !annotation_of(object, kArrivesAnnotation).empty(); });
-  answer.nodes_before = static_cast<std::size_t>(std::ranges::count(dump.objects, "Node", dump_kind));
-  answer.notes = dump.header.gaps;
-  auto added = add_copied_nodes(dump, question);
-  auto removed = added ? remove_nodes(dump, question, *added) : added;
-  if (!removed) return failure(removed.error());
-  answer.added = std::move(*added);
-  answer.removed = std::move(*removed);
-  if (answer.nodes_after() == 0) return failure(400, "BadRequest", "no node would be left");
-  if (question.manifests.empty()) return std::set<std::string>();
-  return apply_manifests(dump, question.manifests, answer);
-}
+  Result<WhatIfAnswer> judge(const WhatIfAnswer& change, SpareNodes* spare = nullptr) {
+    WhatIfAnswer shown;
+    int good = 0;
+    for (int number = 1; number <= plays_; ++number) {
+      auto played = play_change(cluster_, change, {.number = number, .spare = number == 1 ? spare : nullptr});
+      if (!played || (!played->is_fine() && !change.spare.empty())) return played;
+      good += played->is_fine() ? 1 : 0;
+      if (number > 1 && (played->is_fine() || !shown.is_fine())) continue;
+      shown = std::move(*played);
+      failed_play_ = number;
+    }
+    shown.plays = plays_;
+    shown.good_plays = good;
+    return shown;
+  }
+
+  [[nodiscard]] bool keeps_every_zone(const WhatIfAnswer& change) const {
+    const std::set<std::string> spare(change.spare.begin(), change.spare.end());
+    std::set<std::string> before, after;
+    for (const auto& [node, zone] : zones_) {
+      if (change.removed.contains(node) || control_plane_.contains(node)) continue;
+      before.insert(zone);
+      if (!spare.contains(node)) after.insert(zone);
+    }
+    return before == after;
+  }
+
+  // Plays the drain of the likely nodes together. A group that fails is tried again in halves.
+  Result<WhatIfAnswer> remove_spare(WhatIfAnswer best, const SpareNodes& guess) {
+    change_.needed = best.needed;
+    std::deque<std::span<const std::string>> groups = {guess.likely};
+    bool has_failed = false;
+    for (int trials = 0; !groups.empty() && trials < kMostSpareTrials; groups.pop_front()) {
+      const auto group = groups.front();
+      WhatIfAnswer change = change_;
+      change.spare.insert(change.spare.end(), group.begin(), group.end());
+      std::ranges::sort(change.spare);
+      if (group.empty() || !keeps_every_zone(change)) continue;
+      report_progress(++trials, kMostSpareTrials);
+      auto played = judge(change);
+      if (!played) return played;
+      if (played->is_fine()) {
+        best = std::move(*played);
+        change_ = std::move(change);
+        continue;
+      }
+      if (group.size() > 1)
+        groups.insert(groups.begin() + 1, {group.first(group.size() / 2), group.subspan(group.size() / 2)});
+      if (std::exchange(has_failed, true)) continue;
+      for (const auto& other : guess.others) groups.emplace_back(&other, 1);
+    }
+    if (!groups.empty())
+      best.notes.push_back(fmt::format("whether more nodes can go: the search ends after {} trials", kMostSpareTrials));
+    return best;
+  }
+
+  Result<WhatIfAnswer> try_each(WhatIfAnswer all) {
+    std::map<std::pair<std::string, std::string>, std::vector<std::string>> failures;  // their nodes, by kind and name
+    for (const auto& [node, zone] : zones_) {
+      if (change_.removed.contains(node)) continue;
+      if (question_.tries_each_node) failures[{"node", node}].push_back(node);
+      if (question_.tries_each_zone && !zone.empty()) failures[{"zone", zone}].push_back(node);
+    }
+    if (question_.tries_each_zone && (failures.empty() || failures.rbegin()->first.first != "zone"))
+      return failure(400, "BadRequest", "--each-zone: no node has the label topology.kubernetes.io/zone");
+    const Removal removal = question_.removal.value_or(Removal::kOutage);
+    all.played.push_back(fmt::format("{} single failures, one at a time ({})", failures.size(),
+                                     kRemovalNames.at(std::to_underlying(removal))));
+    for (const auto& [which, nodes] : failures) {
+      report_progress(std::ssize(all.failures), std::ssize(failures));
+      WhatIfAnswer change = change_;
+      change.notes.clear();
+      std::tie(change.failed_kind, change.failed_name) = which;
+      for (const auto& node : nodes) change.removed[node] = removal;
+      auto played = judge(change);
+      if (!played) return played;
+      all.good_plays = std::min(all.good_plays, played->good_plays);
+      if (const auto& problems = played->problems; !problems.empty()) {
+        all.problems.push_back(fmt::format(
+            "without the {} {}{}: {}{}", which.first, which.second, played->depends_on_chance() ? ", by chance" : "",
+            problems.front(), problems.size() > 1 ? fmt::format(" (and {} more)", problems.size() - 1) : ""));
+      }
+      all.failures.push_back(std::move(*played));
+    }
+    return all;
+  }
+
+  void report_progress(std::int64_t done, std::int64_t all) const {
+    if (cluster_.spectator.on_progress) cluster_.spectator.on_progress(done, all);
+  }
+
+  const WhatIfQuestion& question_;
+  PlayedCluster cluster_;
+  WhatIfAnswer change_;   // what is known before a play
+  api::StringMap zones_;  // by node
+  std::set<std::string> control_plane_;
+  int plays_ = 1, failed_play_ = 1;
+};
 
 }  // namespace
 
 std::string names_in_dump(const json& object) {
-  return apiserver::text_at(object["metadata"], "namespace") + "/" + apiserver::text_at(object["metadata"], "name");
-}
-
-bool WhatIfAnswer::is_fine() const {
-  const auto is_lost = [](const auto& entry) {
-    return entry.second.to.empty() && entry.second.origin != PodFate::Origin::kPending;
-  };
-  return refusals.empty() && std::ranges::none_of(pods, is_lost) &&
-         std::ranges::none_of(budgets, &BudgetObjection::blocks);
+  return diagnosis::Part(object).space() + "/" + diagnosis::Part(object).name();
 }
 
 Result<WhatIfAnswer> answer_what_if(Dump dump, const WhatIfQuestion& question, const Spectator& spectator) {
-  WhatIfAnswer answer;
-  const auto created = change_dump(dump, question, answer);
-  if (!created) return failure(created.error());
-  if (auto settled = settle_dump(dump); !settled) return failure(settled.error());
-  const auto budgets = protected_pods(dump);
-  auto before = pods_before(dump, *created);
-  const Scenario scenario = replay_of(dump, question.config);
-  dump = {};
-  RecordOptions options{.spectator = &spectator, .replaces_victims = true};
-  if (question.wants_fewest_nodes) {
-    options.at_end = [&](auto& cache) { remove_spare_nodes(cache, question.config, spectator.has_quit, answer); };
-  }
-  const auto run = record_run(scenario, options);
-  if (!run) return failure(run.error());
-  if (!run->failure.empty()) return failure(500, "InternalError", run->failure);
-  read_fates(*run, std::move(before), answer);
-  answer.budgets = find_objections(budgets, answer.pods);
-  return answer;
+  Inquiry inquiry(question, spectator);
+  const auto prepared = inquiry.prepare(std::move(dump));
+  return prepared ? inquiry.answer() : failure(prepared.error());
 }
 
 }  // namespace kubeloop::simulator

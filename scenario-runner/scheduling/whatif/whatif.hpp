@@ -1,9 +1,10 @@
-// `kubeloop whatif`: changes the dump of a cluster, lets the scheduler place the pods that this leaves without a node,
-// and says what comes of it. All other pods stay where they are.
+// `kubeloop whatif`: plays a change on an imported cluster in virtual time, and says whether its workloads survive it.
 #pragma once
 #include <nlohmann/json.hpp>
 
+#include <array>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -24,70 +25,89 @@ struct NodeAddition {
   api::StringMap allocatable;
 };
 
+enum class Removal : std::uint8_t { kDrain, kDelete, kOutage };
+inline constexpr std::array kRemovalNames = {"drain", "delete", "outage"};
+
 struct WhatIfQuestion {
   std::set<std::string> removed_nodes, removed_zones;
+  std::optional<Removal> removal;  // without it, a removed node is drained, and everything else is an outage
   std::vector<NodeAddition> additions;
   std::vector<nlohmann::json> manifests;
-  bool wants_fewest_nodes = false;
+  std::string namespace_;  // of the manifests; may be empty
+  bool wants_fewest_nodes = false, tries_each_node = false, tries_each_zone = false;
+  bool wants_page = false;
+  int plays = 0;       // 0: by the size of the cluster
   std::string config;  // the text of a valid KubeSchedulerConfiguration; "" = the defaults
 };
 
 struct PodFate {
   enum class Origin : std::uint8_t { kRemovedNode, kNew, kPending, kEvicted };
   Origin origin = Origin::kPending;
-  std::string from, to;  // nodes; `to` is "" if it has none
-  std::string why;       // it has none
+  std::string from, to;  // nodes; `to` is that of its replacement, and "" if none runs
+  std::string why;       // none runs
   std::set<std::string> victims;
   bool has_controller = true;
 };
 
 struct BudgetObjection {
   std::string budget;  // "namespace/name"
-  std::int64_t leaving = 0, allowed = 0, homeless = 0;
-  // Otherwise the pods must only leave a few at a time.
-  bool blocks() const { return allowed == 0 || homeless >= allowed; }
+  std::int64_t leaving = 0, allowed = 0;
+  bool blocks = false;  // otherwise the pods only leave a few at a time
+};
+
+// The Ready pods of a workload.
+struct Availability {
+  std::int64_t before = 0, lowest = 0, after = 0, wanted = 0;
 };
 
 struct WhatIfAnswer {
+  std::vector<std::string> played;  // in words
   std::size_t nodes_before = 0;
-  std::vector<std::string> added, removed, spare;  // nodes; --fewest-nodes has found the last
-  std::map<std::string, PodFate> pods;             // by "namespace/name"
+  std::vector<std::string> added, spare;  // nodes; --fewest-nodes has found the latter
+  std::vector<std::string> needed;        // why --fewest-nodes has not even tried a node
+  std::map<std::string, Removal> removed;
+  std::map<std::string, PodFate> pods;            // by "namespace/name"
+  std::map<std::string, Availability> workloads;  // those that the change touches, by "Deployment shop/web"
   std::vector<BudgetObjection> budgets;
-  std::vector<std::string> refusals;  // of pods that the manifests' controllers want
+  std::vector<std::string> refusals;  // of pods that controllers want
+  std::vector<std::string> problems;  // why it does not work
   std::vector<std::string> notes;
+  int plays = 0, good_plays = 0;         // the rest is of the first play that has failed, or else of the first
+  std::vector<WhatIfAnswer> failures;    // one for each of --each-node and --each-zone
+  std::string failed_kind, failed_name;  // in those: "node" or "zone", and its name
+  std::string page;
 
-  std::size_t nodes_after() const { return nodes_before + added.size() - removed.size() - spare.size(); }
-  // No pod that ran or is new is without a node, and no budget blocks.
-  bool is_fine() const;
+  [[nodiscard]] std::size_t nodes_after() const { return nodes_before + added.size() - removed.size() - spare.size(); }
+  [[nodiscard]] bool is_fine() const { return problems.empty(); }
+  [[nodiscard]] bool depends_on_chance() const { return good_plays > 0 && good_plays < plays; }
 };
 
 // whatif.cpp. `dump` must be settled. 400 for a node or zone that it lacks, and for a manifest that is refused.
 Result<WhatIfAnswer> answer_what_if(Dump dump, const WhatIfQuestion& question, const Spectator& spectator);
 
-// node_changes.cpp. Both return the names of the nodes. The pods of a removed node get kWasOnAnnotation.
+// node_changes.cpp.
 Result<NodeAddition> parse_node_addition(std::string_view text);
 Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuestion& question);
-Result<std::vector<std::string>> remove_nodes(Dump& dump, const WhatIfQuestion& question,
-                                              const std::vector<std::string>& added);
+api::StringMap zones_by_node(const Dump& dump);
+Result<std::map<std::string, Removal>> removed_nodes(const api::StringMap& zones, const WhatIfQuestion& question);
 
-// applied_manifests.cpp. Lets the API server and the controllers make the pods of the manifests, and puts them into
-// the dump, in the place of those that the same workloads had. Returns their keys, "namespace/name".
-Result<std::set<std::string>> apply_manifests(Dump& dump, std::vector<nlohmann::json> manifests, WhatIfAnswer& answer);
-
-// fewest_nodes.cpp. Removes node after node from the cache, small and empty ones first, where the scheduler finds room
-// for its pods elsewhere. Those in `answer.added` go first. Fills in `spare` and the pods that move.
-void remove_spare_nodes(scheduler::Cache& cache, const std::string& config, const std::function<bool()>& has_quit,
-                        WhatIfAnswer& answer);
-
-// budgets.cpp. The disruption budgets of a dump with the pods that they protect.
-struct ProtectedPods {
-  std::string budget;
-  std::int64_t allowed = 0;
-  std::set<std::string> pods;
+// applied_manifests.cpp. Reduces the manifests as an import would, and prepares the dump for their three-way merge.
+struct Release {
+  nlohmann::json written, reduced;
+  bool rolls_out = false;
 };
-std::vector<ProtectedPods> protected_pods(const Dump& dump);
-std::vector<BudgetObjection> find_objections(const std::vector<ProtectedPods>& budgets,
-                                             const std::map<std::string, PodFate>& pods);
+Result<std::vector<Release>> prepare_releases(Dump& dump, const WhatIfQuestion& question,
+                                              std::vector<std::string>& notes);
+
+// real_conditions.cpp. Puts back what an import smooths over, or names it: sidecars, pods that are not Ready, disks.
+void restore_real_conditions(Dump& dump, std::vector<Release>& releases, std::vector<std::string>& notes);
+
+// fewest_nodes.cpp. Which nodes are worth a drain, by a trial on a copy of the scheduler's cache.
+struct SpareNodes {
+  std::vector<std::string> likely, others;
+};
+SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config,
+                             const std::set<std::string>& candidates, const std::vector<std::string>& added);
 
 // answer_formats.cpp. The text lists at most `limit` pods of each sort.
 std::string what_if_text(const WhatIfAnswer& answer, std::size_t limit);

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "libs/api/time.hpp"
+#include "libs/os/images/failure_line.hpp"
 #include "scenario-runner/views/report/lanes.hpp"
 
 namespace kubeloop::simulator {
@@ -76,7 +77,8 @@ class RunPage {
   ordered stage() const {
     ordered logs = ordered::object();
     for (const auto& log : report_.stage.logs) {
-      if (!log.text.empty()) logs[fmt::format("pods/{}/{}", log.namespace_, log.pod)][log.container] = log.text;
+      if (!log.text.empty())
+        logs[fmt::format("pods/{}/{}", log.namespace_, log.pod)][log.container] = kubelet_sim::without_tokens(log.text);
     }
     return {{"began", report_.began.time_since_epoch() / 1us},
             {"store", report_.stage.store},

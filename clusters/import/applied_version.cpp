@@ -1,0 +1,53 @@
+// Keeps what `kubectl apply` would compare a manifest with, although most fields are not imported. Declared in
+// import.hpp.
+#include "clusters/import/import.hpp"
+#include "clusters/import/kept_fields.hpp"
+#include "clusters/spec/object_reference.hpp"
+#include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/json_text.hpp"
+#include "libs/api/patch/apply_patch.hpp"
+#include "libs/api/patch/client_apply.hpp"
+#include "libs/base/crypto/encoding.hpp"
+
+namespace kubeloop::simulator {
+
+using nlohmann::json;
+
+bool has_rollouts(std::string_view kind) {
+  return kind == "Deployment" || kind == "StatefulSet" || kind == "DaemonSet";
+}
+
+std::string template_digest(json workload) {
+  constexpr std::size_t kDigits = 6;  // too few to single out a password among many guesses
+  const api::KindInfo& kind = *find_served_kind(dump_kind(workload));
+  auto decoded = api::decode_document(api::Schema::builtin(), kind, std::move(workload));
+  if (!decoded) return "";
+  api::apply_defaults(*kind.type, decoded->object);
+  json& pod = decoded->object["spec"]["template"];
+  if (pod["spec"].contains("serviceAccountName")) pod["spec"].erase("serviceAccount");  // an alias
+  pod["metadata"]["annotations"]["kubectl.kubernetes.io/restartedAt"] = pod["metadata"]["creationTimestamp"] = nullptr;
+  return crypto::sha256_hex(api::json_text(pod)).substr(0, kDigits);
+}
+
+void note_applied_version(json& workload, const KeptFields& kept) {
+  std::string digests = template_digest(workload);
+  if (digests.empty() || !annotation_of(workload, kDigestsAnnotation).empty()) return;
+  json last = api::parse_json(annotation_of(workload, api::kLastApplied)).value_or(json());
+  if (dump_kind(last) == dump_kind(workload) && !template_digest(last).empty()) {
+    const auto again = api::apply_strategic_merge(workload, last, *find_served_kind(dump_kind(last))->type);
+    if (again && template_digest(*again) == digests) digests += " " + template_digest(last);
+    kept.prune(last);
+    workload["metadata"]["annotations"][kAppliedAnnotation] = api::json_text(json{{"spec", last["spec"]}});
+  }
+  workload["metadata"]["annotations"][kDigestsAnnotation] = digests;
+}
+
+void forget_applied_version(json& object) {
+  if (annotation_of(object, kDigestsAnnotation).empty()) return;
+  json& metadata = object["metadata"];
+  for (const char* name : {kDigestsAnnotation, kAppliedAnnotation}) metadata["annotations"].erase(name);
+  if (metadata["annotations"].empty()) metadata.erase("annotations");
+}
+
+}  // namespace kubeloop::simulator

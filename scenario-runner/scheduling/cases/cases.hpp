@@ -1,0 +1,17 @@
+// Makes clusters for scheduling tests: random ones that give every plugin work, and small ones from large ones.
+#pragma once
+#include <functional>
+
+#include "clusters/import/import.hpp"
+
+namespace kubeloop::simulator {
+
+// generate.cpp. The same arguments give the same objects. Most pods wait at the start; others arrive and leave later.
+std::vector<nlohmann::json> generate_cluster(std::uint64_t seed, int nodes, int pods);
+
+// shrink.cpp. Removes objects from a settled dump for as long as `still_differs`. Returns whether no single one more
+// can go; false if the trials were used up.
+inline constexpr int kMaxShrinkTrials = 1000;
+Result<bool> shrink_dump(Dump& dump, const std::function<Result<bool>(const Dump&)>& still_differs);
+
+}  // namespace kubeloop::simulator

@@ -1,0 +1,202 @@
+// Keeps the sums over all nodes up to date, and their peaks and integrals.
+#include "scenario-runner/scheduling/regression/outcome_meter.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "libs/base/text.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using scheduler::NodeInfo;
+using scheduler::ResourceAmounts;
+
+constexpr std::size_t kMaxGpuPodSizes = 1000;
+constexpr double kSeriesPoints = 200;
+
+double percent_of_amount(std::int64_t part, std::int64_t whole) {
+  return whole == 0 ? 0 : to_tenths(kWholeInPercent * static_cast<double>(part) / static_cast<double>(whole));
+}
+
+bool is_gpu_resource(const std::string& name) {
+  return to_lower(name).contains("gpu");
+}
+
+bool is_tied_to_node(const scheduler::PodInfoPtr& pod) {
+  const auto* owner = api::controller_of(pod->pod->metadata);
+  return pod->pod->metadata.annotations.contains(kPinnedAnnotation) ||
+         (owner != nullptr && (owner->kind == "DaemonSet" || owner->kind == "Node"));
+}
+
+std::string zone_of_node(const NodeInfo& node) {
+  const auto zone = node.labels().find("topology.kubernetes.io/zone");
+  return zone == node.labels().end() ? "" : zone->second;
+}
+
+// Its free GPUs, of the sorts that some pod wants but for which none of those pods has room here.
+std::int64_t stranded_on(const NodeInfo& node, std::span<const ResourceAmounts> gpu_pods) {
+  ResourceAmounts unused = node.allocatable;
+  unused.subtract(node.requested);
+  const auto fits = [&unused](const ResourceAmounts& pod) {
+    return pod.milli_cpu <= unused.milli_cpu && pod.memory <= unused.memory &&
+           std::ranges::all_of(pod.scalars, [&](const auto& one) { return one.second <= unused.scalar(one.first); });
+  };
+  std::int64_t stranded = 0;
+  for (const auto& resource : unused.scalars) {
+    const auto wants_it = [&resource](const ResourceAmounts& pod) { return pod.scalar(resource.first) > 0; };
+    if (resource.second <= 0 || !is_gpu_resource(resource.first) || std::ranges::none_of(gpu_pods, wants_it)) continue;
+    if (std::ranges::none_of(gpu_pods, [&](const auto& pod) { return wants_it(pod) && fits(pod); })) {
+      stranded += resource.second;
+    }
+  }
+  return stranded;
+}
+
+bool wants_gpus(const ResourceAmounts& requests) {
+  return std::ranges::any_of(requests.scalars, [](const auto& one) { return is_gpu_resource(one.first); });
+}
+
+// Points that lie close together become their peak, followed by the last of them.
+std::vector<RunOutcome::Point> thinned_series(const std::vector<RunOutcome::Point>& all) {
+  std::vector<RunOutcome::Point> kept;
+  for (auto next = all.begin(); next != all.end();) {
+    RunOutcome::Point peak = *next;
+    for (; next != all.end() && next->front() <= peak.front() + (all.back().front() / kSeriesPoints); ++next) {
+      for (std::size_t i = 1; i < peak.size(); ++i) peak.at(i) = std::max(peak.at(i), next->at(i));
+    }
+    kept.push_back(peak);
+    if (peak != *(next - 1)) kept.push_back(*(next - 1));
+  }
+  for (auto& point : kept) point.front() = to_tenths(point.front());
+  return kept;
+}
+
+}  // namespace
+
+void OutcomeMeter::note_attempt(const scheduler::PodInfo& pod, bool is_placed, Instant now) {
+  is_placed ? end_wait(pod.uid(), now) : void(waiting_.emplace(pod.uid(), now));
+  const auto& annotations = pod.pod->metadata.annotations;
+  is_period = is_period || annotations.contains(kArrivesAnnotation) || annotations.contains(kLeavesAnnotation);
+  const auto& requests = pod.requests.real;
+  if (!wants_gpus(requests) || gpu_pods_.size() == kMaxGpuPodSizes || std::ranges::count(gpu_pods_, requests) > 0)
+    return;
+  gpu_pods_.push_back(requests);
+  has_new_gpu_pod_ = true;
+}
+
+void OutcomeMeter::end_wait(const std::string& uid, Instant now) {
+  const auto since = waiting_.extract(uid);
+  if (!since) return;
+  const double seconds = std::chrono::duration<double>(now - since.mapped()).count();
+  raise("wait", seconds);
+  sums_["wait"] += seconds;
+}
+
+void OutcomeMeter::count(const SeenNode& node, int sign) {
+  for (const auto part : {&Use::nodes, &Use::stranded, &Use::cpu, &Use::all_cpu, &Use::memory, &Use::all_memory})
+    use_.*part += sign * node.use.*part;
+  if (node.zone.empty()) return;
+  zones_[node.zone] += sign;
+  if (zones_[node.zone] == 0) zones_.erase(node.zone);
+  for (const auto& pod : node.pods) {
+    const auto* owner = api::controller_of(pod->pod->metadata);
+    if (owner == nullptr || is_tied_to_node(pod)) continue;
+    ByZone& pods = by_owner_[owner->uid];
+    pods[node.zone] += sign;
+    changed_owners_.insert(&pods);
+  }
+}
+
+void OutcomeMeter::look_at(const NodeInfo& node, SeenNode& seen) {
+  if (seen.node == node.node && seen.pods == node.pods && !has_new_gpu_pod_) return;
+  count(seen, -1);
+  seen = {node.node, node.pods};
+  if (!node.node) return;
+  seen.zone = zone_of_node(node);
+  if (!std::ranges::all_of(node.pods, is_tied_to_node))
+    seen.use = {
+        1, 0, node.requested.milli_cpu, node.allocatable.milli_cpu, node.requested.memory, node.allocatable.memory};
+  seen.use.stranded = stranded_on(node, gpu_pods_);
+  count(seen, 1);
+}
+
+// Between the fullest and the emptiest zone.
+double OutcomeMeter::skew_of(const ByZone& pods) const {
+  std::int64_t most = 0, fewest = INT64_MAX;
+  for (const auto& [zone, nodes] : zones_) {
+    const std::int64_t here = pods.contains(zone) ? pods.at(zone) : 0;
+    most = std::max(most, here);
+    fewest = std::min(fewest, here);
+  }
+  return static_cast<double>(std::max<std::int64_t>(most - fewest, 0));
+}
+
+void OutcomeMeter::sample(const scheduler::Cache& cache, Instant now) {
+  const double second = std::chrono::duration<double>(now - Instant()).count();
+  const double lasted = series_.empty() ? 0 : second - series_.back().front();
+  for (const auto& [name, amount] : {std::pair("nodes", use_.nodes),
+                                     {"cpu", use_.cpu},
+                                     {"all cpu", use_.all_cpu},
+                                     {"memory", use_.memory},
+                                     {"all memory", use_.all_memory}})
+    sums_[name] += lasted * static_cast<double>(amount);
+  auto seen = nodes_.begin();
+  for (auto node = cache.nodes().begin(); node != cache.nodes().end() || seen != nodes_.end();) {
+    if (node == cache.nodes().end() || (seen != nodes_.end() && seen->first < node->first)) {
+      count(seen->second, -1);
+      seen = nodes_.erase(seen);
+      continue;
+    }
+    seen = nodes_.try_emplace(seen, node->first);
+    look_at(*(node++)->second, (seen++)->second);
+  }
+  has_new_gpu_pod_ = false;
+  for (const auto* pods : std::exchange(changed_owners_, {})) raise("skew", skew_of(*pods));
+  series_.push_back({second, static_cast<double>(use_.nodes), static_cast<double>(waiting_.size()),
+                     percent_of_amount(use_.cpu, use_.all_cpu)});
+  raise("nodes-peak", series_.back()[1]);
+  raise("pending-peak", series_.back()[2]);
+  raise("cpu-peak", series_.back()[3]);
+  raise("memory-peak", percent_of_amount(use_.memory, use_.all_memory));
+  raise("stranded-gpus", static_cast<double>(use_.stranded));
+}
+
+RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods,
+                                bool is_old_way) {
+  sample(cache, now);
+  while (!waiting_.empty()) end_wait(std::string(waiting_.begin()->first), now);
+  RunOutcome outcome{.figures = figures_of_decisions(pods), .is_period = is_period && !is_old_way};
+  for (const auto& [name, node] : cache.nodes()) {
+    if (!node->node) continue;
+    outcome.nodes.push_back({name, zone_of_node(*node), std::ssize(node->pods),
+                             std::llround(percent_of_amount(node->requested.milli_cpu, node->allocatable.milli_cpu)),
+                             std::llround(percent_of_amount(node->requested.memory, node->allocatable.memory))});
+  }
+  auto& figures = outcome.figures;
+  figures.insert({{"nodes", use_.nodes},
+                  {"cpu", percent_of_amount(use_.cpu, use_.all_cpu)},
+                  {"memory", percent_of_amount(use_.memory, use_.all_memory)},
+                  {"stranded-gpus", use_.stranded},
+                  {"skew", 0}});
+  for (const auto& [owner, its] : by_owner_) figures["skew"] = std::max(figures["skew"], skew_of(its));
+  const double length = series_.back().front();
+  if (length == 0) return outcome;
+  outcome.series = thinned_series(series_);
+  if (!is_old_way) figures["wait"] = peaks_["wait"];
+  if (outcome.is_period) {
+    for (const auto& [name, peak] : peaks_) figures[name] = peak;
+    figures["nodes"] = peaks_["nodes-peak"];
+    for (const std::string name : {"cpu", "memory"}) {
+      if (sums_["all " + name] > 0) figures[name] = kWholeInPercent * sums_[name] / sums_["all " + name];
+    }
+  }
+  figures.insert(peaks_.begin(), peaks_.end());
+  figures["nodes-average"] = sums_["nodes"] / length;
+  figures["node-hours"] = std::chrono::duration<double>(sums_["nodes"]) / 1h;
+  figures["wait-average"] = sums_["wait"] / std::max(static_cast<double>(pods.size()), 1.0);
+  for (auto& [name, value] : figures) value = to_tenths(value);
+  return outcome;
+}
+
+}  // namespace kubeloop::simulator

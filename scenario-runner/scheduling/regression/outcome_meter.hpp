@@ -1,0 +1,55 @@
+// Measures the figures of a run over time. Pure.
+#pragma once
+#include <map>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "scheduler/cache.hpp"
+
+namespace kubeloop::simulator {
+
+class OutcomeMeter {
+ public:
+  // Pods come and go, so the end of the run says little.
+  bool is_period = false;
+
+  void note_attempt(const scheduler::PodInfo& pod, bool is_placed, Instant now);
+  void end_wait(const std::string& uid, Instant now);
+  // This state lasts until the next call. Only the nodes that have changed cost time.
+  void sample(const scheduler::Cache& cache, Instant now);
+  // `is_old_way`: for a comparison with an earlier release, which measured only the end, and only waits that ended
+  // well.
+  RunOutcome finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods, bool is_old_way);
+
+ private:
+  struct Use {
+    std::int64_t nodes = 0, stranded = 0, cpu = 0, all_cpu = 0, memory = 0, all_memory = 0;
+  };
+  struct SeenNode {
+    std::shared_ptr<const api::Node> node;
+    std::vector<scheduler::PodInfoPtr> pods;
+    std::string zone;
+    Use use;
+  };
+  using ByZone = std::map<std::string, std::int64_t>;
+
+  void count(const SeenNode& node, int sign);
+  void look_at(const scheduler::NodeInfo& node, SeenNode& seen);
+  [[nodiscard]] double skew_of(const ByZone& pods) const;
+  void raise(const char* peak, double value) { peaks_[peak] = std::max(peaks_[peak], value); }
+
+  std::map<std::string, SeenNode> nodes_;
+  ByZone zones_;                                      // their nodes
+  std::unordered_map<std::string, ByZone> by_owner_;  // their pods, by uid
+  std::set<const ByZone*> changed_owners_;
+  std::vector<scheduler::ResourceAmounts> gpu_pods_;  // the different requests
+  bool has_new_gpu_pod_ = false;
+  Use use_;
+  std::map<std::string, double> peaks_, sums_;        // the sums are over seconds
+  std::unordered_map<std::string, Instant> waiting_;  // since when, by uid
+  std::vector<RunOutcome::Point> series_;
+};
+
+}  // namespace kubeloop::simulator

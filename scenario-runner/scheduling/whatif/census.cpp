@@ -1,0 +1,191 @@
+// Counts the running and the Ready pods of each workload, commit by commit.
+#include "scenario-runner/scheduling/whatif/census.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "apiserver/storage/object_header.hpp"
+#include "controller-manager/framework/effects.hpp"
+#include "kubelet-sim/kubelet/node/node_status.hpp"
+#include "scenario-runner/diagnosis/evidence.hpp"
+#include "scenario-runner/diagnosis/workload_state.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using diagnosis::Part;
+
+std::string workload_name(std::string_view kind, std::string_view space, std::string_view name) {
+  return fmt::format("{} {}/{}", kind, space, name);
+}
+
+std::string workload_name(const api::ObjectMeta& pod) {
+  if (const std::string owner = controller_manager::entry_of(pod.annotations, kStandInAnnotation); !owner.empty())
+    return workload_name(owner.substr(0, owner.find('/')), pod.namespace_, owner.substr(owner.find('/') + 1));
+  const auto* owner = api::controller_of(pod);
+  return owner == nullptr ? workload_name("Pod", pod.namespace_, pod.name)
+                          : workload_name(owner->kind, pod.namespace_, owner->name);
+}
+
+}  // namespace
+
+std::int64_t Census::Workload::wanted() const {
+  if (!object) return std::ssize(names);
+  const Part one(object->document()), spec = one["spec"];
+  if (plural == "daemonsets") return one["status"]["desiredNumberScheduled"].number();
+  if (plural != "jobs") return spec["replicas"].number();
+  return *spec["suspend"] == true ? 0 : std::min(spec["parallelism"].number(), spec["completions"].number(INT32_MAX));
+}
+
+bool Census::Pod::is_pinned() const {
+  return workload->plural == "daemonsets" || view->metadata.annotations.contains(kPinnedAnnotation);
+}
+
+bool Census::Pod::has_controller() const {
+  return api::controller_of(view->metadata) != nullptr || view->metadata.annotations.contains(kStandInAnnotation);
+}
+
+void Census::committed(const apiserver::Change& change, Instant at) {
+  const auto& header = *change.header;
+  const std::string plural = header.resource.substr(0, header.resource.find('.'));
+  if (plural == "events" && apiserver::header_field(header, "reason") == "FailedCreate") {
+    const Part event(change.object->document()), about = event["involvedObject"];
+    workload_named(workload_name(about["kind"].text(), event.space(), about["name"].text())).refusal =
+        event["message"].text();
+  }
+  if (change.revision > imported_ && !std::exchange(has_counted_, true)) {
+    for (Pod& pod : pods_) count(pod);
+  }
+  if (plural == "events" || plural == "leases") return;
+  if (plural == "pods") {
+    last_change_ = at;
+    take_pod(change);
+    return;
+  }
+  const std::string key = header.namespace_ + "/" + header.name;
+  objects_[plural][key] = change.object;
+  if (change.kind == apiserver::Change::Kind::kDelete) objects_[plural].erase(key);
+  if (plural == "persistentvolumeclaims" || plural == "volumeattachments") storage_changes_.emplace(plural, key);
+  const std::string_view group = std::string_view(header.resource).substr(plural.size());
+  if (is_workload_resource(plural) && (group.empty() || group == ".apps" || group == ".batch"))
+    take_workload(change, plural);
+  if (plural == "nodes" && change.revision <= imported_ &&
+      annotation_of(change.object->document(), kubelet_sim::kKubeletAnnotation) == "none")
+    dead_.insert(header.name);
+}
+
+Census::Workload& Census::workload_named(const std::string& name) {
+  const auto parent = parents_.find(name);
+  return workloads_[parent == parents_.end() ? name : parent->second];
+}
+
+void Census::take_workload(const apiserver::Change& change, const std::string& plural) {
+  const Part object(change.object->document()),
+      owner = object["metadata"]["ownerReferences"].find("kind", "Deployment");
+  const std::string name = workload_name(object.kind(), object.space(), object.name());
+  min_ready_seconds_ = std::max(min_ready_seconds_, object["spec"]["minReadySeconds"].number());
+  workloads_[name].plural = plural;
+  workloads_[name].object = owner ? nullptr : change.object;
+  if (!owner || !parents_.emplace(name, workload_name("Deployment", object.space(), owner["name"].text())).second)
+    return;
+  if (change.previous == 0) return;
+  for (Pod& pod : pods_) {  // it is adopted
+    if (pod.workload == &workloads_[name]) count(pod);
+  }
+}
+
+void Census::take_pod(const apiserver::Change& change) {
+  Pod*& pod = by_uid_[change.header->uid];
+  const bool is_new = pod == nullptr;
+  if (is_new) pod = &pods_.emplace_back();
+  pod->view = change.object->view<api::Pod>().value();
+  pod->is_deleted = change.kind == apiserver::Change::Kind::kDelete;
+  if (is_new && change.revision <= imported_) {
+    pod->fate.from = pod->view->spec.nodeName;
+    change.object->forget();
+    return;  // it is counted when its owner is there too
+  }
+  count(*pod);
+  if (!is_new) return;
+  pod->fate.origin = PodFate::Origin::kNew;
+  constexpr std::int64_t kSpareCreations = 100, kCreationsPerPod = 20;
+  if (++pod->workload->created > kSpareCreations + (kCreationsPerPod * pod->workload->most_pods))
+    runaway_ = workload_name(pod->view->metadata);
+}
+
+void Census::count(Pod& pod) {
+  const api::Pod& view = *pod.view;
+  const auto add = [&pod](int sign) {
+    pod.workload->pods += pod.counts ? sign : 0;
+    pod.workload->running += pod.is_running ? sign : 0;
+    pod.workload->ready += pod.is_ready ? sign : 0;
+  };
+  Workload& workload = workload_named(workload_name(view.metadata));
+  if (pod.workload != nullptr) add(-1);
+  if (pod.workload != nullptr && pod.workload != &workload) pod.workload->names.erase(view.metadata.name);
+  pod.workload = &workload;
+  const bool has_counted = pod.counts, is_leaving = leaving_.contains(view.spec.nodeName);
+  const auto* ready = api::find_condition(view.status.conditions, "Ready");
+  pod.counts =
+      !pod.is_deleted && view.metadata.deletionTimestamp.empty() && !view.is_terminal() && !is_dead(view.spec.nodeName);
+  pod.is_running = pod.counts && view.status.phase == "Running";
+  pod.is_ready = pod.counts && ready != nullptr && ready->status == "True";
+  add(1);
+  if (!workload.object) workload.names.insert(view.metadata.name);
+  if (view.status.phase == "Failed" && !view.status.message.empty()) workload.refusal = view.status.message;
+  workload.most_pods = std::max(workload.most_pods, workload.pods);
+  workload.availability.lowest = std::min(workload.availability.lowest, workload.ready);
+  if (is_leaving && pod.is_pinned()) {  // it goes with its node
+    workload.names.erase(view.metadata.name);
+  } else if (has_counted != pod.counts) {
+    workload.is_touched = true;
+    pod.is_displaced = is_leaving && has_counted;
+  }
+}
+
+void Census::begin_change() {
+  for (auto& [name, workload] : workloads_) {
+    workload.availability = {workload.ready, workload.ready};
+    workload.missing_before = std::max<std::int64_t>(workload.wanted() - workload.running, 0);
+    workload.is_touched = false;
+  }
+  for (Pod& pod : pods_) {
+    if (pod.fate.origin == PodFate::Origin::kNew) pod.fate = {.from = pod.view->spec.nodeName};
+  }
+}
+
+void Census::expect_rollout(const nlohmann::json& manifest) {
+  const Part one(manifest);
+  workloads_[workload_name(one.kind(), one.space(), one.name())].must_roll_out = true;
+}
+
+void Census::note_removal(const std::set<std::string>& nodes, bool are_dead) {
+  leaving_.insert(nodes.begin(), nodes.end());
+  if (are_dead) dead_.insert(nodes.begin(), nodes.end());
+  for (Pod& pod : pods_) {
+    if (nodes.contains(pod.view->spec.nodeName)) count(pod);
+  }
+}
+
+void Census::note_preemption(const std::string& uid, const std::string& victim) {
+  by_uid_.at(victim)->is_victim = true;
+  by_uid_.at(uid)->fate.victims.insert(by_uid_.at(victim)->key());
+}
+
+Duration Census::longest_timer() const {
+  constexpr std::int64_t kLongestSeconds = 3600;
+  std::int64_t seconds = min_ready_seconds_;
+  for (const Pod& pod : pods_) {
+    const auto& spec = pod.view->spec;
+    if (pod.counts || pod.is_deleted) continue;
+    if (!is_dead(spec.nodeName))
+      seconds = std::max<std::int64_t>(seconds, spec.terminationGracePeriodSeconds.value_or(0));
+    if (!pod.view->metadata.deletionTimestamp.empty()) continue;
+    for (const auto& toleration : spec.tolerations)
+      seconds = std::max(seconds, toleration.tolerationSeconds.value_or(0));
+  }
+  return std::chrono::seconds(std::min(seconds, kLongestSeconds));
+}
+
+}  // namespace kubeloop::simulator

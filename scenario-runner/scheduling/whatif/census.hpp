@@ -1,0 +1,89 @@
+// Follows the pods and workloads of a played cluster, and says what a change has done to them.
+#pragma once
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "clusters/observe/observer.hpp"
+#include "libs/api/views/pod.hpp"
+#include "scenario-runner/scheduling/whatif/whatif.hpp"
+
+namespace kubeloop::simulator {
+
+class Census final : public Observer {
+ public:
+  struct Workload {
+    api::ObjectPtr object;  // null if no controller of Kubernetes runs it; then it wants a pod for each name
+    std::string plural;
+    std::set<std::string> names;
+    std::int64_t ready = 0, running = 0, missing_before = 0;
+    std::int64_t created = 0, most_pods = 0, pods = 0;
+    Availability availability;
+    bool is_touched = false, must_roll_out = false;
+    std::string refusal;  // of its last pod
+    [[nodiscard]] std::int64_t wanted() const;
+    [[nodiscard]] bool is_short() const { return wanted() - running > missing_before; }
+  };
+  struct Pod {
+    std::shared_ptr<const api::Pod> view;
+    Workload* workload = nullptr;
+    PodFate fate;
+    bool is_deleted = false, is_displaced = false, is_victim = false;
+    bool counts = false, is_ready = false, is_running = false;
+    [[nodiscard]] std::string key() const { return view->metadata.namespace_ + "/" + view->metadata.name; }
+    [[nodiscard]] bool is_pinned() const;
+    [[nodiscard]] bool has_controller() const;
+  };
+
+  // Changes up to this revision are the imported objects.
+  explicit Census(apiserver::Revision imported) : imported_(imported) {}
+  void committed(const apiserver::Change& change, Instant at) override;
+
+  // What is wrong now is not the fault of the change.
+  void begin_change();
+  void expect_rollout(const nlohmann::json& manifest);
+  // The pods on these nodes will have to leave. With `are_dead` they no longer count.
+  void note_removal(const std::set<std::string>& nodes, bool are_dead);
+  void note_preemption(const std::string& uid, const std::string& victim);
+
+  [[nodiscard]] Instant last_change() const { return last_change_; }
+  // The longest time for which minReadySeconds, a grace period or a toleration can hold things up now.
+  [[nodiscard]] Duration longest_timer() const;
+  [[nodiscard]] bool has_runaway() const { return !runaway_.empty(); }
+  [[nodiscard]] bool is_dead(const std::string& node) const { return dead_.contains(node); }
+  [[nodiscard]] const std::deque<Pod>& pods() const { return pods_; }
+  // Of a resource other than pods, by "namespace/name".
+  std::map<std::string, api::ObjectPtr>& objects(const std::string& plural) { return objects_[plural]; }
+  // The PVCs and VolumeAttachments that have changed since the last call, as plural and key.
+  std::set<std::pair<std::string, std::string>> take_storage_changes() { return std::exchange(storage_changes_, {}); }
+
+  // census_verdict.cpp.
+  [[nodiscard]] std::vector<std::string> problems() const;
+  void describe(WhatIfAnswer& answer) const;
+
+ private:
+  void take_pod(const apiserver::Change& change);
+  void take_workload(const apiserver::Change& change, const std::string& plural);
+  Workload& workload_named(const std::string& name);
+  void count(Pod& pod);
+  [[nodiscard]] std::string why_not_replaced(const Pod& pod) const;
+  void describe_pods(const std::vector<const Pod*>& pods, WhatIfAnswer& answer) const;
+
+  apiserver::Revision imported_;
+  bool has_counted_ = false;
+  std::deque<Pod> pods_;
+  std::unordered_map<std::string, Pod*> by_uid_;
+  std::map<std::string, Workload> workloads_;   // by "Deployment shop/web"
+  std::map<std::string, std::string> parents_;  // of ReplicaSets, by the same names
+  std::map<std::string, std::map<std::string, api::ObjectPtr>> objects_;
+  std::set<std::pair<std::string, std::string>> storage_changes_;
+  std::set<std::string> leaving_, dead_;  // nodes
+  std::int64_t min_ready_seconds_ = 0;
+  Instant last_change_;
+  std::string runaway_;
+};
+
+}  // namespace kubeloop::simulator

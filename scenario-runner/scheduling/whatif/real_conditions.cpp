@@ -1,0 +1,176 @@
+// An imported cluster is healthier and simpler than the real one. This undoes that where it would turn a verdict.
+// Declared in whatif.hpp.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "libs/api/volume_rules.hpp"
+#include "libs/base/text.hpp"
+#include "scenario-runner/diagnosis/evidence.hpp"
+#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "scheduler/framework/pod_index.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+using diagnosis::Part;
+using nlohmann::json;
+
+class RealConditions {
+ public:
+  explicit RealConditions(Dump& dump) {
+    for (json& object : dump.objects) index_[dump_key(object)] = &object;
+  }
+
+  std::set<std::string> restore(std::vector<Release>& releases) {
+    for (json* node : all("Node/")) {
+      json& annotations = (*node)["metadata"]["annotations"];
+      annotations["kwok.x-k8s.io/node"] = "fake";  // every image can be pulled
+      annotations["volumes.kubernetes.io/controller-managed-attach-detach"] = "true";
+    }
+    for (json* pod : all("Pod/")) restore_pod(*pod);
+    for (json* volume : all("PersistentVolume/")) restore_disk(*volume);
+    if (!all("HorizontalPodAutoscaler/").empty())
+      notes_.emplace("scaling by load: an HPA only enforces minReplicas and maxReplicas");
+    for (auto& release : releases) check_release(release.reduced);
+    for (json* budget : all("PodDisruptionBudget/")) restore_budget(*budget);
+    return notes_;
+  }
+
+ private:
+  [[nodiscard]] std::vector<json*> all(const std::string& prefix) const {
+    std::vector<json*> found;
+    for (auto one = index_.lower_bound(prefix); one != index_.end() && one->first.starts_with(prefix); ++one)
+      found.push_back(one->second);
+    return found;
+  }
+  [[nodiscard]] Part find(const std::string& key) const {
+    return index_.contains(key) ? Part(*index_.at(key)) : Part();
+  }
+  [[nodiscard]] json* owner_of(const json& object) const {
+    const Part reference = Part(object)["metadata"]["ownerReferences"]["0"];
+    const auto found =
+        index_.find(fmt::format("{}/{}/{}", dump_kind(*reference), Part(object).space(), reference["name"].text()));
+    return found != index_.end() && !is_custom_object(*reference) && Part(*found->second)["spec"]["template"]
+               ? found->second
+               : nullptr;
+  }
+
+  void restore_pod(json& pod) {
+    // The generation of an imported DaemonSet begins anew.
+    if (pod["metadata"].contains("labels")) pod["metadata"]["labels"].erase("pod-template-generation");
+    if (!annotation_of(pod, kWasUnreadyAnnotation).empty()) {
+      pod["spec"]["readinessGates"][0]["conditionType"] = kWasUnreadyAnnotation;
+      notes_.emplace("whether the replacement of a pod that was not Ready becomes Ready");
+    }
+    json* owner = owner_of(pod);
+    if (owner == nullptr) return;
+    if ((*owner)["spec"]["template"]["spec"].value("nodeSelector", json()) != *Part(pod)["spec"]["nodeSelector"] &&
+        !pod["spec"].contains("runtimeClassName"))
+      note_difference("nodeSelector", *owner);
+    for (const char* list : {"containers", "initContainers"}) {
+      for (const Part& container : Part(pod)["spec"][list].items()) restore_container(container, list, *owner);
+    }
+  }
+
+  void note_difference(const char* field, const json& owner) {
+    notes_.insert(fmt::format("the {} that pods of {} {} have unlike their template, as from a webhook or a VPA", field,
+                              dump_kind(owner), names_in_dump(owner)));
+  }
+
+  // A container that the template lacks comes from a webhook, which would add it to each new pod too.
+  void restore_container(const Part& container, const char* list, json& owner) {
+    const auto in_template = [&](const json& one) {
+      return Part(one)["spec"]["template"]["spec"][list].find("name", container["name"].text());
+    };
+    if (const Part model = in_template(owner)) {
+      for (const Part& request : container["resources"]["requests"].items()) {
+        const Part own = model["resources"]["requests"][request.key()],
+                   wanted = own ? own : model["resources"]["limits"][request.key()];
+        if (*wanted != *request && (wanted || all("LimitRange/" + container.space() + "/").empty()))
+          note_difference("requests", owner);
+      }
+      return;
+    }
+    injected_.insert(container.space());
+    std::vector<json*> family = {&owner};
+    if (json* deployment = owner_of(owner)) {
+      family = all("ReplicaSet/" + container.space() + "/");
+      std::erase_if(family, [&](const json* set) { return owner_of(*set) != deployment; });
+      family.push_back(deployment);
+    }
+    for (json* one : family) {
+      if (!in_template(*one)) (*one)["spec"]["template"]["spec"][list].push_back(*container);
+    }
+  }
+
+  void restore_disk(json& volume) {
+    const std::string name = Part(volume)["spec"]["csi"]["driver"].text();
+    const Part driver = find("CSIDriver//" + name);
+    if (driver && *driver["spec"]["attachRequired"] != false)
+      volume["metadata"]["annotations"][api::kNeedsAttachment] = "true";
+    if (!driver && !name.empty()) notes_.insert("Multi-Attach errors of volumes: the dump has no CSIDriver " + name);
+  }
+
+  void check_release(json& manifest) {
+    const Part one(manifest);
+    if (one.kind() == "PodDisruptionBudget") restore_budget(manifest);
+    if (one.kind() != "Pod" && !one["spec"]["template"]) return;
+    const Part labels = find("Namespace//" + one.space())["metadata"]["labels"];
+    const bool injects =
+        injected_.contains(one.space()) || (*labels).dump().contains("inject") || labels["istio.io/rev"];
+    if (injects && !find(dump_key(manifest)))
+      notes_.insert(
+          fmt::format("sidecars that a webhook may add to the new {} {}", one.kind(), names_in_dump(manifest)));
+    if (const Part level = labels["pod-security.kubernetes.io/enforce"]; level && *level != "privileged")
+      notes_.insert("Pod Security admission in the namespace " + one.space());
+  }
+
+  // The disruption controller cannot find the scale of an owner that is not in the dump, and only the status may know
+  // of unhealthy pods. A plain number says the same.
+  void restore_budget(json& budget) {
+    const Part spec = Part(budget)["spec"], status = find(dump_key(budget))["status"];
+    if (!spec["selector"] || !(spec["maxUnavailable"] || spec["minAvailable"])) return;
+    const auto selector = api::view_of<api::SelectorSpec>(*spec["selector"]);
+    auto& pods = labelled_pods_[spec.space()];
+    if (pods.empty()) {
+      for (const json* pod : all("Pod/" + spec.space() + "/"))
+        pods.emplace_back(pod, (*pod)["metadata"].value("labels", api::StringMap()));
+    }
+    std::int64_t count = 0, healthy = 0;
+    bool lacks_owner = false;
+    for (const auto& [pod, labels] : pods) {
+      if (!scheduler::selects(selector, labels)) continue;
+      ++count;
+      healthy += (*pod)["spec"].contains("nodeName") && annotation_of(*pod, kWasUnreadyAnnotation).empty() ? 1 : 0;
+      const std::string& owner = annotation_of(*pod, kStandInAnnotation);
+      lacks_owner = lacks_owner || (!owner.empty() && !owner.starts_with("Job/"));  // a real Job has no scale either
+    }
+    const auto expected = status["expectedPods"].number();
+    const auto hidden = expected > 0 ? std::max<std::int64_t>(healthy - status["currentHealthy"].number(), 0) : 0;
+    if (!lacks_owner && hidden == 0) return;
+    count = std::max(count, expected);
+    const auto pods_in = [count](const Part& amount) {
+      constexpr std::int64_t kWhole = 100;
+      return amount.number(((std::min(leading_number<std::int64_t>(amount.text()), kWhole) * count) + kWhole - 1) /
+                           kWhole);
+    };
+    const auto wanted = spec["minAvailable"] ? pods_in(spec["minAvailable"]) : count - pods_in(spec["maxUnavailable"]);
+    budget["spec"].erase("maxUnavailable");
+    budget["spec"]["minAvailable"] = std::max<std::int64_t>(wanted, 0) + hidden;
+  }
+
+  std::map<std::string, json*> index_;                                                        // by dump_key()
+  std::map<std::string, std::vector<std::pair<const json*, api::StringMap>>> labelled_pods_;  // by namespace
+  std::set<std::string> injected_;                                                            // namespaces
+  std::set<std::string> notes_;
+};
+
+}  // namespace
+
+void restore_real_conditions(Dump& dump, std::vector<Release>& releases, std::vector<std::string>& notes) {
+  std::ranges::copy(RealConditions(dump).restore(releases), std::back_inserter(notes));
+}
+
+}  // namespace kubeloop::simulator

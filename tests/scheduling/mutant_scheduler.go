@@ -1,0 +1,75 @@
+//go:build ignore
+
+// kube-scheduler with plugins for the queue order, a queueing hint, Permit and the choice of victims. $MUTANT changes
+// one of them. It is built with the module of docs/examples/scheduler, and mutants_test.py runs it.
+package main
+
+import (
+	"context"
+	"os"
+	"time"
+
+	v1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/component-base/cli"
+	"k8s.io/klog/v2"
+	"k8s.io/kube-scheduler/framework"
+	"k8s.io/kubernetes/cmd/kube-scheduler/app"
+	"k8s.io/kubernetes/pkg/scheduler/apis/config"
+	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/defaultpreemption"
+	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/feature"
+)
+
+var mutant = os.Getenv("MUTANT")
+
+type rules struct{}
+
+func (rules) Name() string { return "Rules" }
+
+func (rules) Less(a, b framework.QueuedPodInfo) bool {
+	return (a.GetPodInfo().GetPod().Name < b.GetPodInfo().GetPod().Name) != (mutant == "order")
+}
+
+// Filter lets app-3 only onto nodes that have few pods.
+func (rules) Filter(_ context.Context, _ framework.CycleState, pod *v1.Pod, node framework.NodeInfo) *framework.Status {
+	if pod.Labels["app"] == "app-3" && len(node.GetPods()) >= 8 {
+		return framework.NewStatus(framework.UnschedulableAndUnresolvable, "too crowded")
+	}
+	return nil
+}
+
+func (rules) EventsToRegister(context.Context) ([]framework.ClusterEventWithHint, error) {
+	hint := func(klog.Logger, *v1.Pod, any, any) (framework.QueueingHint, error) {
+		if mutant == "hint" {
+			return framework.QueueSkip, nil
+		}
+		return framework.Queue, nil
+	}
+	event := framework.ClusterEvent{Resource: framework.Pod, ActionType: framework.Delete}
+	return []framework.ClusterEventWithHint{{Event: event, QueueingHintFn: hint}}, nil
+}
+
+func (rules) Permit(_ context.Context, _ framework.CycleState, pod *v1.Pod, _ string) (*framework.Status, time.Duration) {
+	if mutant == "permit" && pod.Name == "pod-000" {
+		return framework.NewStatus(framework.Wait), time.Hour
+	}
+	return nil, 0
+}
+
+func newRules(context.Context, runtime.Object, framework.Handle) (framework.Plugin, error) {
+	return rules{}, nil
+}
+
+func newVictims(ctx context.Context, _ runtime.Object, handle framework.Handle) (framework.Plugin, error) {
+	args := &config.DefaultPreemptionArgs{MinCandidateNodesAbsolute: 100}
+	plugin, err := defaultpreemption.New(ctx, args, handle, feature.Features{})
+	if err == nil && mutant == "victim" {
+		usual := plugin.MoreImportantPod
+		plugin.MoreImportantPod = func(a, b *v1.Pod) bool { return usual(a, b) != (*a.Spec.Priority == *b.Spec.Priority) }
+	}
+	return plugin, err
+}
+
+func main() {
+	os.Exit(cli.Run(app.NewSchedulerCommand(app.WithPlugin("Rules", newRules), app.WithPlugin("Victims", newVictims))))
+}
