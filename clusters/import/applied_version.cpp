@@ -1,5 +1,6 @@
 // Keeps what `kubectl apply` would compare a manifest with, although most fields are not imported. Declared in
 // import.hpp.
+#include "apiserver/kinds/endpoint.hpp"
 #include "clusters/import/import.hpp"
 #include "clusters/import/kept_fields.hpp"
 #include "clusters/spec/object_reference.hpp"
@@ -24,9 +25,15 @@ std::string template_digest(json workload) {
   auto decoded = api::decode_document(api::Schema::builtin(), kind, std::move(workload));
   if (!decoded) return "";
   api::apply_defaults(*kind.type, decoded->object);
+  const auto endpoint = apiserver::find_endpoint(api::Schema::builtin(), kind.group, kind.version, kind.plural);
+  if (endpoint && endpoint->strategy->set_defaults != nullptr) endpoint->strategy->set_defaults(decoded->object);
   json& pod = decoded->object["spec"]["template"];
   if (pod["spec"].contains("serviceAccountName")) pod["spec"].erase("serviceAccount");  // an alias
-  pod["metadata"]["annotations"]["kubectl.kubernetes.io/restartedAt"] = pod["metadata"]["creationTimestamp"] = nullptr;
+  pod["metadata"]["creationTimestamp"] = nullptr;
+  if (pod["metadata"]["annotations"].empty()) pod["metadata"].erase("annotations");
+  // A change of these lets a rollout go on that they have held back.
+  json& strategy = decoded->object["spec"]["updateStrategy"];
+  pod["held"] = json::array({strategy["type"], std::max(strategy["rollingUpdate"]["partition"], json(0))});
   return crypto::sha256_hex(api::json_text(pod)).substr(0, kDigits);
 }
 
@@ -39,6 +46,11 @@ void note_applied_version(json& workload, const KeptFields& kept) {
     if (again && template_digest(*again) == digests) digests += " " + template_digest(last);
     kept.prune(last);
     workload["metadata"]["annotations"][kAppliedAnnotation] = api::json_text(json{{"spec", last["spec"]}});
+  }
+  constexpr const char* kRestarted = "kubectl.kubernetes.io/restartedAt";
+  if (!annotation_of(api::member_of(workload["spec"], "template"), kRestarted).empty()) {
+    workload["spec"]["template"]["metadata"]["annotations"].erase(kRestarted);
+    digests += " " + template_digest(workload);
   }
   workload["metadata"]["annotations"][kDigestsAnnotation] = digests;
 }

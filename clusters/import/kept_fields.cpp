@@ -45,7 +45,7 @@ Pod { $object spec { $pod } status {
   containerStatuses { $held } initContainerStatuses { $held } } }
 LimitRange { $object spec }
 ResourceQuota { $object spec status }
-Deployment { $object spec { $workload strategy paused } }
+Deployment { $object spec { $workload strategy paused progressDeadlineSeconds } }
 ReplicaSet { $object spec { $workload } }
 ReplicationController { $object spec { $workload } }
 DaemonSet { $object spec { $workload } }

@@ -103,7 +103,10 @@ class OwnQueue : private RunningScheduler {
     if (change.kind == Change::Kind::kPut) check(server_->put(change));
     waiting_.erase(pod);
     last_try_.erase(pod);
-    if (is_waiting_pod(change)) waiting_.insert(pod);
+    if (is_waiting_pod(change) &&
+        launch_.names.contains(apiserver::header_field(*change.header, "spec.schedulerName")) &&
+        !change.object->text().contains("schedulingGates"))
+      waiting_.insert(pod);
     if (process_ && ++delivered_ % kWritesAtOnce == 0) wait_until_calm();
   }
 
@@ -200,7 +203,7 @@ class OwnQueue : private RunningScheduler {
       } else if (are_all_tried() || std::exchange(has_paused, true)) {
         break;
       } else {
-        pause(kLazyStart);
+        pause(kSilenceIfRefused);
       }
       rest();
       for (const auto& pod : read_tried_pods(process_->take_log())) note_try(pod);

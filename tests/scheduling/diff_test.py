@@ -49,6 +49,22 @@ class Lockstep(Case):
         golden = self.write("golden.json", kubeloop("sched", "record", replay))
         self.assertIn("no pod has preempted", " ".join(self.diff(golden, self.replay(objects))["notTested"]))
 
+    def test_crowded_clusters_agree_with_their_own_recordings(self):
+        for seed in range(40):
+            folder = self.folder / str(seed)
+            kubeloop("sched", "generate", "--nodes=4", "--pods=60", "--seed", seed, "-o", folder)
+            golden = self.write("golden.json", kubeloop("sched", "record", folder / "replay.yaml"))
+            self.assertEqual(self.diff(golden, folder / "replay.yaml", "--lockstep")["ties"], 0)
+
+    def test_the_same_node_at_another_time_is_a_change_and_so_is_an_open_gate(self):
+        replay = self.replay([node("a"), passing(pod("one", "3"), "11:00"), passing(pod("two", "3", second=1), "12:00"),
+                              pod("gated", "0", schedulingGates=[{"name": "example.com/later"}])])
+        golden = self.write("golden.json", kubeloop("sched", "record", replay))
+        for plugin in ("NodeResourcesFit", "SchedulingGates"):
+            config = self.config({"plugins": {"multiPoint": {"disabled": [{"name": plugin}]}}})
+            for mode in ([], ["--lockstep"], [golden], [golden, "--lockstep"]):
+                self.diff(replay, *mode, "--config", config, code=4)
+
     def test_a_difference_shrinks(self):
         kubeloop("sched", "generate", "-o", self.folder)
         options, small = ["--lockstep", "--config", self.config(HEAVIER)], self.folder / "small"
@@ -84,7 +100,7 @@ class Outcomes(Case):
         outcomes = self.diff(*self.sides, f"--report=html={page}", code=4)["outcomes"]
         for figure, expected in {"nodes": (2, 2), "node-hours": (4, 3), "nodes-average": (2, 1.5), "cpu": (50, 100),
                                  "wait": (3600, 0), "wait-average": (1200, 0), "pending-peak": (1, 0)}.items():
-            self.assertEqual((outcomes["a"][figure], outcomes["b"][figure]), expected, figure)
+            self.assertEqual(tuple(round(outcomes[side][figure], 2) for side in "ab"), expected, figure)
         self.assertIn(">2h0m1s</text>", page.read_text())
 
     def test_limits_judge_instead_of_moves(self):

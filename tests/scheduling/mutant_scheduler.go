@@ -30,13 +30,19 @@ func (rules) Less(a, b framework.QueuedPodInfo) bool {
 	return (a.GetPodInfo().GetPod().Name < b.GetPodInfo().GetPod().Name) != (mutant == "order")
 }
 
-// Filter lets app-3 only onto nodes that have few pods.
-func (rules) Filter(_ context.Context, _ framework.CycleState, pod *v1.Pod, node framework.NodeInfo) *framework.Status {
-	if pod.Labels["app"] == "app-3" && len(node.GetPods()) >= 8 {
-		return framework.NewStatus(framework.UnschedulableAndUnresolvable, "too crowded")
+// PreFilter holds app-3 back while the cluster has many pods. No other plugin refuses it, so only our hint wakes it.
+func (rules) PreFilter(_ context.Context, _ framework.CycleState, pod *v1.Pod, nodes []framework.NodeInfo) (*framework.PreFilterResult, *framework.Status) {
+	pods := 0
+	for _, node := range nodes {
+		pods += len(node.GetPods())
 	}
-	return nil
+	if pod.Labels["app"] == "app-3" && pods >= 7*len(nodes) {
+		return nil, framework.NewStatus(framework.UnschedulableAndUnresolvable, "too crowded")
+	}
+	return nil, nil
 }
+
+func (rules) PreFilterExtensions() framework.PreFilterExtensions { return nil }
 
 func (rules) EventsToRegister(context.Context) ([]framework.ClusterEventWithHint, error) {
 	hint := func(klog.Logger, *v1.Pod, any, any) (framework.QueueingHint, error) {

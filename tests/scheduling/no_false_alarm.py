@@ -39,6 +39,8 @@ def main(folder):
     for run in range(options.runs):
         if run % 10 == 0:
             kubeloop("sched", "record", *words, "-o", folder / "golden.json")
+            steps = json.loads((folder / "golden.json").read_text())["runs"][0]["ownQueue"]
+            assert any(step[1] == "binds" for step in steps) or (steps and not options.pod_groups), steps
         report = json.loads(kubeloop("sched", "diff", folder / "golden.json", *words, "--lockstep", "-o", "json"))["runs"][0]
         print(f"run {run + 1} passes:", report["pods"], "pods,", report["ties"], "ties",
               *(line for line in report["notTested"] if "own queue" in line), flush=True)

@@ -71,6 +71,14 @@ class Releases(Asking):
             del self.objects[2]
         self.assertEqual(self.apply(self.web, "-n", "new")[0]["workloads"][0]["workload"], "Deployment new/web")
 
+    def test_an_outage_after_a_scale_down_and_a_rollout_that_is_resumed(self):
+        self.objects[2:] = [*running(deployment("web", 3, "3"), "a"), owned(pod("full", "4", nodeName="b"))]
+        self.apply(deployment("web", 1, "3"), "--remove-node=a", code=4)
+        self.objects[2:] = running(self.web, "a", "b")
+        pod_spec(self.web)["containers"][0]["image"] = "nginx:2"
+        self.objects[2]["spec"] = {**self.web["spec"], "paused": True}
+        self.apply(self.web, code=4)
+
     def test_the_minimum_of_an_hpa(self):
         scaler = thing("autoscaling/v1", "HorizontalPodAutoscaler", "web", "default", spec={
             "minReplicas": 3, "maxReplicas": 5, "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}})
@@ -174,6 +182,11 @@ class Nodes(Asking):
         self.ask("--remove-node=c", code=4)
         self.objects[-1]["status"] = {}
         self.objects[-5]["status"] = {"expectedPods": 2, "currentHealthy": 1, "desiredHealthy": 1}
+        self.ask("--remove-node=c", code=4)
+
+    def test_a_node_under_pressure_or_too_small_for_its_daemons(self):
+        self.assertIn("do not fit", self.ask("--add-nodes=1:cpu=50m", code=4)[0]["problems"][0])
+        self.objects[1]["status"]["conditions"] = [{"type": name, "status": "True"} for name in ("Ready", "DiskPressure")]
         self.ask("--remove-node=c", code=4)
 
     def test_a_pod_without_a_controller_is_lost(self):

@@ -127,7 +127,7 @@ void add_queue_and_settings(RunDifference& run, const QueueDifference& queue, co
   api::StringMap changed;
   std::ranges::set_symmetric_difference(a, *b, std::inserter(changed, changed.end()));
   if (changed.empty()) return;
-  run.untested.insert(run.untested.begin(), fmt::format("changed settings that made no difference here: {}",
+  run.untested.insert(run.untested.begin(), fmt::format("changed settings that changed no decision here: {}",
                                                         fmt::join(std::views::keys(changed), ", ")));
 }
 
@@ -142,8 +142,12 @@ RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
   for (const auto& before : a.pods) {
     const auto match = unmatched.extract(before.pod);
     const PodDecision* after = match ? match.mapped() : nullptr;
-    if (after && after->node == before.node && after->victims == before.victims && after->devices == before.devices)
+    if (after && after->node == before.node && after->victims == before.victims && after->devices == before.devices) {
+      if (!a.is_direct || !b.is_direct || before.node.empty() || before.waited == after->waited) continue;
+      difference.changed.push_back(
+          {&before, after, "", fmt::format("it waits for {}s in A, {}s in B", before.waited / 1s, after->waited / 1s)});
       continue;
+    }
     difference.changed.push_back(explain_difference(&before, after));
   }
   for (const auto& [pod, after] : unmatched) difference.changed.push_back(explain_difference(nullptr, after));

@@ -99,6 +99,10 @@ void Coverage::note_filters(const scheduler::Attempt& attempt, const scheduler::
   if (!own.node.empty() && refused_.erase(attempt.pod.uid()) > 0) exercised_.insert(kNoRetries);
 }
 
+bool Coverage::has_gates() const {
+  return exercised_.contains(kNoGates);
+}
+
 void Coverage::note_gate() {
   exercised_.insert(kNoGates);
 }

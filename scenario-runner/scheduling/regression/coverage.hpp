@@ -21,6 +21,7 @@ class Coverage {
   // Every pod, when it first exists.
   void note_pod(const std::string& scheduler_name, bool has_node, bool is_pinned);
   void note_gate();
+  [[nodiscard]] bool has_gates() const;
   void note_attempt(const scheduler::PodInfo& pod, const scheduler::Verdict& verdict, bool is_first);
   // `own` is the verdict of our plugins, also if a program decides.
   void note_filters(const scheduler::Attempt& attempt, const scheduler::Verdict& own);

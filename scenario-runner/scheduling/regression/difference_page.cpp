@@ -98,10 +98,10 @@ std::string time_chart(const char* title, std::size_t column, const RunOutcome& 
 std::string series_html(const RunDifference& run) {
   const auto &a = run.a->outcome, &b = run.b->outcome;
   if (!a || !b || a->series.empty() || b->series.empty()) return "";
-  return fmt::format(
-      R"(<h3>Over time</h3><p class="hint">A is the wide grey line, B the thin blue one.</p><div class="sides">{}{}{}</div>)",
-      time_chart("nodes in use", 1, *a, *b), time_chart("Pending pods", 2, *a, *b),
-      time_chart("CPU requested on them, %", 3, *a, *b));
+  return fmt::format(R"(<h3>Over time</h3><p class="hint">A is the wide grey line, B the thin blue one.</p>)"
+                     R"(<div class="sides">{}{}{}</div>)",
+                     time_chart("nodes in use", 1, *a, *b), time_chart("Pending pods", 2, *a, *b),
+                     time_chart("CPU requested on them, %", 3, *a, *b));
 }
 
 std::string node_tile(const NodeLoad& node, const std::vector<std::string>& moved, bool is_large) {

@@ -75,12 +75,12 @@ std::map<std::string, double> figures_of_decisions(const std::vector<PodDecision
 }
 
 std::string figure_text(const OutcomeFigure& figure, double value, bool has_sign) {
-  return fmt::format("{}{}{}{}", has_sign && value > 0 ? "+" : "", to_tenths(value), before_any(" ", figure.unit),
+  return fmt::format("{}{}{}{}", has_sign && value > 0 ? "+" : "", to_thousandths(value), before_any(" ", figure.unit),
                      figure.unit);
 }
 
 bool OutcomeLimit::is_broken(double a, double b) const {
-  const double value = is_change ? to_tenths(b - a) : b;
+  const double value = is_change ? to_thousandths(b - a) : b;
   const double allowed = is_share ? a * bound / kWholeInPercent : bound;
   if (value == allowed) return includes_equal;
   return is_above == (value > allowed);
@@ -111,6 +111,11 @@ Result<OutcomeLimit> parse_outcome_limit(std::string_view text) {
 double to_tenths(double value) {
   constexpr double kTenths = 10;
   return std::round(value * kTenths) / kTenths;
+}
+
+double to_thousandths(double value) {
+  constexpr double kThousandths = 1000;
+  return std::round(value * kThousandths) / kThousandths;
 }
 
 }  // namespace kubeloop::simulator

@@ -23,6 +23,7 @@ std::span<const OutcomeFigure> outcome_figures();
 
 inline constexpr double kWholeInPercent = 100;
 double to_tenths(double value);
+double to_thousandths(double value);
 
 struct NodeLoad {
   std::string name, zone;

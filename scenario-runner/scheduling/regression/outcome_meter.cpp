@@ -141,6 +141,7 @@ void OutcomeMeter::sample(const scheduler::Cache& cache, Instant now) {
                                      {"memory", use_.memory},
                                      {"all memory", use_.all_memory}})
     sums_[name] += lasted * static_cast<double>(amount);
+  const ByZone zones = zones_;
   auto seen = nodes_.begin();
   for (auto node = cache.nodes().begin(); node != cache.nodes().end() || seen != nodes_.end();) {
     if (node == cache.nodes().end() || (seen != nodes_.end() && seen->first < node->first)) {
@@ -152,6 +153,9 @@ void OutcomeMeter::sample(const scheduler::Cache& cache, Instant now) {
     look_at(*(node++)->second, (seen++)->second);
   }
   has_new_gpu_pod_ = false;
+  if (!std::ranges::equal(std::views::keys(zones), std::views::keys(zones_))) {
+    for (const auto& [owner, pods] : by_owner_) changed_owners_.insert(&pods);
+  }
   for (const auto* pods : std::exchange(changed_owners_, {})) raise("skew", skew_of(*pods));
   series_.push_back({second, static_cast<double>(use_.nodes), static_cast<double>(waiting_.size()),
                      percent_of_amount(use_.cpu, use_.all_cpu)});
@@ -192,10 +196,10 @@ RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, cons
     }
   }
   figures.insert(peaks_.begin(), peaks_.end());
-  figures["nodes-average"] = sums_["nodes"] / length;
-  figures["node-hours"] = std::chrono::duration<double>(sums_["nodes"]) / 1h;
   figures["wait-average"] = sums_["wait"] / std::max(static_cast<double>(pods.size()), 1.0);
   for (auto& [name, value] : figures) value = to_tenths(value);
+  figures["nodes-average"] = to_thousandths(sums_["nodes"] / length);
+  figures["node-hours"] = to_thousandths(std::chrono::duration<double>(sums_["nodes"]) / 1h);
   return outcome;
 }
 

@@ -7,6 +7,7 @@
 #include "clusters/import/import.hpp"
 #include "scenario-runner/scheduling/regression/recorder.hpp"
 #include "scenario-runner/scheduling/replay/direct_replay.hpp"
+#include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 
 namespace kubeloop::simulator {
@@ -29,6 +30,15 @@ struct PodChanges final : Observer {
   Recorder& recorder;
   Instant last;
 };
+
+bool heeds_gates(const nlohmann::json& document) {
+  const auto configuration = scheduler::parse_configuration(document.dump());
+  return !configuration || std::ranges::all_of(configuration->profiles, [](const auto& spec) {
+    const auto profile = scheduler::make_profile(spec).value();
+    return std::ranges::any_of(profile.pre_enqueue,
+                               [](const auto& one) { return one.plugin->name() == "SchedulingGates"; });
+  });
+}
 
 class ScenarioRecording {
  public:
@@ -60,8 +70,13 @@ class ScenarioRecording {
     return side->program()->tells_scores() ? DecidedBy::kFramework : DecidedBy::kSilentProgram;
   }
 
-  void note_sides(RecordedRun& run) const {
+  void note_sides(RecordedRun& run) {
     run.decided_by = decided_by(program_);
+    run.is_direct = is_direct_replay(scenario_) && header_.is_by_arrival();
+    // B has no queue in lockstep.
+    if (recorder_->coverage().has_gates() &&
+        heeds_gates(configurations_.front()) != heeds_gates(configurations_.back()))
+      run.queue_difference.change = "only one side holds back the pods with scheduling gates (SchedulingGates)";
     run.is_one_by_one = is_one_by_one_;
     run.settings = settings_of(configurations_.front());
     if (follower_) run.rival_settings = settings_of(configurations_.back());

@@ -65,6 +65,7 @@ Choice Recorder::follow_recording(const scheduler::Attempt& attempt, scheduler::
     b.verdict->preemption = {};
     return take(verdict, b);
   }
+  if (evicts_as_recorded(attempt, *recorded, b)) return take(verdict, b);
   const auto answer = recorded_answer(*recorded, options_.leader->outcome.has_value(), is_early(attempt, *recorded, b),
                                       attempt, verdict, names_);
   scheduler::Verdict first = verdict_of_answer(answer, attempt, plugin_names_);
@@ -87,7 +88,16 @@ bool Recorder::is_early(const scheduler::Attempt& attempt, const PodDecision& re
   if (b.verdict->node.empty()) return earlier + 1 < recorded.attempts || is_too_soon;
   // Our own retries in a scenario depend on its timing, which may change between releases.
   const bool is_by_program = options_.leader->decided_by > DecidedBy::kKubeloop;
-  return is_by_program && (earlier == 0 ? recorded.attempts > 1 : is_too_soon && run_.is_imported);
+  return (is_by_program && earlier == 0 && recorded.attempts > 1) || (is_too_soon && options_.leader->is_direct);
+}
+
+// A recording does not say at which attempt each victim went. So B may evict some of them, or none yet.
+bool Recorder::evicts_as_recorded(const scheduler::Attempt& attempt, const PodDecision& recorded, const Choice& b) {
+  if (recorded.victims.empty() || !b.verdict->node.empty()) return false;
+  if (const auto* chosen = b.verdict->preemption.chosen())
+    return std::ranges::all_of(chosen->victims,
+                               [&](const auto& one) { return recorded.victims.contains(names_.name(*one)); });
+  return recorded.attempts > 2 && is_early(attempt, recorded, b);
 }
 
 bool Recorder::compare(const scheduler::Attempt& attempt, const Choice& a, const Choice& b, Decider* b_decider,
@@ -148,8 +158,8 @@ void Recorder::add_missed_pods() {
     const PodDecision& own = run_.pods[number];
     const auto recorded = leading_.extract(own.pod);
     const auto known = divergences_.find(number);
-    if (!recorded || recorded.mapped()->node == own.node || (known != divergences_.end() && !known->second.is_tie))
-      continue;
+    const bool is_same = recorded && recorded.mapped()->node == own.node && recorded.mapped()->victims == own.victims;
+    if (!recorded || is_same || (known != divergences_.end() && !known->second.is_tie)) continue;
     divergences_[number] = {*recorded.mapped(), own};
   }
   std::size_t number = run_.pods.size();

@@ -32,6 +32,7 @@ class Recorder {
 
   Choice follow_recording(const scheduler::Attempt& attempt, scheduler::Verdict& verdict, const Choice& b);
   bool is_early(const scheduler::Attempt& attempt, const PodDecision& recorded, const Choice& b);
+  bool evicts_as_recorded(const scheduler::Attempt& attempt, const PodDecision& recorded, const Choice& b);
   static Choice take(scheduler::Verdict& verdict, Choice choice);
   // Whether they agree. `recorded` is A's decision, if A is a recording.
   bool compare(const scheduler::Attempt& attempt, const Choice& a, const Choice& b, Decider* b_decider,

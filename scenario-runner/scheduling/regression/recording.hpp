@@ -70,6 +70,7 @@ struct RecordedRun {
   std::optional<RunOutcome> outcome;  // older recordings have none
   std::vector<std::string> untested;
   DecidedBy decided_by = DecidedBy::kEarlierRelease;
+  bool is_direct = false;      // a plain replay, whose times depend on nothing but the decisions
   bool is_one_by_one = false;  // see StateHeader
   api::StringMap settings;     // see settings_of()
   std::optional<QueueTrace> queue;

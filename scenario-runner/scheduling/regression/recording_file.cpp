@@ -80,6 +80,7 @@ void append_outcome(std::string& out, const RunOutcome& outcome) {
 
 void append_method(std::string& out, const RecordedRun& run) {
   append_recorded_member(out, "scheduler", kDeciderNames.at(std::to_underlying(run.decided_by)));
+  append_recorded_member(out, "direct", run.is_direct);
   append_recorded_member(out, "oneByOne", run.is_one_by_one);
   append_recorded_member(out, "settings", run.settings);
   if (!run.queue) return;
@@ -96,6 +97,7 @@ void read_method(const json& entry, RecordedRun& run) {
   for (std::size_t i = 0; i < kDeciderNames.size(); ++i) {
     if (entry.value("scheduler", "") == kDeciderNames.at(i)) run.decided_by = static_cast<DecidedBy>(i);
   }
+  run.is_direct = entry.value("direct", false);
   run.is_one_by_one = entry.value("oneByOne", false);
   run.settings = entry.value("settings", run.settings);
   if (!entry.contains("ownQueue")) return;

@@ -47,14 +47,25 @@ class Releases {
     if (kind.contains("Admission") || kind.contains("Webhook"))
       notes_.push_back(fmt::format("the effect of the {} {}", kind, Part(manifest).name()));
     if (kind != "Job" && (kept_.find(kind) == nullptr || is_definition(manifest))) return;
-    if (!live_.contains("Namespace//" + Part(manifest).space()))
-      add_missing(made_, "v1", "Namespace", Part(manifest).space(), nullptr);
+    if (is_left_out(manifest)) return;
+    if (kind == "Namespace") namespaces_.insert(Part(manifest).name());
+    if (const std::string& space = Part(manifest).space(); !live_.contains("Namespace//" + space)) {
+      add_missing(made_, "v1", "Namespace", space, nullptr);
+      if (namespaces_.insert(space).second)
+        notes_.push_back("whether the namespace " + space + " exists: the dump lacks it");
+    }
     Release release{manifest, reduced(manifest)};
     const auto found = live_.find(dump_key(manifest));
     json* live = found == live_.end() ? make_missing_owner(release.reduced) : found->second;
-    // These have no field that may change and matters for scheduling.
-    if (live != nullptr && (kind.starts_with("PersistentVolume") || kind == "ResourceClaim")) return;
-    release.rolls_out = has_rollouts(kind) && (live == nullptr || changes_template(release, *live));
+    if (live != nullptr && (kind.starts_with("PersistentVolume") || kind == "ResourceClaim")) {
+      json merged = (*live)["spec"];
+      merged.merge_patch(release.reduced["spec"]);
+      if (merged != (*live)["spec"]) note("the change of", manifest, "it stays as it is");
+      return;
+    }
+    release.rolls_out =
+        has_rollouts(kind) && (live == nullptr || changes_template(release, *live) || has_two_revisions(*live));
+    if (release.rolls_out && live != nullptr) note_rollout_gaps(release, *live);
     if (live != nullptr && kind != "Pod" && kind != "Node") note_last_manifest(*live);
     complete(release);
     releases_.push_back(std::move(release));
@@ -84,6 +95,54 @@ class Releases {
     if (kind == "Pod") drop_plain_volumes(manifest);
     if (Part(manifest)["spec"]["template"]) drop_plain_volumes(manifest["spec"]["template"]);
     return manifest;
+  }
+
+  void note(std::string_view what, const json& manifest, std::string_view why) {
+    notes_.push_back(fmt::format("{} {} {}: {}", what, dump_kind(manifest), names_in_dump(manifest), why));
+  }
+
+  [[nodiscard]] std::vector<json*> pods_beside(const json& object) const {
+    const std::string prefix = "Pod/" + Part(object).space() + "/";
+    std::vector<json*> pods;
+    for (auto one = live_.lower_bound(prefix); one != live_.end() && one->first.starts_with(prefix); ++one)
+      pods.push_back(one->second);
+    return pods;
+  }
+
+  bool is_left_out(const json& manifest) {
+    const Part one(manifest);
+    if (one["metadata"]["labels"]["pod-security.kubernetes.io/enforce"])
+      notes_.push_back("Pod Security admission in the namespace " + one.name());
+    if (one.kind() != "Job" && one.kind() != "Pod") return false;
+    const auto is_its = [&one](const json* pod) {
+      return annotation_of(*pod, kStandInAnnotation) == one.kind() + "/" + one.name();
+    };
+    const bool is_hook = !annotation_of(manifest, "helm.sh/hook").empty();
+    if (!is_hook && std::ranges::none_of(pods_beside(manifest), is_its)) return false;
+    note("the manifest of", manifest, is_hook ? "it is a Helm hook, which ends soon" : "it runs already");
+    return true;
+  }
+
+  // Then the rollout of a StatefulSet or DaemonSet is under way, which an import forgets.
+  [[nodiscard]] bool has_two_revisions(const json& live) const {
+    std::set<std::string> revisions;
+    for (const json* pod : pods_beside(live)) {
+      const Part metadata = Part(*pod)["metadata"], owner = metadata["ownerReferences"].find("kind", Part(live).kind());
+      if (owner["name"].text() == Part(live).name())
+        revisions.insert(metadata["labels"]["controller-revision-hash"].text());
+    }
+    return revisions.size() > 1;
+  }
+
+  void note_rollout_gaps(const Release& release, const json& live) {
+    const Part spec = Part(release.written)["spec"];
+    if (*spec["updateStrategy"]["type"] == "OnDelete")
+      note("the new template of", live, "with OnDelete, nothing rolls out");
+    for (const char* field : {"nodeSelector", "affinity", "tolerations", "topologySpreadConstraints"}) {
+      if (annotation_of(live, kAppliedAnnotation).empty() && Part(live)["spec"]["template"]["spec"][field] &&
+          !spec["template"]["spec"][field])
+        note(fmt::format("whether {} really goes from", field), live, "it would stay if it was patched in");
+    }
   }
 
   static void complete(Release& release) {
@@ -125,10 +184,9 @@ class Releases {
     if (wanted.kind() != "Deployment" && wanted.kind() != "StatefulSet") return nullptr;
     const bool is_deployment = wanted.kind() == "Deployment";
     const auto selector = api::view_of<api::SelectorSpec>(*wanted["spec"]["selector"]);
-    const std::string prefix = "Pod/" + wanted.space() + "/";
     int replicas = 0;
-    for (auto one = live_.lower_bound(prefix); one != live_.end() && one->first.starts_with(prefix); ++one) {
-      json& pod = *one->second;
+    for (json* one : pods_beside(manifest)) {
+      json& pod = *one;
       const Part reference = Part(pod)["metadata"]["ownerReferences"]["0"];
       const std::string owner = reference ? reference["kind"].text() + "/" + reference["name"].text()
                                           : annotation_of(pod, kStandInAnnotation);
@@ -166,6 +224,7 @@ class Releases {
   KeptFields kept_ = kept_fields_with(dump_.header.kept_annotations);
   std::map<std::string, json*> live_;  // by dump_key()
   DumpIndex made_;
+  std::set<std::string> namespaces_ = {"", "default"};  // that need no note
   std::vector<Release> releases_;
 };
 

@@ -148,6 +148,7 @@ void Census::begin_change() {
   for (auto& [name, workload] : workloads_) {
     workload.availability = {workload.ready, workload.ready};
     workload.missing_before = std::max<std::int64_t>(workload.wanted() - workload.running, 0);
+    workload.running_before = workload.running;
     workload.is_touched = false;
   }
   for (Pod& pod : pods_) {
@@ -155,9 +156,14 @@ void Census::begin_change() {
   }
 }
 
-void Census::expect_rollout(const nlohmann::json& manifest) {
-  const Part one(manifest);
-  workloads_[workload_name(one.kind(), one.space(), one.name())].must_roll_out = true;
+void Census::note_release(const Release& release) {
+  const Part one(release.reduced);
+  if (!has_rollouts(one.kind())) return;
+  Workload& workload = workloads_[workload_name(one.kind(), one.space(), one.name())];
+  const Part status = workload.object ? Part(workload.object->document())["status"] : Part();
+  const bool is_under_way = one.kind() == "Deployment" && *one["spec"]["paused"] != true &&
+                            status["updatedReplicas"].number() < status["replicas"].number();
+  workload.must_roll_out = release.rolls_out || is_under_way;
 }
 
 void Census::note_removal(const std::set<std::string>& nodes, bool are_dead) {

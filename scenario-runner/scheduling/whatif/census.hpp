@@ -19,13 +19,15 @@ class Census final : public Observer {
     api::ObjectPtr object;  // null if no controller of Kubernetes runs it; then it wants a pod for each name
     std::string plural;
     std::set<std::string> names;
-    std::int64_t ready = 0, running = 0, missing_before = 0;
+    std::int64_t ready = 0, running = 0, running_before = 0, missing_before = 0;
     std::int64_t created = 0, most_pods = 0, pods = 0;
     Availability availability;
     bool is_touched = false, must_roll_out = false;
     std::string refusal;  // of its last pod
     [[nodiscard]] std::int64_t wanted() const;
-    [[nodiscard]] bool is_short() const { return wanted() - running > missing_before; }
+    [[nodiscard]] bool is_short() const {
+      return wanted() - running > missing_before || running < std::min(wanted(), running_before);
+    }
   };
   struct Pod {
     std::shared_ptr<const api::Pod> view;
@@ -44,7 +46,7 @@ class Census final : public Observer {
 
   // What is wrong now is not the fault of the change.
   void begin_change();
-  void expect_rollout(const nlohmann::json& manifest);
+  void note_release(const Release& release);
   // The pods on these nodes will have to leave. With `are_dead` they no longer count.
   void note_removal(const std::set<std::string>& nodes, bool are_dead);
   void note_preemption(const std::string& uid, const std::string& victim);

@@ -12,7 +12,8 @@ namespace {
 
 std::string why_not_running(const api::Pod& pod) {
   if (!pod.spec.nodeName.empty())
-    return "it does not start on " + pod.spec.nodeName + ": a volume or device may still be attached to another node";
+    return "it does not start on " + pod.spec.nodeName +
+           ": a volume may still be attached to another node, or its driver is missing";
   if (const auto* tried = api::find_condition(pod.status.conditions, "PodScheduled")) return tried->message;
   return fmt::format("it was not tried: \"{}\" has no profile here (see --config), or a ResourceClaim is missing",
                      pod.spec.schedulerName);
@@ -85,6 +86,12 @@ void Census::describe(WhatIfAnswer& answer) const {
     const auto is_about_it = [&name](const std::string& problem) { return problem.contains(name + " "); };
     if (!workload.refusal.empty() && std::ranges::any_of(answer.problems, is_about_it))
       answer.refusals.push_back(name + ": " + workload.refusal);
+    const bool is_foreign = !workload.object && !name.starts_with("Pod ") && !name.starts_with("Replica") &&
+                            !name.starts_with("StatefulSet ");
+    if (is_foreign && workload.is_touched)
+      answer.notes.push_back("whether " + name + " replaces its pods: a stand-in does that here");
+    if (workload.must_roll_out && workload.plural == "daemonsets" && workload.wanted() == 0)
+      answer.notes.push_back("the pods of " + name + ": no node suits it");
     if (workload.is_touched || workload.must_roll_out)
       answer.workloads[name] = {workload.availability.before, workload.availability.lowest, workload.ready,
                                 workload.wanted()};

@@ -50,6 +50,7 @@ class Play {
     options.horizon = kLongestPlay;
     options.detail = options_.makes_page ? Detail::kObjects : Detail::kSteps;
     options.after_steps = [this](VirtualCluster& cluster) {
+      check_added_nodes(cluster.scheduler()->cache());
       census_.describe(answer_);
       if (options_.spare != nullptr && answer_.is_fine())
         *options_.spare = guess_spare_nodes(*cluster.scheduler()->cache().copy(), cluster_.question.config,
@@ -118,6 +119,16 @@ class Play {
     co_return Result<void>();
   }
 
+  // They have got the DaemonSet pods of their model without the scheduler.
+  void check_added_nodes(const scheduler::Cache& cache) {
+    for (const auto& name : answer_.added) {
+      if (!cache.nodes().contains(name) || census_.is_dead(name)) continue;
+      const auto& node = *cache.nodes().at(name);
+      if (node.requested.milli_cpu > node.allocatable.milli_cpu || node.requested.memory > node.allocatable.memory)
+        answer_.problems.push_back("the DaemonSet pods do not fit on " + name);
+    }
+  }
+
   void review(const scheduler::Attempt& attempt, scheduler::Verdict& verdict) {
     if (const auto* chosen = verdict.preemption.chosen()) {
       for (const auto& victim : chosen->victims) census_.note_preemption(attempt.pod.uid(), victim->uid());
@@ -173,12 +184,15 @@ class Play {
       const std::string path = target->resource.path(one.space(), "") + "?dryRun=All";
       const auto checked =
           co_await client_->raw("POST", path, "application/json", release.written.dump(), client::Cause());
-      const bool has_pods = one.kind() == "Pod" || one["spec"]["template"];
-      if (has_pods && !checked && checked.error().code == 422)
+      // The real cluster has other address and port ranges.
+      const std::string error = checked ? "" : checked.error().message;
+      const bool is_ours = one.kind() == "Service" &&
+                           (error.contains("allocate") || error.contains("range") || error.contains("ipFamil"));
+      if (!is_ours && !checked && checked.error().code == 422)
         co_return failure(400, "BadRequest", "--apply: " + checked.error().message);
+      census_.note_release(release);
       const auto applied = co_await applier.apply(release.reduced);
       if (!applied) co_return failure(400, "BadRequest", "--apply: " + applied.error().message);
-      if (release.rolls_out) census_.expect_rollout(release.reduced);
       if (one.kind() == "ResourceQuota") co_await sleep_for(context_->env, 1s);  // until it has a status
     }
     co_return Result<void>();

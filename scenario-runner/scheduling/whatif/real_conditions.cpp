@@ -28,6 +28,11 @@ class RealConditions {
       json& annotations = (*node)["metadata"]["annotations"];
       annotations["kwok.x-k8s.io/node"] = "fake";  // every image can be pulled
       annotations["volumes.kubernetes.io/controller-managed-attach-detach"] = "true";
+      for (const std::string pressure :
+           {"DiskPressure", "MemoryPressure", "PIDPressure"}) {  // its kubelet will end that
+        if (*Part(*node)["status"]["conditions"].find("type", pressure)["status"] == "True")
+          (*node)["spec"]["taints"].push_back({{"key", "kubeloop.dev/" + pressure}, {"effect", "NoSchedule"}});
+      }
     }
     for (json* pod : all("Pod/")) restore_pod(*pod);
     for (json* volume : all("PersistentVolume/")) restore_disk(*volume);
@@ -64,13 +69,33 @@ class RealConditions {
       pod["spec"]["readinessGates"][0]["conditionType"] = kWasUnreadyAnnotation;
       notes_.emplace("whether the replacement of a pod that was not Ready becomes Ready");
     }
+    for (const Part& claim : Part(pod)["status"]["resourceClaimStatuses"].items()) {
+      if (pod["spec"].contains("nodeName") &&
+          !find("ResourceClaim/" + claim.space() + "/" + claim["resourceClaimName"].text())["status"]["allocation"])
+        notes_.emplace("the devices that running pods hold: the dump lacks their ResourceClaims");
+    }
     json* owner = owner_of(pod);
     if (owner == nullptr) return;
-    if ((*owner)["spec"]["template"]["spec"].value("nodeSelector", json()) != *Part(pod)["spec"]["nodeSelector"] &&
-        !pod["spec"].contains("runtimeClassName"))
-      note_difference("nodeSelector", *owner);
+    compare_placement(Part(pod)["spec"], *owner);
     for (const char* list : {"containers", "initContainers"}) {
       for (const Part& container : Part(pod)["spec"][list].items()) restore_container(container, list, *owner);
+    }
+  }
+
+  // Admission and the DaemonSet controller add some of these here too.
+  void compare_placement(const Part& own, const json& owner) {
+    const Part model = Part(owner)["spec"]["template"]["spec"];
+    if (own["runtimeClassName"] || model.kind() == "DaemonSet") return;
+    for (const char* field : {"nodeSelector", "affinity", "topologySpreadConstraints", "schedulerName"}) {
+      const Part value = own[field];
+      if (value && *value != *model[field] && *value != "default-scheduler" &&
+          !(*model[field]).dump().contains("atchLabelKeys"))
+        note_difference(field, owner);
+    }
+    for (const Part& toleration : own["tolerations"].items()) {
+      const std::string& key = toleration["key"].text();
+      if (!key.starts_with("node.kubernetes.io/") && !model["tolerations"].find("key", key))
+        note_difference("tolerations", owner);
     }
   }
 
@@ -110,19 +135,30 @@ class RealConditions {
     const Part driver = find("CSIDriver//" + name);
     if (driver && *driver["spec"]["attachRequired"] != false)
       volume["metadata"]["annotations"][api::kNeedsAttachment] = "true";
+    for (const char* disk : {"awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder"}) {
+      if (Part(volume)["spec"][disk]) notes_.insert(fmt::format("Multi-Attach errors of {} volumes", disk));
+    }
     if (!driver && !name.empty()) notes_.insert("Multi-Attach errors of volumes: the dump has no CSIDriver " + name);
   }
 
   void check_release(json& manifest) {
     const Part one(manifest);
     if (one.kind() == "PodDisruptionBudget") restore_budget(manifest);
+    if (one.kind() == "PersistentVolume") restore_disk(manifest);
+    if (one.kind() == "PersistentVolumeClaim" || one["spec"]["volumeClaimTemplates"]) {
+      for (const json* class_ : all("StorageClass/")) {
+        const std::string& driver = Part(*class_)["provisioner"].text();
+        if (!driver.ends_with("no-provisioner") && !find("CSIDriver//" + driver))
+          notes_.insert("whether " + driver + " provisions and attaches volumes: the dump has no such CSIDriver");
+      }
+    }
     if (one.kind() != "Pod" && !one["spec"]["template"]) return;
     const Part labels = find("Namespace//" + one.space())["metadata"]["labels"];
     const bool injects =
         injected_.contains(one.space()) || (*labels).dump().contains("inject") || labels["istio.io/rev"];
-    if (injects && !find(dump_key(manifest)))
-      notes_.insert(
-          fmt::format("sidecars that a webhook may add to the new {} {}", one.kind(), names_in_dump(manifest)));
+    const auto asks = [](const Part& of) { return (*of["spec"]["template"]["metadata"]).dump().contains("inject"); };
+    if (const Part live = find(dump_key(manifest)); (injects && !live) || (asks(one) && !asks(live)))
+      notes_.insert(fmt::format("sidecars that a webhook may add to the {} {}", one.kind(), names_in_dump(manifest)));
     if (const Part level = labels["pod-security.kubernetes.io/enforce"]; level && *level != "privileged")
       notes_.insert("Pod Security admission in the namespace " + one.space());
   }
@@ -145,7 +181,10 @@ class RealConditions {
       ++count;
       healthy += (*pod)["spec"].contains("nodeName") && annotation_of(*pod, kWasUnreadyAnnotation).empty() ? 1 : 0;
       const std::string& owner = annotation_of(*pod, kStandInAnnotation);
-      lacks_owner = lacks_owner || (!owner.empty() && !owner.starts_with("Job/"));  // a real Job has no scale either
+      // The real owner may have no scale either.
+      const bool has_scale = owner.starts_with("Replica") || owner.starts_with("StatefulSet/") ||
+                             (!owner.starts_with("Job/") && (!status || status["expectedPods"].number() > 0));
+      lacks_owner = lacks_owner || (!owner.empty() && has_scale);
     }
     const auto expected = status["expectedPods"].number();
     const auto hidden = expected > 0 ? std::max<std::int64_t>(healthy - status["currentHealthy"].number(), 0) : 0;

@@ -107,7 +107,9 @@ std::vector<StorageWrite> plan_foreign_volume(Census& census, const Part& claim,
   return is_tracked ? std::vector{reschedule} : std::vector<StorageWrite>();
 }
 
-std::vector<StorageWrite> plan_foreign_attachment(const Part& attachment) {
+std::vector<StorageWrite> plan_foreign_attachment(Census& census, const Part& attachment) {
+  const Part node = played_object(census, "csinodes", "/" + attachment["spec"]["nodeName"].text());
+  if (node && !node["spec"]["drivers"].find("name", attachment["spec"]["attacher"].text())) return {};
   if (*attachment["status"]["attached"] != false) return {};
   return {
       {"PATCH", api::kVolumeAttachments.path("", attachment.name()) + "/status", {{"status", {{"attached", true}}}}}};
@@ -119,8 +121,8 @@ awaitable<void> serve_storage(Census& census, client::ApiClient& client, Rng& rn
   const auto changes = census.take_storage_changes();
   for (const auto& [plural, key] : changes) {
     const Part object = played_object(census, plural, key);
-    const auto writes =
-        plural == "volumeattachments" ? plan_foreign_attachment(object) : plan_foreign_volume(census, object, rng);
+    const auto writes = plural == "volumeattachments" ? plan_foreign_attachment(census, object)
+                                                      : plan_foreign_volume(census, object, rng);
     for (const auto& write : writes) {
       const char* type = std::string_view(write.method) == "POST" ? "application/json" : "application/merge-patch+json";
       const auto done = co_await client.raw(write.method, write.path, type, write.body.dump(), client::Cause());

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <deque>
 
+#include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
@@ -52,6 +53,10 @@ class Inquiry {
       const diagnosis::Part one(object);
       if (one.kind() == "Node" && one["metadata"]["labels"]["node-role.kubernetes.io/control-plane"])
         control_plane_.insert(one.name());
+      if (one.kind() == "Node" &&
+          (one["spec"]["taints"].find("effect", "NoSchedule") || *one["spec"]["unschedulable"] == true ||
+           annotation_of(object, kubelet_sim::kKubeletAnnotation) == "none"))
+        closed_.insert(one.name());
     }
     auto start = make_start_state(std::move(dump), {});
     if (!start) return failure(start.error());
@@ -118,7 +123,7 @@ class Inquiry {
     const std::set<std::string> spare(change.spare.begin(), change.spare.end());
     std::set<std::string> before, after;
     for (const auto& [node, zone] : zones_) {
-      if (change.removed.contains(node) || control_plane_.contains(node)) continue;
+      if (change.removed.contains(node) || control_plane_.contains(node) || closed_.contains(node)) continue;
       before.insert(zone);
       if (!spare.contains(node)) after.insert(zone);
     }
@@ -135,14 +140,16 @@ class Inquiry {
       WhatIfAnswer change = change_;
       change.spare.insert(change.spare.end(), group.begin(), group.end());
       std::ranges::sort(change.spare);
-      if (group.empty() || !keeps_every_zone(change)) continue;
-      report_progress(++trials, kMostSpareTrials);
-      auto played = judge(change);
-      if (!played) return played;
-      if (played->is_fine()) {
-        best = std::move(*played);
-        change_ = std::move(change);
-        continue;
+      if (group.empty()) continue;
+      if (keeps_every_zone(change)) {
+        report_progress(++trials, kMostSpareTrials);
+        auto played = judge(change);
+        if (!played) return played;
+        if (played->is_fine()) {
+          best = std::move(*played);
+          change_ = std::move(change);
+          continue;
+        }
       }
       if (group.size() > 1)
         groups.insert(groups.begin() + 1, {group.first(group.size() / 2), group.subspan(group.size() / 2)});
@@ -193,7 +200,7 @@ class Inquiry {
   PlayedCluster cluster_;
   WhatIfAnswer change_;   // what is known before a play
   api::StringMap zones_;  // by node
-  std::set<std::string> control_plane_;
+  std::set<std::string> control_plane_, closed_;  // nodes; the latter take no ordinary pods
   int plays_ = 1, failed_play_ = 1;
 };
 
