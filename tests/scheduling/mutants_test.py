@@ -1,4 +1,4 @@
-"""Judges `sched diff` by mutants of the scheduler. MUTANT_SCHEDULER names the program of mutant_scheduler.go."""
+"""Judges `sched diff` by mutants of the scheduler. MUTANT_SCHEDULER names a build of docs/examples/scheduler/mutants."""
 import json
 import os
 import unittest

@@ -1,7 +1,5 @@
-//go:build ignore
-
 // kube-scheduler with plugins for the queue order, a queueing hint, Permit and the choice of victims. $MUTANT changes
-// one of them. It is built with the module of docs/examples/scheduler, and mutants_test.py runs it.
+// one of them. tests/scheduling/mutants_test.py checks that `sched diff` notices that.
 package main
 
 import (
