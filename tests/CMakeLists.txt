@@ -168,6 +168,7 @@ foreach(suite import diff program whatif verdicts mutants devices)
   add_test(NAME scheduling/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/scheduling/${suite}_test.py)
   set_tests_properties(scheduling/${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 endforeach()
+set_tests_properties(scheduling/verdicts PROPERTIES COST 300 TIMEOUT 1200)
 add_custom_target(test_scheduling)
 add_dependencies(test_scheduling scheduler kubeloop)
 
@@ -203,6 +204,9 @@ set_tests_properties(e2e/beside_kubectl PROPERTIES LABELS "e2e;ci" ENVIRONMENT "
 
 add_test(NAME diagnosis COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis/diagnosis_test.py)
 set_tests_properties(diagnosis PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+
+add_test(NAME os/options COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/os/options_test.py)
+set_tests_properties(os/options PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 
 add_library(faulty_disk MODULE persistence/faulty_disk.cpp)
 function(kubeloop_persistence_test suite file)

@@ -37,6 +37,12 @@ void install_package(Shell& shell, const std::string& package) {
     }
     return;
   }
+  if (shell.container().is_machine) {
+    if (!shell.has_program(package) && !package.contains('/'))
+      shell.find_file("/")->add("usr/bin/" + package, File::Kind::kProgram);
+    shell.fail(fmt::format("kubeloop: the contents of the package {} are not simulated", package));
+    return;
+  }
   shell.container().has_every_program = true;
   shell.container().guess(fmt::format("the package {} is taken to exist, and to bring any program", package));
 }

@@ -144,6 +144,7 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodeTools[] = {
     {run_userdel, "userdel deluser"},
     {run_groupadd, "groupadd addgroup"},
     {run_groupdel, "groupdel delgroup"},
+    {run_gpasswd, "gpasswd"},
     {run_ip, "ip"},
     {run_ss, "ss netstat"},
     {run_lsof, "lsof"},

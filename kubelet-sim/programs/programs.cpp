@@ -122,6 +122,10 @@ int play_program(Shell& shell, const Words& line) {
     return 0;
   }
   if (image && image->name == "hello-world") return shell.print(server_texts("", image->name).greeting), 0;
+  if (shell.container().is_machine && !line[0].contains('/')) {
+    const auto* server = find_known_image(name);
+    return server && server->servers.contains(name) ? run_installed_server(shell, line) : not_simulated(shell);
+  }
   // What only an application's image may have is its server, if the container ends with it.
   const bool is_whole_container =
       &shell.process() == shell.container().main().get() && image && !image->has_program(name);

@@ -314,7 +314,7 @@ class CorefileParser {
     rule.from = words[1];
     rule.to = to_lower(words[2]);
     if (rule.kind == NameRewrite::Kind::kRegex) {
-      rule.expression = RegularExpression::parse(replace_all(rule.from, "\\d", "[0-9]"), true, true);
+      rule.expression = RegularExpression::parse_go(rule.from, true);
       if (!rule.expression) refuse_plugin("invalid regex matching pattern: " + rule.from);
     }
     block.rewrites.push_back(std::move(rule));

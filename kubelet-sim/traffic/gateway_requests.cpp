@@ -18,7 +18,7 @@ constexpr std::int64_t kMaxBackendWeight = 1'000'000;
 
 bool fits_match_value(const std::string& type, const std::string& wanted, std::string_view given) {
   if (type != "RegularExpression") return wanted == given;
-  const auto expression = RegularExpression::parse("^(" + wanted + ")$", true, false);
+  const auto expression = RegularExpression::parse_go("^(?:" + wanted + ")$");
   return expression && expression->matches(std::string(given));
 }
 

@@ -40,7 +40,7 @@ std::optional<std::string> backend_path(const api::Ingress& ingress, const api::
   if (rewrite.empty() && !nginx_flag(ingress, "use-regex")) {
     return fits_plain_path(rule, path) ? std::optional(path) : std::nullopt;
   }
-  const auto expression = RegularExpression::parse("^" + rule.path, true, true);
+  const auto expression = RegularExpression::parse_perl("^" + rule.path, true);
   if (!expression) return std::nullopt;
   const auto groups = expression->find(path);
   if (groups.empty()) return std::nullopt;

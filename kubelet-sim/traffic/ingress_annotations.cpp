@@ -61,7 +61,7 @@ std::optional<bool> header_asks_for_canary(const api::Ingress& canary, const std
   const auto pattern = nginx_annotation(canary, "canary-by-header-pattern");
   if (value.empty() && pattern.empty()) return always_or_never(given);
   if (!value.empty()) return given == value ? std::optional(true) : std::nullopt;
-  const auto expression = RegularExpression::parse(pattern, true, false);
+  const auto expression = RegularExpression::parse_perl(pattern, false);
   return expression && expression->matches(given) ? std::optional(true) : std::nullopt;
 }
 

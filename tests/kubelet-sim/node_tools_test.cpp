@@ -19,6 +19,24 @@ TEST_CASE("ssh and scp reach other nodes") {
   CHECK(node.run("timeout 1 ssh node-2 sleep 99; sleep 1; ssh node-2 pgrep sleep; echo $?") == "1\n");
 }
 
+TEST_CASE("sudo allows only the commands of a user's rules") {
+  NodeShell node;
+  node.run(
+      "groupadd ops; useradd -G ops kim; cd /etc/sudoers.d; echo 'kim ALL=(ALL) ALL' > skipped.conf; "
+      "printf '%s\\n' 'Cmnd_Alias IDS = /bin/id -*, /usr/bin/whoami' '%ops ALL = NOPASSWD: IDS, !/usr/bin/id -g' > "
+      "ops");
+  CHECK(node.run("su kim -c 'sudo id -u; sudo whoami'") == "0\nroot\n");
+  for (const std::string refused : {"id -g", "id", "hostname", "-i", "-u nobody whoami"})
+    CHECK(node.run("su kim -c 'sudo " + refused + "'") == Contains("Sorry, user kim is not allowed"));
+  CHECK(node.run("sudo -l -U kim") == Contains("    (root) NOPASSWD: /usr/bin/whoami\n"));
+  CHECK(node.run("usermod -rG ops kim; id -Gn kim; gpasswd -a kim ops; id -Gn kim") ==
+        "kim\nAdding user kim to group ops\nkim ops\n");
+}
+
+TEST_CASE("a program that is not simulated fails on a node") {
+  CHECK(NodeShell().run("chage -l root; echo $?") == "kubeloop: `chage -l root` is not simulated\n1\n");
+}
+
 TEST_CASE("users of a node have their own rights") {
   NodeShell node;
   CHECK(node.run("groupadd ops; useradd -m -s /bin/bash -G ops jane; id jane; stat -c %U /home/jane") ==

@@ -183,7 +183,7 @@ bool has_free_ports(const api::Pod& pod, const PodList& others) {
 }
 
 // The sysctls that every node allows: those that affect only the pod itself.
-std::optional<Rejection> check_sysctls(const api::Pod& pod) {
+std::optional<Rejection> check_sysctls(const api::Pod& pod, std::string_view unsafe) {
   static const std::set<std::string> kSafe = {"kernel.shm_rmid_forced",           "net.ipv4.ip_local_port_range",
                                               "net.ipv4.ip_local_reserved_ports", "net.ipv4.ip_unprivileged_port_start",
                                               "net.ipv4.ping_group_range",        "net.ipv4.tcp_fin_timeout",
@@ -194,7 +194,10 @@ std::optional<Rejection> check_sysctls(const api::Pod& pod) {
   for (const auto& sysctl : pod.spec.securityContext->sysctls) {
     std::string name = sysctl.name;
     std::ranges::replace(name, '/', '.');
-    if (kSafe.contains(name)) continue;
+    const auto allows = [&](std::string_view one) {
+      return one.ends_with('*') ? name.starts_with(trim(one, "*")) : one == name;
+    };
+    if (kSafe.contains(name) || std::ranges::any_of(split(unsafe, ','), allows)) continue;
     return rejection("SysctlForbidden", fmt::format("forbidden sysctl: \"{}\" not allowlisted", sysctl.name));
   }
   return std::nullopt;
@@ -255,9 +258,10 @@ PodList pods_to_preempt(const api::Pod& critical, const PodList& others, const a
 }
 
 std::optional<Rejection> check_admission(const api::Pod& pod, const PodList& others, const api::Node& node,
-                                         const api::StringMap& allocatable, const NodeHealth& health) {
+                                         const api::StringMap& allocatable, const NodeHealth& health,
+                                         std::string_view unsafe_sysctls) {
   if (auto refused = check_health(pod, health)) return refused;
-  if (auto refused = check_sysctls(pod)) return refused;
+  if (auto refused = check_sysctls(pod, unsafe_sysctls)) return refused;
   if (pod.spec.os && !pod.spec.os->name.empty() && pod.spec.os->name != "linux") {
     return rejection("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS");
   }

@@ -142,7 +142,8 @@ std::optional<Rejection> NodePods::admit(const api::Pod& pod) const {
   api::Node bare;
   bare.metadata.name = context_.profile.name;
   if (!node_) bare.metadata.labels = node_labels(context_.profile);
-  return check_admission(pod, others_than(pod), node_ ? *node_ : bare, context_.profile.capacity, health_);
+  return check_admission(pod, others_than(pod), node_ ? *node_ : bare, context_.profile.capacity, health_,
+                         context_.profile.unsafe_sysctls);
 }
 
 std::vector<std::shared_ptr<PodWorker>> NodePods::running() const {

@@ -25,7 +25,8 @@ using PodList = std::vector<const api::Pod*>;
 // taints. `others` are the pods admitted to the node that have not ended, including those being deleted. Pure; follows
 // the kubelet's lifecycle/predicate.go and the scheduler filters that it shares (v1.35).
 std::optional<Rejection> check_admission(const api::Pod& pod, const PodList& others, const api::Node& node,
-                                         const api::StringMap& allocatable, const NodeHealth& health = {});
+                                         const api::StringMap& allocatable, const NodeHealth& health = {},
+                                         std::string_view unsafe_sysctls = "");
 
 // Why the node cannot give the running pod the resources that its spec asks for now: never (Infeasible), or not before
 // others have gone (Deferred). Nothing: it can.

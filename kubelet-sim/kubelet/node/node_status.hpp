@@ -36,6 +36,7 @@ struct NodeProfile {
   Role role = Role::kPlain;
   std::string kubelet_version = kKubeletVersion;
   api::StringMap whole_capacity;  // if its kubelet reserves a part, which is then missing from `capacity`
+  std::string unsafe_sysctls;     // that its kubelet allows, with commas: "kernel.msg*,net.core.somaxconn"
 };
 
 // A Node with this annotation and the value "none" is not adopted.

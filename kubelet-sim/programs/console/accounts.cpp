@@ -68,22 +68,7 @@ struct AccountChange {
   AccountChange(Shell& own, const Words& line)
       : shell(own),
         program(base_name(line[0])),
-        options(read_node_options(line, "cdefgGkpsu",
-                                  {{"--append", 'a'},
-                                   {"--comment", 'c'},
-                                   {"--gecos", 'c'},
-                                   {"--home", 'd'},
-                                   {"--home-dir", 'd'},
-                                   {"--gid", 'g'},
-                                   {"--ingroup", 'g'},
-                                   {"--groups", 'G'},
-                                   {"--create-home", 'm'},
-                                   {"--no-create-home", 'M'},
-                                   {"--system", 'r'},
-                                   {"--remove", 'r'},
-                                   {"--remove-home", 'r'},
-                                   {"--shell", 's'},
-                                   {"--uid", 'u'}})),
+        options(shell, line),
         users(*shell.process().files, kUserTable),
         groups(*shell.process().files, kGroupTable) {
     constexpr std::size_t kMaxNameBytes = 32;
@@ -115,12 +100,13 @@ struct AccountChange {
       user[column] = options.value(letter, user[column]);
     if (options.has('g')) user[kGroupId] = existing(groups, options.value('g'))[kId];
     if (!options.has('G')) return;
+    const bool removes = program == "usermod" && options.has('r');
     for (Words& group : groups.rows) {
-      if (!options.has('a')) set_group_member(group, name, false);
+      if (!options.has('a') && !removes) set_group_member(group, name, false);
     }
     const std::string listed = options.value('G');
     for (auto group : split(listed, ',')) {
-      if (!group.empty()) set_group_member(existing(groups, std::string(group)), name, true);
+      if (!group.empty()) set_group_member(existing(groups, std::string(group)), name, !removes);
     }
   }
   // `adduser USER GROUP` and `deluser USER GROUP`.
@@ -191,7 +177,6 @@ int run_useradd(Machine&, Shell& shell, const Words& line) {
 
 int run_usermod(Machine&, Shell& shell, const Words& line) {
   AccountChange change(shell, line);
-  if (change.options.has('l')) change.give_up("kubeloop does not simulate -l", 2);
   change.apply_options(change.existing(change.users, change.name));
   return change.save();
 }
@@ -211,10 +196,8 @@ int run_userdel(Machine&, Shell& shell, const Words& line) {
 }
 
 int run_groupadd(Machine&, Shell& shell, const Words& line) {
-  Words words = line;
-  const bool is_forced = std::erase(words, "-f") > 0;
-  AccountChange change(shell, words);
-  if (change.groups.find(change.name) && is_forced) return 0;
+  AccountChange change(shell, line);
+  if (change.groups.find(change.name) && change.options.has('f')) return 0;
   if (change.groups.find(change.name))
     change.give_up(fmt::format("group '{}' already exists", change.name), kNameInUse);
   const std::string id = change.options.value('g', change.groups.free_id(change.options.has('r')));
@@ -222,6 +205,21 @@ int run_groupadd(Machine&, Shell& shell, const Words& line) {
     change.give_up(fmt::format("invalid group ID '{}'", id), kBadArgument);
   if (change.groups.find(id)) change.give_up(fmt::format("GID '{}' already exists", id), kIdInUse);
   change.groups.rows.push_back({change.name, "x", id, ""});
+  return change.save();
+}
+
+int run_gpasswd(Machine&, Shell& shell, const Words& line) {
+  AccountChange change(shell, line);
+  const bool adds = change.options.has('a');
+  if (!adds && !change.options.has('d')) change.give_up("passwords are not simulated", 2);
+  const std::string user = change.options.value(adds ? 'a' : 'd');
+  Words& group = change.existing(change.groups, change.name);
+  change.existing(change.users, user);
+  shell.print(
+      fmt::format("{} user {} {} group {}\n", adds ? "Adding" : "Removing", user, adds ? "to" : "from", change.name));
+  if (!adds && !is_group_member(group, user))
+    change.give_up(fmt::format("user '{}' is not a member of '{}'", user, change.name), kBadArgument);
+  set_group_member(group, user, adds);
   return change.save();
 }
 

@@ -23,8 +23,8 @@ Words profile_names(std::string_view text) {
 }  // namespace
 
 int run_apparmor_parser(Machine& /*machine*/, Shell& shell, const Words& line) {
-  const CommandLine options(line, "I");
-  const bool removes = options.has('R') || has_word(line, "--remove");
+  const CommandLine options(shell, line);
+  const bool removes = options.has('R');
   int status = 0;
   const int missing = for_each_input(shell, line, options.operands, [&](Stream& stream) {
     const Words names = profile_names(shell.read_all(stream));

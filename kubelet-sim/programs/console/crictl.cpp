@@ -66,21 +66,33 @@ struct Crictl {
   }
   bool is_matched(const std::string& text, char option) const {
     if (options.value(option).empty()) return true;
-    const auto pattern = RegularExpression::parse(options.value(option), true, false);
+    const auto pattern = RegularExpression::parse_go(options.value(option));
     return pattern && pattern->matches(text);
   }
   bool is_selected(const std::string& name, const std::string& namespace_, const std::string& state) const {
     return is_matched(name, 'N') && is_matched(namespace_, 'M') &&
            to_lower(options.value('s', state)) == to_lower(state);
   }
+  // `labels` are those besides the two that name the pod.
+  bool has_labels(api::StringMap labels, const std::string& namespace_, const std::string& pod) const {
+    labels.insert({{"io.kubernetes.pod.name", pod}, {"io.kubernetes.pod.namespace", namespace_}});
+    return std::ranges::all_of(options.values('L'), [&](const std::string& wanted) {
+      if (wanted.starts_with("io.kubernetes.pod.uid"))
+        shell.process().exit(shell.fail("kubeloop: that label is not simulated"));
+      return std::ranges::any_of(labels, [&](const auto& one) { return one.first + "=" + one.second == wanted; });
+    });
+  }
   // With -q, prints only the whole ids.
   int print_rows(std::vector<Words> rows, std::size_t id_column) {
     if (options.value('o', "table") != "table") return fatal("kubeloop: lists are only simulated as tables");
+    rows.erase(std::remove_if(rows.begin() + 1, rows.end(),
+                              [&](const Words& row) { return !row[id_column].starts_with(options.value('I')); }),
+               rows.end());
     std::string ids;
     for (std::size_t i = 1; i < rows.size(); ++i) {
       std::string& id = rows[i][id_column];
       ids += id + "\n";
-      id = id.substr(0, kShortIdLength);
+      if (!options.has('W')) id = id.substr(0, kShortIdLength);
     }
     shell.print(options.has('q') ? ids : aligned_rows(rows));
     return 0;
@@ -108,6 +120,7 @@ struct Crictl {
       const std::string state = state_of(one.record);
       if (state != "Running" && !options.has('a') && !options.has('s') && !options.has('l')) continue;
       if (!is_selected(one.name, one.namespace_, state) || !one.sandbox_id.starts_with(options.value('p'))) continue;
+      if (!has_labels({{"io.kubernetes.container.name", one.name}}, one.namespace_, one.pod)) continue;
       rows.push_back({one.id(), digest_digits(one.record.image_id()).substr(0, kShortIdLength),
                       created_ago(now() - one.record.started_at), state, one.name, std::to_string(one.record.attempt),
                       one.sandbox_id.substr(0, kShortIdLength), one.pod, one.namespace_});
@@ -122,6 +135,7 @@ struct Crictl {
       if (!pod.sandbox) continue;
       const std::string state = pod.sandbox->is_ready(now()) ? "Ready" : "NotReady";
       if (!is_selected(pod.name, pod.namespace_, state)) continue;
+      if (!has_labels(pod.spec ? pod.spec->metadata.labels : api::StringMap(), pod.namespace_, pod.name)) continue;
       rows.push_back({machine.runtime.sandbox_id(pod), created_ago(now() - pod.sandbox->ready_at), state, pod.name,
                       pod.namespace_, "0", "(default)"});
     }
@@ -269,41 +283,26 @@ const std::map<std::string, int (Crictl::*)(const NodeContainer&)> kContainerVer
 }  // namespace
 
 int run_crictl(Machine& machine, Shell& shell, const Words& line) {
-  const auto is_operand = [](const std::string& word) { return !word.starts_with('-') && !word.contains('/'); };
-  const auto verb = std::find_if(line.begin() + 1, line.end(), is_operand);  // after --runtime-endpoint unix:///...
+  Words words = CommandLine(shell, line).operands;
   const std::string usage =
       "Usage: crictl ps|pods|images [-a] [-q] [--name TEXT], crictl info|version, crictl logs|inspect|stop|rm|exec ID, "
       "crictl stopp|rmp POD-ID";
-  if (verb == line.end()) return shell.fail(usage);
-  auto command = *verb == "exec" ? std::find_if(verb + 1, line.end(), is_operand) : line.end();
-  if (command != line.end()) ++command;  // it follows the id
-  const auto options = read_node_options(Words(verb, command),
-                                         *verb == "stop"   ? "t"
-                                         : *verb == "exec" ? ""
-                                                           : "NMTspo",
-                                         {{"--all", 'a'},
-                                          {"--quiet", 'q'},
-                                          {"--latest", 'l'},
-                                          {"--name", 'N'},
-                                          {"--namespace", 'M'},
-                                          {"--state", 's'},
-                                          {"--pod", 'p'},
-                                          {"--output", 'o'},
-                                          {"--tail", 'T'},
-                                          {"--follow", 'f'},
-                                          {"--force", 'f'},
-                                          {"--timeout", 't'},
-                                          {"--interactive", 'i'}});
-  Crictl crictl{machine, shell, options, Words(command, line.end())};
+  if (words.empty()) return shell.fail(usage);
+  const std::string verb = std::exchange(words[0], "crictl " + words[0]);
+  Crictl crictl{machine, shell, CommandLine(shell, words)};
+  if (Words& operands = crictl.options.operands; verb == "exec" && !operands.empty()) {
+    crictl.command.assign(operands.begin() + 1, operands.end());
+    operands.resize(1);
+  }
   if (!machine.containerd().is_active()) return crictl.fatal(runtime_dial_error(kContainerdSocket));
-  if (*verb == "ps") return crictl.ps();
-  if (*verb == "info") return crictl.info();
-  if (*verb == "version") return crictl.version();
-  if (*verb == "stopp" || *verb == "rmp") return crictl.stop_pods(*verb == "rmp");
-  if (*verb == "pods") return crictl.pods();
-  if (*verb == "images" || *verb == "image" || *verb == "img") return crictl.images();
-  if (kContainerVerbs.contains(*verb)) return crictl.for_each_named(kContainerVerbs.at(*verb));
-  return shell.fail(fmt::format("kubeloop: crictl {} is not simulated\n{}", *verb, usage));
+  if (verb == "ps") return crictl.ps();
+  if (verb == "info") return crictl.info();
+  if (verb == "version") return crictl.version();
+  if (verb == "stopp" || verb == "rmp") return crictl.stop_pods(verb == "rmp");
+  if (verb == "pods") return crictl.pods();
+  if (verb == "images" || verb == "image" || verb == "img") return crictl.images();
+  if (kContainerVerbs.contains(verb)) return crictl.for_each_named(kContainerVerbs.at(verb));
+  return shell.fail(fmt::format("kubeloop: crictl {} is not simulated\n{}", verb, usage));
 }
 
 }  // namespace kubeloop::kubelet_sim

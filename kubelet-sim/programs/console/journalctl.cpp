@@ -62,15 +62,7 @@ void print_journal_of(const Machine& machine, Shell& shell, const std::string& s
 }
 
 int run_journalctl(Machine& machine, Shell& shell, const Words& line) {
-  const auto options = read_node_options(line, "unSpog",
-                                         {{"--unit", 'u'},
-                                          {"--lines", 'n'},
-                                          {"--since", 'S'},
-                                          {"--priority", 'p'},
-                                          {"--output", 'o'},
-                                          {"--grep", 'g'},
-                                          {"--follow", 'f'},
-                                          {"--reverse", 'r'}});
+  const CommandLine options(shell, line);
   if (!options.operands.empty()) {
     return shell.fail(fmt::format("Failed to add match '{}': Invalid argument", options.operands[0]));
   }

@@ -224,8 +224,7 @@ void add_kernel_files(File& root, Machine& machine) {
 }
 
 int run_sysctl(Machine&, Shell& shell, const Words& line) {
-  Sysctl sysctl{shell,
-                read_node_options(line, "", {{"--system", 'S'}, {"--all", 'a'}, {"--load", 'p'}, {"--quiet", 'q'}})};
+  Sysctl sysctl{shell, CommandLine(shell, line)};
   const auto& options = sysctl.options;
   if (options.has('S')) return sysctl.apply_system_files();
   if (options.has('a')) return sysctl.show("/proc/sys"), 0;
@@ -239,7 +238,7 @@ int run_sysctl(Machine&, Shell& shell, const Words& line) {
 }
 
 int run_modprobe(Machine& machine, Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   const std::string program(base_name(line[0]));
   const bool loads = program == "modprobe" && !options.has('r');
   Words names = options.operands;
@@ -269,7 +268,7 @@ int run_mkswap(Machine&, Shell& shell, const Words& line) {
 }
 
 int run_swapon(Machine&, Shell& shell, const Words& line) {
-  const CommandLine options(line, "p");
+  const CommandLine options(shell, line);
   Words paths = options.operands;
   for (const Words& row : rows_of_words(options.has('a') ? node_file_text(*shell.process().files, "/etc/fstab") : "")) {
     if (row.size() > 2 && row[2] == "swap" && !has_proc_row(shell, kSwapsFile, row[0])) paths.push_back(row[0]);
@@ -297,7 +296,7 @@ int run_swapon(Machine&, Shell& shell, const Words& line) {
 }
 
 int run_swapoff(Machine&, Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   if (!is_root(shell)) return shell.fail("swapoff: Not superuser.", 16);
   if (options.has('a')) return shell.write_file(kSwapsFile, kSwapsHead) ? 0 : 1;
   if (options.operands.empty()) return shell.fail("swapoff: bad usage", 16);
@@ -312,7 +311,7 @@ int run_swapoff(Machine&, Shell& shell, const Words& line) {
 
 int run_free(Machine& machine, Shell& shell, const Words& line) {
   constexpr std::int64_t kSystemBytes = 512 << 20;
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   const auto capacity = machine.node.capacity.find("memory");
   const std::int64_t total = capacity == machine.node.capacity.end() ? 0 : api::quantity_value(capacity->second);
   std::int64_t used = kSystemBytes, swap = 0;

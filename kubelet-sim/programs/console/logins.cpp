@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "kubelet-sim/programs/console/sudoers.hpp"
 #include "kubelet-sim/programs/console/tools.hpp"
 #include "libs/os/shell/patterns.hpp"
 
@@ -76,23 +77,6 @@ int change_user(Shell& shell, const Account& account, Login login) {
   for (const auto& [name, value] : login.variables) shell.scope().variables[name] = ShellVariable{value, true};
   if (shell.has_folder(login.folder)) shell.scope().folder = login.folder;
   return shell.exec(login.command);
-}
-
-// The group sudo may, and whoever has a line of their own or of one of their groups. Such a line allows all commands.
-bool may_use_sudo(Shell& shell) {
-  const Credentials& who = shell.container().credentials;
-  if (who.user == 0) return true;
-  if (!who.gains_privileges) return false;
-  std::set<std::string> names = {account_name(shell, "/etc/passwd", who.user)};
-  names.insert("%" + account_name(shell, "/etc/group", who.group));
-  for (auto group : who.other_groups) names.insert("%" + account_name(shell, "/etc/group", group));
-  std::string rules = "%sudo\n" + node_file_text(*shell.process().files, "/etc/sudoers");
-  for (const auto& name : shell.names_in("/etc/sudoers.d")) {
-    if (rules.size() < kMaxNodeConfigBytes)
-      rules += "\n" + node_file_text(*shell.process().files, "/etc/sudoers.d/" + name);
-  }
-  shell.scan(rules.size());
-  return std::ranges::any_of(rows_of_words(rules), [&](const Words& row) { return names.contains(row[0]); });
 }
 
 // The words before the first operand, and the rest.
@@ -220,13 +204,25 @@ int run_in_container(Shell& shell, const std::shared_ptr<Container>& container, 
 }
 
 int run_sudo(Machine& machine, Shell& shell, const Words& line) {
-  auto [head, command] = split_at_operand(line, "ugpC");
-  const auto options = read_node_options(
-      head, "ugpC", {{"--user", 'u'}, {"--login", 'i'}, {"--shell", 's'}, {"--preserve-env", 'E'}, {"--list", 'l'}});
+  const CommandLine options(shell, line);
+  const Words& command = options.operands;
   const std::string me = account_name(shell, "/etc/passwd", shell.container().credentials.user);
-  if (!may_use_sudo(shell)) return shell.fail(me + " is not in the sudoers file.");
-  if (options.has('l')) shell.print(fmt::format("User {} may run the following commands:\n    (ALL : ALL) ALL\n", me));
-  if (options.has('l') || options.has('v') || (options.has('k') && command.empty())) return 0;
+  const Credentials& who = shell.container().credentials;
+  const std::string& host = machine.node.name;
+  if (options.has('U') && !(options.has('l') && is_root(shell)))
+    return shell.fail("sudo: -U is only for root, and with -l");
+  const auto user = options.has('U') ? find_account(*shell.process().files, options.value('U'))
+                                     : Account{.name = me, .credentials = who};
+  if (!user) return shell.fail("sudo: unknown user " + options.value('U'));
+  const Sudoers rules(shell, *user);
+  if (!is_root(shell) && (rules.is_empty() || !who.gains_privileges))
+    return shell.fail(me + " is not in the sudoers file.");
+  if (options.has('l') && command.empty()) {
+    shell.print(rules.is_empty()
+                    ? fmt::format("User {} is not allowed to run sudo on {}.\n", user->name, host)
+                    : fmt::format("User {} may run the following commands on {}:\n{}", user->name, host, rules.text()));
+  }
+  if (command.empty() && (options.has('l') || options.has('v') || options.has('k'))) return 0;
   const auto account = find_account(*shell.process().files, options.value('u', "root"));
   if (!account) return shell.fail("sudo: unknown user " + options.value('u', "root"));
   Login login = fresh_login(machine, *account, {});
@@ -249,11 +245,19 @@ int run_sudo(Machine& machine, Shell& shell, const Words& line) {
   }
   if (!shell.has_program(login.command[0]))
     return shell.fail(fmt::format("sudo: {}: command not found", login.command[0]));
+  Words whole = login.command;
+  whole[0] = shell.program_path(whole[0]);
+  const std::string text = fmt::format("{}", fmt::join(whole, " "));
+  if (user->credentials.user != 0 && !rules.allows(*account, whole))
+    return options.has('l') ? 1
+                            : shell.fail(fmt::format("Sorry, user {} is not allowed to execute '{}' as {} on {}.", me,
+                                                     text, account->name, host));
+  if (options.has('l')) return shell.print(text + "\n"), 0;
   return change_user(shell, *account, std::move(login));
 }
 
 int run_su(Machine& machine, Shell& shell, const Words& line) {
-  const auto options = read_node_options(line, "cs", {{"--command", 'c'}, {"--login", 'l'}, {"--shell", 's'}});
+  const CommandLine options(shell, line);
   Words words = options.operands;
   const bool is_login = std::erase(words, "-") > 0 || options.has('l');
   const std::string name = words.empty() ? "root" : words[0];

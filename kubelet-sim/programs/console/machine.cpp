@@ -111,6 +111,7 @@ bool Machine::does_kubelet_work() const {
 NodeProfile Machine::as_set_up(NodeProfile machine) const {
   if (!kubelet_package_.empty()) machine.kubelet_version = "v" + kubelet_package_.substr(0, kubelet_package_.find('-'));
   if (setup_.max_pods > 0) machine.capacity["pods"] = std::to_string(setup_.max_pods);
+  machine.unsafe_sysctls = setup_.unsafe_sysctls;
   machine.labels.insert(setup_.labels.begin(), setup_.labels.end());
   if (!setup_.reserved.empty()) machine.whole_capacity = machine.capacity;
   for (const auto& [resource, amount] : setup_.reserved) {
@@ -239,6 +240,7 @@ void Machine::try_start(SystemService& service) {
   use_setup(*setup);
   kubelet_package_ = kubeadm::installed_version(*system->files, "kubelet");
   activate(service);
+  for (const auto& note : setup_.notes) log(service, fmt::format("kubelet[{}]", service.pid), note, false);
   if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);
 }
 

@@ -122,7 +122,7 @@ class Pager {
 }  // namespace
 
 int run_pager(Machine&, Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   Words files = options.operands;
   const bool begins_at_bottom = std::ranges::count(files, "+G") > 0;
   std::erase_if(files, [](const auto& word) { return word.starts_with('+'); });

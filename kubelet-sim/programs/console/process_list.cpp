@@ -69,8 +69,10 @@ std::vector<NodeProcess> node_processes(const Machine& machine) {
 
 int run_ps(Machine& machine, Shell& shell, const Words& line) {
   Words words = line;
-  std::ranges::replace(words, "-aux", "aux");
-  const auto options = read_node_options(words, "opCu", {{"--no-headers", 'h'}, {"--pid", 'p'}, {"--format", 'o'}});
+  for (auto& word : words) {
+    if (word.starts_with("-aux") || word == "-faux") word = "aux";
+  }
+  const CommandLine options(shell, words);
   const Words columns = process_columns(options);
   const std::string ids = options.value('p');
   std::vector<Words> rows;

@@ -1,4 +1,4 @@
-// The small ones among a node's programs, and how they read options and print tables.
+// The small ones among a node's programs, and how they print tables.
 #include "kubelet-sim/programs/console/programs.hpp"
 
 #include <fmt/format.h>
@@ -26,20 +26,6 @@ int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
   shell.print(name == "kubelet" ? fmt::format("Kubernetes {}\n", version)
                                 : fmt::format("containerd v{}\n", kContainerdVersion));
   return 0;
-}
-
-CommandLine read_node_options(const Words& line, std::string_view with_value, LongOptions long_options) {
-  Words words;
-  for (const auto& word : line) {
-    const auto equals = word.find('=');
-    if (!word.starts_with("--")) words.push_back(word);
-    for (const auto& [name, letter] : long_options) {
-      if (word.substr(0, equals) != name) continue;
-      words.push_back({'-', letter});
-      if (equals != std::string::npos && with_value.contains(letter)) words.push_back(word.substr(equals + 1));
-    }
-  }
-  return CommandLine(words, with_value);
 }
 
 std::string service_name(std::string unit) {

@@ -19,11 +19,6 @@ NodeProgram run_systemctl, run_journalctl, run_crictl, run_apparmor_parser, run_
 // programs.cpp
 NodeProgram run_service, run_daemon_by_hand;
 
-// A CommandLine for programs with long options. Each of `long_options` stands for a letter: {"--unit", 'u'}. Other long
-// options, such as --no-pager, are ignored.
-using LongOptions = std::initializer_list<std::pair<std::string_view, char>>;
-CommandLine read_node_options(const Words& line, std::string_view with_value, LongOptions long_options);
-
 // "kubelet.service" and "kubelet" -> "kubelet".
 std::string service_name(std::string unit);
 

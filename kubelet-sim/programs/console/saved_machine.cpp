@@ -10,7 +10,7 @@
 namespace kubeloop::kubelet_sim {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(KubeletSetup, static_pod_path, cut_off_by, max_pods, reserved, labels,
-                                                name_servers, domain)
+                                                name_servers, domain, unsafe_sysctls)
 
 namespace {
 

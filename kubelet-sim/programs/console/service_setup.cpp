@@ -6,12 +6,16 @@
 
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/programs/console/config_check.hpp"
+#include "kubelet-sim/programs/console/config_schemas.hpp"
+#include "kubelet-sim/programs/console/node_files.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -19,13 +23,20 @@ namespace {
 using Settings = std::map<std::string, std::string>;
 
 constexpr std::size_t kMaxUnitWords = 64;  // in a command line, and values of one setting
-constexpr std::string_view kKubeletFlags =
-    " address anonymous-auth authentication-token-webhook authorization-mode bootstrap-kubeconfig cert-dir"
-    " cgroup-driver client-ca-file cloud-provider cluster-dns cluster-domain config config-dir"
-    " container-runtime-endpoint eviction-hard fail-swap-on feature-gates hostname-override kube-reserved kubeconfig"
-    " max-pods node-ip node-labels pod-manifest-path port protect-kernel-defaults provider-id read-only-port"
-    " register-node register-with-taints resolv-conf root-dir rotate-certificates system-reserved tls-cert-file"
-    " tls-cipher-suites tls-min-version tls-private-key-file v ";
+// The flags that have an effect here, each with its field in the configuration file.
+constexpr std::pair<const char*, const char*> kKubeletSettings[] = {
+    {"allowed-unsafe-sysctls", "/allowedUnsafeSysctls"},
+    {"client-ca-file", "/authentication/x509/clientCAFile"},
+    {"cluster-dns", "/clusterDNS"},
+    {"cluster-domain", "/clusterDomain"},
+    {"container-runtime-endpoint", "/containerRuntimeEndpoint"},
+    {"fail-swap-on", "/failSwapOn"},
+    {"kube-reserved", "/kubeReserved"},
+    {"max-pods", "/maxPods"},
+    {"pod-manifest-path", "/staticPodPath"},
+    {"system-reserved", "/systemReserved"}};
+// These have one too, or say what a node does anyway.
+constexpr std::string_view kUsualKubeletFlags = " bootstrap-kubeconfig config kubeconfig node-ip node-labels ";
 
 // Splits at blanks outside of quotes, and removes the quotes.
 Words unit_words(std::string_view text) {
@@ -82,43 +93,48 @@ std::expected<nlohmann::json, std::string> read_yaml_config(FileSystem& files, c
   return std::move(documents->front().value);
 }
 
-// Adds the settings of the file that are not text, in the form of their flags. Returns an error, or "".
-std::string add_typed_settings(const nlohmann::json& config, Settings& flags) {
-  using Type = nlohmann::json::value_t;
-  static constexpr std::tuple<const char*, const char*, Type, const char*> kTyped[] = {
-      {"maxPods", "max-pods", Type::number_unsigned, "int32"},
-      {"readOnlyPort", "read-only-port", Type::number_unsigned, "int32"},
-      {"failSwapOn", "fail-swap-on", Type::boolean, "bool"},
-      {"clusterDNS", "cluster-dns", Type::array, "[]string"},
-      {"kubeReserved", "kube-reserved", Type::object, "map[string]string"},
-      {"systemReserved", "system-reserved", Type::object, "map[string]string"}};
-  for (const auto& [field, flag, type, go_type] : kTyped) {
-    if (!config.contains(field) || config[field].is_null()) continue;
-    const auto& value = config[field];
-    if (type == Type::number_unsigned ? !value.is_number_integer() : value.type() != type) {
-      return fmt::format("json: cannot unmarshal {} into Go struct field KubeletConfiguration.{} of type {}",
-                         value.type_name(), field, go_type);
-    }
+// Adds the settings of the file in the form of their flags, and notes the others that differ from a new node's.
+void add_file_settings(const nlohmann::json& config, Settings& flags, Words& notes) {
+  for (const auto& [flag, field] : kKubeletSettings) {
+    const nlohmann::json::json_pointer path(field);
+    if (!config.contains(path)) continue;
     std::string text;
-    for (const auto& [key, one] : value.items()) {
-      text += (text.empty() ? "" : ",") + (value.is_object() ? key + "=" : "");
+    for (const auto& [key, one] : config[path].items()) {
+      text += (text.empty() ? "" : ",") + (config[path].is_object() ? key + "=" : "");
       text += one.is_string() ? one.get<std::string>() : one.dump();
     }
     flags.emplace(flag, text);
   }
-  return "";
+  Words idle;
+  for (const auto& change : nlohmann::json::diff(default_kubelet_configuration(), config)) {
+    const std::string path = change["path"];
+    if (std::ranges::none_of(kKubeletSettings, [&](const auto& one) { return path.starts_with(one.second); }))
+      idle.push_back(replace_all(path.substr(1), "/", "."));
+  }
+  if (!idle.empty()) notes.push_back(fmt::format("kubeloop: the effect of {} is not simulated", fmt::join(idle, ", ")));
 }
 
 // The flags, and what the file behind --config says about the flags that are not given.
-std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const Words& command) {
+std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const Words& command, Words& notes) {
   Settings flags;
   for (std::size_t i = 1; i < command.size(); ++i) {
     if (!command[i].starts_with("--")) continue;
     const std::string flag = command[i].substr(2), name = flag.substr(0, flag.find('='));
-    if (!kKubeletFlags.contains(" " + name + " ")) {
+    const bool is_switch = kKubeletFlags.contains(" " + name + "! ");
+    if (!is_switch && !kKubeletFlags.contains(" " + name + " ")) {
       return std::unexpected("failed to parse kubelet flag: unknown flag: --" + name);
     }
-    add_assignment(flags, flag == name && i + 1 < command.size() ? name + "=" + command[i + 1] : flag);
+    add_assignment(flags, flag != name ? flag
+                                       : name + "=" +
+                                             (is_switch                ? "true"
+                                              : i + 1 < command.size() ? command[i + 1]
+                                                                       : ""));
+    if (is_switch && std::ranges::count(split("true false t f 1 0", ' '), to_lower(flags[name])) == 0)
+      return std::unexpected(
+          fmt::format("failed to parse kubelet flag: invalid argument {:?} for \"--{}\" flag", flags[name], name));
+    if (!kUsualKubeletFlags.contains(" " + name + " ") &&
+        std::ranges::none_of(kKubeletSettings, [&](const auto& one) { return one.first == name; }))
+      notes.push_back(fmt::format("kubeloop: the effect of --{} is not simulated", name));
   }
   if (!flags.contains("config")) return flags;
   const auto failed = fmt::format("failed to load kubelet config file, path: {}, error: ", flags["config"]);
@@ -129,13 +145,12 @@ std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const
     return std::unexpected(
         fmt::format(R"({}failed to decode: no kind "{}" is registered for version "{}")", failed, kind, version));
   }
-  flags.emplace("pod-manifest-path", config_text_at(*config, "/staticPodPath"));
-  flags.emplace("client-ca-file", config_text_at(*config, "/authentication/x509/clientCAFile"));
-  flags.emplace("container-runtime-endpoint", config_text_at(*config, "/containerRuntimeEndpoint"));
-  flags.emplace("cluster-domain", config_text_at(*config, "/clusterDomain"));
+  const auto found = check_config_fields(kind, *config);
+  if (!found.error.empty()) return std::unexpected(failed + "failed to decode: " + found.error);
+  if (!found.unknown.empty())
+    notes.push_back(fmt::format("\"Using lenient decoding as strict decoding failed\" err={:?}", found.unknown));
   flags.emplace("authorization-mode", config_text_at(*config, "/authorization/mode"));
-  if (const auto error = add_typed_settings(*config, flags); !error.empty())
-    return std::unexpected(failed + "failed to decode: " + error);
+  add_file_settings(*config, flags, notes);
   return flags;
 }
 
@@ -177,6 +192,7 @@ std::string read_node_settings(FileSystem& files, Settings& flags, KubeletSetup&
   if (pods.size() > 9 || !std::ranges::all_of(pods, is_digit))
     return fmt::format("invalid configuration: maxPods (--max-pods) {} must be a number that is not negative", pods);
   if (!pods.empty()) setup.max_pods = std::stoll(pods);
+  setup.unsafe_sysctls = flags["allowed-unsafe-sysctls"];
   setup.domain = flags["cluster-domain"];
   for (const auto server : split(flags["cluster-dns"], ',')) {
     if (api::parse_ip(server)) setup.name_servers.emplace_back(server);
@@ -256,7 +272,8 @@ std::string runtime_dial_error(std::string_view socket) {
 
 std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
                                                             const KubeletSurroundings& around) {
-  auto read = read_kubelet_flags(files, command);
+  Words notes;
+  auto read = read_kubelet_flags(files, command, notes);
   if (!read) return std::unexpected(read.error());
   Settings& flags = *read;
   if (const auto ca = read_node_config(files, flags["client-ca-file"]); !ca && !flags["client-ca-file"].empty()) {
@@ -271,9 +288,19 @@ std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, c
     return std::unexpected("failed to run Kubelet: " + runtime_dial_error(socket));
   }
   KubeletSetup setup{flags["pod-manifest-path"], *cut_off_by};
+  setup.notes = std::move(notes);
   const std::string error = read_node_settings(files, flags, setup);
   if (!error.empty()) return std::unexpected("failed to run Kubelet: " + error);
   return setup;
+}
+
+const nlohmann::json& default_kubelet_configuration() {
+  static const nlohmann::json kDefault = [] {
+    std::string_view text = embedded_node_files()[0].text;
+    text.remove_prefix(text.find('\n', text.find("==> /var/lib/kubelet/config.yaml")));
+    return api::parse_yaml(text.substr(0, text.find("==> ")), "node.files").value().at(0).value;
+  }();
+  return kDefault;
 }
 
 }  // namespace kubeloop::kubelet_sim

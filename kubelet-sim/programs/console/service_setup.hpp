@@ -3,6 +3,7 @@
 #pragma once
 #include <expected>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -35,6 +36,8 @@ struct KubeletSetup {
   std::map<std::string, std::string> labels;
   Words name_servers;
   std::string domain;
+  std::string unsafe_sysctls;  // see NodeProfile
+  Words notes;                 // for the journal
 };
 
 // What a kubelet meets outside its files.
@@ -52,5 +55,8 @@ std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, c
 
 // What a client of the container runtime says when nobody listens on that socket.
 std::string runtime_dial_error(std::string_view socket);
+
+// That of a plain node.
+const nlohmann::json& default_kubelet_configuration();
 
 }  // namespace kubeloop::kubelet_sim

@@ -238,16 +238,7 @@ int refuse_unit(Shell& shell, const std::string& verb, const std::string& name) 
 }  // namespace
 
 int run_systemctl(Machine& machine, Shell& shell, const Words& line) {
-  const auto options = read_node_options(line, "ntpS",
-                                         {{"--now", 'N'},
-                                          {"--quiet", 'q'},
-                                          {"--type", 't'},
-                                          {"--all", 'a'},
-                                          {"--state", 'S'},
-                                          {"--failed", 'F'},
-                                          {"--property", 'p'},
-                                          {"--value", 'V'},
-                                          {"--no-legend", 'L'}});
+  const CommandLine options(shell, line);
   const Words& words = options.operands;
   if (words.empty() || words[0] == "list-units" || words[0] == "list-unit-files" || words == Words{"status"})
     return list_units(machine, shell, options);

@@ -26,7 +26,7 @@ int run_whereis(Machine&, Shell& shell, const Words& line) {
 }
 
 int run_strings(Machine&, Shell& shell, const Words& line) {
-  const CommandLine options(line, "n");
+  const CommandLine options(shell, line);
   const std::size_t least = std::max<std::size_t>(byte_count(options.value('n', "4")), 1);
   return for_each_input(shell, line, options.operands, [&](Stream& stream) {
     std::string run, found;

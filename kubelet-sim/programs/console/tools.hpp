@@ -15,7 +15,7 @@ int run_in_container(Shell& shell, const std::shared_ptr<Container>& container, 
 // kubelet-sim/programs/kubectl/kubectl.cpp
 NodeProgram run_node_kubectl;
 // accounts.cpp
-NodeProgram run_id, run_useradd, run_usermod, run_userdel, run_groupadd, run_groupdel;
+NodeProgram run_id, run_useradd, run_usermod, run_userdel, run_groupadd, run_groupdel, run_gpasswd;
 // network_tools.cpp
 NodeProgram run_ip, run_ss, run_lsof;
 // kernel_tools.cpp

@@ -4,23 +4,11 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/programs/console/node_files.hpp"
+#include "kubelet-sim/programs/console/service_setup.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
-namespace {
-
-// That of a plain node.
-const Json& default_kubelet_configuration() {
-  static const Json kDefault = [] {
-    std::string_view text = embedded_node_files()[0].text;
-    text.remove_prefix(text.find('\n', text.find(std::string("==> ") + kKubeletConfigFile)));
-    return api::parse_yaml(text.substr(0, text.find("==> ")), "node.files").value().at(0).value;
-  }();
-  return kDefault;
-}
-
-}  // namespace
 
 Configuration::Configuration(std::string name, std::string ip)
     : node(std::move(name)), address(std::move(ip)), kubelet(default_kubelet_configuration()) {

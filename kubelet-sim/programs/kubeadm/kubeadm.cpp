@@ -80,6 +80,7 @@ void print_join_defaults(KubeadmRun& run) {
 
 void validate_config_file(KubeadmRun& run) {
   run.flags.required("config");
+  if (!run.strict_error.empty()) give_up(run.strict_error);
   run.configuration.cluster["kubernetesVersion"] = resolved_version(run.configuration.version(), run.own_release);
   validate_configuration(run.configuration);
   run.say("ok");

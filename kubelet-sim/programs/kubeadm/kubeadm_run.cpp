@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "kubelet-sim/programs/console/config_check.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "libs/base/crypto/issuing.hpp"
 #include "libs/base/text.hpp"
@@ -13,7 +14,7 @@ namespace {
 
 constexpr Duration kRetryPause = 300ms;
 
-// The kinds of a configuration file, and their fields. Those of the components are not checked.
+// The kinds of a configuration file, and their simulated fields. Those of the components are not checked.
 const std::map<std::string, std::string_view> kConfigurationKinds = {
     {"ClusterConfiguration",
      "apiServer caCertificateValidityPeriod certificateValidityPeriod certificatesDir clusterName controlPlaneEndpoint "
@@ -89,11 +90,17 @@ void KubeadmRun::read_config_file(const std::string& path) {
     if (!known->second.empty()) {
       if (version != kConfigApiVersion && version != "kubeadm.k8s.io/v1beta3")
         give_up(fmt::format("no kind {:?} is registered for version {:?}", kind, version));
-      turn_arguments_into_lists(read);
+      if (version != kConfigApiVersion) turn_arguments_into_lists(read);
+      const auto found = check_config_fields(kind, read);
+      if (!found.error.empty()) give_up(found.error);
+      if (version == kConfigApiVersion && !found.unknown.empty()) {
+        strict_error = fmt::format("error unmarshaling configuration {}: {}", kind, found.unknown);
+        shell.fail("Warning: " + strict_error);
+      }
       read.erase("apiVersion");
       read.erase("kind");
       for (const auto& field : read.items()) {
-        if (std::ranges::count(split(known->second, ' '), field.key()) == 0)
+        if (std::ranges::count(split(known->second, ' '), field.key()) == 0 && !strict_error.contains(field.key()))
           shell.fail(fmt::format("Warning: {}: unknown field {:?}, or one that is not simulated", kind, field.key()));
       }
     }
@@ -246,6 +253,21 @@ void validate_configuration(const Configuration& configuration) {
     if (!range.empty() && !is_ipv4_range(range))
       give_up(fmt::format("{}: Invalid value: {:?}: couldn't parse subnet, which must be IPv4 here", field, range));
   }
+  const std::string pods = text_at(cluster, "networking.podSubnet"),
+                    endpoint = text_at(cluster, "controlPlaneEndpoint");
+  std::int64_t node_mask = 24;
+  for (const Json& argument : json_at(cluster, "controllerManager.extraArgs")) {
+    if (text_at(argument, "name").starts_with("node-cidr-mask-size"))
+      node_mask = whole_number(text_at(argument, "value"));
+  }
+  if (const auto mask = whole_number(pods.substr(pods.find('/') + 1)); mask > node_mask)
+    give_up(
+        fmt::format("networking.podSubnet: Invalid value: {:?}: the size of pod subnet with mask {} is smaller than "
+                    "the size of node subnet with mask {}",
+                    pods, mask, node_mask));
+  if (endpoint.find_first_of("/ _") != std::string::npos)
+    give_up(
+        fmt::format("hostport {0}: host '{0}' must be a valid IP address or a valid RFC-1123 DNS subdomain", endpoint));
   for (const char* field : {"certificatesDir", "etcd.local.dataDir"}) {
     if (!text_at(cluster, field).starts_with('/'))
       give_up(fmt::format("{}: Invalid value: {:?}: path is not absolute", field, text_at(cluster, field)));

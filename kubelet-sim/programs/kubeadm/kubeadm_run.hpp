@@ -57,6 +57,7 @@ class KubeadmRun {
   const Release own_release;  // of the package kubeadm
   NodeDisk disk;
   Configuration configuration;
+  std::string strict_error;  // about unknown fields in the file
   Pki pki;
 
  private:

@@ -60,7 +60,7 @@ const NginxDirective* find_location(const NginxDirective& server, const std::str
     if (sign == "=") {
       if (wanted == path) return one;
     } else if (sign.starts_with('~')) {
-      const auto expression = RegularExpression::parse(wanted, true, sign == "~*");
+      const auto expression = RegularExpression::parse_perl(wanted, sign == "~*");
       if (!matching && expression && expression->matches(path)) matching = one;
     } else if (path.starts_with(wanted) && (!longest || wanted.size() > longest->arguments.back().size())) {
       longest = one;

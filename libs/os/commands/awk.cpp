@@ -471,7 +471,7 @@ class AwkRun {
 }  // namespace
 
 int play_awk(Shell& shell, const Words& line) {
-  CommandLine options(line, "Fvf");
+  CommandLine options(shell, line);
   Words files = options.operands;
   std::string text = options.has('f') ? shell.text_of_file(options.value('f')) : "";
   if (!options.has('f') && !files.empty()) {

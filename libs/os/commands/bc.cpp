@@ -118,7 +118,7 @@ class Calculator {
 }  // namespace
 
 int play_bc(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   Calculator calculator(shell, options.has('l'));
   std::string text;
   return for_each_line(shell, line, options.operands, [&](std::string&& row, bool /*has_end*/) {

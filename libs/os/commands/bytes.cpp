@@ -142,14 +142,14 @@ int play_dd(Shell& shell, const Words& line) {
 
 // truncate and fallocate.
 int play_truncate(Shell& shell, const Words& line) {
-  const CommandLine options(line, "sl");
+  const CommandLine options(shell, line);
   for (const auto& path : options.operands)
     print_to_file_at(shell, line, path, byte_count(options.value('s', options.value('l'))));
   return 0;
 }
 
 int play_base64(Shell& shell, const Words& line) {
-  const CommandLine options(line, "w");
+  const CommandLine options(shell, line);
   return for_each_input(shell, line, options.operands, [&](Stream& stream) {
     options.has('d') ? print_decoded_base64(shell, stream)
                      : print_base64(shell, stream, byte_count(options.value('w', "76")));
@@ -157,7 +157,7 @@ int play_base64(Shell& shell, const Words& line) {
 }
 
 int play_od(Shell& shell, const Words& line) {
-  const CommandLine options(line, "AtN");
+  const CommandLine options(shell, line);
   std::string type = options.value('t', "o2");
   for (std::string_view shortcut : {"cc", "bo1", "xx2", "du2", "id4"}) {
     if (options.has(shortcut[0])) type = shortcut.substr(1);
@@ -226,7 +226,7 @@ int play_xxd(Shell& shell, const Words& line) {
 
 // gzip, gunzip and zcat.
 int play_gzip(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   const bool expands = base_name(line[0]) != "gzip" || options.has('d') || options.has('t');
   if (options.has('t')) shell.process().streams[1] = nullptr;
   int status = 0;

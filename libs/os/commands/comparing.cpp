@@ -72,7 +72,7 @@ int play_checksum(Shell& shell, const Words& line) {
   static const std::map<std::string_view, crypto::Checksum> kKinds = {{"md5sum", kMd5},       {"sha1sum", kSha1},
                                                                       {"sha224sum", kSha224}, {"sha256sum", kSha256},
                                                                       {"sha384sum", kSha384}, {"sha512sum", kSha512}};
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   int status = 0;
   auto sum_of = [&](const std::string& path) {
     std::string sum;
@@ -89,7 +89,8 @@ int play_checksum(Shell& shell, const Words& line) {
     const auto space = std::min(row.find(' '), row.size());
     const std::string path = row.substr(std::min(row.find_first_not_of(" *", space), row.size()));
     const bool is_right = sum_of(path) == row.substr(0, space);
-    if (!options.has('s')) shell.print(fmt::format("{}: {}\n", path, is_right ? "OK" : "FAILED"));
+    if (!options.has('s') && !(is_right && options.has('q')))
+      shell.print(fmt::format("{}: {}\n", path, is_right ? "OK" : "FAILED"));
     if (!is_right) status = 1;
   };
   if (options.has('c')) return for_each_line(shell, line, options.operands, check) != 0 ? 1 : status;
@@ -102,7 +103,7 @@ int play_checksum(Shell& shell, const Words& line) {
 // cmp and diff.
 int play_diff(Shell& shell, const Words& line) {
   constexpr std::int64_t kMaxLines = 600;  // of both files; unified_diff() cannot pause
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   const Words& paths = options.operands;
   if (paths.size() < 2) return shell.fail(fmt::format("{}: missing operand", line[0]), 2);
   std::array<StreamPointer, 2> streams;
@@ -112,6 +113,8 @@ int play_diff(Shell& shell, const Words& line) {
   }
   if (base_name(line[0]) == "cmp") return compare_bytes(shell, options, *streams[0], *streams[1]);
   std::string before = shell.read_all(*streams[0]), after = shell.read_all(*streams[1]);
+  if (before == after && options.has('s'))
+    shell.print(fmt::format("Files {} and {} are identical\n", paths[0], paths[1]));
   if (before == after) return 0;
   const auto lines = std::ranges::count(before, '\n') + std::ranges::count(after, '\n');
   if (options.has('q') || lines > kMaxLines)

@@ -65,11 +65,8 @@ std::optional<WallTime> parse_date(const std::string& text, WallTime now) {
   return WallTime(std::chrono::seconds(seconds));
 }
 
-int play_date(Shell& shell, const Words& given) {
-  Words line = given;
-  std::ranges::replace(line, std::string("-I"), std::string("-Idate"));
-  std::ranges::replace(line, std::string("--date"), std::string("-d"));
-  const CommandLine options(line, "drIs");
+int play_date(Shell& shell, const Words& line) {
+  const CommandLine options(shell, line);
   if (options.has('s') && !shell.container().credentials.can(Capability::kSysTime))
     return shell.fail(
         fmt::format("date: {} set date: Operation not permitted", shell.has_busybox() ? "can't" : "cannot"));

@@ -58,12 +58,24 @@ struct FileCopy {
                                 : fill(to, **input);
     if (!made) return report_problem(shell, line, "create", to, made.error());
     int status = 0;
-    for (const auto& name : names) status |= copy(path_below(from, name), path_below(to, name));
+    for (const auto& name : names) {
+      if (!keeps(path_below(from, name), path_below(to, name)))
+        status |= copy(path_below(from, name), path_below(to, name));
+    }
     if (const auto file = shell.find_file(to, false); source && file && !is_link && is_new) inherit(*file, *source);
     if (source ? source->kind == File::Kind::kProgram : is_image_program(from)) keep_program(from, source.get(), to);
     return status;
   }
 
+  // Whether an option says that the file `to` stays as it is.
+  bool keeps(const std::string& from, const std::string& to) const {
+    const auto source = shell.find_file(from), old = shell.find_file(to);
+    if (!old || (old->is_folder() && !moves)) return false;
+    if (options.has('n') || (options.has('u') && source && source->modified <= old->modified)) return true;
+    if (!options.has('i') || options.has('f')) return false;
+    shell.fail(fmt::format("{}: overwrite '{}'?", line[0], to));
+    return !to_lower(shell.read_line().value_or("")).starts_with('y');
+  }
   // One that no file stands for.
   bool is_image_program(const std::string& path) const {
     const auto* image = shell.container().image;
@@ -99,6 +111,7 @@ struct FileCopy {
 
   Shell& shell;
   const Words& line;
+  const CommandLine& options;
   bool moves, preserves, follows_links;
 };
 
@@ -123,7 +136,7 @@ int for_each_destination(Shell& shell, const Words& line, Words files, bool may_
 }  // namespace
 
 int play_touch(Shell& shell, const Words& line) {
-  const CommandLine options(line, "dtr");
+  const CommandLine options(shell, line);
   auto time = parse_date(options.value('d', options.value('t', "now")), shell.process().wall());
   if (const auto model = shell.find_file(options.value('r'))) time = model->modified;
   if (!time) return shell.fail(line[0] + ": invalid date");
@@ -142,12 +155,14 @@ int play_touch(Shell& shell, const Words& line) {
 }
 
 int play_rm(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   int status = 0;
   auto remove = [&](const std::string& path, File& file, int /*depth*/) {
     if (status != 0 && !file.entries().empty()) return false;
     if (auto removed = shell.remove_file(path); !removed)
       status = report_problem(shell, line, "remove", path, removed.error());
+    else if (options.has('v'))
+      shell.print(fmt::format("removed {}'{}'\n", file.is_folder() ? "directory " : "", path));
     return true;
   };
   for (const auto& path : options.operands) {
@@ -155,7 +170,7 @@ int play_rm(Shell& shell, const Words& line) {
     if (!file) {
       if ((path.empty() || !shell.remove_file(path)) && !options.has('f'))
         status = report_problem(shell, line, "remove", path, kNoSuchFile);
-    } else if (file->is_folder() && !options.has('r') && !options.has('R')) {
+    } else if (file->is_folder() && !options.has('r') && !(options.has('d') && file->entries().empty())) {
       status = report_problem(shell, line, "remove", path, kIsFolder);
     } else {
       walk_files(shell, path, nullptr, remove);
@@ -166,13 +181,14 @@ int play_rm(Shell& shell, const Words& line) {
 
 int play_rmdir(Shell& shell, const Words& line) {
   int status = 0;
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   for (const auto& folder : options.operands) {
     const auto file = shell.find_file(folder, false);
     const std::string_view problem = !file                      ? kNoSuchFile
                                      : !file->is_folder()       ? kNotFolder
                                      : !file->entries().empty() ? "Directory not empty"
                                                                 : "";
+    if (options.has('i') && file && !file->entries().empty()) continue;
     const auto removed = problem.empty() ? shell.remove_file(folder) : std::unexpected(problem);
     if (!removed) status = shell.fail(fmt::format("{}: failed to remove '{}': {}", line[0], folder, removed.error()));
   }
@@ -181,7 +197,7 @@ int play_rmdir(Shell& shell, const Words& line) {
 
 // mkdir and mkfifo.
 int play_mkdir(Shell& shell, const Words& line) {
-  const CommandLine options(line, "m");
+  const CommandLine options(shell, line);
   const bool is_fifo = base_name(line[0]) == "mkfifo";
   int status = options.operands.empty() ? shell.fail(line[0] + ": missing operand") : 0;
   for (const auto& path : options.operands) {
@@ -190,6 +206,7 @@ int play_mkdir(Shell& shell, const Words& line) {
     const auto made = parents ? shell.create(path, is_fifo ? File::Kind::kFifo : File::Kind::kFolder)
                               : std::unexpected(parents.error());
     if (made) (*made)->mode = changed_mode(0777, options.value('m'), true).value_or((*made)->mode);
+    if (made && options.has('v')) shell.print(fmt::format("mkdir: created directory '{}'\n", path));
     if (made || (options.has('p') && shell.has_folder(path))) continue;
     status = report_problem(shell, line, is_fifo ? "create fifo" : "create directory", path, made.error());
   }
@@ -198,10 +215,14 @@ int play_mkdir(Shell& shell, const Words& line) {
 
 // cp and mv.
 int play_copy(Shell& shell, const Words& line) {
-  CommandLine options(line, "t");
+  CommandLine options(shell, line);
   const bool moves = base_name(line[0]) == "mv", is_whole = moves || options.has('a');
-  const bool is_deep = is_whole || options.has('r') || options.has('R');
-  const FileCopy copy{shell, line, moves, is_whole || options.has('p'),
+  const bool is_deep = is_whole || options.has('r');
+  const FileCopy copy{shell,
+                      line,
+                      options,
+                      moves,
+                      is_whole || options.has('p'),
                       options.has('L') || !(is_deep || options.has('P') || options.has('d'))};
   if (options.has('t')) options.operands.push_back(options.value('t'));
   return for_each_destination(shell, line, options.operands, !options.has('T'), [&](const auto& from, const auto& to) {
@@ -211,16 +232,17 @@ int play_copy(Shell& shell, const Words& line) {
       return shell.fail(fmt::format("{}: -r not specified; omitting directory '{}'", line[0], from));
     if (is_within(shell.absolute(to), shell.absolute(from)))
       return report_problem(shell, line, "copy", from, "the target is the same file, or lies below it");
-    if (options.has('n') && shell.has_file(to)) return 0;
+    if (copy.keeps(from, to)) return 0;
     if (copy.copy(from, to) != 0) return 1;
-    if (options.has('v')) shell.print(fmt::format("'{}' -> '{}'\n", from, to));
+    if (options.has('v'))
+      shell.print(fmt::format("{}'{}' -> '{}'\n", moves && !shell.has_busybox() ? "renamed " : "", from, to));
     const auto removed = moves ? shell.remove_file(from) : FileResult<void>();
     return removed ? 0 : report_problem(shell, line, "remove", from, removed.error());
   });
 }
 
 int play_ln(Shell& shell, const Words& line) {
-  CommandLine options(line, "");
+  CommandLine options(shell, line);
   if (options.operands.size() == 1) options.operands.emplace_back(".");
   return for_each_destination(
       shell, line, options.operands, !options.has('n') && !options.has('T'), [&](const auto& from, const auto& to) {
@@ -228,12 +250,14 @@ int play_ln(Shell& shell, const Words& line) {
         if (!options.has('s') && (!source || source->is_folder())) return report_missing(shell, line, from);
         if (options.has('f')) remove_unless_folder(shell, to);
         const auto made = options.has('s') ? add_link(shell, from, to) : add_name(shell, source, to);
+        if (made && options.has('v'))
+          shell.print(fmt::format("'{}' {}> '{}'\n", to, options.has('s') ? '-' : '=', from));
         return made ? 0 : shell.fail(fmt::format("{}: {}: {}", line[0], to, made.error()));
       });
 }
 
 int play_mktemp(Shell& shell, const Words& line) {
-  const CommandLine options(line, "p");
+  const CommandLine options(shell, line);
   std::string path = options.operands.empty() ? "tmp.XXXXXX" : options.operands[0];
   if (options.operands.empty() || options.has('t') || options.has('p'))
     path = path_below(options.value('p', shell.has_variable("TMPDIR") ? shell.variable("TMPDIR") : "/tmp"), path);
@@ -250,12 +274,16 @@ int play_mktemp(Shell& shell, const Words& line) {
 
 // readlink and realpath.
 int play_readlink(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
-  const bool resolves = base_name(line[0]) == "realpath" || options.has('f') || options.has('e');
+  const CommandLine options(shell, line);
+  const bool resolves = base_name(line[0]) == "realpath" || options.has('f') || options.has('e') || options.has('m');
   for (const auto& path : options.operands) {
     const auto entry = shell.process().files->look_up(shell.absolute(path), resolves);
-    if (!entry || (!resolves && (!entry->file || entry->file->kind != File::Kind::kLink))) return 1;
-    shell.print((resolves ? entry->path : entry->file->text()) + "\n");
+    if ((!entry && !options.has('m')) || (options.has('e') && !shell.has_file(path))) return 1;
+    if (!resolves && (!entry->file || entry->file->kind != File::Kind::kLink)) return 1;
+    shell.print((!entry     ? shell.absolute(path)
+                 : resolves ? entry->path
+                            : entry->file->text()) +
+                (options.has('n') ? "" : "\n"));
   }
   return 0;
 }

@@ -22,8 +22,10 @@ class LineSearch {
         for (char c : text) escaped += (std::string_view(".[]*^$\\").contains(c) ? "\\" : "") + std::string(1, c);
         text = std::move(escaped);
       }
-      auto expression = RegularExpression::parse(text, is_extended && !is_fixed, options.has('i') || options.has('y'),
-                                                 &shell.process());
+      auto expression = options.has('P') ? RegularExpression::parse_perl(is_whole_line_ ? "^(?:" + text + ")$" : text,
+                                                                         options.has('i'), &shell.process())
+                                         : RegularExpression::parse(text, is_extended && !is_fixed, options.has('i'),
+                                                                    &shell.process());
       is_valid &= expression.has_value();
       if (expression) expressions_.push_back(std::move(*expression));
     }
@@ -117,7 +119,9 @@ struct GrepOutput {
 }  // namespace
 
 int play_grep(Shell& shell, const Words& line) {
-  const CommandLine options(line, "emABCf");
+  Words words = line;
+  if (words.size() > 1 && words[1].starts_with('-') && is_digit(words[1][1])) words[1].insert(1, "C");  // "grep -3"
+  const CommandLine options(shell, words);
   Words files = options.operands;
   std::string patterns;
   for (auto [one, end] = options.options.equal_range('e'); one != end; ++one) patterns += one->second + "\n";
@@ -129,14 +133,21 @@ int play_grep(Shell& shell, const Words& line) {
     files.erase(files.begin());
   }
   shell.use_memory(patterns.size() * kTreeBytes);
-  const LineSearch search(shell, options, patterns,
-                          options.has('E') || options.has('P') || base_name(line[0]) == "egrep",
+  const LineSearch search(shell, options, patterns, options.has('E') || base_name(line[0]) == "egrep",
                           options.has('F') || base_name(line[0]) == "fgrep");
-  if (!search.is_valid) return shell.fail(line[0] + ": Invalid regular expression", 2);
+  if (!search.is_valid)
+    return shell.fail(
+        line[0] + ": Invalid regular expression" + (options.has('P') ? ", or one that is not simulated" : ""), 2);
   if (options.has('s')) shell.process().streams[2] = nullptr;
-  const bool is_deep = options.has('r') || options.has('R');
+  const bool is_deep = options.has('r');
   bool is_found = false, has_error = false;
+  auto is_named = [&](char option, const std::string& path) {
+    return std::ranges::any_of(options.values(option), [&](const auto& one) {
+      return matches_pattern(one, base_name(path), &shell.process());
+    });
+  };
   auto read = [&](const std::string& path, bool has_name) {
+    if (path != "-" && (is_named('2', path) || (options.has('1') && !is_named('1', path)))) return;
     has_error |= 0 != for_each_input(shell, line, {path}, [&](Stream& stream) {
                    const std::string name = path == "-" ? "(standard input)" : path;
                    const auto count =
@@ -146,9 +157,9 @@ int play_grep(Shell& shell, const Words& line) {
                    if (options.has(count > 0 ? 'l' : 'L')) shell.print(name + "\n");
                  });
   };
-  auto visit = [&](const std::string& path, File& file, int /*depth*/) {
-    if (file.kind == File::Kind::kRegular) read(path, true);
-    return true;
+  auto visit = [&](const std::string& path, File& file, int depth) {
+    if (file.kind == File::Kind::kRegular) read(files.empty() ? path.substr(2) : path, true);
+    return depth == 0 || !is_named('3', path);
   };
   for (const auto& path : files.empty() ? Words{is_deep ? "." : "-"} : files) {
     is_deep&& shell.has_folder(path) ? walk_files(shell, path_below(path, ""), visit)

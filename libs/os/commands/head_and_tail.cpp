@@ -12,10 +12,11 @@ namespace {
 Words with_line_option(const Words& line) {
   Words result;
   for (const auto& word : line) {
-    bool is_value = !result.empty() && (result.back() == "-n" || result.back() == "-c");
+    bool is_value = !result.empty() && std::ranges::count(split("-n -c --lines --bytes", ' '), result.back()) > 0;
     bool is_number = word.size() > 1 && word[0] == '-' && is_digit(word[1]) && !is_value;
     if (is_number) result.emplace_back("-n");
     result.push_back(is_number ? word.substr(1) : word);
+    if (is_number && word.ends_with('f')) result.emplace_back("-f");
   }
   return result;
 }
@@ -70,7 +71,7 @@ std::size_t split_off_end(Shell& shell, Stream& stream, const TextAmount& amount
 // Prints "==> NAME <==" when the output changes to another of several files.
 struct FileTitles {
   void show(const std::string& path) {
-    if (options.operands.size() < 2 || options.has('q') || path == last) return;
+    if ((options.operands.size() < 2 && !options.has('v')) || options.has('q') || path == last) return;
     shell.print(fmt::format("{}==> {} <==\n", last.empty() ? "" : "\n", path));
     last = path;
   }
@@ -119,7 +120,7 @@ void follow_files(Shell& shell, std::vector<FollowedFile> all, bool by_name, Fil
 }  // namespace
 
 int play_head(Shell& shell, const Words& line) {
-  const CommandLine options(with_line_option(line), "nc");
+  const CommandLine options(shell, with_line_option(line));
   const TextAmount amount(options);
   FileTitles titles{shell, options};
   int status = 0;
@@ -134,7 +135,7 @@ int play_head(Shell& shell, const Words& line) {
 }
 
 int play_tail(Shell& shell, const Words& line) {
-  const CommandLine options(with_line_option(line), "ncs");
+  const CommandLine options(shell, with_line_option(line));
   TextAmount amount(options);
   const bool skips = amount.text.starts_with('+');
   if (skips && amount.count > 0) --amount.count;
@@ -152,7 +153,8 @@ int play_tail(Shell& shell, const Words& line) {
     if (path != "-" && (options.has('F') || (options.has('f') && error == 0))) followed.push_back(one);
     status |= error;
   }
-  if (!followed.empty()) follow_files(shell, std::move(followed), options.has('F'), titles);
+  if (!followed.empty())
+    follow_files(shell, std::move(followed), options.has('F') || options.value('f') == "name", titles);
   return status;
 }
 

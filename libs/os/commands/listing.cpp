@@ -116,6 +116,8 @@ struct FileListing {
 
   std::string label(const Item& item) const {
     if (is_long() && item.file->kind == File::Kind::kLink) return item.name + " -> " + item.file->text();
+    if (options.has('F') && item.file->kind == File::Kind::kLink) return item.name + "@";
+    if (options.has('F') && !item.file->is_folder() && (item.file->mode & 0111) != 0) return item.name + "*";
     return item.name + (item.file->is_folder() && (options.has('F') || options.has('p')) ? "/" : "");
   }
 
@@ -195,7 +197,7 @@ struct FileListing {
 }  // namespace
 
 int play_ls(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   FileListing listing{shell, options};
   FileListing::Items files, folders;
   for (const auto& path : options.operands.empty() ? Words{"."} : options.operands) {
@@ -215,12 +217,13 @@ int play_ls(Shell& shell, const Words& line) {
 }
 
 int play_stat(Shell& shell, const Words& line) {
-  const CommandLine options(line, "c");
+  const CommandLine options(shell, line);
   const std::string format =
-      options.value(
-          'c',
-          options.value('f', "  File: %n\n  Size: %s\t%F\nAccess: (0%a/%A)  Uid: (%u/%U)   Gid: (%g/%G)\nModify: %y")) +
-      "\n";
+      options.has('p')
+          ? with_escapes(options.value('p'), true).text
+          : options.value('c',
+                          "  File: %n\n  Size: %s\t%F\nAccess: (0%a/%A)  Uid: (%u/%U)   Gid: (%g/%G)\nModify: %y") +
+                "\n";
   int status = 0;
   for (const auto& path : options.operands) {
     const auto file = shown_file(shell, path, options.has('L'));
@@ -233,7 +236,7 @@ int play_stat(Shell& shell, const Words& line) {
 }
 
 int play_du(Shell& shell, const Words& line) {
-  const CommandLine options(line, "d");
+  const CommandLine options(shell, line);
   const auto deepest = options.has('s') ? 0 : whole_number(options.value('d', "1000"));
   std::vector<std::size_t> sums = {0};  // of all, and of each folder above the present file
   auto enter = [&](const std::string&, File& file, int) {
@@ -259,7 +262,7 @@ int play_du(Shell& shell, const Words& line) {
 
 int play_df(Shell& shell, const Words& line) {
   static constexpr std::string_view kRow = "{:20} {:>9} {:>9} {:>9} {:>3}% {}\n";
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   shell.process().files->make_roots();
   const auto mounts = shell.process().files->mounts();
   Words paths = options.operands;

@@ -96,20 +96,22 @@ std::optional<int> changed_mode(int mode, std::string_view change, bool is_folde
 
 int play_chmod(Shell& shell, const Words& line) {
   Words words = line;  // "-x" is a mode, not an option
-  std::erase_if(words,
-                [](const auto& word) { return word.starts_with('-') && word.find_first_not_of("-Rvfc") == word.npos; });
-  if (words.size() < 3) return shell.fail(line[0] + ": missing operand");
-  if (!changed_mode(0, words[1], false)) return shell.fail(fmt::format("{}: invalid mode '{}'", line[0], words[1]));
-  return change_files(shell, line, Words(words.begin() + 2, words.end()), CommandLine(line, "").has('R'),
-                      [&](File& file) {
-                        file.mode = *changed_mode(file.mode, words[1], file.is_folder(), shell.scope().umask);
-                        return true;
-                      });
+  for (auto& word : words) {
+    if (word.starts_with('-') && std::string_view("rwxXst").contains(word[1])) word.insert(0, "+");
+  }
+  const CommandLine options(shell, words);
+  words = options.operands;
+  if (words.size() < 2) return shell.fail(line[0] + ": missing operand");
+  if (!changed_mode(0, words[0], false)) return shell.fail(fmt::format("{}: invalid mode '{}'", line[0], words[0]));
+  return change_files(shell, line, Words(words.begin() + 1, words.end()), options.has('R'), [&](File& file) {
+    file.mode = *changed_mode(file.mode, words[0], file.is_folder(), shell.scope().umask);
+    return true;
+  });
 }
 
 // chown and chgrp.
 int play_chown(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   const Words& words = options.operands;
   if (words.size() < 2) return shell.fail(line[0] + ": missing operand");
   const std::string owner = (base_name(line[0]) == "chgrp" ? ":" : "") + words[0];

@@ -148,7 +148,7 @@ int play_yes(Shell& shell, const Words& line) {
 }
 
 int play_basename(Shell& shell, const Words& line) {
-  CommandLine options(line, "s");
+  CommandLine options(shell, line);
   if (options.operands.empty()) return shell.fail("basename: missing operand");
   std::string end = options.has('s') ? options.value('s') : options.operands.size() == 2 ? options.operands[1] : "";
   bool is_all = options.has('a') || options.has('s');

@@ -428,12 +428,8 @@ class SedRun {
 }  // namespace
 
 int play_sed(Shell& shell, const Words& line) {
-  Words words = line;
-  std::string backup;  // "-i.bak"
-  for (auto& word : words) {
-    if (word.starts_with("-i.")) backup = std::exchange(word, "-i").substr(2);
-  }
-  const CommandLine options(words, "ef");
+  const CommandLine options(shell, line);
+  const std::string backup = options.value('i');
   Words files = options.operands;
   std::string script;
   for (auto [one, end] = options.options.equal_range('e'); one != end; ++one) script += one->second + "\n";
@@ -443,7 +439,7 @@ int play_sed(Shell& shell, const Words& line) {
     files.erase(files.begin());
   }
   shell.use_memory(script.size() * kTreeBytes);
-  SedParser parser(shell.process(), script, options.has('E') || options.has('r'));
+  SedParser parser(shell.process(), script, options.has('E'));
   parser.run();
   if (!parser.error.empty()) return shell.fail(fmt::format("{}: -e expression #1, char 0: {}", line[0], parser.error));
   bool is_missing = false;

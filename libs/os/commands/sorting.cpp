@@ -120,7 +120,7 @@ int compare_keys(std::string_view a, std::string_view b, const std::string& ways
 }  // namespace
 
 int play_sort(Shell& shell, const Words& line) {
-  CommandLine options(line, "kto");
+  CommandLine options(shell, line);
   std::string ways, separator = options.value('t');
   for (const auto& [letter, value] : options.options) {
     if (std::string_view("nrfghVb").contains(letter)) ways += letter;
@@ -145,6 +145,8 @@ int play_sort(Shell& shell, const Words& line) {
     }
     return 0;
   };
+  if (options.has('C'))
+    return std::ranges::is_sorted(rows, [&](const auto& a, const auto& b) { return compare(a, b) < 0; }) ? status : 1;
   // Lines with the same keys are compared as a whole, unless only one of them remains.
   bool is_unique = options.has('u');
   std::ranges::stable_sort(rows, [&](const std::string& a, const std::string& b) {
@@ -164,7 +166,7 @@ int play_sort(Shell& shell, const Words& line) {
 }
 
 int play_shuf(Shell& shell, const Words& line) {
-  const CommandLine options(line, "in");
+  const CommandLine options(shell, line);
   const std::string range = options.value('i');
   const std::size_t low = byte_count(range), high = byte_count(range.substr(range.find('-') + 1));
   Words rows = options.has('e') ? options.operands : Words();
@@ -189,17 +191,23 @@ int play_shuf(Shell& shell, const Words& line) {
 }
 
 int play_uniq(Shell& shell, const Words& line) {
-  CommandLine options(line, "fsw");
+  CommandLine options(shell, line);
   std::string last;
   int count = 0;
   auto show = [&] {
     bool is_wanted = count > 0 && (!options.has('d') || count > 1) && (!options.has('u') || count == 1);
     if (is_wanted) shell.print((options.has('c') ? fmt::format("{:7} ", count) : "") + last + "\n");
   };
-  Words files = options.operands;
-  files.resize(std::min<std::size_t>(files.size(), 1));
+  const auto compared = [&](std::string_view text) {
+    text = key_text(text, {.from = byte_count(options.value('f')) + 1, .from_sign = byte_count(options.value('s')) + 1},
+                    "");
+    if (options.has('w')) text = text.substr(0, byte_count(options.value('w')));
+    return options.has('i') ? to_lower(text) : std::string(text);
+  };
+  const Words& files = options.operands;
+  if (files.size() > 1) return shell.fail("uniq: an output file is not simulated; use >", 2);
   int status = for_each_line(shell, line, files, [&](std::string&& text, bool /*has_end*/) {
-    bool is_same = count > 0 && (options.has('i') ? to_lower(text) == to_lower(last) : text == last);
+    bool is_same = count > 0 && compared(text) == compared(last);
     if (!is_same) {
       show();
       count = 0;

@@ -56,7 +56,7 @@ int play_sleep(Shell& shell, const Words& line) {
 }
 
 int play_hostname(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   auto& network = *shell.container().network;
   if (!options.operands.empty()) {
     if (!shell.container().credentials.can(Capability::kSysAdmin))
@@ -80,7 +80,7 @@ int play_id(Shell& shell, const Words& line) {
 }
 
 int print_ids(Shell& shell, const Words& line, const Credentials& who) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   auto shown = [&](std::string_view table, std::int64_t id) {
     const std::string number = std::to_string(id), name = account_name(shell, table, id);
     return options.has('n') ? name : name == number || !options.options.empty() ? number : number + "(" + name + ")";
@@ -117,14 +117,17 @@ int play_nproc(Shell& shell, const Words& /*line*/) {
 }
 
 int play_uname(Shell& shell, const Words& line) {
-  CommandLine options(line, "");
+  CommandLine options(shell, line);
   const std::string release = is_in_gvisor(shell) ? "4.4.0" : "6.8.0";
   if (options.has('a'))
     return shell.print(fmt::format("Linux {} {} #1 SMP x86_64 Linux\n", shell.variable("HOSTNAME"), release)), 0;
-  shell.print(options.has('m')   ? "x86_64\n"
-              : options.has('r') ? release + "\n"
-              : options.has('n') ? shell.variable("HOSTNAME") + "\n"
-                                 : "Linux\n");
+  const std::pair<char, std::string> parts[] = {{'s', "Linux"},    {'n', shell.variable("HOSTNAME")},
+                                                {'r', release},    {'v', "#1 SMP"},
+                                                {'m', "x86_64"},   {'p', "unknown"},
+                                                {'o', "GNU/Linux"}};
+  std::string text;
+  for (const auto& [letter, part] : parts) text += options.has(letter) ? " " + part : "";
+  shell.print(text.empty() ? "Linux\n" : text.substr(1) + "\n");
   return 0;
 }
 
@@ -142,7 +145,7 @@ int play_dmesg(Shell& shell, const Words& /*line*/) {
 // Shows a node of the usual size on which only this container runs.
 int play_free(Shell& shell, const Words& line) {
   constexpr std::int64_t kTotal = std::int64_t{8} << 30, kSystem = 512 << 20;
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   auto shown = [&](std::int64_t bytes) {
     if (options.has('h')) return fmt::format("{:11.1f}G", static_cast<double>(bytes) / (1 << 30));
     return fmt::format("{:12}", bytes >> (options.has('g') ? 30 : options.has('m') ? 20 : options.has('b') ? 0 : 10));

@@ -218,11 +218,10 @@ int play_tar(Shell& shell, const Words& line) {
     std::ranges::stable_partition(words[1], [](char c) { return c != 'f'; });
     words[1].insert(0, "-");
   }
-  const CommandLine options(words, "fC");
+  const CommandLine options(shell, words);
   const std::string path = options.value('f', "-"), folder = options.value('C', ".");
   const bool packs = options.has('c');
   Archive archive{shell, options, shell.process().streams[packs ? 1 : 0]};
-  if (options.has('j') || options.has('J')) archive.give_up("only the compression of gzip (-z) is simulated");
   if (!packs && !options.has('x') && !options.has('t')) archive.give_up("you must specify one of -c, -x and -t");
   if (path != "-") {
     const auto stream = shell.open(path, packs ? Process::Open::kTruncate : Process::Open::kRead);

@@ -64,23 +64,39 @@ std::string signs_of_set(std::string_view text) {
   return result;
 }
 
+std::string with_visible_controls(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    const char low = static_cast<char>(c & 0x7f);
+    if (low != c) out += "M-";
+    out += (low < ' ' && c != '\t') || low == 0x7f ? std::string{'^', static_cast<char>(low ^ 0x40)} : std::string{low};
+  }
+  return out;
+}
+
 }  // namespace
 
 int play_cat(Shell& shell, const Words& line) {
-  CommandLine options(line, "");
+  CommandLine options(shell, line);
   int number = 0;
+  bool was_empty = false;
+  const auto has_any = [&](std::string_view letters) {
+    return std::ranges::any_of(letters, [&](char c) { return options.has(c); });
+  };
   if (options.options.empty())
     return for_each_input(shell, line, options.operands, [&](Stream& stream) { print_stream(shell, stream); });
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool has_end) {
-    if (options.has('A')) text = fmt::format("{}", fmt::join(split(text, '\t'), "^I"));
-    if (options.has('n')) text = fmt::format("{:6}\t{}", ++number, text);
-    if (has_end) text += options.has('A') || options.has('E') ? "$\n" : "\n";
+    if (std::exchange(was_empty, text.empty()) && text.empty() && options.has('s')) return;
+    if (has_any("Avet")) text = with_visible_controls(text);
+    if (has_any("ATt")) text = fmt::format("{}", fmt::join(split(text, '\t'), "^I"));
+    if (options.has('b') ? !text.empty() : options.has('n')) text = fmt::format("{:6}\t{}", ++number, text);
+    if (has_end) text += has_any("AEe") ? "$\n" : "\n";
     shell.print(text);
   });
 }
 
 int play_tee(Shell& shell, const Words& line) {
-  CommandLine options(line, "");
+  CommandLine options(shell, line);
   int status = 0;
   std::vector<StreamPointer> files;
   for (const auto& file : options.operands) {
@@ -99,7 +115,7 @@ int play_tee(Shell& shell, const Words& line) {
 }
 
 int play_wc(Shell& shell, const Words& line) {
-  CommandLine options(line, "");
+  CommandLine options(shell, line);
   struct Count {
     std::size_t lines = 0, words = 0, bytes = 0, longest = 0;
     std::string name;
@@ -158,7 +174,7 @@ int play_wc(Shell& shell, const Words& line) {
 
 int play_tac(Shell& shell, const Words& line) {
   Words rows;
-  int status = for_each_line(shell, line, CommandLine(line, "").operands, [&](std::string&& text, bool has_end) {
+  int status = for_each_line(shell, line, CommandLine(shell, line).operands, [&](std::string&& text, bool has_end) {
     shell.use_memory(sizeof text + text.size());
     rows.push_back(std::move(text) + (has_end ? "\n" : ""));
   });
@@ -167,14 +183,14 @@ int play_tac(Shell& shell, const Words& line) {
 }
 
 int play_rev(Shell& shell, const Words& line) {
-  return for_each_line(shell, line, CommandLine(line, "").operands, [&](std::string&& text, bool has_end) {
+  return for_each_line(shell, line, CommandLine(shell, line).operands, [&](std::string&& text, bool has_end) {
     std::ranges::reverse(text);
     shell.print(text + (has_end ? "\n" : ""));
   });
 }
 
 int play_fold(Shell& shell, const Words& line) {
-  CommandLine options(line, "w");
+  CommandLine options(shell, line);
   auto width = static_cast<std::size_t>(std::max<std::int64_t>(whole_number(options.value('w', "80")), 1));
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool has_end) {
     std::string rows = text.substr(0, width);
@@ -184,19 +200,22 @@ int play_fold(Shell& shell, const Words& line) {
 }
 
 int play_nl(Shell& shell, const Words& line) {
-  CommandLine options(line, "bwsv");
-  int number = 0;
+  CommandLine options(shell, line);
+  auto number = static_cast<std::int64_t>(byte_count(options.value('v', "1"))) - 1;
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool /*has_end*/) {
     bool is_numbered = !text.empty() || options.value('b') == "a";
-    shell.print(is_numbered
-                    ? fmt::format("{:>{}}{}{}\n", ++number, std::min(byte_count(options.value('w', "6")), kPipeBytes),
-                                  options.value('s', "\t"), text)
-                    : "       \n");
+    shell.print(
+        is_numbered
+            ? fmt::format("{:>{}}{}{}\n", ++number, std::min(byte_count(options.value('w', "6")), kPipeBytes),
+                          options.value('s', "\t"), text)
+            : std::string(std::min(byte_count(options.value('w', "6")), kPipeBytes) + options.value('s', "\t").size(),
+                          ' ') +
+                  "\n");
   });
 }
 
 int play_cut(Shell& shell, const Words& line) {
-  CommandLine options(line, "dfcb");
+  CommandLine options(shell, line);
   bool is_by_field = options.has('f');
   std::string list = options.value(is_by_field ? 'f' : options.has('c') ? 'c' : 'b');
   if (list.empty()) return shell.fail("cut: you must specify a list of bytes, characters, or fields");
@@ -205,7 +224,7 @@ int play_cut(Shell& shell, const Words& line) {
   std::string joint = options.has('o') ? options.value('o') : delimiter;
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool /*has_end*/) {
     auto is_wanted = [&](std::size_t position) {
-      return shell.scan(list.size() + joint.size()), positions.contains(position);
+      return shell.scan(list.size() + joint.size()), positions.contains(position) != options.has('C');
     };
     std::string result;
     if (!is_by_field) {
@@ -230,7 +249,7 @@ int play_cut(Shell& shell, const Words& line) {
 }
 
 int play_tr(Shell& shell, const Words& line) {
-  CommandLine options(line, "");
+  CommandLine options(shell, line);
   if (options.operands.empty()) return shell.fail(line[0] + ": missing operand");
   std::string from = signs_of_set(options.operands[0]);
   std::string to = options.operands.size() > 1 ? signs_of_set(options.operands[1]) : "";
@@ -264,7 +283,7 @@ int play_tr(Shell& shell, const Words& line) {
 }
 
 int play_paste(Shell& shell, const Words& line) {
-  CommandLine options(line, "d");
+  CommandLine options(shell, line);
   std::string delimiter = with_escapes(options.value('d', "\t"), true).text;
   Words files = options.operands;
   if (files.empty()) files.emplace_back("-");

@@ -5,6 +5,7 @@
 
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -171,25 +172,17 @@ int play_watch(Shell& shell, const Words& line) {
 }
 
 int play_xargs(Shell& shell, const Words& line) {
-  std::string placeholder, separator;
-  std::size_t at_once = 5000, i = 1;
-  bool is_optional = false;
-  for (; i < line.size() && line[i].size() > 1 && line[i][0] == '-'; ++i) {
-    char letter = line[i][1];
-    if (letter == '0') separator = std::string(1, '\0');
-    if (letter == 'r') is_optional = true;
-    if (!std::string_view("nILPd").contains(letter)) continue;
-    std::string value = line[i].size() > 2 ? line[i].substr(2) : i + 1 < line.size() ? line[++i] : "";
-    if (letter == 'n' || letter == 'L')
-      at_once = static_cast<std::size_t>(std::max<std::int64_t>(whole_number(value), 1));
-    if (letter == 'I') placeholder = value;
-    if (letter == 'd') separator = value == "\\n" ? "\n" : value;
-  }
-  Words command = rest_of(line, i), items;
+  const CommandLine options(shell, line);
+  const std::string placeholder =
+      options.has('i') && options.value('i').empty() ? "{}" : options.value('I', options.value('i'));
+  const std::string separator = options.has('0') ? std::string(1, '\0') : with_escapes(options.value('d'), true).text;
+  const std::size_t at_once = std::max<std::size_t>(byte_count(options.value('n', options.value('L', "5000"))), 1);
+  const bool is_optional = options.has('r'), is_by_line = options.has('L') && separator.empty();
+  Words command = options.operands, items;
   if (command.empty()) command.emplace_back("echo");
   std::string text = shell.read_all();
   shell.use_memory(text.size() * 8);  // for its words
-  if (!placeholder.empty() || !separator.empty()) {
+  if (!placeholder.empty() || !separator.empty() || is_by_line) {
     if (text.ends_with(separator.empty() ? '\n' : separator[0])) text.pop_back();
     for (auto item : split(text, separator.empty() ? '\n' : separator[0])) {
       while (separator.empty() && !item.empty() && is_space(item[0])) item.remove_prefix(1);
@@ -200,6 +193,7 @@ int play_xargs(Shell& shell, const Words& line) {
   }
   int status = 0;
   auto run = [&](const Words& words) {
+    if (options.has('t')) shell.fail(fmt::format("{}", fmt::join(words, " ")));
     int code = shell.run(words);
     if (code != 0) status = code == 127 ? 127 : 123;
   };
@@ -221,8 +215,8 @@ int play_xargs(Shell& shell, const Words& line) {
   if (items.empty() && !is_optional) run(command);
   for (std::size_t from = 0; from < items.size() && shell.take_step(); from += at_once) {
     Words words = command;
-    auto begin = items.begin() + static_cast<std::ptrdiff_t>(from);
-    words.insert(words.end(), begin, begin + static_cast<std::ptrdiff_t>(std::min(at_once, items.size() - from)));
+    for (std::size_t i = from; i < std::min(from + at_once, items.size()); ++i)
+      std::ranges::move(is_by_line ? words_of_input(items[i]) : Words{items[i]}, std::back_inserter(words));
     run(words);
   }
   return status;

@@ -6,33 +6,6 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
-namespace {
-
-// A long option counts as its first letter, except these. '-' is a letter without a meaning.
-char letter_of_long_option(std::string_view name) {
-  static const std::map<std::string_view, char> kLetters = {{"lines", 'n'},
-                                                            {"bytes", 'c'},
-                                                            {"invert-match", 'v'},
-                                                            {"line-number", 'n'},
-                                                            {"extended-regexp", 'E'},
-                                                            {"fixed-strings", 'F'},
-                                                            {"iso-8601", 'I'},
-                                                            {"rfc-3339", '3'},
-                                                            {"retry", 'F'},
-                                                            {"color", '-'},
-                                                            {"line-buffered", '-'},
-                                                            {"no-run-if-empty", 'r'},
-                                                            {"strip-components", 'S'},
-                                                            {"no-same-owner", 'o'},
-                                                            {"no-same-permissions", '-'},
-                                                            {"exclude", 'X'},
-                                                            {"extract", 'x'},
-                                                            {"gzip", 'z'}};
-  const auto found = kLetters.find(name);
-  return found != kLetters.end() ? found->second : name.empty() ? '-' : name[0];
-}
-
-}  // namespace
 
 CommandLine::CommandLine(const Words& line, std::string_view with_value) {
   bool is_over = false;
@@ -44,8 +17,7 @@ CommandLine::CommandLine(const Words& line, std::string_view with_value) {
       is_over = true;
     } else if (word[1] == '-') {
       auto equals = word.find('=');
-      options.emplace(letter_of_long_option(word.substr(2, equals - 2)),
-                      equals == std::string::npos ? "" : word.substr(equals + 1));
+      options.emplace(word[2], equals == std::string::npos ? "" : word.substr(equals + 1));
     } else {
       for (std::size_t at = 1; at < word.size(); ++at) {
         if (!with_value.contains(word[at])) {
@@ -142,6 +114,8 @@ std::size_t print_stream(Shell& shell, Stream& stream, std::size_t limit) {
 }
 
 int not_simulated(Shell& shell) {
+  if (shell.container().is_machine)
+    return shell.fail(fmt::format("kubeloop: `{}` is not simulated", fmt::join(shell.process().line, " ")));
   if (const auto& output = shell.process().streams[1]) output->mark_unknown();
   shell.container().guess(fmt::format("{} is not simulated; it is taken to succeed", shell.process().line.at(0)));
   return shell.fail(fmt::format("kubeloop: {} is not simulated; it is taken to succeed", shell.process().line.at(0)),

@@ -11,9 +11,14 @@ namespace kubeloop::kubelet_sim {
 CommandFunction find_special_builtin(std::string_view name, ShellKind kind);
 CommandFunction find_builtin(std::string_view name, ShellKind kind);
 
-// The options and operands of a command line: "-n 5 -rk2 file". `with_value` lists the letters that take a value.
+// The options and operands of a command line: "-n 5 -rk2 file".
 struct CommandLine {
+  // By option_table.hpp. Ends the process for --help, and for an option that the program does not declare.
+  CommandLine(Shell& shell, const Words& line);
+  // For builtins, and programs that declare nothing: any option passes, and a long one counts as its first letter.
+  // `with_value` lists the letters that take a value.
   CommandLine(const Words& line, std::string_view with_value);
+  Words values(char letter) const;
   bool has(char letter) const { return options.contains(letter); }
   // The last value of that option, or `otherwise`.
   std::string value(char letter, std::string otherwise = "") const;
@@ -39,7 +44,7 @@ int for_each_line(Shell& shell, const Words& line, const Words& files,
 // "NAME: FILE: No such file or directory", in the words of the system. Returns 1.
 int report_missing(Shell& shell, const Words& line, const std::string& file);
 
-// For a program that exists but whose work is not simulated: says so on stderr, and returns 0.
+// For a program that exists but whose work is not simulated: says so on stderr, and returns 0; on a node, 1.
 int not_simulated(Shell& shell);
 
 // "5", "1.5", "5s", "2m", "1h" or "1d", at most kLongestRun. Nothing for "infinity" and invalid text.

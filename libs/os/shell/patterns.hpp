@@ -41,6 +41,12 @@ class RegularExpression {
   // Nothing if the text is invalid or too large. Without a payer, a search that takes too long finds nothing.
   static std::optional<RegularExpression> parse(const std::string& text, bool is_extended, bool ignores_case,
                                                 Process* payer = nullptr);
+  // As PCRE reads it, in nginx and `grep -P`: the first alternative that matches wins. Nothing for what is not
+  // simulated either: atomic groups, possessive quantifiers, recursion, conditions and Unicode classes.
+  static std::optional<RegularExpression> parse_perl(const std::string& text, bool ignores_case,
+                                                     Process* payer = nullptr);
+  // As Go and RE2 read it: the same without lookaround, back references and \K.
+  static std::optional<RegularExpression> parse_go(const std::string& text, bool ignores_case = false);
   // The first and longest match at or after `from`, and nine groups; empty if there is none.
   // With `skipped`, the nine are those after so many; a back reference needs it to be 0.
   std::vector<Range> find(const std::string& text, std::size_t from = 0, std::size_t skipped = 0) const;
@@ -49,6 +55,8 @@ class RegularExpression {
   struct Program;
 
  private:
+  static std::optional<RegularExpression> of(std::shared_ptr<Program> program, bool is_valid);
+
   std::shared_ptr<const Program> program_;
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <bitset>
+#include <span>
 
 #include "libs/base/text.hpp"
 #include "libs/os/kernel/container.hpp"
@@ -15,8 +16,9 @@ namespace {
 constexpr std::size_t kMaxRegexSteps = 4000, kMaxRegexWays = 10'000, kMaxUnpaidMoves = 1'000'000, kRegexGroups = 10;
 
 struct RegexStep {
-  enum Kind { kCharacter, kFork, kJump, kMark, kAnchor, kReference } kind;
+  enum Kind { kCharacter, kFork, kLazyFork, kJump, kMark, kAnchor, kReference, kKeep, kAhead, kBehind } kind;
   // kFork and kJump: the distance; kMark: which end of which group; kAnchor: one of ^$bB<>; kReference: the group.
+  // kAhead and kBehind: the length of the steps that follow and must match there; negative if they must not.
   std::ptrdiff_t value = 0;
   std::bitset<256> characters;
 };
@@ -52,7 +54,10 @@ struct RegexCompiler {
     if (take("^")) steps.push_back({RegexStep::kAnchor, '^'});
     while (is_valid && !is_at_end()) {
       RegexSteps part = atom();
-      while (const auto bounds = repetition()) part = repeated(part, bounds->first, bounds->second);
+      while (const auto bounds = repetition()) {
+        part = repeated(part, bounds->first, bounds->second, is_perl && take("?"));
+        is_valid &= !is_perl || !repetition();
+      }
       append(steps, part);
     }
     return steps;
@@ -77,21 +82,62 @@ struct RegexCompiler {
     return {{least, most}};
   }
 
-  RegexSteps repeated(RegexSteps part, std::size_t least, std::size_t most) {
+  RegexSteps repeated(RegexSteps part, std::size_t least, std::size_t most, bool is_lazy) {
     RegexSteps steps;
     for (std::size_t i = 0; i < least && is_valid; ++i) append(steps, part);
     if (most == SIZE_MAX) part.push_back({RegexStep::kJump, -std::ssize(part) - 1});
-    part.insert(part.begin(), RegexStep{RegexStep::kFork, std::ssize(part) + 1});
+    part.insert(part.begin(), RegexStep{is_lazy ? RegexStep::kLazyFork : RegexStep::kFork, std::ssize(part) + 1});
     for (std::size_t i = least; i < (most == SIZE_MAX ? least + 1 : most) && is_valid; ++i) append(steps, part);
     return steps;
   }
 
-  RegexSteps group() {
-    const std::ptrdiff_t number = ++groups;
+  // After "(?".
+  RegexSteps perl_group() {
+    const bool is_behind = (rest.starts_with("<=") || rest.starts_with("<!")) && take("<");
+    if (const bool is_negated = take("!"); is_negated || take("=")) {
+      is_valid &= ++looks <= 2;
+      RegexSteps steps = group(0);
+      --looks;
+      steps.insert(steps.begin(), {is_behind ? RegexStep::kBehind : RegexStep::kAhead,
+                                   is_negated ? -std::ssize(steps) : std::ssize(steps)});
+      return steps;
+    }
+    if (rest.contains('>') && (take("P<") || take("<"))) return rest.remove_prefix(rest.find('>') + 1), group(++groups);
+    const bool outer = std::exchange(ignores_case, take("i") || (!take("-i") && ignores_case));
+    if (take(")")) return {};
+    is_valid &= take(":");
+    RegexSteps steps = group(0);
+    ignores_case = outer;
+    return steps;
+  }
+  // Unlike a set of POSIX, it has escapes.
+  RegexSteps perl_set() {
+    const bool is_negated = take("^");
+    RegexStep step{RegexStep::kCharacter};
+    for (bool is_first = true; is_valid && (is_first || !take("]")); is_first = false) {
+      const bool is_range = rest.size() > 2 && rest[1] == '-' && rest[2] != ']';
+      const std::size_t length = rest.starts_with("[:") ? rest.find(":]") + 2 : is_range ? 3 : 1;
+      const std::string own = std::string(rest.substr(0, length)) + "]";
+      std::string_view text = own;
+      is_valid &= rest.size() > length && (!is_range || rest[0] == '\\' || rest[2] != '\\');
+      if (!is_valid) break;
+      if (take("^")) {
+        step.characters.set('^');
+      } else {
+        step.characters |= (rest[0] == '\\' ? atom() : (rest.remove_prefix(length), set(text)))[0].characters;
+      }
+    }
+    if (is_negated) step.characters.flip();
+    return {step};
+  }
+  // The group 0 captures nothing.
+  RegexSteps group(std::ptrdiff_t number) {
+    const bool outer = ignores_case;
     RegexSteps steps = {{RegexStep::kMark, 2 * number}};
     is_valid &= ++depth < kMaxNesting;
     append(steps, alternatives());
     --depth;
+    ignores_case = outer;
     is_valid &= take(spelled(')'));
     steps.push_back({RegexStep::kMark, 2 * number + 1});
     return steps;
@@ -114,23 +160,29 @@ struct RegexCompiler {
   }
 
   RegexSteps atom() {
-    if (take(spelled('('))) return group();
-    if (take("[")) return set(rest);
+    if (is_perl && take("(?")) return perl_group();
+    if (is_perl && take("\\K")) return {{RegexStep::kKeep}};
+    if (is_perl && take("\\A")) return {{RegexStep::kAnchor, '^'}};
+    if (is_perl && (take("\\z") || take("\\Z"))) return {{RegexStep::kAnchor, '$'}};
+    if (take(spelled('('))) return group(++groups);
+    if (take("[")) return is_perl ? perl_set() : set(rest);
     if (take(".")) return {{RegexStep::kCharacter, 0, std::bitset<256>().set()}};
     const bool is_escaped = rest.size() > 1 && take("\\");
     const char c = rest[0];
     rest.remove_prefix(1);
-    if (is_escaped ? std::string_view("bB<>").contains(c)
+    if (is_escaped ? std::string_view(is_perl ? "bB" : "bB<>").contains(c)
                    : (c == '^' && is_extended) || (c == '$' && (is_extended || is_at_end())))
       return {{RegexStep::kAnchor, c}};
     if (is_escaped && is_digit(c)) return is_valid &= c - '0' <= groups, RegexSteps{{RegexStep::kReference, c - '0'}};
-    if (const auto known = std::string_view("wWsSdtn").find(c); is_escaped && known != rest.npos) {
-      std::string_view text =
-          std::array{"[:alnum:]_]", "^[:alnum:]_]", "[:space:]]", "^[:space:]]", "0-9]", "\t]", "\n]"}[known];
+    if (const auto known = std::string_view(is_perl ? "wWsSdtnDr" : "wWsSdtn").find(c);
+        is_escaped && known != rest.npos) {
+      std::string_view text = std::array{"[:alnum:]_]", "^[:alnum:]_]", "[:space:]]", "^[:space:]]", "0-9]",
+                                         "\t]",         "\n]",          "^0-9]",      "\r]"}[known];
       return set(text);
     }
     RegexStep step{RegexStep::kCharacter};
     const int code = static_cast<unsigned char>(c);
+    is_valid &= !is_perl || (is_escaped ? std::isalpha(code) == 0 : !std::string_view("*+?)\\").contains(c));
     for (int one : {std::tolower(code), std::toupper(code)})
       step.characters.set(static_cast<std::size_t>(ignores_case ? one : code));
     return {step};
@@ -139,8 +191,8 @@ struct RegexCompiler {
   std::string_view rest;
   bool is_extended, ignores_case;
   Process* payer;
-  bool is_valid = true;
-  int depth = 0, groups = 0;
+  bool is_perl = false, is_valid = true;
+  int depth = 0, groups = 0, looks = 0;
 };
 
 struct RegexSearch {
@@ -164,6 +216,17 @@ struct RegexSearch {
     return ends[1] == text.npos || ends[0] > ends[1] ? "" : text.substr(ends[0], ends[1] - ends[0]);
   }
 
+  bool looks_right(std::size_t step, std::size_t at) {
+    const auto inner = steps.subspan(step + 1, static_cast<std::size_t>(std::abs(steps[step].value)));
+    const bool is_behind = steps[step].kind == RegexStep::kBehind;
+    RegexSearch search{inner, text, 0, payer, true};
+    search.last_start = at;
+    if (is_behind) search.only_end = at;
+    search.moves += moves;
+    const bool is_found = search.run(is_behind ? at - std::min(at, inner.size()) : at).has_value();
+    moves = search.moves;
+    return is_found == (steps[step].value > 0);
+  }
   // Follows a way up to the steps that need the character at `at`. Of two ways that meet, the earlier one goes on.
   void follow(const Way& first, std::size_t at) {
     for (forks.push_back(first); !forks.empty(); ++moves) {
@@ -173,7 +236,12 @@ struct RegexSearch {
                          : std::exchange(seen_at[way.step], at) == at)
         continue;
       if (way.step == steps.size()) {
+        if (only_end.value_or(at) != at) continue;
         way.marks[1] = at;
+        if (is_perl) {  // the ways that are left are second best
+          best = way.marks;
+          forks.clear();
+        }
         if (!best || way.marks[0] < (*best)[0] || (way.marks[0] == (*best)[0] && at > (*best)[1])) best = way.marks;
         continue;
       }
@@ -184,37 +252,45 @@ struct RegexSearch {
         waiting.push_back(way);
         continue;
       }
+      if (step.kind == RegexStep::kAhead || step.kind == RegexStep::kBehind) {
+        if (looks_right(way.step, at))
+          forks.push_back({way.step + 1 + static_cast<std::size_t>(std::abs(step.value)), way.marks});
+        continue;
+      }
+      if (step.kind == RegexStep::kKeep) way.marks[0] = at;
       if (step.kind == RegexStep::kAnchor && !is_at_anchor(step.value, at)) continue;
       if (const auto mark = value - 2 * skipped; step.kind == RegexStep::kMark && mark >= 2 && mark < way.marks.size())
         way.marks[mark] = at;
       if (step.kind == RegexStep::kFork || step.kind == RegexStep::kJump)
         forks.push_back({way.step + value, way.marks});
       if (step.kind != RegexStep::kJump) forks.push_back({way.step + 1, way.marks});
+      if (step.kind == RegexStep::kLazyFork) forks.push_back({way.step + value, way.marks});
     }
   }
 
   // Returns false if the search must be given up.
-  bool pay(Process* payer) {
+  bool pay() {
     if (!payer) return moves < kMaxUnpaidMoves;
     if (seen.size() > kMaxRegexWays) payer->run_out_of_memory();  // rather than give a wrong result
     payer->work(kScanCost * (has_references ? 100 : 8) * static_cast<std::int64_t>(std::exchange(moves, 1)));
     return true;
   }
 
-  std::optional<Marks> run(std::size_t at, Process* payer) {
+  std::optional<Marks> run(std::size_t at) {
     Way start{};
     start.marks.fill(text.npos);
     const bool can_skip = !steps.empty() && steps[0].kind == RegexStep::kCharacter;
-    for (std::vector<Way> ways; at <= text.size() && (!best || !waiting.empty()); ++at) {
+    for (std::vector<Way> ways; at <= text.size() && ((!best && at <= last_start) || !waiting.empty()); ++at) {
       const char c = at < text.size() ? text[at] : '\0';
       start.marks[0] = at;
-      if (!best && (!can_skip || steps[0].characters[static_cast<unsigned char>(c)])) follow(start, at);
-      if (!pay(payer)) return std::nullopt;
+      if (!best && at <= last_start && (!can_skip || steps[0].characters[static_cast<unsigned char>(c)]))
+        follow(start, at);
+      if (!pay()) return std::nullopt;
       if (at == text.size()) break;
       seen.clear();
       ways.swap(waiting);
       for (const Way& way : ways) {
-        if (best && way.marks[0] > (*best)[0]) continue;
+        if (best && (is_perl ? (*best)[1] > at : way.marks[0] > (*best)[0])) continue;
         if (steps[way.step].characters[static_cast<unsigned char>(c)]) follow({way.step + 1, way.marks}, at + 1);
         if (steps[way.step].kind == RegexStep::kReference && referenced(way)[way.repeated] == c)
           follow({way.step, way.marks, way.repeated + 1}, at + 1);
@@ -224,9 +300,13 @@ struct RegexSearch {
     return best;
   }
 
-  const RegexSteps& steps;
+  std::span<const RegexStep> steps;
   std::string_view text;
   std::size_t skipped;  // groups
+  Process* payer;
+  bool is_perl;
+  std::size_t last_start = SIZE_MAX;
+  std::optional<std::size_t> only_end;
   bool has_references = std::ranges::count(steps, RegexStep::kReference, &RegexStep::kind) > 0;
   std::vector<std::size_t> seen_at = std::vector(steps.size() + 1, text.npos);
   std::set<Way> seen;  // in place of seen_at, if the future of a way depends on its groups
@@ -240,6 +320,7 @@ struct RegexSearch {
 struct RegularExpression::Program {
   RegexSteps steps;
   Process* payer;
+  bool is_perl = false;
   Allocation memory{payer ? payer->container().memory() : nullptr};
 };
 
@@ -248,7 +329,25 @@ std::optional<RegularExpression> RegularExpression::parse(const std::string& tex
   if (text.size() > kMaxRegexSteps) return std::nullopt;
   RegexCompiler compiler{text, is_extended, ignores_case, payer};
   const std::shared_ptr<Program> program(new Program{compiler.alternatives(), payer});
-  if (!compiler.is_valid || !program->memory.resize(program->steps.size() * sizeof(RegexStep))) return std::nullopt;
+  return of(program, compiler.is_valid);
+}
+
+std::optional<RegularExpression> RegularExpression::parse_perl(const std::string& text, bool ignores_case,
+                                                               Process* payer) {
+  if (text.size() > kMaxRegexSteps) return std::nullopt;
+  RegexCompiler compiler{text, true, ignores_case, payer, true};
+  const std::shared_ptr<Program> program(new Program{compiler.alternatives(), payer, true});
+  return of(program, compiler.is_valid);
+}
+
+std::optional<RegularExpression> RegularExpression::parse_go(const std::string& text, bool ignores_case) {
+  const auto parsed = parse_perl(text, ignores_case);
+  const auto is_known = [](const RegexStep& step) { return step.kind < RegexStep::kReference; };
+  return parsed && std::ranges::all_of(parsed->program_->steps, is_known) ? parsed : std::nullopt;
+}
+
+std::optional<RegularExpression> RegularExpression::of(std::shared_ptr<Program> program, bool is_valid) {
+  if (!is_valid || !program->memory.resize(program->steps.size() * sizeof(RegexStep))) return std::nullopt;
   RegularExpression expression;
   expression.program_ = program;
   return expression;
@@ -256,7 +355,7 @@ std::optional<RegularExpression> RegularExpression::parse(const std::string& tex
 
 std::vector<RegularExpression::Range> RegularExpression::find(const std::string& text, std::size_t from,
                                                               std::size_t skipped) const {
-  const auto marks = RegexSearch{program_->steps, text, skipped}.run(from, program_->payer);
+  const auto marks = RegexSearch{program_->steps, text, skipped, program_->payer, program_->is_perl}.run(from);
   std::vector<Range> ranges(marks ? kRegexGroups : 0);
   for (std::size_t i = 0; i < ranges.size(); ++i) ranges[i] = {(*marks)[2 * i], (*marks)[2 * i + 1]};
   return ranges;

@@ -1,0 +1,117 @@
+// Reads the lines "USERS HOSTS = (TARGETS) TAG: COMMAND, ..." and aliases. Defaults are skipped.
+#include "kubelet-sim/programs/console/sudoers.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/programs/console/service_setup.hpp"
+#include "libs/base/text.hpp"
+#include "libs/os/shell/patterns.hpp"
+#include "libs/os/shell/text_format.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::size_t kMaxSudoEntries = 200;  // of a list with its aliases, and of a user's commands
+
+std::string sudoers_text(FileSystem& files) {
+  std::string text = files.find("/etc/sudoers") ? node_file_text(files, "/etc/sudoers")
+                                                : "root,%sudo ALL=(ALL:ALL) ALL\n@includedir /etc/sudoers.d";
+  const auto folder = files.find("/etc/sudoers.d");
+  if (!folder || !text.contains("includedir /etc/sudoers.d")) return text;
+  std::string included = "\n";
+  for (const auto& [name, file] : folder->entries()) {
+    if (!name.contains('.') && !name.ends_with('~') && included.size() < kMaxNodeConfigBytes)
+      included += node_file_text(files, "/etc/sudoers.d/" + name) + "\n";
+  }
+  return text.insert(std::min(text.find('\n', text.find("includedir /etc/sudoers.d")), text.size()), included);
+}
+
+// /bin and /sbin are links into /usr, and most programs are only in /usr/bin here.
+std::string merged_program_path(const std::string& path) {
+  for (const std::string_view folder : {"/bin/", "/sbin/", "/usr/sbin/"}) {
+    if (path.starts_with(folder)) return "/usr/bin/" + path.substr(folder.size());
+  }
+  return path;
+}
+
+}  // namespace
+
+Sudoers::Sudoers(Shell& shell, const Account& user) : shell_(shell) {
+  for (const Words& row : rows_of_words(replace_all(sudoers_text(*shell.process().files), "\\\n", " "))) {
+    const std::string line = replace_all(fmt::format("{}", fmt::join(row, " ")), ", ", ",");
+    const auto equals = line.find('=');
+    const auto head = split(trim(std::string_view(line).substr(0, equals)), ' ');
+    shell.scan(line.size());
+    if (equals == std::string::npos || head.size() != 2 || line.starts_with("Defaults")) continue;
+    const std::string_view rest = std::string_view(line).substr(equals + 1);
+    if (head[0].ends_with("_Alias")) {
+      aliases_[std::string(head[1])] = expanded(rest);
+    } else if (includes(head[0], user) && includes(head[1], Account{shell.container().network->hostname})) {
+      read_grants(rest);
+    }
+  }
+}
+
+Words Sudoers::expanded(std::string_view list) const {
+  Words all;
+  for (const auto entry : split(list, ',')) {
+    const std::string name(trim(entry, " !")), sign = trim(entry).starts_with('!') ? "!" : "";
+    for (const auto& one : aliases_.contains(name) ? aliases_.at(name) : Words{name}) {
+      if (all.size() == kMaxSudoEntries) return all;
+      shell_.use_memory(all.emplace_back(sign + one).size());
+    }
+  }
+  return all;
+}
+
+bool Sudoers::includes(std::string_view list, const Account& account) const {
+  Words names = {"ALL", account.name, "%" + account_name(shell_, "/etc/group", account.credentials.group)};
+  for (const auto group : account.credentials.other_groups)
+    names.push_back("%" + account_name(shell_, "/etc/group", group));
+  bool is_included = false;
+  for (const auto& entry : expanded(list)) {
+    if (std::ranges::count(names, trim(entry, "!")) > 0) is_included = !entry.starts_with('!');
+  }
+  return is_included;
+}
+
+void Sudoers::read_grants(std::string_view text) {
+  const auto take_until = [&text](char end) {
+    const std::string part(text.substr(0, text.find(end)));
+    text = trim(text.substr(std::min(part.size() + 1, text.size())));
+    return part;
+  };
+  Grant grant{"root"};
+  for (text = trim(text); !text.empty() && grants_.size() < kMaxSudoEntries;) {
+    if (text.starts_with('(')) grant.targets = take_until(')').substr(1);
+    while (text.contains(':') && text.find(':') < text.find_first_of("/,")) grant.tags = take_until(':') + ": ";
+    for (const auto& command : expanded(take_until(','))) grants_.push_back({grant.targets, grant.tags, command});
+  }
+}
+
+bool Sudoers::allows(const Account& target, const Words& command) const {
+  const std::string path = merged_program_path(command[0]),
+                    arguments = fmt::format("{}", fmt::join(command.begin() + 1, command.end(), " "));
+  bool is_allowed = false;
+  for (const Grant& grant : grants_) {
+    const std::string rule = merged_program_path(std::string(trim(grant.command, "!"))),
+                      program = rule.substr(0, rule.find(' '));
+    const std::string wanted = rule == program ? "*" : rule.substr(program.size() + 1);
+    const bool fits = matches_pattern(program.ends_with('/') ? program + "*" : program, path, &shell_.process()) &&
+                      matches_pattern(wanted == "\"\"" ? "" : wanted, arguments, &shell_.process());
+    if ((rule == "ALL" || fits) && includes(grant.targets.substr(0, grant.targets.find(':')), target))
+      is_allowed = !grant.command.starts_with('!');
+  }
+  return is_allowed;
+}
+
+std::string Sudoers::text() const {
+  std::string text;
+  for (const Grant& one : grants_)
+    text += fmt::format("    ({}) {}{}\n", replace_all(one.targets, ":", " : "), one.tags, one.command);
+  return text;
+}
+
+}  // namespace kubeloop::kubelet_sim

@@ -1,0 +1,33 @@
+// The rules of /etc/sudoers: who may run which command as whom. Nobody has a password, so its tags change nothing.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "kubelet-sim/programs/console/tools.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+class Sudoers {
+ public:
+  // Reads the rules for this user.
+  Sudoers(Shell& shell, const Account& user);
+  [[nodiscard]] bool is_empty() const { return grants_.empty(); }
+  // The last rule that matches decides. `command` begins with the path of the program.
+  [[nodiscard]] bool allows(const Account& target, const Words& command) const;
+  // As `sudo -l` prints them.
+  [[nodiscard]] std::string text() const;
+
+ private:
+  struct Grant {
+    std::string targets, tags, command;
+  };
+  [[nodiscard]] Words expanded(std::string_view list) const;
+  [[nodiscard]] bool includes(std::string_view list, const Account& account) const;
+  void read_grants(std::string_view text);
+
+  Shell& shell_;
+  std::map<std::string, Words> aliases_;
+  std::vector<Grant> grants_;
+};
+
+}  // namespace kubeloop::kubelet_sim
