@@ -10,7 +10,7 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 TEST_CASE("each field of a configuration file is read as the real program reads it") {
-  std::ifstream file(testing::source_folder() + "/tests/golden/node_configurations.jsonl");
+  std::ifstream file(tests::source_folder() + "/tests/golden/node_configurations.jsonl");
   int count = 0;
   for (std::string line; std::getline(file, line); ++count) {
     const auto row = nlohmann::json::parse(line);
@@ -24,10 +24,11 @@ TEST_CASE("each field of a configuration file is read as the real program reads 
 TEST_CASE("the journal names the settings of the kubelet that are unknown or have no effect") {
   NodeShell node;
   const std::string restart = " /var/lib/kubelet/config.yaml; systemctl restart kubelet; journalctl -u kubelet -n 4";
-  CHECK_FALSE(node.run("echo 'maxPods: 9' >>" + restart).contains("not simulated"));
-  CHECK(node.run("echo 'podPidsLimit: 9' >>" + restart).contains("the effect of podPidsLimit is not simulated"));
-  CHECK(node.run("echo 'maxpods: 9' >>" + restart).contains("unknown field"));
-  CHECK(node.run("sed -i s/false/flase/" + restart).contains("anonymous.enabled of type bool"));
+  CHECK_FALSE(node.run("echo 'maxPods: 9' >>" + restart) == doctest::Contains("not simulated"));
+  CHECK(node.run("echo 'podPidsLimit: 9' >>" + restart) ==
+        doctest::Contains("the effect of podPidsLimit is not simulated"));
+  CHECK(node.run("echo 'maxpods: 9' >>" + restart) == doctest::Contains("unknown field"));
+  CHECK(node.run("sed -i s/false/flase/" + restart) == doctest::Contains("anonymous.enabled of type bool"));
 }
 
 }  // namespace
