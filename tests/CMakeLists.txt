@@ -164,8 +164,10 @@ add_test(NAME etcd/cluster COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e
 set_tests_properties(etcd/cluster PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 add_dependencies(test_etcd apiserver scheduler controller-manager kubelet-sim kubeloop)
 
+set(mutants_cases Configurations)
 foreach(suite import diff program whatif verdicts mutants devices)
-  add_test(NAME scheduling/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/scheduling/${suite}_test.py)
+  add_test(NAME scheduling/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/scheduling/${suite}_test.py
+           ${${suite}_cases})
   set_tests_properties(scheduling/${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 endforeach()
 set_tests_properties(scheduling/verdicts PROPERTIES COST 300 TIMEOUT 1200)

@@ -1,4 +1,7 @@
-"""Judges `sched diff` by mutants of the scheduler. MUTANT_SCHEDULER names a build of docs/examples/scheduler/mutants."""
+"""Judges `sched diff` by mutants of the scheduler.
+
+./check runs Configurations. .ci/nightly runs PluginCode, with a build of docs/examples/scheduler/mutants in MUTANT_SCHEDULER.
+"""
 import json
 import os
 import unittest
@@ -60,6 +63,8 @@ class Mutants(Case):
     def assert_caught_or_named(self, name, report):
         self.assertTrue(report["differs"] or name in " ".join(report["runs"][0]["notTested"]), name)
 
+
+class Configurations(Mutants):
     def test_generated_clusters_catch_each_change_of_the_configuration(self):
         clusters = [self.golden("sched", "generate"), self.golden("sched", "generate", "--nodes=200")]
         for cluster in clusters:
@@ -76,7 +81,9 @@ class Mutants(Case):
             for sides in (cluster, cluster[1:], cluster[:2]):
                 self.assert_caught_or_named(name, self.report(*sides, "--config", self.config(profile)))
 
-    @unittest.skipUnless("MUTANT_SCHEDULER" in os.environ, "needs the scheduler in Go, which .ci/nightly builds")
+
+@unittest.skipUnless("MUTANT_SCHEDULER" in os.environ, "needs the scheduler in Go, which .ci/nightly builds")
+class PluginCode(Mutants):
     def test_changes_in_the_code_of_a_plugin(self):
         config = self.config({"plugins": {"multiPoint": {
             "enabled": [{"name": "Rules"}, {"name": "Victims"}],
