@@ -146,6 +146,7 @@ struct StateOptions {
   // If set, it gets the objects in the place of StartState::objects, and without what only kubelets and controllers
   // need. `key` is that of the store.
   std::function<void(const api::KindInfo& kind, std::string key, nlohmann::json object)> take;
+  std::uint64_t uid_seed = 1;
 };
 // `dump` must be settled. 400 for an object that the API server would refuse.
 Result<StartState> make_start_state(Dump dump, const StateOptions& options);

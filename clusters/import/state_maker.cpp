@@ -29,8 +29,8 @@ constexpr int kPodAddressesPerNode = 253;
 constexpr std::size_t kAddressesPerByte = 256;
 constexpr Duration kLongestTimeline = std::chrono::days(31);  // what is earlier happens at its beginning
 
-std::string imported_uid(const std::string& key) {
-  return Rng(1).fork(key).uuid();
+std::string imported_uid(const std::string& key, std::uint64_t pod_seed = 1) {
+  return Rng(key.starts_with("Pod/") ? pod_seed : 1).fork(key).uuid();
 }
 
 void complete_volumes(json& pod_spec) {
@@ -175,11 +175,12 @@ void StateMaker::complete_metadata(json& object, bool has_generation) {
   const std::string& arrives = annotation_of(object, kArrivesAnnotation);
   const bool has_times = !arrives.empty() || !annotation_of(object, kLeavesAnnotation).empty();
   if (has_times && key.starts_with("Pod/") && !passing_pods_.insert(key).second) key += arrives;
-  metadata["uid"] = imported_uid(key);
+  metadata["uid"] = imported_uid(key, options_.uid_seed);
   if (has_generation) metadata["generation"] = 1;
   complete_time(metadata["creationTimestamp"], kUnknownTime);
   if (!metadata.contains("ownerReferences")) return;
-  for (json& owner : metadata["ownerReferences"]) owner["uid"] = imported_uid(owner_key(object, owner, definitions_));
+  for (json& owner : metadata["ownerReferences"])
+    owner["uid"] = imported_uid(owner_key(object, owner, definitions_), options_.uid_seed);
 }
 
 void StateMaker::complete_node(json& node) {
@@ -244,7 +245,7 @@ void StateMaker::complete_device_claim(json& claim) const {
     std::erase_if(users, [&](const json& user) {
       return text_at(user, "resource") == "pods" && !device_users_.contains(pods + text_at(user, "name"));
     });
-    for (json& user : users) user["uid"] = imported_uid(pods + text_at(user, "name"));
+    for (json& user : users) user["uid"] = imported_uid(pods + text_at(user, "name"), options_.uid_seed);
     if (users.empty()) status = nullptr;
   }
   if (status.is_null()) status = json::object();

@@ -19,7 +19,7 @@ def main(folder):
         "apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "start"},
         "spec": {"cluster": {"state": "dump.json", "behaviours": [{"image": "*", "pull": "1s"}]}, "steps": [
             {"barrier": {"quiet": "15s", "within": "1h"}}]}}))
-    start = measure("1000 nodes: the pods start", OURS, "run", folder / "start.yaml", "--time=virtual", "--report=junit=-")
+    start = measure("1000 nodes: the pods start", OURS, "run", folder / "start.yaml", "--time=virtual", f"--report=junit={folder}/run.xml")
     print(f"the outage takes {seconds[1000] / start:.2f} of that")
 
 

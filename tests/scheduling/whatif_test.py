@@ -79,6 +79,16 @@ class Releases(Asking):
         self.objects[2]["spec"] = {**self.web["spec"], "paused": True}
         self.apply(self.web, code=4)
 
+    def test_it_is_chance_which_of_two_old_pods_of_about_the_same_age_goes_first(self):
+        self.web["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
+        self.objects[2:] = running(self.web, "a", "b")
+        for one, time in zip(self.objects[-2:], ("2026-03-01T10:00:00Z", "2026-03-01T10:05:00Z"), strict=True):
+            one["metadata"]["creationTimestamp"] = time
+            one["status"] = {"phase": "Running", "startTime": time}
+        # The new pods fit only on b, and only once the old one there has gone.
+        pod_spec(self.web).update(nodeSelector={"kubernetes.io/hostname": "b"}, containers=pod("web", "2")["spec"]["containers"])
+        self.assertTrue(self.apply(self.web, code=4)[0]["dependsOnChance"])
+
     def test_the_minimum_of_an_hpa(self):
         scaler = thing("autoscaling/v1", "HorizontalPodAutoscaler", "web", "default", spec={
             "minReplicas": 3, "maxReplicas": 5, "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}})

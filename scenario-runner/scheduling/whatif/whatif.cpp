@@ -8,6 +8,7 @@
 #include <deque>
 
 #include "kubelet-sim/kubelet/node/node_status.hpp"
+#include "libs/api/time.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
@@ -21,6 +22,29 @@ using nlohmann::json;
 constexpr std::size_t kMostPlays = 16;           // of one change, unless the user asks for more
 constexpr std::size_t kObjectsInPlays = 10'000;  // of one change together; a larger cluster is played once
 constexpr int kMostSpareTrials = 32;
+
+// A ReplicaSet deletes its youngest pod first, and decides by UID among pods of about the same age. So each play has
+// other UIDs, and in every second one the pods are a day older, as when the change comes long after the dump.
+Result<StartState> start_of_play(Dump dump, int number) {
+  WallTime latest{};
+  const auto backdate = [&latest](json& part, const char* field) {
+    const auto time = api::parse_time(diagnosis::Part(part)[field].text());
+    if (!time) return;
+    latest = std::max(latest, *time);
+    part[field] = api::format_time(*time - std::chrono::days(1));
+  };
+  for (json& object : dump.objects) {
+    const diagnosis::Part one(object);
+    if (number % 2 != 0 || one.kind() != "Pod" || one["spec"]["activeDeadlineSeconds"]) continue;
+    backdate(object["metadata"], "creationTimestamp");
+    if (one["status"]) backdate(object["status"], "startTime");
+  }
+  auto start = make_start_state(std::move(dump), {.uid_seed = static_cast<std::uint64_t>(number)});
+  if (!start) return start;
+  start->taken_at = std::max(start->taken_at, latest);
+  start->timeline.clear();
+  return start;
+}
 
 class Inquiry {
  public:
@@ -58,10 +82,7 @@ class Inquiry {
            annotation_of(object, kubelet_sim::kKubeletAnnotation) == "none"))
         closed_.insert(one.name());
     }
-    auto start = make_start_state(std::move(dump), {});
-    if (!start) return failure(start.error());
-    cluster_.start = std::move(*start);
-    cluster_.start.timeline.clear();
+    dump_ = std::move(dump);
     return count_plays();
   }
 
@@ -80,7 +101,7 @@ class Inquiry {
     if (plays_ == 1)
       answer->notes.emplace_back("whether ties or timing can turn the outcome: it was played once; see --plays");
     if (!question_.wants_page) return answer;
-    auto shown = play_change(cluster_, change_, {.number = answer->is_fine() ? 1 : failed_play_, .makes_page = true});
+    auto shown = play(change_, {.number = answer->is_fine() ? 1 : failed_play_, .makes_page = true});
     if (!shown) return shown;
     answer->page = std::move(shown->page);
     return answer;
@@ -97,17 +118,26 @@ class Inquiry {
     if (pods > kMaxRunPods)
       return failure(400, "BadRequest",
                      fmt::format("--apply: the manifests ask for {} pods; the limit is {}", pods, kMaxRunPods));
-    const std::size_t affordable = kObjectsInPlays / (cluster_.start.objects.size() + static_cast<std::size_t>(pods));
+    const std::size_t affordable = kObjectsInPlays / (dump_.objects.size() + static_cast<std::size_t>(pods));
     plays_ =
         question_.plays > 0 ? question_.plays : static_cast<int>(std::clamp<std::size_t>(affordable, 1, kMostPlays));
     return {};
+  }
+
+  Result<WhatIfAnswer> play(const WhatIfAnswer& change, const PlayOptions& options) {
+    if (std::exchange(started_play_, options.number) != options.number) {
+      auto start = start_of_play(plays_ == 1 ? std::move(dump_) : dump_, options.number);
+      if (!start) return failure(start.error());
+      cluster_.start = std::move(*start);
+    }
+    return play_change(cluster_, change, options);
   }
 
   Result<WhatIfAnswer> judge(const WhatIfAnswer& change, SpareNodes* spare = nullptr) {
     WhatIfAnswer shown;
     int good = 0;
     for (int number = 1; number <= plays_; ++number) {
-      auto played = play_change(cluster_, change, {.number = number, .spare = number == 1 ? spare : nullptr});
+      auto played = play(change, {.number = number, .spare = number == 1 ? spare : nullptr});
       if (!played || (!played->is_fine() && !change.spare.empty())) return played;
       good += played->is_fine() ? 1 : 0;
       if (number > 1 && (played->is_fine() || !shown.is_fine())) continue;
@@ -197,11 +227,13 @@ class Inquiry {
   }
 
   const WhatIfQuestion& question_;
+  Dump dump_;  // with a single play, only until that begins
   PlayedCluster cluster_;
-  WhatIfAnswer change_;   // what is known before a play
-  api::StringMap zones_;  // by node
+  WhatIfAnswer change_;                           // what is known before a play
+  api::StringMap zones_;                          // by node
   std::set<std::string> control_plane_, closed_;  // nodes; the latter take no ordinary pods
   int plays_ = 1, failed_play_ = 1;
+  int started_play_ = 0;  // the one whose start state cluster_ has
 };
 
 }  // namespace
