@@ -10,7 +10,7 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 TEST_CASE("each field of a configuration file is read as the real program reads it") {
-  std::ifstream file(tests::source_folder() + "/tests/golden/node_configurations.jsonl");
+  std::ifstream file(source_folder() + "/tests/golden/node_configurations.jsonl");
   int count = 0;
   for (std::string line; std::getline(file, line); ++count) {
     const auto row = nlohmann::json::parse(line);
