@@ -225,7 +225,11 @@ class Scheduling(Released):
         diff = home.kubeloop_json("sched", "diff", "recording.json", "imported/replay.yaml", "--lockstep")
         self.assert_kept({"differs": False, "runs": [{"scenario": "imported-replay", "pods": 4, "changed": []}]}, diff)
         home.kubeloop("sched", "record", "imported/replay.yaml", "-o", "today.json")
-        self.assert_kept(home.read("recording.json")["runs"], home.read("today.json")["runs"])
+        released, today = home.read("recording.json")["runs"], home.read("today.json")["runs"]
+        # These are sentences for people, and there are more of them now. They still name each plugin that they did.
+        for plugin in re.findall(r"(?:[A-Z][a-z]+){2,}", " ".join(released[0].pop("notTested", []))):
+            self.assertIn(plugin, " ".join(today[0]["notTested"]))
+        self.assert_kept(released, today)
 
 
 @needs_openssl
