@@ -100,6 +100,30 @@ std::string fill_point(const ProfileSpec& spec, const std::string& point, std::s
   return "";
 }
 
+// Upstream, some plugins fail without the data of their PreFilter or PreScore, although ours need none.
+class MissingState final : public FilterPlugin, public ScorePlugin {
+ public:
+  MissingState(std::string_view point, std::string_view plugin) : point_(point), plugin_(plugin) {}
+
+  PluginStatus filter(const CycleState&, const PodInfo&, const NodeInfo&) const override {
+    return missing_state(point_, plugin_);
+  }
+  PluginStatus score(const CycleState&, const ScoreInput&, std::span<std::int64_t>) const override {
+    return missing_state(point_, plugin_);
+  }
+  // Takes the place of the plugin in `entries`, unless that also runs at `earlier_point`.
+  void stand_in(auto& entries, const ProfileSpec& spec, const std::string& earlier_point) const {
+    const auto earlier =
+        ordered_at_point(set_at(spec, earlier_point), merged_with_defaults(set_at(spec, "multiPoint")));
+    for (auto& entry : entries) {
+      if (entry.plugin->name() == plugin_ && times_chosen(earlier, plugin_) == 0) entry.point = this;
+    }
+  }
+
+ private:
+  std::string_view point_, plugin_;
+};
+
 }  // namespace
 
 void Profile::own(std::unique_ptr<Plugin> plugin) {
@@ -135,6 +159,11 @@ Result<Profile> make_profile(const ProfileSpec& spec) {
         fmt::format("at least one bind plugin is needed for profile with scheduler name \"{}\"", spec.schedulerName);
   }
   if (!problem.empty()) return failure(400, "BadRequest", std::move(problem));
+  static const MissingState kPorts("PreFilter", "NodePorts"), kFit("PreFilter", "NodeResourcesFit"),
+      kTaints("PreScore", "TaintToleration");
+  kPorts.stand_in(profile.filter, spec, "preFilter");
+  kFit.stand_in(profile.filter, spec, "preFilter");
+  kTaints.stand_in(profile.score, spec, "preScore");
   return profile;
 }
 

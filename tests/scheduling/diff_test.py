@@ -22,6 +22,12 @@ class Lockstep(Case):
         again = self.diff(self.folder / "golden.json", replay, "--config", heavier, "--lockstep", code=4)["changed"]
         self.assertEqual([one["pod"] for one in again], [one["pod"] for one in turned])
 
+    def test_a_plugin_without_its_earlier_extension_point_places_no_pod(self):
+        replay = self.replay([node("a"), node("b"), pod("web")])
+        for point, name in (("preFilter", "NodePorts"), ("preFilter", "NodeResourcesFit"), ("preScore", "TaintToleration")):
+            config = self.config({"plugins": {point: {"disabled": [{"name": name}]}}})
+            self.assertEqual(len(self.diff(replay, "--config", config, "--lockstep", code=4)["changed"]), 1)
+
     def test_another_node_with_the_same_total_is_a_tie(self):
         replay = self.replay([node("a"), node("b"), pod("web")])
         golden = self.write("golden.json", kubeloop("sched", "record", replay).replace('"node":"a"', '"node":"b"'))
