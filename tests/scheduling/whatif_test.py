@@ -142,6 +142,11 @@ class Volumes(Asking):
         pod_spec(manifest)["containers"][0]["image"] = "nginx:2"
         self.assertIn("attached to another node", self.apply(manifest, code=4)[0]["pods"][0]["why"])
 
+    def test_a_failed_node_keeps_the_disk_also_if_the_dump_lacks_the_owner(self):
+        self.add_database()
+        self.objects = [one for one in self.objects if one["kind"] not in ("Deployment", "ReplicaSet")]
+        self.ask("--remove-node=a", "--removal=outage", code=4)
+
     def test_a_new_node_lacks_the_disk_of_its_model(self):
         self.objects[0]["metadata"]["labels"]["example.com/machine"] = "17"
         self.add_database(nodeAffinity={"required": {"nodeSelectorTerms": [
@@ -165,6 +170,46 @@ class Nodes(Asking):
         self.assertIn("1 Insufficient cpu", pods["web-1"]["why"])
         answer, pods = self.ask("--remove-zone", "east", "--add-nodes", "1:zone=west,cpu=8")
         self.assertEqual((answer["nodes"]["after"], pods["web-1"]["to"]), (2, "added-1"))
+
+    def test_a_daemon_that_tolerates_everything_goes_with_its_node(self):
+        proxy = {**deployment("proxy", 0, "1m"), "kind": "DaemonSet"}
+        del proxy["spec"]["replicas"]
+        pod_spec(proxy)["tolerations"] = [{"operator": "Exists"}]
+        self.objects += running(proxy, "a", "b", "c")
+        self.ask("--remove-zone=west", "--plays=1")
+        pod_spec(proxy)["containers"][0]["image"] = "nginx:2"
+        self.apply(proxy, "--remove-zone=west", "--plays=1")
+
+    def test_an_applied_job_replaces_an_evicted_pod(self):
+        job = thing("batch/v1", "Job", "work", "default", spec={"template": {"spec": pod("work", "1m", restartPolicy="Never")["spec"]}})
+        self.objects = [node("a")]
+        self.apply(job, "--add-nodes=1:cpu=2", "--remove-node=a")
+
+    def test_a_quota_keeps_counting_what_is_not_imported(self):
+        def quota(name, hard, used):
+            return thing("v1", "ResourceQuota", "few", "default", spec={"hard": {name: hard}},
+                         status={"hard": {name: hard}, "used": {name: used}})
+        for name in ("count/replicasets.apps", "count/deployments.apps"):
+            for used, code in (("4", 0), ("5", 4)):
+                self.objects = [node("a"), quota(name, "5", used)]
+                self.assertIn(name, str(self.apply(deployment("new", 1, "1m"), "--plays=1", code=code)[0]["notTested"]))
+        for hard, code in (("6", 0), ("5", 4)):
+            release = [{**quota(name, hard, "0"), "status": {}}, deployment("new", 1, "1m")]
+            self.apply({"apiVersion": "v1", "kind": "List", "items": release}, "--plays=1", code=code)
+
+    def test_a_toleration_that_ends_is_awaited(self):
+        web = deployment("web", 1, "3")
+        pod_spec(web)["tolerations"] = [{"key": "soon", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 120}]
+        tainted = {**node("b"), "spec": {"taints": [{"key": "soon", "effect": "NoExecute"}]}}
+        self.objects = [node("a"), tainted, *running(web, "a")]
+        self.assertIn("without end", self.ask("--remove-node=a", "--plays=1", code=4)[0]["problems"][0])
+        self.objects = [node("a", cpu="64"), node("b"), *running(web, "b")]
+        self.assertEqual([one["to"] for one in self.apply(tainted, "--plays=1")[1].values()], ["a"])
+
+    def test_a_budget_that_knows_of_an_unhealthy_pod_follows_a_scale_up(self):
+        strict = {**budget("web", "web", maxUnavailable=0), "status": {"expectedPods": 2, "currentHealthy": 1}}
+        self.objects = [node("a"), node("b"), *running(deployment("web", 2, "1m"), "a", "a"), strict]
+        self.apply(deployment("web", 5, "1m"), "--remove-node=a", "--plays=1", code=4)
 
     def test_a_budget_objects(self):
         self.objects.append(thing("policy/v1", "PodDisruptionBudget", "db", "default",

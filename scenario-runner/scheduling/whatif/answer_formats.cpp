@@ -102,8 +102,10 @@ std::string what_if_text(const WhatIfAnswer& answer, std::size_t limit) {
   if (answer.depends_on_chance())
     return text + fmt::format("It depends on chance: {} of {} plays fail, which differ only in ties and timing.\n",
                               answer.plays - answer.good_plays, answer.plays);
-  if (answer.is_fine())
-    return text + (answer.pods.empty() && answer.failures.empty() ? "It works: no pod has to move.\n" : "It works.\n");
+  const auto loses_pods = [](const auto& one) { return one.second.lowest < one.second.before; };
+  const bool is_still =
+      answer.pods.empty() && answer.failures.empty() && std::ranges::none_of(answer.workloads, loses_pods);
+  if (answer.is_fine()) return text + (is_still ? "It works: no pod has to move.\n" : "It works.\n");
   return text + "It does not work.\n";
 }
 

@@ -84,6 +84,8 @@ class Releases {
     if (kind == "Job") {
       kept_.find("Deployment")->find("spec")->find("template")->prune(manifest["spec"]["template"]);
       manifest["spec"].erase("activeDeadlineSeconds");  // its pods never end here
+      // An evicted pod has not done its work.
+      manifest["spec"]["template"]["metadata"]["annotations"]["kubeloop.dev/stop"] = "1s exit 143";
     } else {
       kept_.find(kind)->prune(manifest);
     }

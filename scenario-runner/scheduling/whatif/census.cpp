@@ -8,6 +8,7 @@
 #include "apiserver/storage/object_header.hpp"
 #include "controller-manager/framework/effects.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
+#include "libs/api/node_rules.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
 
@@ -15,6 +16,8 @@ namespace kubeloop::simulator {
 namespace {
 
 using diagnosis::Part;
+
+constexpr std::int64_t kLongestTimerSeconds = 3600;  // a longer one counts as endless
 
 std::string workload_name(std::string_view kind, std::string_view space, std::string_view name) {
   return fmt::format("{} {}/{}", kind, space, name);
@@ -33,7 +36,11 @@ std::string workload_name(const api::ObjectMeta& pod) {
 std::int64_t Census::Workload::wanted() const {
   if (!object) return std::ssize(names);
   const Part one(object->document()), spec = one["spec"];
-  if (plural == "daemonsets") return one["status"]["desiredNumberScheduled"].number();
+  if (plural == "daemonsets") {  // if it tolerates the taints of a failed node, it still desires a pod there
+    const Part status = one["status"];
+    return status["desiredNumberScheduled"].number() -
+           std::max<std::int64_t>(stranded - status["numberMisscheduled"].number(), 0);
+  }
   if (plural != "jobs") return spec["replicas"].number();
   return *spec["suspend"] == true ? 0 : std::min(spec["parallelism"].number(), spec["completions"].number(INT32_MAX));
 }
@@ -70,9 +77,19 @@ void Census::committed(const apiserver::Change& change, Instant at) {
   const std::string_view group = std::string_view(header.resource).substr(plural.size());
   if (is_workload_resource(plural) && (group.empty() || group == ".apps" || group == ".batch"))
     take_workload(change, plural);
-  if (plural == "nodes" && change.revision <= imported_ &&
-      annotation_of(change.object->document(), kubelet_sim::kKubeletAnnotation) == "none")
-    dead_.insert(header.name);
+  if (plural == "nodes") take_node(change);
+}
+
+void Census::take_node(const apiserver::Change& change) {
+  const auto node = change.object->view<api::Node>().value();
+  const std::string& name = node->metadata.name;
+  if (change.revision <= imported_ &&
+      controller_manager::entry_of(node->metadata.annotations, kubelet_sim::kKubeletAnnotation) == "none")
+    dead_.insert(name);
+  evicting_taints_.erase(name);
+  for (const auto& taint : node->spec.taints) {
+    if (taint.effect == "NoExecute") evicting_taints_[name].push_back(taint);
+  }
 }
 
 Census::Workload& Census::workload_named(const std::string& name) {
@@ -120,6 +137,7 @@ void Census::count(Pod& pod) {
     pod.workload->pods += pod.counts ? sign : 0;
     pod.workload->running += pod.is_running ? sign : 0;
     pod.workload->ready += pod.is_ready ? sign : 0;
+    pod.workload->stranded += pod.is_stranded ? sign : 0;
   };
   Workload& workload = workload_named(workload_name(view.metadata));
   if (pod.workload != nullptr) add(-1);
@@ -131,6 +149,7 @@ void Census::count(Pod& pod) {
       !pod.is_deleted && view.metadata.deletionTimestamp.empty() && !view.is_terminal() && !is_dead(view.spec.nodeName);
   pod.is_running = pod.counts && view.status.phase == "Running";
   pod.is_ready = pod.counts && ready != nullptr && ready->status == "True";
+  pod.is_stranded = !pod.is_deleted && is_dead(view.spec.nodeName) && !deleted_.contains(view.spec.nodeName);
   add(1);
   if (!workload.object) workload.names.insert(view.metadata.name);
   if (view.status.phase == "Failed" && !view.status.message.empty()) workload.refusal = view.status.message;
@@ -145,6 +164,8 @@ void Census::count(Pod& pod) {
 }
 
 void Census::begin_change() {
+  has_begun_ = true;
+  for (const auto& [pod, seconds] : pods_before_eviction()) pod->workload->awaited_eviction = true;
   for (auto& [name, workload] : workloads_) {
     workload.availability = {workload.ready, workload.ready};
     workload.missing_before = std::max<std::int64_t>(workload.wanted() - workload.running, 0);
@@ -166,9 +187,10 @@ void Census::note_release(const Release& release) {
   workload.must_roll_out = release.rolls_out || is_under_way;
 }
 
-void Census::note_removal(const std::set<std::string>& nodes, bool are_dead) {
+void Census::note_removal(const std::set<std::string>& nodes, bool are_dead, bool stay) {
   leaving_.insert(nodes.begin(), nodes.end());
   if (are_dead) dead_.insert(nodes.begin(), nodes.end());
+  if (are_dead && !stay) deleted_.insert(nodes.begin(), nodes.end());
   for (Pod& pod : pods_) {
     if (nodes.contains(pod.view->spec.nodeName)) count(pod);
   }
@@ -180,7 +202,6 @@ void Census::note_preemption(const std::string& uid, const std::string& victim) 
 }
 
 Duration Census::longest_timer() const {
-  constexpr std::int64_t kLongestSeconds = 3600;
   std::int64_t seconds = min_ready_seconds_;
   for (const Pod& pod : pods_) {
     const auto& spec = pod.view->spec;
@@ -191,7 +212,23 @@ Duration Census::longest_timer() const {
     for (const auto& toleration : spec.tolerations)
       seconds = std::max(seconds, toleration.tolerationSeconds.value_or(0));
   }
-  return std::chrono::seconds(std::min(seconds, kLongestSeconds));
+  for (const auto& [pod, tolerated] : pods_before_eviction()) seconds = std::max(seconds, tolerated);
+  return std::chrono::seconds(std::min(seconds, kLongestTimerSeconds));
+}
+
+std::vector<std::pair<const Census::Pod*, std::int64_t>> Census::pods_before_eviction() const {
+  std::vector<std::pair<const Pod*, std::int64_t>> found;
+  for (const Pod& pod : pods_) {
+    if (!pod.counts || !evicting_taints_.contains(pod.view->spec.nodeName)) continue;
+    const auto& tolerations = pod.view->spec.tolerations;
+    std::int64_t seconds = INT64_MAX;
+    for (const auto& taint : evicting_taints_.at(pod.view->spec.nodeName)) {
+      const auto used = std::ranges::find_if(tolerations, [&](const auto& one) { return api::tolerates(one, taint); });
+      if (used != tolerations.end()) seconds = std::min(seconds, used->tolerationSeconds.value_or(INT64_MAX));
+    }
+    if (seconds <= kLongestTimerSeconds) found.emplace_back(&pod, seconds);
+  }
+  return found;
 }
 
 }  // namespace kubeloop::simulator

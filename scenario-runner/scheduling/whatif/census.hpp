@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "clusters/observe/observer.hpp"
+#include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
@@ -21,9 +22,11 @@ class Census final : public Observer {
     std::set<std::string> names;
     std::int64_t ready = 0, running = 0, running_before = 0, missing_before = 0;
     std::int64_t created = 0, most_pods = 0, pods = 0;
+    std::int64_t stranded = 0;  // pods on failed nodes that are still in the cluster
     Availability availability;
     bool is_touched = false, must_roll_out = false;
-    std::string refusal;  // of its last pod
+    bool awaited_eviction = false;  // one of its pods did so before the change
+    std::string refusal;            // of its last pod
     [[nodiscard]] std::int64_t wanted() const;
     [[nodiscard]] bool is_short() const {
       return wanted() - running > missing_before || running < std::min(wanted(), running_before);
@@ -34,7 +37,7 @@ class Census final : public Observer {
     Workload* workload = nullptr;
     PodFate fate;
     bool is_deleted = false, is_displaced = false, is_victim = false;
-    bool counts = false, is_ready = false, is_running = false;
+    bool counts = false, is_ready = false, is_running = false, is_stranded = false;
     [[nodiscard]] std::string key() const { return view->metadata.namespace_ + "/" + view->metadata.name; }
     [[nodiscard]] bool is_pinned() const;
     [[nodiscard]] bool has_controller() const;
@@ -47,8 +50,9 @@ class Census final : public Observer {
   // What is wrong now is not the fault of the change.
   void begin_change();
   void note_release(const Release& release);
-  // The pods on these nodes will have to leave. With `are_dead` they no longer count.
-  void note_removal(const std::set<std::string>& nodes, bool are_dead);
+  // The pods on these nodes will have to leave. With `are_dead` they no longer count. With `stay` the nodes are
+  // not deleted.
+  void note_removal(const std::set<std::string>& nodes, bool are_dead, bool stay = false);
   void note_preemption(const std::string& uid, const std::string& victim);
 
   [[nodiscard]] Instant last_change() const { return last_change_; }
@@ -68,21 +72,25 @@ class Census final : public Observer {
 
  private:
   void take_pod(const apiserver::Change& change);
+  void take_node(const apiserver::Change& change);
   void take_workload(const apiserver::Change& change, const std::string& plural);
   Workload& workload_named(const std::string& name);
   void count(Pod& pod);
+  // The pods that tolerate a NoExecute taint of their live node only for a while, each with those seconds.
+  [[nodiscard]] std::vector<std::pair<const Pod*, std::int64_t>> pods_before_eviction() const;
   [[nodiscard]] std::string why_not_replaced(const Pod& pod) const;
   void describe_pods(const std::vector<const Pod*>& pods, WhatIfAnswer& answer) const;
 
   apiserver::Revision imported_;
-  bool has_counted_ = false;
+  bool has_counted_ = false, has_begun_ = false;
   std::deque<Pod> pods_;
   std::unordered_map<std::string, Pod*> by_uid_;
   std::map<std::string, Workload> workloads_;   // by "Deployment shop/web"
   std::map<std::string, std::string> parents_;  // of ReplicaSets, by the same names
   std::map<std::string, std::map<std::string, api::ObjectPtr>> objects_;
   std::set<std::pair<std::string, std::string>> storage_changes_;
-  std::set<std::string> leaving_, dead_;  // nodes
+  std::map<std::string, std::vector<api::Taint>> evicting_taints_;  // by node, for those that have any
+  std::set<std::string> leaving_, dead_, deleted_;                  // nodes
   std::int64_t min_ready_seconds_ = 0;
   Instant last_change_;
   std::string runaway_;

@@ -25,7 +25,9 @@ std::vector<std::string> Census::problems() const {
   std::vector<std::string> found;
   if (has_runaway()) found.push_back(runaway_ + " creates pods that fail or are evicted, without end");
   for (const auto& [name, workload] : workloads_) {
-    const auto rollout = workload.must_roll_out && workload.object
+    // The status of a DaemonSet can count a failed node for ever.
+    const bool has_stale_status = workload.plural == "daemonsets" && workload.stranded > 0 && !leaving_.empty();
+    const auto rollout = workload.must_roll_out && workload.object && !has_stale_status
                              ? workload_state(workload.plural, workload.object->document())
                              : WorkloadState{"", true};
     if (!rollout.is_complete) {
@@ -35,6 +37,11 @@ std::vector<std::string> Census::problems() const {
                           ? name + " does not run"
                           : fmt::format("{} runs only {} of {} pods", name, workload.running, workload.wanted()));
     }
+  }
+  for (const auto& [pod, seconds] : pods_before_eviction()) {
+    if (has_begun_ && !pod->workload->awaited_eviction)
+      found.push_back(fmt::format("the pod {} tolerates a taint of {} for only {}s", pod->key(),
+                                  pod->view->spec.nodeName, seconds));
   }
   return found;
 }

@@ -8,8 +8,10 @@
 #include "clusters/cluster/virtual_cluster.hpp"
 #include "clusters/spec/object_reference.hpp"
 #include "controller-manager/framework/effects.hpp"
+#include "libs/api/volume_rules.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/scheduling/whatif/hidden_usage.hpp"
 #include "scenario-runner/steps/apply.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
 #include "scenario-runner/views/report/formats.hpp"
@@ -113,10 +115,34 @@ class Play {
       if (!done) co_return done;
     }
     co_await settle();
-    if (!act) census_.begin_change();
+    if (!act) {
+      co_await lower_quotas();
+      census_.begin_change();
+    }
     std::ranges::move(census_.problems(), std::back_inserter(answer_.problems));
     if (!answer_.is_fine()) co_return failure(409, "Conflict", answer_.problems.front());
     co_return Result<void>();
+  }
+
+  awaitable<void> lower_quotas() {
+    for (const auto& imported : cluster_.start.objects) {
+      if (imported.header->resource != "resourcequotas") continue;
+      const std::string key = imported.header->namespace_ + "/" + imported.header->name;
+      const api::ObjectPtr quota = census_.objects("resourcequotas").at(key);
+      const auto hidden = hidden_usage(imported.object->document(), quota->document());
+      if (hidden.empty()) continue;
+      hidden_usage_[key] = hidden;
+      for (const auto& [name, amount] : hidden)
+        answer_.notes.push_back(
+            fmt::format("whether objects go that the ResourceQuota {} counts, and that are not "
+                        "imported: its limit of {} is lowered by {}",
+                        key, name, amount.text()));
+      nlohmann::json patch;
+      patch["spec"]["hard"] = lowered_limits(quota->document(), hidden);
+      const std::string path = api::kResourceQuotas.path(imported.header->namespace_, imported.header->name);
+      std::ignore = co_await client_->raw("PATCH", path, "application/merge-patch+json", patch.dump(), client::Cause());
+    }
+    if (!hidden_usage_.empty()) co_await sleep_for(context_->env, 1s);  // until their statuses have the limits
   }
 
   // They have got the DaemonSet pods of their model without the scheduler.
@@ -160,6 +186,22 @@ class Play {
     }
   }
 
+  // A volume that stays attached to the node for as long as the pod is Terminating, and that no other node can share.
+  bool holds_disk(const api::Pod& pod) {
+    const auto find = [this](const char* plural, const std::string& key) {
+      const auto found = census_.objects(plural).find(key);
+      return found == census_.objects(plural).end() ? Part() : Part(found->second->document());
+    };
+    return std::ranges::any_of(pod.spec.volumes, [&](const auto& volume) {
+      if (!volume.persistentVolumeClaim) return false;
+      const Part claim =
+          find("persistentvolumeclaims", pod.metadata.namespace_ + "/" + volume.persistentVolumeClaim->claimName);
+      const Part disk = find("persistentvolumes", "/" + claim["spec"]["volumeName"].text());
+      const std::string modes = (*disk["spec"]["accessModes"]).dump();
+      return !annotation_of(*disk, api::kNeedsAttachment).empty() && !modes.contains("Many");
+    });
+  }
+
   // A Job or a ReplicaSet replaces a pod that is Terminating, but its stand-in needs the name.
   awaitable<void> release_stand_ins() {
     std::vector<std::string> paths;
@@ -169,7 +211,7 @@ class Play {
           !census_.is_dead(pod.view->spec.nodeName))
         continue;
       const std::string owner = controller_manager::entry_of(metadata.annotations, kStandInAnnotation);
-      if (owner.starts_with("Job/") || owner.starts_with("Replica"))
+      if ((owner.starts_with("Job/") || owner.starts_with("Replica")) && !holds_disk(*pod.view))
         paths.push_back(api::kPods.path(metadata.namespace_, metadata.name) + "?gracePeriodSeconds=0");
     }
     for (const auto& path : paths) std::ignore = co_await client_->raw("DELETE", path, "", "", client::Cause());
@@ -191,7 +233,14 @@ class Play {
       if (!is_ours && !checked && checked.error().code == 422)
         co_return failure(400, "BadRequest", "--apply: " + checked.error().message);
       census_.note_release(release);
-      const auto applied = co_await applier.apply(release.reduced);
+      nlohmann::json manifest = release.reduced;
+      if (one.kind() == "ResourceQuota")
+        manifest["spec"]["hard"] = lowered_limits(manifest, hidden_usage_[names_in_dump(manifest)]);
+      const auto applied = co_await applier.apply(manifest);
+      if (!applied && applied.error().message.contains("exceeded quota")) {
+        answer_.problems.push_back("the API server refuses the release: " + applied.error().message);
+        continue;
+      }
       if (!applied) co_return failure(400, "BadRequest", "--apply: " + applied.error().message);
       if (one.kind() == "ResourceQuota") co_await sleep_for(context_->env, 1s);  // until it has a status
     }
@@ -207,7 +256,7 @@ class Play {
       const auto stopped = co_await context_->cluster.stop_node(name);
       if (!stopped) co_return stopped;
     }
-    census_.note_removal(nodes, true);
+    census_.note_removal(nodes, true, removal == Removal::kOutage);
     if (removal == Removal::kOutage) co_return Result<void>();
     for (const auto& name : nodes) {
       const auto gone = co_await client_->raw("DELETE", api::kNodes.path("", name), "", "", client::Cause());
@@ -292,7 +341,8 @@ class Play {
   Census census_;
   Rng rng_;
   bool is_removing_ = false;
-  std::map<std::string, int> delays_;  // by the uid of a pod
+  std::map<std::string, int> delays_;                 // by the uid of a pod
+  std::map<std::string, api::Amounts> hidden_usage_;  // by the "namespace/name" of a quota
   // During a stage:
   const StepContext* context_ = nullptr;
   client::ApiClient* client_ = nullptr;

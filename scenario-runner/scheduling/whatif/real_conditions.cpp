@@ -195,6 +195,10 @@ class RealConditions {
       return amount.number(((std::min(leading_number<std::int64_t>(amount.text()), kWhole) * count) + kWhole - 1) /
                            kWhole);
     };
+    if (!lacks_owner && spec["maxUnavailable"]) {  // it must still follow a change of replicas
+      budget["spec"]["maxUnavailable"] = std::max<std::int64_t>(pods_in(spec["maxUnavailable"]) - hidden, 0);
+      return;
+    }
     const auto wanted = spec["minAvailable"] ? pods_in(spec["minAvailable"]) : count - pods_in(spec["maxUnavailable"]);
     budget["spec"].erase("maxUnavailable");
     budget["spec"]["minAvailable"] = std::max<std::int64_t>(wanted, 0) + hidden;
