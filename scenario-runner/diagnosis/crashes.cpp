@@ -55,7 +55,8 @@ Part mounted_field(const PodCase& at, const Part& container, const std::string& 
     const Part item = volume["configMap"]["items"].find("path", file);
     const Part entry = at.evidence.find("configmaps", container.space(),
                                         volume["configMap"]["name"].text())["data"][item ? item["key"].text() : file];
-    return entry ? entry : mount["mountPath"];
+    if (entry) return entry;
+    return mount[mount["subPath"] && volume["configMap"] ? "subPath" : "mountPath"];
   }
   return {};
 }

@@ -27,16 +27,38 @@ void diagnose_node(Evidence& /*evidence*/, const Part& node, ObjectDiagnosis& ou
   if (auto cause = node_cause(node)) out.causes = {*cause};
 }
 
+// In the controller's words; "" if there is none. Its status is silent about this while another metric works.
+std::string missing_request(Evidence& evidence, const Part& scaler, const Part& workload) {
+  const Part labels = template_of(workload)["metadata"]["labels"];
+  for (const Part& metric : scaler["spec"]["metrics"].items()) {
+    if (!labels || metric["resource"]["target"]["type"].text() != "Utilization") continue;
+    const std::string& resource = metric["resource"]["name"].text();
+    for (const Part& pod : evidence.list("pods", scaler.space())) {
+      if (!has_labels(pod, labels) || pod["spec"]["resources"]["requests"][resource]) continue;
+      if (!pod.name().starts_with(workload.name() + "-")) continue;
+      for (const Part& container : pod["spec"]["containers"].items()) {
+        if (!container["resources"]["requests"][resource])
+          return fmt::format("missing request for {} in container {} of Pod {}", resource, container["name"].text(),
+                             pod.name());
+      }
+    }
+  }
+  return "";
+}
+
 void diagnose_autoscaler(Evidence& evidence, const Part& scaler, ObjectDiagnosis& out) {
   const Part target = scaler["spec"]["scaleTargetRef"], conditions = scaler["status"]["conditions"];
   const Part able = conditions.find("type", "AbleToScale"), active = conditions.find("type", "ScalingActive");
-  const std::string plural = to_lower(target["kind"].text()) + "s", &message = active["message"].text();
+  const std::string plural = to_lower(target["kind"].text()) + "s";
+  const Part workload =
+      is_workload_resource(plural) ? evidence.find(plural, scaler.space(), target["name"].text()) : Part();
+  const std::string message =
+      active["status"].text() == "True" ? missing_request(evidence, scaler, workload) : active["message"].text();
   if (able["reason"].text() == "FailedGetScale") {
     out.causes = {missing_object(evidence, plural, target["name"])
                       .value_or(RootCause{able["message"].text(), "name a workload that can be scaled", {target}})};
   } else if (message.contains("missing request for ") && is_workload_resource(plural)) {
-    const Part containers =
-        template_of(evidence.find(plural, scaler.space(), target["name"].text()))["spec"]["containers"];
+    const Part containers = template_of(workload)["spec"]["containers"];
     const Part requests = containers.find("name", text_after(message, "in container ", " "))["resources"]["requests"];
     out.causes = {{message,
                    "a utilization is a share of the request, so every container needs one",
@@ -96,8 +118,8 @@ ObjectDiagnosis examine(Evidence& evidence, const Patient& patient) {
   const bool is_custom = api::is_custom_group(api::group_of(version));
   const auto* namesake = is_custom && patient.refusal ? find_served_kind(out.kind) : nullptr;
   const bool is_misspelled =
-      namesake != nullptr &&
-      (version.contains(".k8s.") || !did_you_mean(version, std::vector{namesake->api_version()}).empty());
+      namesake != nullptr && (version.contains(".k8s.") || version.contains(".kubernetes.io/") ||
+                              !did_you_mean(version, std::vector{namesake->api_version()}).empty());
   if (is_custom && !is_misspelled && (!patient.refusal || patient.refusal->message.contains("no matches for kind"))) {
     out.state = "is not checked";
     out.causes = {as_warning({patient.refusal ? "the cluster has no CRD for it in " + version
@@ -161,7 +183,7 @@ Duration reaction_time(const nlohmann::json& manifest) {
   for (const auto& container : container_parts(template_of(root)["spec"])) {
     for (const std::string kind : {"startupProbe", "livenessProbe", "readinessProbe"}) {
       const auto probe = container[kind];
-      const auto tries = kind == "livenessProbe" ? bounded(probe["failureThreshold"], kUsualThreshold) + 1 : 1;
+      const auto tries = kind != "readinessProbe" ? bounded(probe["failureThreshold"], kUsualThreshold) + 1 : 1;
       if (probe)
         seconds = std::max(
             seconds, bounded(probe["initialDelaySeconds"], 0) + tries * bounded(probe["periodSeconds"], kUsualPeriod));

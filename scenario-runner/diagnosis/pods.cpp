@@ -73,12 +73,12 @@ RootCause probe_cause(const PodCase& at, const Part& container, const std::strin
 RootCause exit_cause(const PodCase& at, const Part& container, const Part& status, const Part& end) {
   const std::string& name = container["name"].text();
   const Part command = container[container["command"] || !container["args"] ? "command" : "args"];
-  if (end["reason"].text() == "OOMKilled") {
+  if (end["reason"].text() == "OOMKilled" || end["message"].text().contains("container init was OOM-killed")) {
     const Part own = container["resources"]["limits"]["memory"],
                limit = own ? own : amount_field(at, "limits", "memory");
     return {fmt::format("the container {} is OOMKilled: it needs more memory than {}", name,
                         limit ? "its limit of " + limit.text() : "it gets"),
-            "raise the limit",
+            limit.text().ends_with('m') ? "m means thousandths of a byte: write Mi" : "raise the limit",
             {limit}};
   }
   if (end["reason"].text() == "StartError") {

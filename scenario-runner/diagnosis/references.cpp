@@ -121,6 +121,14 @@ Finding claim_cause(Evidence& evidence, const Part& claim, const Part& spec) {
     const auto mismatches = nearest_volume(evidence, claim, spec);
     if (mismatches && !mismatches->empty()) return mismatches->front();
     if (mismatches && waits) return std::nullopt;
+    for (const Part& volume : evidence.list("persistentvolumes", "")) {
+      const Part taken = volume["spec"]["claimRef"];
+      if (storage || spec["volumeName"] || !taken || taken["name"].text() == claim.name()) continue;
+      if (!volume_mismatches(volume, claim, spec).empty()) continue;
+      return RootCause{fmt::format("the PV {} fits, but belongs to the PVC {}", volume.name(), taken["name"].text()),
+                       "add a PV for each PVC",
+                       {spec["storageClassName"]}};
+    }
     if (auto missing = missing_object(evidence, "storageclasses", spec["storageClassName"])) return missing;
     return RootCause{"no free PV fits, and no provisioner makes one",
                      "add a PV, or name a StorageClass with a provisioner",

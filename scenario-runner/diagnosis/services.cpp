@@ -7,6 +7,29 @@
 namespace kubeloop::simulator::diagnosis {
 namespace {
 
+std::set<std::string> declared_protocols(const Part& pod, std::int64_t number) {
+  std::set<std::string> protocols;
+  for (const Part& container : container_parts(pod["spec"])) {
+    for (const Part& one : container["ports"].items()) {
+      if (one["containerPort"].number() == number) protocols.insert(one["protocol"].text());
+    }
+  }
+  return protocols;
+}
+
+// For a Service whose selector matches a pod template, but no pod.
+RootCause idle_selection_cause(Evidence& evidence, const Part& spec) {
+  const auto is_server = [&](const Part& one) {
+    return !one.kind().ends_with("Job") && has_labels(one, spec["selector"]);
+  };
+  const auto templates = templates_in(evidence, spec.space());
+  if (spec["clusterIP"].text() == "None" || std::ranges::any_of(templates, is_server))
+    return as_warning({"the workload that it selects has no pod now", ""});
+  return {"it selects only pods that end, as those of a Job do",
+          "select the pods of a workload that keeps running",
+          {spec["selector"]}};
+}
+
 // Nothing if the pod answers on the target of this port of a Service.
 Finding port_cause(Evidence& evidence, const Part& port, const Part& pod) {
   const Part target = port["targetPort"];
@@ -27,21 +50,32 @@ Finding port_cause(Evidence& evidence, const Part& port, const Part& pod) {
     return RootCause{fmt::format("the pod {} has no port named {}", pod.name(), target.text()),
                      choice_remedy(target.text(), choices, "name a port of the container so"),
                      {target, written_ports()}};
-  if (port["protocol"].text() != "TCP") {
-    const bool is_only_tcp = declared && !(*pod["spec"]).dump().contains((*port["protocol"]).dump());
-    return is_only_tcp
-               ? RootCause{"the pod declares this port only for TCP", "make the protocols agree", {port["protocol"]}}
-               : Finding();
-  }
   const auto number = declared["containerPort"].number(target.number());
-  const auto question = fmt::format("/api/v1/nodes/{}/proxy/reach/{}/{}?to={}:{}", pod["spec"]["nodeName"].text(),
-                                    pod.space(), pod.name(), pod["status"]["podIP"].text(), number);
+  const std::string& protocol = port["protocol"].text();
+  const auto protocols = declared_protocols(pod, number);
+  if (protocol != "TCP" && protocols.contains(protocol)) return std::nullopt;
+  // A DNS server often declares only its UDP port, and has both in its Service.
+  const auto is_served = [&](const Part& other) {
+    return *other["targetPort"] == *target && protocols.contains(other["protocol"].text());
+  };
+  const bool has_twin = protocol == "TCP" && std::ranges::any_of(port.object()["spec"]["ports"].items(), is_served);
+  if (!protocols.empty() && !protocols.contains(protocol) && !has_twin)
+    return RootCause{
+        "the pod declares this port only for " + *protocols.begin(), "make the protocols agree", {port["protocol"]}};
+  const auto question = fmt::format("/api/v1/nodes/{}/proxy/reach/{}/{}?to={}:{}/{}", pod["spec"]["nodeName"].text(),
+                                    pod.space(), pod.name(), pod["status"]["podIP"].text(), number, protocol);
   const auto answer = nlohmann::json::parse(evidence.answer(question), nullptr, false);
   const std::string why = text_after(Part(answer)["reason"].text(), "refused: ", "");
+  const bool is_known =
+      kubelet_sim::find_known_image(pod["spec"]["containers"].find("name", holder)["image"].text()) != nullptr;
+  if (is_known && why.contains("has no node port or host port"))  // a pod with hostNetwork
+    return RootCause{fmt::format("nobody listens on port {} on the node of the pod {}", number, pod.name()),
+                     "set targetPort to a port on which the container listens",
+                     {target}};
   if (why.contains("listens on port")) {
     RootCause cause{why, "set targetPort to a port on which the container listens", {target}};
-    if (kubelet_sim::find_known_image(pod["spec"]["containers"].find("name", holder)["image"].text()) == nullptr)
-      cause.text += "; an unknown image is assumed to listen only on the ports that it declares";
+    if (why.contains("only at 127.0.0.1")) cause.remedy = "let the program listen on 0.0.0.0";
+    if (!is_known) cause.text += "; an unknown image is assumed to listen only on the ports that it declares";
     if (declared)
       cause.fields.insert(key == "name" ? cause.fields.begin() : cause.fields.end(),
                           written_ports().find(key, target.shown())["containerPort"]);
@@ -62,9 +96,9 @@ Finding backend_cause(Evidence& evidence, const Part& backend) {
     const auto pods = evidence.list("pods", backend.space());
     const auto pod = std::ranges::find_if(
         pods, [&](const Part& one) { return has_labels(one, spec["selector"]) && is_ready_pod(*one); });
-    const bool is_one_of_several =
-        spec["selector"] && (*spec["ports"]).size() > 1;  // otherwise the Service fails itself
-    return is_one_of_several && pod != pods.end() ? port_cause(evidence, port, *pod) : std::nullopt;
+    // Otherwise the Service fails itself.
+    const bool only_warns = (*spec["ports"]).size() > 1 || spec["clusterIP"].text() == "None";
+    return spec["selector"] && only_warns && pod != pods.end() ? port_cause(evidence, port, *pod) : std::nullopt;
   }
   std::vector<std::string> choices;
   for (const Part& port : spec["ports"].items()) choices.push_back(port[key] ? port[key].shown() : "");
@@ -111,8 +145,7 @@ void diagnose_service(Evidence& evidence, const Part& service, ObjectDiagnosis& 
   if (pods.empty()) {
     out.state = "selects no pod";
     if (evidence.is_complete())
-      out.causes = {
-          selector_cause(evidence, selector).value_or(as_warning({"the workload that it selects has no pod now", ""}))};
+      out.causes = {selector_cause(evidence, selector).value_or(idle_selection_cause(evidence, spec))};
     return;
   }
   if (ready.empty()) {

@@ -73,6 +73,11 @@ Finding worst_pod_cause(Evidence& evidence, const Part& spec, const std::vector<
         pod["metadata"]["deletionTimestamp"] || (pod["status"]["phase"].text() == "Failed" && !recurs);
     auto cause = is_complete && is_replaced ? std::nullopt : pod_cause({evidence, spec, pod});
     if (!cause || (worst && cause->fields.empty())) continue;
+    if (spec.kind() == "StatefulSet" && !cause->fields.empty() && cause->fields.front().kind == "Pod")
+      cause->remedy =
+          "its template differs now, but a StatefulSet does not replace a pod that is not Ready: kubectl "
+          "delete pod " +
+          pod.name();
     worst = spec.kind() == "Pod"
                 ? *cause
                 : reached_by(fmt::format("the pod {} {}", pod.name(), workload_state("pods", *pod).text), *cause);

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "clusters/spec/object_reference.hpp"
+#include "libs/api/time.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/source.hpp"
@@ -110,6 +111,10 @@ void Installation::remember(const ApplyStep& step, std::size_t index, const Resu
   Place& place = places_.try_emplace({object.kind(), object.space(), object.name()}, patients_.size()).first->second;
   place.origin = step.origins.empty() ? nullptr : step.origins[index].get();
   patients_.resize(places_.size());
+  const bool needs_new_pod = install_phase(*object) <= 1 || *object["spec"]["updateStrategy"]["type"] == "OnDelete";
+  if (step.is_diagnosed && has_diagnosed_ && needs_new_pod && patients_[place.patient].manifest != *object)
+    changed_settings_[object.kind() == "Namespace" ? object.name() : object.space()] =
+        api::format_time(context_.env.clock.wall());
   patients_[place.patient] = std::move(patient);
 }
 
@@ -129,7 +134,52 @@ void Installation::locate(FaultyField& field) const {
   field.line = key == document.key_positions.end() ? Source(path, document).line(written) : key->second.line;
 }
 
+// "Deployment web" for a pod of a workload that was applied and keeps its pods running; "" for any other.
+std::string Installation::applied_owner(const json& pod) const {
+  const auto owner = diagnosis::Part(pod)["metadata"]["ownerReferences"].find("controller", "true");
+  std::string kind = owner["kind"].text(), name = owner["name"].text();
+  if (kind == "ReplicaSet" && !places_.contains({kind, owner.space(), name})) {
+    kind = "Deployment";
+    name = name.substr(0, name.rfind('-'));
+  }
+  return kind != "Job" && places_.contains({kind, owner.space(), name}) ? kind + " " + name : "";
+}
+
+// Running pods keep the settings with which they started. Only a new pod shows whether the present ones work.
+awaitable<Result<bool>> Installation::replace_outdated_pods() {
+  bool has_deleted = false;
+  const auto changes = std::exchange(changed_settings_, {});
+  for (const auto& [space, time] : changes) {
+    if (space.empty()) continue;
+    const auto listed = co_await client_.raw("GET", api::kPods.path(space, ""), "", "", client::Cause());
+    if (!listed) co_return failure(listed.error());
+    const json pods = json::parse(*listed);
+    std::map<std::string, std::pair<std::string, std::string>> newest;  // by workload: a pod's creation and name
+    for (const json& pod : pods.at("items")) {
+      auto& known = newest[applied_owner(pod)];
+      known = std::max(known, {text_at(pod, {"metadata", "creationTimestamp"}), text_at(pod, {"metadata", "name"})});
+    }
+    for (const auto& [workload, pod] : newest) {
+      if (workload.empty() || pod.first >= time) continue;
+      const auto removed = co_await client_.remove(api::kPods, space, pod.second, "{}", client::Cause());
+      if (!removed && removed.error().code != 404) co_return failure(removed.error());
+      has_deleted = true;
+    }
+  }
+  co_return has_deleted;
+}
+
 awaitable<Result<Diagnosis>> Installation::diagnose_when_settled(const DiagnoseStep& step) {
+  has_diagnosed_ = true;
+  auto found = co_await settle(step);
+  if (!found || !found->is_ready()) co_return found;
+  const auto replaced = co_await replace_outdated_pods();
+  if (!replaced) co_return failure(replaced.error());
+  if (*replaced) found = co_await settle(step);
+  co_return found;
+}
+
+awaitable<Result<Diagnosis>> Installation::settle(const DiagnoseStep& step) {
   constexpr Duration kPeriod = 1min, kFirstLook = 8s;  // before a Job's first retry
   const Env& env = context_.env;
   Duration reaction{};

@@ -21,6 +21,10 @@ class Installation {
   awaitable<Result<Diagnosis>> diagnose_when_settled(const DiagnoseStep& step);
 
  private:
+  awaitable<Result<Diagnosis>> settle(const DiagnoseStep& step);
+  // Returns whether it has deleted a pod.
+  awaitable<Result<bool>> replace_outdated_pods();
+  [[nodiscard]] std::string applied_owner(const nlohmann::json& pod) const;
   awaitable<Result<void>> install(nlohmann::json object);
   awaitable<Result<void>> start_trial_job(const nlohmann::json& cron_job);
   void remember(const ApplyStep& step, std::size_t index, const Result<void>& outcome);
@@ -34,6 +38,9 @@ class Installation {
   client::ApiClient& client_;
   Applier applier_;
   std::vector<Patient> patients_;
+  bool has_diagnosed_ = false;
+  // The namespaces in which a later version has changed what running pods do not notice, each with that time.
+  std::map<std::string, std::string> changed_settings_;
   std::map<std::tuple<std::string, std::string, std::string>, Place> places_;  // by kind, namespace and name
 };
 

@@ -113,6 +113,82 @@ class Manifests(Case):
         found = self.causes({"Role": manifest("rbac.authorization.io/v1", "Role", "reader")})
         self.assertEqual(found[0]["fields"][0]["field"], "apiVersion")
 
+    def test_a_limit_in_millibytes_is_blamed(self):
+        objects = application("site")
+        break_field("site", objects, "MAIN/resources", {"limits": {"memory": "128m"}})
+        self.assertIn("limits.memory", self.causes(objects)[0]["fields"][0]["field"])
+
+    def test_a_startup_probe_gets_its_time(self):
+        spec = pod_spec("sh", "-c", "sleep 400; exec nginx -g 'daemon off;'", image="nginx")
+        spec["containers"][0]["startupProbe"] = {"tcpSocket": {"port": 80}, "failureThreshold": 60}
+        self.assertEqual(self.causes({"Pod": manifest("v1", "Pod", "slow", spec=spec)}, code=0), [])
+
+    def test_a_closed_port_in_the_network_of_the_host(self):
+        pod = manifest("v1", "Pod", "a", spec={"hostNetwork": True, "containers": [{"name": "a", "image": "nginx"}]})
+        pod["metadata"]["labels"] = {"app": "a"}
+        service = manifest("v1", "Service", "a", spec={"selector": {"app": "a"}, "ports": [{"port": 8080}]})
+        self.assertIn("nobody listens", self.causes({"Pod": pod, "Service": service})[0]["cause"])
+
+    def test_the_next_version_takes_away_a_key_that_running_pods_have_read(self):
+        objects = application("site")
+        self.write("v1.yaml", objects)
+        objects["ConfigMap"]["data"] = {"level": "fast"}
+        self.write("v2.yaml", objects)
+        self.assertIn("has no key mode", self.told("run", "v1.yaml", "--then", "v2.yaml", code=4))
+
+    def test_the_next_version_breaks_only_pods_that_start_later(self):
+        self.write("v1.yaml", application("site"))
+        strict = manifest("v1", "Namespace", "default")
+        strict["metadata"]["labels"] = {"pod-security.kubernetes.io/enforce": "restricted"}
+        self.write("v2.yaml", {"Namespace": strict})
+        self.assertIn("violates PodSecurity", self.told("run", "v1.yaml", "--then", "v2.yaml", code=4))
+        self.write("v2.yaml", {"ConfigMap": manifest("v1", "ConfigMap", "site", data={"mode": "slow"})})
+        self.assertIn("deletes the pod site-", self.told("run", "v1.yaml", "--then", "v2.yaml"))
+        self.assertNotIn("deletes the pod", self.told("run", "v1.yaml", "--then", "v1.yaml"))
+
+    def test_a_statefulset_keeps_its_broken_pod(self):
+        objects = application("orders")
+        self.write("v2.yaml", objects)
+        break_field("orders", objects, "MAIN/image", "ngnix:1.27")
+        self.write("v1.yaml", objects)
+        self.assertIn("kubectl delete pod orders-0", self.told("run", "v1.yaml", "--then", "v2.yaml", code=4))
+
+    def test_the_protocols_of_a_service_and_its_pod_differ(self):
+        for image, ports, protocol, words in (("nginx", [], "UDP", "nobody listens on port 80/UDP"),
+                                              ("acme/dns:1", [{"containerPort": 80, "protocol": "UDP"}], "TCP", "only for UDP")):
+            pod = manifest("v1", "Pod", "a", spec={"containers": [{"name": "a", "image": image, "ports": ports}]})
+            pod["metadata"]["labels"] = {"app": "a"}
+            service = manifest("v1", "Service", "a", spec={"selector": {"app": "a"}, "ports": [{"port": 80, "protocol": protocol}]})
+            self.assertIn(words, self.causes({"Pod": pod, "Service": service})[0]["cause"])
+
+    def test_an_ingress_needs_the_port_of_a_headless_service(self):
+        objects = application("site")
+        objects["Service"]["spec"].update(clusterIP="None", ports=[{"port": 80, "targetPort": 8099}])
+        self.assertFalse(self.causes(objects)[-1]["warning"])
+
+    def test_a_service_selects_only_a_job(self):
+        template = {"metadata": {"labels": {"app": "a"}}, "spec": pod_spec("true", restartPolicy="Never")}
+        objects = {"Job": manifest("batch/v1", "Job", "a", spec={"template": template}),
+                   "Service": manifest("v1", "Service", "a", spec={"selector": {"app": "a"}, "ports": [{"port": 80}]})}
+        self.assertEqual(self.causes(objects)[0]["fields"][0]["field"], "spec.selector")
+
+    def test_one_of_two_metrics_of_an_hpa_has_no_request(self):
+        objects = application("site")
+        break_field("site", objects, "MAIN/resources", {"requests": {"cpu": "100m"}})
+        objects["HPA"] = manifest("autoscaling/v2", "HorizontalPodAutoscaler", "site", spec={
+            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "site"}, "minReplicas": 2, "maxReplicas": 3,
+            "metrics": [{"type": "Resource", "resource": {"name": name, "target": {"type": "Utilization", "averageUtilization": 80}}}
+                        for name in ("cpu", "memory")]})
+        self.assertIn("requests.memory", self.causes(objects)[0]["fields"][0]["field"])
+
+    def test_a_pv_that_is_taken_is_no_missing_class(self):
+        common, size = {"storageClassName": "manual", "accessModes": ["ReadWriteOnce"]}, {"storage": "1Gi"}
+        objects = {name: manifest("v1", "PersistentVolumeClaim", name, spec={**common, "resources": {"requests": size}})
+                   for name in "ab"}
+        objects["PV"] = manifest("v1", "PersistentVolume", "pv",
+                                 spec={**common, "capacity": size, "hostPath": {"path": "/d"}})
+        self.assertIn("belongs to the PVC", self.causes(objects)[0]["cause"])
+
     def test_a_late_crash_is_no_pass(self):
         late = manifest("v1", "Pod", "late", spec=pod_spec("sh", "-c", "sleep 100; exit 1"))
         self.assertIn("exits with code 1", self.cause_of(late))
