@@ -51,7 +51,8 @@ void install_package(Shell& shell, const std::string& package) {
 
 int play_install(Shell& shell, const Words& line) {
   constexpr std::string_view kLists = "/var/lib/apt/lists/Packages";
-  const Words words = CommandLine(line, "o").operands;
+  const CommandLine options(shell, line);
+  const Words& words = options.operands;
   const bool is_apt = base_name(line[0]).starts_with("apt");
   const int failed = is_apt ? 100 : 1;
   const bool installs = !words.empty() && (words[0] == "install" || words[0] == "add");
@@ -72,6 +73,7 @@ int play_install(Shell& shell, const Words& line) {
     const auto dialed = dial(shell, mirror, is_apt ? 80 : 443, 30s);
     if (!dialed.connection) return fail_by_rule(shell, "Failed to fetch from " + mirror, dialed.error.rule, failed);
   }
+  if (options.has('s')) return 0;
   shell.process().sleep(3s);
   if (is_apt) shell.find_file("/")->add(kLists, File::Kind::kRegular);
   for (std::size_t i = 1; installs && i < words.size(); ++i)

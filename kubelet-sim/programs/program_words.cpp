@@ -12,7 +12,7 @@ constexpr std::pair<std::string_view, std::string_view> kNextWords[] = {
     {"systemctl",
      "cat daemon-reload disable enable is-active is-enabled is-failed list-unit-files list-units mask restart show "
      "start status stop unmask"},
-    {"crictl", "exec images info inspect logs pods ps rm stop version"},
+    {"crictl", "exec images info inspect inspecti inspectp logs pods ps pull rm stats stop version"},
     {"kubeadm", "certs config init join reset token upgrade version"},
     {"kubeadm certs", "check-expiration renew"},
     {"kubeadm certs renew",

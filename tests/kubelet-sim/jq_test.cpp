@@ -66,7 +66,8 @@ TEST_CASE("filters of jq with random damage end without an internal error") {
 TEST_CASE("jq refuses what it does not know") {
   CHECK(jq_log("jq -n 'if false then todate else 1 end'") ==
         "jq: error: todate/0 is not defined, or not simulated\njq: 1 compile error\n3\n");
-  CHECK(jq_log("jq --stream .") == "jq: the option --stream is not known, or not simulated\n2\n");
+  CHECK(jq_log("jq --stream .") ==
+        "jq: the option --stream is unknown or not simulated; 'jq --help' lists what kubeloop has\n2\n");
   CHECK(jq_log("echo '1 <html>' | jq .") == "1\njq: parse error: Invalid numeric literal\n5\n");
 }
 

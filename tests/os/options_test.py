@@ -1,47 +1,23 @@
-"""Each option that --help lists for a file or text command, beside GNU's program on this machine. KUBELOOP names ours."""
+"""The options of the simulated programs, beside GNU's programs on this machine. KUBELOOP names our program."""
 import os
 import pathlib
 import random
 import re
+import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
 import unittest
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS / "released"), str(TESTS / "tools")]
+sys.path += [str(TESTS / "released"), str(TESTS / "tools"), str(TESTS.parent / "tools")]
+import option_cases  # noqa: E402
+import programs_page  # noqa: E402
 import suite  # noqa: E402
 from home import Home  # noqa: E402
 
-FILES = r"""export LC_ALL=C TZ=UTC; umask 022
-fresh() { cd "$(mktemp -d)"; printf 'a 10:x\nA 10:x\nb 10:x\nb 10:x\n\n\n 2K\tab\001\n10\n9:a.\na\n' > f; echo b > g
-  mkdir -p d/e; cp f d/e/h; echo a > d/i; echo 1d > .s; ln -s f l; touch -d @100 f; touch -d @200 g; touch -d @300 .s; }
-state() { for x in $(find . | sort); do stat -c '%n %a' $x; [ -f $x ] && md5sum < $x; done | md5sum; }
-"""
-# A command, with % for the option, and the value of each option that needs one, by its first spelling.
-USES = [
-    ("awk % '{print $1 v}' f", "-F : -v v=1"), ("echo '{print $2}' > p; awk % f", "-f p"),
-    ("echo YWJjZGVm | base64 %", "-w 4"), ("basename % d/a.c b.c", "-s .c"), ("cat % f", ""),
-    ("chmod % go-r d >/dev/null", ""), ("cmp % f g", ""),
-    ("cp % f g; cp % d n; cp % l m; cp % f d", "--no-preserve links"), ("cp % f g", "-t d"),
-    ("mv % f g; mv % l n", ""), ("mv % f g", "-t d"),
-    ("cut -d: -f2,3 % f", "-d : --output-delimiter +"), ("cut % f", "-f 2 -c 2-3 -b 1"),
-    ("date -d @100000 %", "--rfc-3339 seconds"), ("date %", "-d @5 -r g"),
-    ("diff % g d/i | grep -v '^\\(---\\|+++\\|@@\\) '; diff % f l", ""), ("fold % f", "-w 3"),
-    ("grep % 'a\\|b.' f g; grep % a. f; grep % a d/e", "-m 1"), ("grep % K f", "-A 1 -B 1 -C 1"),
-    ("grep % f", "-e b -f g"), ("grep -r % a d | sort", "--include h --exclude h --exclude-dir e"),
-    ("head % f g; head % g", "-n 2 -c 3"), ("timeout 0.3 tail % f g | cat", "-n 2 -c 3 -s 1"),
-    ("ln % f n; ln % f g", ""), ("ls % f g .s | sed 's/.* 1970//' | xargs; ls % d/e | wc -l", ""),
-    ("md5sum f g > m; echo >> g; md5sum % m | head -0; md5sum -c % m", ""), ("mkdir % n; mkdir % d", "-m 700"),
-    ("nl % f", "-b a -w 2 -s : -v 5"), ("od % g", "-A n -t x1 -N 1"), ("paste % f g", "-d ,"),
-    ("for x in l no no/no; do readlink % $x | sed 's,.*/,,'; done", ""),
-    ("mkdir n; rm % n; rm % g no; rm % d/e", ""), ("rmdir % d", ""),
-    ("sed % 's/0+/_/;2p' f", ""), ("sed % f", "-e 1d -f .s"),
-    ("grep -v K f | sort %", "-k 2 -t : -o n"), ("stat -c %s % l", ""), ("stat % f", "-c %s --printf %n"),
-    ("tee % g < f", ""), ("touch % n", ""), ("touch % n; date -r n", "-d @5 -t 202001020304 -r g"),
-    ("tr % 'a\\n' < f; tr % b xy < g | grep -c ^x", ""), ("truncate % f", "-s 3"),
-    ("uniq % f", "-f 1 -s 1 -w 1"), ("head -4 f | wc %", ""), ("head -4 f | xargs % echo {}", "-n 3 -L 2 -I {} -d : -P 1")]
-NOT_COMPARED = {("date", "-s"), ("awk", "-W")}  # one would set this machine's clock; the other differs between awks
+SECTIONS = programs_page.sections()
 REGEX_PARTS = ["a", "b", ".", r"\d", r"\D", r"[\d.]", r"[^a\s]", "[a-c]", "(a|ab)", "(?:b|1)", "(?i:A)", "(?<n{}>b)"]
 REGEX_CONDITIONS = ["(?=b)", "(?!a)", "(?<=a)", "(?<!b1)", r"\b", "|", "$"]
 
@@ -52,6 +28,46 @@ def perl_expression(rng):
     return rng.choice(["", "", r"a\K"]) + "".join(parts) + rng.choice(["b", "1", "a"])
 
 
+def case_of(program, option):
+    """The command line for an option, and its value there. Fails if there is none."""
+    cases = option_cases.CASES.get(program, [])
+    for command, text in cases:
+        for word in shlex.split(text):
+            spelling, _, value = word.partition("=")
+            if spelling == option.spellings[0]:
+                return command, value
+    if not cases or (option.sign == "=" and not listed_values(option)):
+        raise AssertionError(f"option_cases.py has no case for {program} {option.spellings[0]}")
+    return cases[0][0], ""
+
+
+def listed_values(option):
+    return [one for one in option.choices if one.islower() and "*" not in one or one.isdigit()]
+
+
+def ways_to_write(program, option, value):
+    values = listed_values(option) + [value] * bool(value)
+    for spelling in option.spellings:
+        if spelling == "-NUMBER":
+            yield f"-{value}"
+        elif option.sign == "=":
+            sign = "=" if spelling.startswith("--") and program != "jq" else " "
+            yield from (spelling + sign + one for one in values)
+        else:
+            yield spelling
+            yield from (f"{spelling}={one}" for one in values if spelling.startswith("--"))
+
+
+def filled(command, text):
+    return "fresh; " + re.sub(r"(?<= )%(?![\w%.])", lambda _: text, command) + "; echo $?"
+
+
+class Page(unittest.TestCase):
+    def test_is_current(self):
+        self.assertEqual((TESTS.parent / "docs/programs.md").read_text(), programs_page.page(),
+                         "run: tools/programs_page.py > docs/programs.md")
+
+
 class BesideGnu(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -59,38 +75,69 @@ class BesideGnu(unittest.TestCase):
         (root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).parent)
         cls.home = Home(root)
         cls.addClassCleanup(cls.home.remove_clusters)
-        cls.home.create_cluster("gnu", "--nodes=1")
+        cls.home.create_cluster("gnu", "--kubeadm", "--nodes=1")
 
     def ours(self, script):
-        return self.home.ssh("gnu", "node-1", script)
+        return self.home.run("kubeloop", "ssh", "--name", "gnu", "node-1", "--", "cat > /tmp/script; bash /tmp/script",
+                             stdin=script)
 
     def compare(self, lines):
-        script = FILES + "".join(f"({line}) 2>/dev/null </dev/null; echo ====\n" for line in lines)
+        """Returns what the real programs print for each line."""
+        script = option_cases.PRELUDE + "".join(f"({line}) 2>/dev/null </dev/null; echo ====\n" for line in lines)
         real = subprocess.check_output(["bash", "-c", script], text=True, env={**os.environ, "TMPDIR": self.home.root})
         for line, ours, wanted in zip([*lines, ""], self.ours(script).split("===="), real.split("===="), strict=True):
             with self.subTest(line):
                 self.assertEqual(ours, wanted)
+        return dict(zip(lines, (text.lstrip("\n") for text in real.split("====")), strict=False))
+
+    def compare_options(self, program, options):
+        cases = [(option, *case_of(program, option)) for option in options]
+        lines = [[filled(command, way) for way in ways_to_write(program, option, value)]
+                 for option, command, value in cases]
+        plain = [filled(command, "") for _, command, _ in cases]
+        real = self.compare([line for some in lines for line in some] + sorted(set(plain)))
+        idle = [option.spellings[0] for option, some, without in zip(options, lines, plain, strict=True)
+                if option.has_effect and all(real[line] == real[without] for line in some)]
+        self.assertEqual([one for one in idle if (program, one) not in option_cases.SHOW_NO_EFFECT], [],
+                         "the cases of these options give the same without them")
+        return sum(map(len, lines))
 
     def test_each_spelling_of_each_option(self):
-        declared, compared = set(), set(NOT_COMPARED)
-        for command, text in USES:
-            program = re.search(r"(\w+)(?: -\S+(?: [@%]\w+)?)* %(?!\w)", command)[1]
-            values, lines = dict(zip(text.split()[::2], text.split()[1::2], strict=True)), []
-            for row in self.ours(f"{program} --help").splitlines()[2:]:
-                spellings = re.findall(r"(?<= )-[-\w]+", row)
-                key = (program, spellings[0])
-                declared.add(key)
-                if key in compared or (" VALUE" in row and key[1] not in values):
-                    continue
-                compared.add(key)
-                lines += [re.sub(r"%(?!\w)", f"{one} {values.get(key[1], '')}", command) for one in spellings]
-            self.compare([f"fresh; {line}; echo $?; state" for line in lines])
-        print(len(declared - NOT_COMPARED), "options")
-        self.assertEqual(declared, compared)
+        declared = compared = lines = 0
+        for (program, *_), options in SECTIONS["Files and text"]:
+            declared += len(options)
+            options = [one for one in options if (program, one.spellings[0]) not in option_cases.NOT_COMPARED]
+            with self.subTest(program):
+                if not shutil.which(program) or (program in option_cases.NEED_ROOT and os.geteuid() != 0):
+                    self.skipTest(f"{program} is not installed, or its cases need root")
+                lines += self.compare_options(program, options) if options else 0
+                compared += len(options)
+        print(f"{compared} of {declared} options compared, in {lines} command lines")
 
-    def test_any_other_option_is_refused(self):
-        for line in ("wc --files0-from=f", "sort -M", "cp -l a b", "crictl ps --last 1", "systemctl enable --nwo x"):
-            self.assertRegex(self.ours(f"{line} 2>&1; echo $?"), "not simulated.*\n2\n")
+    def test_other_lines(self):
+        self.compare([f"fresh; {line}; echo $?" for line in option_cases.LINES])
+
+    def test_every_program_refuses_other_options_and_lists_its_own(self):
+        rows = [(name.replace("crictl-", "crictl "), options) for rows in SECTIONS.values()
+                for names, options in rows for name in names]
+        names = " ".join(name for name, _ in rows if " " not in name)
+        self.ours(f"apt-get update; apt-get install -y $(for p in {names}; do type -P $p >/dev/null || echo $p; done)")
+        script = "".join(f"{{ command {name} --no-such-option; echo $?; command {name} --help; }} 2>&1; echo ====\n"
+                         for name, _ in rows)
+        for (name, options), answer in zip(rows, self.ours(script).split("====\n")[:-1], strict=True):
+            with self.subTest(name):
+                self.assertRegex(answer, "^[^\n]*--no-such-option is unknown or not simulated.*\n2\nUsage: ")
+                listed = [re.findall(r"(?:^  |, )([-+][^ ,[]+)", row) for row in answer.splitlines()[4:]]
+                self.assertEqual(listed, [one.spellings for one in options])
+
+    def test_what_is_not_simulated_is_refused(self):
+        for line in ("sort -M", "sort -k1M", "cp -l a b", "head -n many", "grep --color=always a", "dig +trace a",
+                     "dd conv=ucase", "stat -c %i /", "ps -o etime", "ps auxZ", "ss -t dport = :22", "bash -n",
+                     "bash -o onecmd -c :", "ssh -o User=jane node-1", "journalctl -b -1", "journalctl -o json",
+                     "systemctl --type=socket", "systemctl show -p Nice kubelet", "crictl -r /other.sock ps",
+                     "curl -x proxy localhost", "grep " + "-e a " * 1001):
+            with self.subTest(line[:40]):
+                self.assertRegex(self.ours(f"{line} 2>&1; echo $?"), "not simulated.*\n2\n")
 
     def test_generated_expressions_of_perl(self):
         rng = random.Random(1)

@@ -80,6 +80,23 @@ Duration ClientOptions::seconds(std::string_view name, Duration otherwise) const
   return time && *time > 0s ? *time : otherwise;
 }
 
+std::int64_t port_in_filter(Shell& shell, std::string_view program, const Words& filter) {
+  constexpr std::string_view kOtherWords = " ( ) sport src = == eq tcp udp 4";
+  std::int64_t port = 0;
+  for (const auto& text : filter) {
+    for (const auto word : split(text, ' ')) {
+      const auto colon = word.rfind(':');
+      const auto number = traffic::parse_port_number(word.substr(colon + 1));
+      if (number && port == 0 && word != "4") {
+        port = *number;
+      } else if (std::ranges::count(split(kOtherWords, ' '), to_lower(word)) == 0) {
+        refuse_unknown(shell, program, "the filter " + text);
+      }
+    }
+  }
+  return port;
+}
+
 traffic::ClusterNetwork* cluster_network(const Shell& shell) {
   return dynamic_cast<traffic::ClusterNetwork*>(shell.container().kernel.network);
 }

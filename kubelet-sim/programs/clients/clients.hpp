@@ -27,6 +27,10 @@ class ClientOptions {
   std::vector<std::pair<std::string, std::string>> given_;
 };
 
+// Of the filters of ss and lsof only the port is simulated: "sport = :6443", "TCP:6443". 0: there is none.
+// Ends the process for any other filter.
+std::int64_t port_in_filter(Shell& shell, std::string_view program, const Words& filter);
+
 // Null for a container outside of any cluster.
 traffic::ClusterNetwork* cluster_network(const Shell& shell);
 

@@ -5,18 +5,14 @@
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/message_encoding.hpp"
+#include "libs/http/url.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr std::string_view kCurlOptions =
-    "s,silent S,show-error f,fail I,head i,include v,verbose L,location O,remote-name G,get V,version o,output= "
-    "H,header= X,request= d,data,data-binary,data-raw,data-urlencode= json= w,write-out= m,max-time= connect-timeout= "
-    "A,user-agent= u,user= b,cookie= e,referer= D,dump-header= T,upload-file= url= resolve= retry= retry-delay= "
-    "retry-max-time= max-redirs= cacert= E,cert= key= c,cookie-jar= F,form= x,proxy= noproxy= limit-rate= proto= "
-    "k,insecure capath=";
-constexpr int kMaxCurlRedirects = 50;
+constexpr int kMaxCurlRedirects = 50, kCurlReadError = 26;
+constexpr std::string_view kFormBoundary = "------------------------kubeloop";
 
 struct CurlResult {
   int code = 0;
@@ -26,23 +22,28 @@ struct CurlResult {
 // The transfer of one URL.
 class CurlTransfer {
  public:
-  CurlTransfer(Shell& shell, const ClientOptions& options, const std::string& url, std::string output)
+  CurlTransfer(Shell& shell, const CommandLine& options, const std::string& url, std::string output)
       : shell_(shell), options_(options), url_(traffic::WebAddress::parse(url)), output_(std::move(output)) {
     url_.user = options.value("u", url_.user);
     if (options.has("O")) output_ = url_file_name(url_);
-    for (const auto& data : options.all(options.has("json") ? "json" : "d")) {
-      body_ += body_.empty() ? "" : "&";
-      body_ += data == "@-" ? shell.read_all() : data.starts_with('@') ? shell.text_of_file(data.substr(1)) : data;
+    if (options.has("output-dir") && output_ != "-") output_ = path_below(options.value("output-dir"), output_);
+    for (const auto& [name, text] : options.options) {
+      if (name == "F") body_ += form_part(text);
+      if (name == "d" || name == "json" || name.starts_with("data-"))
+        body_ += (body_.empty() ? "" : "&") + data(name, text);
     }
-    if (options.has("T")) body_ = shell.text_of_file(options.value("T"));
+    if (options.has("F")) body_ += fmt::format("--{}--\r\n", kFormBoundary);
+    if (options.has("T")) body_ = uploaded(options.value("T"));
     if (options.has("G") && !body_.empty())
       url_.target += (url_.target.contains('?') ? "&" : "?") + std::exchange(body_, "");
   }
 
   int run() {
+    const Instant last_retry = shell_.process().now() + options_.seconds("retry-max-time", kLongestRun);
     auto result = attempt();
     Duration pause = 1s;
     for (auto left = whole_number(options_.value("retry")); left > 0 && is_transient(result); --left) {
+      if (shell_.process().now() >= last_retry) break;
       report(result);
       shell_.process().sleep(options_.seconds("retry-delay", pause));
       pause = std::min<Duration>(pause * 2, 10min);
@@ -54,6 +55,36 @@ class CurlTransfer {
   }
 
  private:
+  std::string uploaded(const std::string& path) {
+    if (path != "-" && !shell_.has_file(path))
+      shell_.process().exit(shell_.fail("curl: Failed to open " + path, kCurlReadError));
+    const std::string text = path == "-" ? shell_.read_all() : shell_.text_of_file(path);
+    shell_.use_memory(text.size());
+    return text;
+  }
+  // What one of the options --data... adds to the body.
+  std::string data(const std::string& option, const std::string& text) {
+    if (option == "data-urlencode") {
+      const auto sign = text.find_first_of("=@");
+      if (sign == std::string::npos) return http::url_encode(text);
+      const std::string rest = text.substr(sign + 1);
+      return text.substr(0, sign) + (sign > 0 ? "=" : "") + http::url_encode(text[sign] == '@' ? uploaded(rest) : rest);
+    }
+    if (option == "data-raw" || !text.starts_with('@')) return text;
+    std::string content = uploaded(text.substr(1));
+    if (option == "d") std::erase_if(content, [](char c) { return c == '\r' || c == '\n'; });
+    return content;
+  }
+  // "NAME=TEXT" or "NAME=@FILE".
+  std::string form_part(const std::string& field) {
+    const std::string text = field.substr(field.find('=') + 1);
+    const std::string file = text.starts_with('@') ? text.substr(1, text.find(';') - 1) : "";
+    return fmt::format("--{}\r\nContent-Disposition: form-data; name=\"{}\"{}\r\n\r\n{}\r\n", kFormBoundary,
+                       field.substr(0, field.find('=')),
+                       file.empty() ? "" : fmt::format("; filename=\"{}\"", base_name(file)),
+                       file.empty() ? text : uploaded(file));
+  }
+
   Duration elapsed() const { return shell_.process().now() - began_; }
   void trace(const std::string& text) {
     if (options_.has("v")) shell_.write(2, text);
@@ -77,7 +108,8 @@ class CurlTransfer {
       heads += page_.head;
       const auto next = page_.redirect(url_);
       if (!next || !options_.has("L")) break;
-      if (redirects == kMaxCurlRedirects) return {47, fmt::format("Maximum ({}) redirects followed", redirects)};
+      if (redirects == kMaxCurlRedirects || std::to_string(redirects) == options_.value("max-redirs"))
+        return {47, fmt::format("Maximum ({}) redirects followed", redirects)};
       if (page_.code < 307) body_.clear();
       url_ = *next;
     }
@@ -91,6 +123,7 @@ class CurlTransfer {
   }
 
   bool save(const std::string& path, const std::string& text) {
+    if (options_.has("create-dirs") && path != "-") shell_.make_folders(path + "/..");
     const auto file =
         path == "-" ? shell_.process().streams[1] : shell_.open(path, Process::Open::kTruncate).value_or(nullptr);
     return file && shell_.process().write(*file, text) == Stream::Written::kOk;
@@ -100,11 +133,13 @@ class CurlTransfer {
     Words headers{"User-Agent: " + options_.value("A", "curl/8.14.1"), "Accept: */*", "Cookie: " + options_.value("b"),
                   "Referer: " + options_.value("e")};
     if (options_.has("json")) headers.push_back("Content-Type: application/json");
-    for (auto& header : options_.all("H")) headers.push_back(std::move(header));
-    const char* method = options_.has("I")                     ? "HEAD"
-                         : options_.has("T")                   ? "PUT"
-                         : body_.empty() && !options_.has("F") ? "GET"
-                                                               : "POST";
+    if (options_.has("F"))
+      headers.push_back(fmt::format("Content-Type: multipart/form-data; boundary={}", kFormBoundary));
+    if (options_.has("oauth2-bearer")) headers.push_back("Authorization: Bearer " + options_.value("oauth2-bearer"));
+    for (auto& header : options_.values("H")) headers.push_back(std::move(header));
+    const char* method = body_.empty() ? "GET" : "POST";
+    if (options_.has("T")) method = "PUT";
+    if (options_.has("I")) method = "HEAD";
     return client_request(options_.value("X", method), url_, headers, body_);
   }
 
@@ -161,12 +196,13 @@ class CurlTransfer {
     const auto port = url_.port_or_default();
     if (url_.host.empty()) return {3, "URL rejected: No host part in the URL"};
     if (!port) return {3, "URL rejected: Port number was not a decimal number between 0 and 65535"};
-    if (const auto& scheme = url_.scheme;
-        !scheme.empty() && scheme != "http" && scheme != "https" && scheme != "telnet") {
+    const std::string scheme = url_.scheme.empty() ? "http" : url_.scheme;
+    if (scheme != "http" && scheme != "https" && scheme != "telnet")
       return {1, fmt::format("Protocol \"{}\" not supported", scheme)};
-    }
+    if (options_.has("proto") && !(options_.value("proto") + ",").contains(scheme + ","))
+      return {1, fmt::format("Protocol \"{}\" is disabled", scheme)};
     std::string host = url_.host;
-    for (const auto& entry : options_.all("resolve")) {
+    for (const auto& entry : options_.values("resolve")) {
       if (entry.starts_with(fmt::format("{}:{}:", url_.host, *port))) host = split(entry, ':').back();
     }
     const auto whole = options_.seconds("m", kLongestRun),
@@ -219,7 +255,7 @@ class CurlTransfer {
   }
 
   Shell& shell_;
-  const ClientOptions& options_;
+  const CommandLine& options_;
   traffic::WebAddress url_;
   std::string output_, body_, ip_;
   WebPage page_;
@@ -229,14 +265,15 @@ class CurlTransfer {
 }  // namespace
 
 int play_curl(Shell& shell, const Words& line) {
-  const ClientOptions options(line, kCurlOptions);
+  const CommandLine options(shell, line);
   if (options.has("V")) return shell.print("curl 8.14.1 (x86_64-pc-linux-gnu) libcurl/8.14.1\n"), 0;
-  Words urls = options.all("url"), outputs = options.all("o");
+  Words urls = options.values("url"), outputs = options.values("o");
   urls.insert(urls.end(), options.operands.begin(), options.operands.end());
   if (urls.empty()) return shell.fail("curl: try 'curl --help' or 'curl --manual' for more information", 2);
   outputs.resize(urls.size(), "-");
   int code = 0;
-  for (std::size_t i = 0; i < urls.size(); ++i) code = CurlTransfer(shell, options, urls[i], outputs[i]).run();
+  for (std::size_t i = 0; i < urls.size() && (code == 0 || !options.has("fail-early")); ++i)
+    code = CurlTransfer(shell, options, urls[i], outputs[i]).run();
   return code;
 }
 

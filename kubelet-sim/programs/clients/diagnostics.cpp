@@ -35,8 +35,8 @@ struct NetworkDevice {
   std::string flags, link, mac;
 };
 
-// Those that the command line names, else both.
-std::vector<NetworkDevice> network_devices(const Shell& shell, const Words& line) {
+// The one that is named, else both.
+std::vector<NetworkDevice> network_devices(const Shell& shell, const Words& words) {
   const auto& ip = shell.container().network->address;
   const auto bytes = api::parse_ip(ip).value_or(api::IpAddress()).bytes;
   const NetworkDevice loopback{1,     "lo",       "127.0.0.1", "255.0.0.0",        8,
@@ -51,8 +51,8 @@ std::vector<NetworkDevice> network_devices(const Shell& shell, const Words& line
       "BROADCAST,MULTICAST",
       "ether",
       fmt::format("0a:58:{:02x}:{:02x}:{:02x}:{:02x}", bytes[0], bytes[1], bytes[2], bytes[3])};
-  if (line.back() == "lo") return {loopback};
-  return has_word(line, "eth0") ? std::vector{ethernet} : std::vector{loopback, ethernet};
+  if (std::ranges::count(words, "lo") > 0) return {loopback};
+  return std::ranges::count(words, "eth0") > 0 ? std::vector{ethernet} : std::vector{loopback, ethernet};
 }
 
 // Whatever its user is: the ping of most images needs no raw socket.
@@ -88,7 +88,7 @@ int change_network(Shell& shell, const Words& operands) {
 }  // namespace
 
 int play_ping(Shell& shell, const Words& line) {
-  const ClientOptions options(line, "c= W= w= i= s= t= I=");
+  const CommandLine options(shell, line);
   if (options.operands.empty()) return shell.fail("Usage: ping [OPTIONS] HOST");
   Process& process = shell.process();
   const bool is_busybox = shell.has_busybox();
@@ -96,8 +96,9 @@ int play_ping(Shell& shell, const Words& line) {
   const auto ips = resolve_host(process, host);
   if (!ips && is_busybox) return fail_by_rule(shell, "ping: bad address '" + host + "'", ips.error().rule);
   if (!ips) return fail_by_rule(shell, "ping: " + host + ": Name or service not known", ips.error().rule, 2);
-  shell.print(
-      fmt::format("PING {} ({}){}\n", host, ips->front(), is_busybox ? ": 56 data bytes" : " 56(84) bytes of data."));
+  const std::size_t size = byte_count(options.value("s", "56"));  // without the headers of ICMP (8) and IP (20)
+  shell.print(is_busybox ? fmt::format("PING {} ({}): {} data bytes\n", host, ips->front(), size)
+                         : fmt::format("PING {} ({}) {}({}) bytes of data.\n", host, ips->front(), size, size + 28));
   if (is_busybox && !has_raw_sockets(shell.container())) return shell.fail("ping: permission denied (are you root?)");
   process.handled.set(SIGINT);
   const Instant end = process.now() + options.seconds("w", kLongestRun);
@@ -113,7 +114,7 @@ int play_ping(Shell& shell, const Words& line) {
     if (options.has("q")) continue;
     if (rule != before) fail_by_rule(shell, "", rule);
     if (!rule.empty()) continue;
-    shell.print(fmt::format("64 bytes from {}: {}seq={} ttl=63 time=0.080 ms\n", ips->front(),
+    shell.print(fmt::format("{} bytes from {}: {}seq={} ttl=63 time=0.080 ms\n", size + 8, ips->front(),
                             is_busybox ? "" : "icmp_", sent + !is_busybox));
   } while (++sent != whole_number(options.value("c")) && pause(options.seconds("i", 1s)));
   if (received == 0) pause(options.seconds("W", 10s));
@@ -126,7 +127,7 @@ int play_ping(Shell& shell, const Words& line) {
 }
 
 int play_netstat(Shell& shell, const Words& line) {
-  const ClientOptions options(line, "l,listening a,all t,tcp u,udp p,program,processes");
+  const CommandLine options(shell, line);
   const bool is_ss = base_name(line[0]) == "ss", has_owners = options.has("p");
   const bool has_servers = options.has("l") || options.has("a");
   const bool has_both = options.has("t") == options.has("u");
@@ -136,7 +137,10 @@ int play_netstat(Shell& shell, const Words& line) {
                                  "Proto Recv-Q Send-Q Local Address           Foreign Address         State       {}\n",
                                  has_servers ? "only" : "w/o", has_owners ? "PID/Program name" : "");
   if (is_ss && has_both) text.insert(0, "Netid ");
+  if (options.has("H")) text.clear();
+  const auto port = port_in_filter(shell, line[0], options.operands);
   for (const auto& one : shell.container().network->listeners) {
+    if (port != 0 && one.port != port) continue;
     if (!has_servers || (!has_both && one.is_udp != options.has("u")) || one.from > shell.process().now()) continue;
     std::string owner = has_owners && !is_ss ? "-" : "";
     if (has_owners && !one.owner->line.empty() && one.owner->container().processes == shell.container().processes) {
@@ -152,7 +156,8 @@ int play_netstat(Shell& shell, const Words& line) {
 }
 
 int play_ip(Shell& shell, const Words& line) {
-  const Words operands = ClientOptions(line, "f=").operands;
+  const CommandLine options(shell, line);
+  const Words& operands = options.operands;
   if (operands.empty()) return shell.fail("Usage: ip [OPTIONS] address|route|link [ARGS]");
   if (changes_network(operands)) return change_network(shell, operands);
   auto is = [&](std::string_view object) { return object.starts_with(operands[0]); };
@@ -164,13 +169,19 @@ int play_ip(Shell& shell, const Words& line) {
                             ip.substr(0, ip.rfind('.')), ip));
     return 0;
   }
-  for (const auto& one : network_devices(shell, line)) {
+  for (const auto& one : network_devices(shell, operands)) {
+    if (options.has("br")) {
+      shell.print(fmt::format("{:16} {:14} {}\n", one.name, one.name == "lo" ? "UNKNOWN" : "UP",
+                              is("link") ? one.mac : fmt::format("{}/{}", one.ip, one.bits)));
+      continue;
+    }
     const auto inet =
         fmt::format("    inet {}/{} scope {} {}\n", one.ip, one.bits, one.name == "lo" ? "host" : "global", one.name);
     shell.print(fmt::format("{}: {}", one.number, one.name));
-    if (!has_word(line, "-o") || is("link")) {
-      shell.print(fmt::format(": <{},UP,LOWER_UP> mtu {} qdisc noqueue\n    link/{} {}\n", one.flags, one.mtu, one.link,
-                              one.mac));
+    if (!options.has("o") || is("link")) {
+      shell.print(
+          fmt::format(": <{},UP,LOWER_UP> mtu {} qdisc noqueue{}", one.flags, one.mtu, options.has("o") ? "\\" : "\n"));
+      if (!options.has("4") || is("link")) shell.print(fmt::format("    link/{} {}\n", one.link, one.mac));
     }
     if (is("address")) shell.print(inet);
   }
@@ -182,7 +193,9 @@ int play_ifconfig(Shell& shell, const Words& line) {
       shell.has_busybox()
           ? "{0:<9} Link encap:{7}  HWaddr {6}\n          inet addr:{1}  Mask:{2}\n          UP RUNNING  MTU:{3}\n\n"
           : "{0}: flags=<UP,{4},RUNNING>  mtu {3}\n        inet {1}  netmask {2}\n        {5} {6}  ({7})\n\n";
-  const auto devices = network_devices(shell, line);
+  const Words operands = CommandLine(shell, line).operands;
+  if (operands.size() > 1) return change_network(shell, {"link", "set"});
+  const auto devices = network_devices(shell, operands);
   for (auto one = devices.rbegin(); one != devices.rend(); ++one) {
     shell.print(fmt::format(fmt::runtime(form), one->name, one->ip, one->mask, one->mtu, one->flags, one->link,
                             one->mac, one->name == "lo" ? "Local Loopback" : "Ethernet"));

@@ -38,6 +38,7 @@ struct NameQuery {
 
   // Sets `server` to the address that was asked.
   traffic::DnsAnswer ask(Shell& shell) {
+    if (type.empty()) refuse_unknown(shell, shell.process().line.at(0), "that type of record");
     shell.process().work(kForkCost);
     const auto* network = cluster_network(shell);
     if (!network) return {};
@@ -89,10 +90,10 @@ int early_busybox_nslookup(Shell& shell, const std::string& name, const std::str
 }  // namespace
 
 int play_nslookup(Shell& shell, const Words& line) {
-  const Words operands = ClientOptions(line, "").operands;
+  const CommandLine options(shell, line);
+  const Words& operands = options.operands;
   if (operands.empty()) return shell.fail("Usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]");
-  NameQuery query{operands[0], record_type(option_value(line, {"-type", "-query", "-q"}, "A")),
-                  operands.size() > 1 ? operands[1] : ""};
+  NameQuery query{operands[0], record_type(options.value("type", "A")), operands.size() > 1 ? operands[1] : ""};
   query.reverse_address();
   const auto answer = query.ask(shell);
   const bool is_busybox = shell.has_busybox() && !shell.has_program("dig");
@@ -100,7 +101,8 @@ int play_nslookup(Shell& shell, const Words& line) {
       is_busybox && tag.starts_with("1.2") && tag < "1.29" && shell.container().image_name.contains("busybox")) {
     return early_busybox_nslookup(shell, operands[0], query.server);
   }
-  if (answer.status == DnsStatus::kTimedOut) return report_silent_dns(shell, answer, is_busybox ? 5s : 15s, 1);
+  if (answer.status == DnsStatus::kTimedOut)
+    return report_silent_dns(shell, answer, options.seconds("timeout", 5s) * (is_busybox ? 1 : 3), 1);
   shell.print(fmt::format("Server:\t\t{0}\nAddress:\t{0}{1}53\n\n", query.server, is_busybox ? ':' : '#'));
   for (const auto& one : answer.records) {
     const char* kind = one.type == "CNAME" ? "canonical name" : one.type == "SRV" ? "service" : "name";
@@ -116,26 +118,28 @@ int play_nslookup(Shell& shell, const Words& line) {
 }
 
 int play_dig(Shell& shell, const Words& line) {
-  const ClientOptions options(line, "t= x= p=");
-  NameQuery query{options.value("x"), record_type(options.value("t", "A")), "", has_word(line, "+search")};
+  const CommandLine options(shell, line);
+  NameQuery query{options.value("x", options.value("q")), record_type(options.value("t", "A")), "",
+                  options.has("search")};
   query.reverse_address();
   for (const auto& word : options.operands) {
     if (word.starts_with('@')) {
       query.server = word.substr(1);
     } else if (!record_type(word).empty()) {
       query.type = record_type(word);
-    } else if (!word.starts_with('+') && word != "IN") {
+    } else if (word != "IN") {
       query.name = word;
     }
   }
   const auto answer = query.ask(shell);
   if (answer.status == DnsStatus::kTimedOut) return report_silent_dns(shell, answer, 15s, 9);
-  const bool is_short = has_word(line, "+short"), is_found = answer.status == DnsStatus::kFound;
+  const bool is_short = options.has("short"), is_found = answer.status == DnsStatus::kFound;
   std::string records;
   for (const auto& one : answer.records) {
     records += (is_short ? "" : fmt::format("{}. 30\tIN\t{}\t", one.name, one.type)) + zone_data(one) + "\n";
   }
-  if (is_short || has_word(line, "+noall")) return shell.print(records), 0;
+  if (options.has("noall") && !options.has("answer") && !is_short) return 0;
+  if (is_short || options.has("noall")) return shell.print(records), 0;
   shell.print(
       fmt::format("\n; <<>> DiG 9.18.33 <<>> {0}\n;; global options: +cmd\n;; Got answer:\n"
                   ";; ->>HEADER<<- opcode: QUERY, status: {1}, id: {2}\n"
@@ -151,7 +155,7 @@ int play_dig(Shell& shell, const Words& line) {
 }
 
 int play_host(Shell& shell, const Words& line) {
-  const ClientOptions options(line, "t= W=");
+  const CommandLine options(shell, line);
   const Words& operands = options.operands;
   if (operands.empty()) return shell.fail("Usage: host [-t type] [-W time] hostname [server]");
   NameQuery query{operands[0], record_type(options.value("t", "A")), operands.size() > 1 ? operands[1] : ""};
@@ -175,7 +179,7 @@ int play_host(Shell& shell, const Words& line) {
 }
 
 int play_getent(Shell& shell, const Words& line) {
-  if (line.size() < 2) return shell.fail("getent: wrong number of arguments");
+  if (CommandLine(shell, line).operands.empty()) return shell.fail("getent: wrong number of arguments");
   if (line.size() == 2 || !line[1].contains("hosts")) {
     const auto text = shell.text_of_file("/etc/" + line[1]);
     if (line.size() == 2) return shell.print(text), 0;

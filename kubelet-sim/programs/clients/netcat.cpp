@@ -41,8 +41,10 @@ class Netcat {
  public:
   // The words after -e are a program with its arguments.
   Netcat(Shell& shell, const Words& line, Words::const_iterator exec)
-      : shell_(shell),
-        options_(Words(line.begin(), exec), "l,listen u,udp k,keep-open w,wait= p= s= q= i= c,sh-exec=") {
+      : shell_(shell), options_(shell, Words(line.begin(), exec)) {
+    if (options_.has("d")) shell.process().streams[0] = std::make_shared<Stream>();
+    if (options_.has("send-only")) shell.process().streams[1] = std::make_shared<Stream>();
+    if (options_.has("e")) program_ = {options_.value("e")};
     if (exec != line.end()) program_.assign(exec + 1, line.end());
     if (options_.has("c")) program_ = {"sh", "-c", options_.value("c")};
   }
@@ -134,7 +136,7 @@ class Netcat {
     }
     if (options_.has("v")) shell_.fail(fmt::format("listening on [::]:{} ...", *port));
     // Nothing tells the receiver of datagrams that their sender has finished.
-    const bool stays = options_.has("k") || options_.all("l").size() > 1 || (options_.has("u") && program_.empty());
+    const bool stays = options_.has("k") || options_.values("l").size() > 1 || (options_.has("u") && program_.empty());
     for (;;) {
       const Instant deadline = options_.has("w") && shell_.has_busybox()
                                    ? process.now() + options_.seconds("w", kLongestRun)
@@ -150,7 +152,7 @@ class Netcat {
   }
 
   Shell& shell_;
-  const ClientOptions options_;
+  const CommandLine options_;
   Words program_;
 };
 
@@ -161,10 +163,11 @@ int play_netcat(Shell& shell, const Words& line) {
 }
 
 int play_telnet(Shell& shell, const Words& line) {
-  const auto port = traffic::parse_port_number(line.size() > 2 ? line[2] : "23");
-  if (line.size() < 2 || !port) return shell.fail("Usage: telnet HOST [PORT]");
+  const Words words = CommandLine(shell, line).operands;
+  const auto port = traffic::parse_port_number(words.size() > 1 ? words[1] : "23");
+  if (words.empty() || !port) return shell.fail("Usage: telnet HOST [PORT]");
   const bool is_busybox = shell.has_busybox();
-  auto dialed = dial(shell, line[1], *port, kTcpConnectTimeout, [&](const std::string& ip) {
+  auto dialed = dial(shell, words[0], *port, kTcpConnectTimeout, [&](const std::string& ip) {
     if (!is_busybox) shell.print("Trying " + ip + "...\n");
   });
   if (!dialed.connection) {
@@ -172,10 +175,10 @@ int play_telnet(Shell& shell, const Words& line) {
     if (dialed.ip.empty())
       text = is_busybox ? "bad address '{0}'" : "could not resolve {0}/{2}: Name or service not known";
     return fail_by_rule(shell,
-                        "telnet: " + fmt::format(fmt::runtime(text), line[1], dialed.ip, *port, dialed.error_text()),
+                        "telnet: " + fmt::format(fmt::runtime(text), words[0], dialed.ip, *port, dialed.error_text()),
                         dialed.error.rule);
   }
-  shell.print("Connected to " + line[1] + (is_busybox ? "\n" : ".\nEscape character is '^]'.\n"));
+  shell.print("Connected to " + words[0] + (is_busybox ? "\n" : ".\nEscape character is '^]'.\n"));
   talk_over(shell, std::move(*dialed.connection), {.idle = 10ms});
   return is_busybox ? 0 : shell.fail("Connection closed by foreign host.");
 }

@@ -8,23 +8,21 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr std::string_view kWgetOptions =
-    "q,quiet S,server-response spider,s c,continue O,output-document= o,output-file= P,directory-prefix= "
-    "T,timeout,connect-timeout= t,tries= U,user-agent= header= post-data,body-data= post-file= method= waitretry= Y= "
-    "n= ca-certificate=";
-constexpr int kMaxWgetRedirects = 16;
+constexpr int kMaxWgetRedirects = 20;
 // Those of GNU; busybox always ends with 1.
 constexpr int kWgetFileError = 3, kWgetNetworkError = 4, kWgetCertificateError = 5, kWgetServerError = 8;
 
 // The download of one URL.
 class WgetDownload {
  public:
-  WgetDownload(Shell& shell, const ClientOptions& options, const std::string& url)
+  WgetDownload(Shell& shell, const CommandLine& options, const std::string& url)
       : shell_(shell),
         options_(options),
         is_busybox_(shell.has_busybox()),
         url_(traffic::WebAddress::parse(url)),
-        name_(url_file_name(url_).empty() ? "index.html" : url_file_name(url_)) {}
+        name_(url_file_name(url_).empty() ? "index.html" : url_file_name(url_)) {
+    if (options.has("user")) url_.user = options.value("user") + ":" + options.value("password");
+  }
 
   int run() {
     const auto tries = is_busybox_ ? 1 : whole_number(options_.value("t", "20"));
@@ -39,7 +37,7 @@ class WgetDownload {
 
  private:
   void say(const std::string& busybox, const std::string& gnu) {
-    if (!options_.has("q") && !options_.has("o")) shell_.write(2, is_busybox_ ? busybox : gnu);
+    if (!options_.has("q") && !options_.has("nv")) shell_.write(2, is_busybox_ ? busybox : gnu);
   }
   // With -q, busybox still prints errors.
   int fail(const std::string& busybox, const std::string& gnu, int code, const std::string& rule = "") {
@@ -49,12 +47,14 @@ class WgetDownload {
   std::string date() const { return format_date(shell_.process().wall(), "%Y-%m-%d %T"); }
 
   int follow_redirects() {
-    for (int i = 0; i < kMaxWgetRedirects; ++i) {
+    const auto most = std::min<std::int64_t>(whole_number(options_.value("max-redirect", "20")), kMaxWgetRedirects);
+    for (int i = 0; i <= most; ++i) {
       if (int code = exchange()) return code;
       const auto status = page_.status_line().substr(page_.status_line().find(' ') + 1);
       say("", options_.has("S") ? "\n" : status + "\n");
       if (options_.has("S")) shell_.write(2, prefixed_lines(page_.head, "  "));
       if (page_.code >= 400) {
+        if (options_.has("content-on-error")) save();
         return fail("server returned error: " + page_.status_line(),
                     fmt::format("{} ERROR {}:{}.\n", date(), page_.code, status.substr(3)), kWgetServerError,
                     page_.rule());
@@ -64,11 +64,11 @@ class WgetDownload {
       url_ = *next;
       say("", "Location: " + url_text(url_) + " [following]\n");
     }
-    return fail("too many redirections", fmt::format("{} redirections exceeded.", kMaxWgetRedirects), kWgetServerError);
+    return fail("too many redirections", fmt::format("{} redirections exceeded.", most), kWgetServerError);
   }
 
   http::Request request() {
-    Words headers = options_.all("header");
+    Words headers = options_.values("header");
     headers.insert(headers.begin(), "User-Agent: " + options_.value("U", is_busybox_ ? "Wget" : "Wget/1.21.3"));
     const bool has_file = options_.has("post-file");
     const char* method = has_file || options_.has("post-data")    ? "POST"
@@ -130,6 +130,10 @@ class WgetDownload {
     if (options_.has("spider")) return say("remote file exists\n", "Remote file exists.\n\n"), 0;
     const auto wanted = options_.value("O", options_.has("P") ? options_.value("P") + "/" + name_ : name_);
     auto path = wanted;
+    if (options_.has("nc") && shell_.find_file(path)) {
+      say("", fmt::format("File '{}' already there; not retrieving.\n\n", path));
+      return 0;
+    }
     for (int copy = 1; !options_.has("O") && !options_.has("c") && shell_.find_file(path); ++copy) {
       if (is_busybox_) return fail("can't open '" + path + "': File exists", "", 1);
       path = fmt::format("{}.{}", wanted, copy);
@@ -147,11 +151,13 @@ class WgetDownload {
     const auto done = is_stdout ? "written to stdout" : "'" + path + "' saved";
     say(fmt::format("{:<20} 100% |{:*<32}| {:>5}  0:00:00 ETA\n{}\n", base_name(path), "", size, done),
         fmt::format("{0} (100 MB/s) - {1} [{2}/{2}]\n\n", date(), done, size));
+    if (options_.has("nv") && !options_.has("q"))
+      shell_.fail(fmt::format("{0} URL:{1} [{2}/{2}] -> \"{3}\" [1]", date(), url_text(url_), size, path));
     return 0;
   }
 
   Shell& shell_;
-  const ClientOptions& options_;
+  const CommandLine& options_;
   const bool is_busybox_;
   traffic::WebAddress url_;
   const std::string name_;
@@ -162,7 +168,9 @@ class WgetDownload {
 }  // namespace
 
 int play_wget(Shell& shell, const Words& line) {
-  const ClientOptions options(line, kWgetOptions);
+  const CommandLine options(shell, line);
+  if (options.has("o"))
+    shell.process().streams[2] = shell.open(options.value("o"), Process::Open::kTruncate).value_or(nullptr);
   if (options.operands.empty()) return shell.fail("wget: missing URL\nUsage: wget [OPTION]... [URL]...");
   int code = 0;
   for (const auto& url : options.operands) {

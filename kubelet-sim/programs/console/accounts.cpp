@@ -78,7 +78,7 @@ struct AccountChange {
     if (name.empty() || name.size() > kMaxNameBytes || name.find_first_of(":,/ \t\n") != std::string::npos)
       give_up(fmt::format("invalid name '{}'", name), kBadArgument);
     for (const auto& [letter, value] : options.options) {
-      const bool is_bad_id = letter == 'u' && (value.empty() || !std::ranges::all_of(value, is_digit));
+      const bool is_bad_id = letter == "u" && (value.empty() || !std::ranges::all_of(value, is_digit));
       if (is_bad_id || value.find_first_of(":\n") != std::string::npos)
         give_up(fmt::format("invalid value '{}'", value), kBadArgument);
     }
@@ -140,7 +140,7 @@ std::optional<Account> find_account(FileSystem& files, std::string_view name_or_
 
 int run_id(Machine&, Shell& shell, const Words& line) {
   const std::string program(base_name(line[0]));
-  const Words names = CommandLine(line, "").operands;
+  const Words names = CommandLine(shell, line).operands;
   const auto account = names.empty() ? std::nullopt : find_account(*shell.process().files, names[0]);
   if (!names.empty() && !account) return shell.fail(fmt::format("{}: '{}': no such user", program, names[0]));
   if (account && program == "groups") shell.print(account->name + " : ");

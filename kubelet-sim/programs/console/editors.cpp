@@ -15,18 +15,17 @@ struct EditorCall {
   bool is_ex = false, is_read_only = false;
 };
 
-EditorCall read_editor_call(const Words& line) {
-  const CommandLine options(line, "cuUiT");
-  EditorCall call{std::string(base_name(line[0])), {}, {}};
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    if (line[i].starts_with('+')) call.commands.push_back(line[i] == "+" ? "$" : line[i].substr(1));
-    if (line[i] == "-c" && i + 1 < line.size() && call.program != "nano") call.commands.push_back(line[++i]);
+EditorCall read_editor_call(Shell& shell, Words line) {
+  const std::string program(base_name(line[0]));
+  for (auto& word : line) {
+    if (word.starts_with('+') && program != "nano") word = "-c" + (word == "+" ? "$" : word.substr(1));
   }
-  for (const auto& word : (call.program == "nano" ? CommandLine(line, "T") : options).operands) {
-    if (!word.starts_with('+')) call.files.push_back(word);
+  const CommandLine options(shell, line);
+  EditorCall call{
+      program, {}, options.values('c'), program == "ex" || options.has('e'), program == "view" || options.has('R')};
+  for (const auto& word : options.operands) {
+    word.starts_with('+') ? call.commands.push_back(word.substr(1)) : call.files.push_back(word);
   }
-  call.is_ex = call.program == "ex" || (call.program != "nano" && (options.has('e') || options.has('E')));
-  call.is_read_only = call.program == "view" || (call.program != "nano" && options.has('R'));
   return call;
 }
 
@@ -83,7 +82,7 @@ int edit_file(Shell& shell, const EditorCall& call, const std::string& path) {
 }  // namespace
 
 int run_editor(Machine&, Shell& shell, const Words& line) {
-  const EditorCall call = read_editor_call(line);
+  const EditorCall call = read_editor_call(shell, line);
   for (const auto& path : call.files.empty() ? Words{""} : call.files) {
     if (const int code = edit_file(shell, call, path); code != 0) return code;
   }

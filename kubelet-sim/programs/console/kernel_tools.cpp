@@ -226,10 +226,10 @@ void add_kernel_files(File& root, Machine& machine) {
 int run_sysctl(Machine&, Shell& shell, const Words& line) {
   Sysctl sysctl{shell, CommandLine(shell, line)};
   const auto& options = sysctl.options;
-  if (options.has('S')) return sysctl.apply_system_files();
+  if (options.has("system")) return sysctl.apply_system_files();
   if (options.has('a')) return sysctl.show("/proc/sys"), 0;
   if (options.has('p') && options.operands.empty())
-    return sysctl.apply_file(std::string(option_value(line, {"--load"}, "/etc/sysctl.conf")));
+    return sysctl.apply_file(options.value('p').empty() ? "/etc/sysctl.conf" : options.value('p'));
   if (options.operands.empty()) return shell.fail("Usage: sysctl [-a | -p [FILE] | --system | [-w] NAME[=VALUE] ...]");
   int code = 0;
   for (const auto& word : options.operands)
@@ -244,13 +244,14 @@ int run_modprobe(Machine& machine, Shell& shell, const Words& line) {
   Words names = options.operands;
   if (names.empty()) return shell.fail(program + ": ERROR: missing module name.");
   if (loads && !options.has('a')) names.resize(1);  // the others are its parameters
-  if (options.has('n')) return shell.fail("kubeloop: modprobe -n is not simulated");
+  if (options.has('q')) shell.process().streams[2] = nullptr;
   int code = 0;
   for (const auto& name : names) code |= change_module(machine, shell, program, replace_all(name, "-", "_"), loads);
   return code;
 }
 
-int run_lsmod(Machine&, Shell& shell, const Words&) {
+int run_lsmod(Machine&, Shell& shell, const Words& line) {
+  if (!CommandLine(shell, line).operands.empty()) return shell.fail("Usage: lsmod");
   std::string text = "Module                  Size  Used by\n";
   for (const Words& row : rows_of_words(node_file_text(*shell.process().files, kModulesFile)))
     text += fmt::format("{:19} {:>8}  0\n", row[0], row.size() > 1 ? row[1] : "0");
@@ -259,7 +260,7 @@ int run_lsmod(Machine&, Shell& shell, const Words&) {
 }
 
 int run_mkswap(Machine&, Shell& shell, const Words& line) {
-  const Words paths = CommandLine(line, "LU").operands;
+  const Words paths = CommandLine(shell, line).operands;
   if (paths.empty()) return shell.fail("mkswap: error: Nowhere to set up swap on?");
   const auto file = shell.find_file(paths[0]);
   if (!file) return shell.fail(fmt::format("mkswap: cannot open {}: {}", paths[0], kNoSuchFile));
@@ -269,6 +270,7 @@ int run_mkswap(Machine&, Shell& shell, const Words& line) {
 
 int run_swapon(Machine&, Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
+  if (options.has('s')) return swap_areas(shell).empty() ? 0 : play_cat(shell, {"cat", std::string(kSwapsFile)});
   Words paths = options.operands;
   for (const Words& row : rows_of_words(options.has('a') ? node_file_text(*shell.process().files, "/etc/fstab") : "")) {
     if (row.size() > 2 && row[2] == "swap" && !has_proc_row(shell, kSwapsFile, row[0])) paths.push_back(row[0]);
@@ -290,6 +292,8 @@ int run_swapon(Machine&, Shell& shell, const Words& line) {
     } else if (!replace_proc_row(shell, kSwapsFile, path,
                                  fmt::format("{}\tfile\t{}\t0\t-2\n", path, file->size() >> 10))) {
       code = 255;
+    } else if (options.has('v')) {
+      shell.print("swapon " + path + "\n");
     }
   }
   return code;
@@ -298,11 +302,13 @@ int run_swapon(Machine&, Shell& shell, const Words& line) {
 int run_swapoff(Machine&, Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   if (!is_root(shell)) return shell.fail("swapoff: Not superuser.", 16);
-  if (options.has('a')) return shell.write_file(kSwapsFile, kSwapsHead) ? 0 : 1;
-  if (options.operands.empty()) return shell.fail("swapoff: bad usage", 16);
+  if (options.operands.empty() && !options.has('a')) return shell.fail("swapoff: bad usage", 16);
+  Words paths = options.operands;
+  for (const Words& area : options.has('a') ? swap_areas(shell) : std::vector<Words>()) paths.push_back(area[0]);
   int code = 0;
-  for (const auto& given : options.operands) {
+  for (const auto& given : paths) {
     const std::string path = shell.absolute(given);
+    if (options.has('v')) shell.print("swapoff " + path + "\n");
     if (!has_proc_row(shell, kSwapsFile, path) || !replace_proc_row(shell, kSwapsFile, path, ""))
       code = shell.fail(fmt::format("swapoff: {}: swapoff failed: Invalid argument", path), 4);
   }

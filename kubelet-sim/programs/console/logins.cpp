@@ -79,19 +79,6 @@ int change_user(Shell& shell, const Account& account, Login login) {
   return shell.exec(login.command);
 }
 
-// The words before the first operand, and the rest.
-std::pair<Words, Words> split_at_operand(const Words& line, std::string_view with_value) {
-  std::size_t first = 1;
-  while (first < line.size() && line[first].size() > 1 && line[first][0] == '-') {
-    const std::string& word = line[first++];
-    if (word == "--") break;
-    const bool takes_next = word[1] == '-' ? word == "--user" : word.find_first_of(with_value) == word.size() - 1;
-    if (takes_next && first < line.size()) ++first;
-  }
-  const auto middle = line.begin() + static_cast<std::ptrdiff_t>(first);
-  return {Words(line.begin(), middle), Words(middle, line.end())};
-}
-
 Words shell_command(const Words& words) {
   return words.empty() ? Words{"bash"} : Words{"bash", "-c", fmt::format("{}", fmt::join(words, " "))};
 }
@@ -145,7 +132,7 @@ std::optional<CopiedPlace> find_copied_place(Machine& own, Shell& shell, const s
                      absolute_path(remote->account.home, path)};
 }
 
-int copy_between_nodes(Shell& shell, const CopiedPlace& from, const CopiedPlace& to, bool is_recursive) {
+int copy_between_nodes(Shell& shell, const CopiedPlace& from, const CopiedPlace& to, const CommandLine& options) {
   const auto fail = [&](const CopiedPlace& place, std::string_view why) {
     return shell.fail(fmt::format("scp: {}: {}", place.path, why));
   };
@@ -154,7 +141,7 @@ int copy_between_nodes(Shell& shell, const CopiedPlace& from, const CopiedPlace&
   if (!file) return fail(from, kNoSuchFile);
   if (to.path.size() >= kMaxPathBytes) return fail(to, "File name too long");
   if (!file->allows(from.who, File::kRead)) return fail(from, kDenied);
-  const bool is_folder = file->is_folder() && is_recursive;
+  const bool is_folder = file->is_folder() && options.has('r');
   if (!is_folder && file->kind != File::Kind::kRegular) return fail(from, "not a regular file");
   if (const auto load = file->load) load(*file, shell.process());
   Words names;
@@ -166,10 +153,14 @@ int copy_between_nodes(Shell& shell, const CopiedPlace& from, const CopiedPlace&
     const bool is_written =
         is_folder || (*copy)->kind != File::Kind::kRegular || (*copy)->set_text(file->text(), shell.process().wall());
     if (!is_written) return fail(to, kNoSpace);
+    if (options.has('p')) {
+      (*copy)->mode = file->mode;
+      (*copy)->modified = file->modified;
+    }
     shell.scan(file->text().size());
   }
   int code = 0;
-  for (const auto& name : names) code |= copy_between_nodes(shell, from.below(name), to.below(name), true);
+  for (const auto& name : names) code |= copy_between_nodes(shell, from.below(name), to.below(name), options);
   return code;
 }
 
@@ -276,13 +267,12 @@ int run_su(Machine& machine, Shell& shell, const Words& line) {
 }
 
 int run_ssh(Machine& machine, Shell& shell, const Words& line) {
-  constexpr std::string_view kWithValue = "bcFiJlLopR";
-  auto [head, rest] = split_at_operand(line, kWithValue);
+  const Words rest = CommandLine(shell, line).operands;
   if (rest.empty()) return shell.fail("usage: ssh [-l user] [-p port] [user@]node [command [argument ...]]", kSshError);
-  const auto [more, command] = split_at_operand(rest, kWithValue);  // options may also follow the destination
-  head.insert(head.end(), more.begin() + 1, more.end());
-  const CommandLine options(head, kWithValue);
-  if (options.has('L') || options.has('R')) return shell.fail("kubeloop: ssh forwards no ports", kSshError);
+  Words without_node = line;  // options may also follow it
+  without_node.erase(without_node.end() - std::ssize(rest));
+  const CommandLine options(shell, without_node);
+  const Words& command = options.operands;
   const auto remote = log_in(machine, shell, rest[0], options.value('l', "root"), options.value('p', "22"));
   if (!remote) return kSshError;
   if (options.has('n')) shell.process().streams[0] = std::make_shared<Stream>();
@@ -296,7 +286,7 @@ int run_ssh(Machine& machine, Shell& shell, const Words& line) {
 }
 
 int run_scp(Machine& machine, Shell& shell, const Words& line) {
-  const CommandLine options(line, "cFiJloP");
+  const CommandLine options(shell, line);
   Words words = options.operands;
   if (words.size() < 2) return shell.fail("usage: scp [-r] [[user@]node:]source ... [[user@]node:]target");
   const auto target = find_copied_place(machine, shell, words.back(), options);
@@ -314,7 +304,7 @@ int run_scp(Machine& machine, Shell& shell, const Words& line) {
       const auto copy = is_folder ? target->below(base_name(source.path)) : *target;
       const bool is_inside = source.files == copy.files && is_within(copy.path, source.path);
       code |= is_inside ? shell.fail(fmt::format("scp: {}: cannot be copied into itself", source.path))
-                        : copy_between_nodes(shell, source, copy, options.has('r'));
+                        : copy_between_nodes(shell, source, copy, options);
     }
   }
   return code;

@@ -38,10 +38,7 @@ std::vector<NodeDevice> node_devices(const Machine& machine, const Shell& shell)
   return devices;
 }
 
-std::string device_text(const NodeDevice& device, std::size_t number, bool has_address, const Words& line) {
-  const auto has = [&](std::string_view option) {
-    return std::ranges::any_of(line, [&](const auto& word) { return word.starts_with(option); });
-  };
+std::string device_text(const NodeDevice& device, std::size_t number, bool has_address, const CommandLine& options) {
   const bool is_loopback = device.name == "lo";
   const auto bytes = api::parse_ip(device.address).value_or(api::IpAddress()).bytes;
   const auto mac = is_loopback
@@ -49,13 +46,13 @@ std::string device_text(const NodeDevice& device, std::size_t number, bool has_a
                        : fmt::format("02:42:{:02x}:{:02x}:{:02x}:{:02x}", bytes[0], bytes[1], bytes[2], bytes[3]);
   const auto range = fmt::format("{}/{}", device.address, device.bits);
   const char* state = is_loopback ? "UNKNOWN" : "UP";
-  if (has("-br")) return fmt::format("{:16} {:14} {}\n", device.name, state, has_address ? range : mac);
+  if (options.has("br")) return fmt::format("{:16} {:14} {}\n", device.name, state, has_address ? range : mac);
   const auto inet = fmt::format("    inet {} scope {} {}\n", range, is_loopback ? "host" : "global", device.name);
-  if (has("-o") && has_address) return fmt::format("{}: {}{}", number, device.name, inet);
+  if (options.has("o") && has_address) return fmt::format("{}: {}{}", number, device.name, inet);
   std::string text =
       fmt::format("{}: {}: <{},UP,LOWER_UP> mtu {} qdisc noqueue state {} group default qlen 1000\n", number,
                   device.name, is_loopback ? "LOOPBACK" : "BROADCAST,MULTICAST", is_loopback ? 65536 : 1500, state);
-  if (!has("-4")) text += fmt::format("    link/{} {}\n", is_loopback ? "loopback" : "ether", mac);
+  if (!options.has("4")) text += fmt::format("    link/{} {}\n", is_loopback ? "loopback" : "ether", mac);
   return has_address ? text + inet + "       valid_lft forever preferred_lft forever\n" : text;
 }
 
@@ -131,20 +128,11 @@ std::vector<NodeSocket> node_sockets(Machine& machine, Instant now) {
   return sockets;
 }
 
-// Of the filters of ss and lsof only the port counts: "sport = :6443", "TCP:6443". 0: none.
-std::int64_t port_in_filter(const Words& line) {
-  for (const auto& word : line) {
-    if (const auto colon = word.rfind(':'); colon != std::string::npos && is_digit(word[colon + 1]))
-      return whole_number(word.substr(colon + 1));
-  }
-  return 0;
-}
-
 }  // namespace
 
 int run_ip(Machine& machine, Shell& shell, const Words& line) {
-  Words operands = line;
-  std::erase_if(operands, [&](const auto& word) { return word == line[0] || word.starts_with('-') || word.empty(); });
+  const CommandLine options(shell, line);
+  const Words& operands = options.operands;
   if (operands.empty()) return shell.fail("Usage: ip [ -4 | -br | -o ] { address | link | route } [ show ... ]", 255);
   const auto is = [&](std::size_t at, std::string_view word) { return word.starts_with(operands[at]); };
   const bool shows = operands.size() == 1 || is(1, "show") || is(1, "list") || operands[1] == "ls" ||
@@ -158,15 +146,15 @@ int run_ip(Machine& machine, Shell& shell, const Words& line) {
     return shell.fail(fmt::format("Device \"{}\" does not exist.", wanted));
   for (std::size_t i = 0; i < devices.size(); ++i) {
     if (wanted.empty() || devices[i].name == wanted)
-      shell.print(device_text(devices[i], i + 1, is(0, "address"), line));
+      shell.print(device_text(devices[i], i + 1, is(0, "address"), options));
   }
   return 0;
 }
 
 int run_ss(Machine& machine, Shell& shell, const Words& line) {
-  const ClientOptions options(line, "l,listening a,all t,tcp u,udp p,program,processes H,no-header");
+  const CommandLine options(shell, line);
   const bool is_ss = base_name(line[0]) == "ss", has_both = options.has("t") == options.has("u");
-  const auto port = port_in_filter(line);
+  const auto port = port_in_filter(shell, line[0], options.operands);
   std::vector<Words> rows;
   if (!is_ss) {
     shell.print("Active Internet connections (only servers)\n");
@@ -195,24 +183,20 @@ int run_ss(Machine& machine, Shell& shell, const Words& line) {
 }
 
 int run_lsof(Machine& machine, Shell& shell, const Words& line) {
-  const auto has = [&](char letter) {
-    return std::ranges::any_of(line, [&](const std::string& word) {
-      const auto at = word.find(letter);
-      return word.starts_with('-') && at != std::string::npos && at <= word.find('i');  // a filter may follow the i
-    });
-  };
-  if (!has('i')) return shell.fail("kubeloop: of lsof, only -i is simulated");
-  const auto port = port_in_filter(line);
+  const CommandLine options(shell, line);
+  if (!options.has('i')) return shell.fail("kubeloop: of lsof, only -i is simulated");
+  const std::string filter = to_lower(options.operands.empty() ? options.value('i') : options.operands[0]);
+  const auto port = port_in_filter(shell, "lsof", {filter});
   std::vector<Words> rows = {{"COMMAND", "PID", "USER", "FD", "TYPE", "DEVICE", "SIZE/OFF", "NODE", "NAME"}};
   for (const auto& one : node_sockets(machine, shell.process().now())) {
-    if ((port != 0 && one.port != port) || has_word(line, one.is_udp ? "TCP" : "UDP")) continue;
+    if ((port != 0 && one.port != port) || filter.contains(one.is_udp ? "tcp" : "udp")) continue;
     const auto name =
         fmt::format("{}:{}{}", one.is_loopback_only ? "127.0.0.1" : "*", one.port, one.is_udp ? "" : " (LISTEN)");
     rows.push_back({one.program, std::to_string(one.id), account_name(shell, "/etc/passwd", one.user), "3u", "IPv4",
                     "0", "0t0", one.is_udp ? "UDP" : "TCP", name});
-    if (has('t')) shell.print(fmt::format("{}\n", one.id));
+    if (options.has('t')) shell.print(fmt::format("{}\n", one.id));
   }
-  if (rows.size() > 1 && !has('t')) shell.print(aligned_rows(rows));
+  if (rows.size() > 1 && !options.has('t')) shell.print(aligned_rows(rows));
   return rows.size() > 1 ? 0 : 1;
 }
 

@@ -12,7 +12,7 @@ namespace kubeloop::kubelet_sim {
 
 // `service kubelet restart`
 int run_service(Machine& machine, Shell& shell, const Words& line) {
-  if (line.size() != 3) return shell.fail("Usage: service NAME COMMAND");
+  if (CommandLine(shell, line).operands.size() != 2) return shell.fail("Usage: service NAME COMMAND");
   return run_systemctl(machine, shell, {"systemctl", line[2], line[1]});
 }
 

@@ -14,6 +14,10 @@ namespace {
 constexpr Duration kSystemdJob = 100ms;  // to start or stop a service
 constexpr int kUnitNotActive = 3, kUnitUnknown = 4, kUnitNotInstalled = 5;
 constexpr std::size_t kStatusJournalLines = 10;
+constexpr std::string_view kOtherUnitVerbs =
+    "edit get-default halt is-system-running isolate kill link list-dependencies list-jobs list-sockets list-timers "
+    "poweroff preset reboot reenable reload reset-failed revert set-default set-environment set-property "
+    "show-environment";
 
 // The state, and the detail that systemd shows after it.
 std::pair<std::string, std::string> unit_state(const SystemService& service) {
@@ -62,6 +66,7 @@ struct UnitCommand {
     if (is_masked(files(), service.name)) return refuse_masked("start");
     start_service(machine, service);
     warn_of_changes();
+    if (options.has("no-block")) return 0;
     shell.process().sleep(kSystemdJob);
     while (unit_state(service).second == "start") shell.process().sleep(kSystemdJob);
     if (unit_setting(service.unit, "Type") != "oneshot" || service.exit_status.empty()) return 0;
@@ -78,6 +83,7 @@ struct UnitCommand {
     stop();
     return start();
   }
+  int try_restart() { return service.is_active() ? restart() : 0; }
   int mask() {
     if (!is_masked(files(), service.name)) {
       if (files().find(own_file(), false))
@@ -85,7 +91,7 @@ struct UnitCommand {
       files().find("/")->add(own_file(), File::Kind::kLink, "/dev/null");
       shell.fail(fmt::format("Created symlink {} → /dev/null.", own_file()));
     }
-    return options.has('N') ? stop() : 0;
+    return options.has("now") ? stop() : 0;
   }
   int unmask() {
     if (!is_masked(files(), service.name) || !files().remove(own_file(), Credentials())) return 0;
@@ -98,15 +104,19 @@ struct UnitCommand {
         {"Id", service.name + ".service"},
         {"Description", unit_setting(service.unit, "Description")},
         {"MainPID", std::to_string(detail == "running" ? service.pid : 0)},
+        {"LoadState", is_masked(files(), service.name) ? "masked" : "loaded"},
         {"ActiveState", state},
         {"SubState", detail},
         {"FragmentPath", service.unit[0].first},
         {"UnitFileState", unit_file_state(files(), service.name)}};
-    std::string wanted;
-    for (const auto& [letter, value] : options.options) wanted += letter == 'p' ? value + "," : "";
+    const std::string wanted = fmt::format("{}", fmt::join(options.values('p'), ","));
+    for (const auto name : split(wanted, ',')) {
+      if (!name.empty() && std::ranges::none_of(properties, [&](const auto& one) { return one.first == name; }))
+        refuse_unknown(shell, "systemctl", fmt::format("the property {}", name));
+    }
     for (const auto& [name, value] : properties) {
       if (wanted.empty() || std::ranges::count(split(wanted, ','), name) > 0)
-        shell.print(options.has('V') ? value + "\n" : fmt::format("{}={}\n", name, value));
+        shell.print(options.has("value") ? value + "\n" : fmt::format("{}={}\n", name, value));
     }
     return 0;
   }
@@ -116,11 +126,11 @@ struct UnitCommand {
       files().find("/")->add(link(), File::Kind::kLink, service.unit[0].first);
       shell.fail(fmt::format("Created symlink {} → {}.", link(), service.unit[0].first));
     }
-    return options.has('N') ? start() : 0;
+    return options.has("now") ? start() : 0;
   }
   int disable() {
     if (files().remove(link(), Credentials())) shell.fail(fmt::format("Removed \"{}\".", link()));
-    return options.has('N') ? stop() : 0;
+    return options.has("now") ? stop() : 0;
   }
   int is_active() { return answer(unit_state(service).first, service.is_active() ? 0 : kUnitNotActive); }
   int is_failed() { return answer(unit_state(service).first, unit_state(service).first == "failed" ? 0 : 1); }
@@ -160,7 +170,8 @@ struct UnitCommand {
     }
     warn_of_changes();
     shell.print(text + "\n");
-    print_journal_of(machine, shell, service.name, kStatusJournalLines);
+    print_journal_of(machine, shell, service.name,
+                     options.has('n') ? byte_count(options.value('n')) : kStatusJournalLines);
     return state == "active" ? 0 : kUnitNotActive;
   }
 };
@@ -169,6 +180,8 @@ const std::map<std::string, int (UnitCommand::*)()> kUnitVerbs = {{"status", &Un
                                                                   {"start", &UnitCommand::start},
                                                                   {"stop", &UnitCommand::stop},
                                                                   {"restart", &UnitCommand::restart},
+                                                                  {"try-restart", &UnitCommand::try_restart},
+                                                                  {"reload-or-restart", &UnitCommand::restart},
                                                                   {"enable", &UnitCommand::enable},
                                                                   {"disable", &UnitCommand::disable},
                                                                   {"is-active", &UnitCommand::is_active},
@@ -188,10 +201,10 @@ bool is_listed_unit(const Words& patterns, const std::string& name) {
 
 int list_units(Machine& machine, Shell& shell, const CommandLine& options) {
   const bool lists_files = !options.operands.empty() && options.operands[0] == "list-unit-files";
-  const std::string states = options.has('F') ? "failed" : options.value('S');
+  const std::string states = options.has("failed") ? "failed" : options.value("state");
   std::vector<Words> rows = {lists_files ? Words{"UNIT FILE", "STATE", "PRESET"}
                                          : Words{"UNIT", "LOAD", "ACTIVE", "SUB", "DESCRIPTION"}};
-  if (options.has('L')) rows.clear();
+  if (options.has("no-legend")) rows.clear();
   for (const auto& name : service_names(machine)) {
     shell.take_step();
     const SystemService* service = find_service(machine, name);
@@ -248,6 +261,7 @@ int run_systemctl(Machine& machine, Shell& shell, const Words& line) {
     return shell.fail("Failed to " + words[0] + ": Interactive authentication required.");
   if (words[0] == "daemon-reload" || words[0] == "daemon-reexec") return reload_units(machine), 0;
   const auto verb = kUnitVerbs.find(words[0]);
+  if (std::ranges::count(split(kOtherUnitVerbs, ' '), words[0]) > 0) return not_simulated(shell);
   if (verb == kUnitVerbs.end()) return shell.fail(fmt::format("Unknown command verb {}.", words[0]));
   if (words.size() == 1) return shell.fail("Too few arguments.");
   int code = 0;

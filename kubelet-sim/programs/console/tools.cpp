@@ -15,7 +15,7 @@ int run_k(Machine&, Shell& shell, const Words& line) {
 }
 
 int run_whereis(Machine&, Shell& shell, const Words& line) {
-  for (const auto& name : CommandLine(line, "").operands) {
+  for (const auto& name : CommandLine(shell, line).operands) {
     std::string found = name + ":";
     for (const char* folder : {"/usr/bin/", "/usr/sbin/", "/etc/", "/usr/local/bin/", "/usr/local/sbin/"}) {
       if (shell.find_file(folder + name)) found += concatenated({" ", folder, name});

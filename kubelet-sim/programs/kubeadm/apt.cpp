@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/clients/clients.hpp"
 #include "kubelet-sim/programs/kubeadm/node_packages.hpp"
 #include "kubelet-sim/programs/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
@@ -21,9 +20,7 @@ constexpr const char* kReadingLists =
 class Apt {
  public:
   Apt(Machine& machine, Shell& shell, const Words& line)
-      : shell_(shell),
-        options_(line, "y,yes,assume-yes s,simulate,dry-run a,all-versions o,option= t,target-release="),
-        packages_(machine, shell) {
+      : shell_(shell), options_(shell, line), packages_(machine, shell) {
     if (options_.operands.size() > kMaxAptOperands) give_up("kubeloop: too many packages");
     if (!options_.operands.empty()) names_.assign(options_.operands.begin() + 1, options_.operands.end());
   }
@@ -98,6 +95,10 @@ class Apt {
         continue;
       }
       const auto [name, version] = resolve(wanted);
+      if (options_.has("only-upgrade") && packages_.version_of(name).empty()) {
+        shell_.print(fmt::format("Skipping {}, it is not installed and only upgrades are requested.\n", name));
+        continue;
+      }
       const bool repeats = options_.has("reinstall") || options_.operands[0] == "reinstall";
       if (version != packages_.version_of(name) || repeats) {
         changes[name] = version;
@@ -224,7 +225,7 @@ class Apt {
       const std::string present = packages_.version_of(name), candidate = packages_.candidate(name);
       const bool is_upgradable = !present.empty() && candidate != present;
       if (!names_.empty() && std::ranges::none_of(names_, is_named)) continue;
-      if ((options_.has("upgradable") || options_.has("upgradeable")) && !is_upgradable) continue;
+      if (options_.has("upgradable") && !is_upgradable) continue;
       for (const auto& version :
            options_.has("a") ? packages_.offered(name) : Words{options_.has("installed") ? present : candidate}) {
         const std::string note = version != present ? (is_upgradable ? " [upgradable from: " + present + "]" : "")
@@ -250,7 +251,7 @@ class Apt {
   }
 
   Shell& shell_;
-  ClientOptions options_;
+  CommandLine options_;
   NodePackages packages_;
   Words names_;
   int code_ = 0;
@@ -291,7 +292,7 @@ int run_apt(Machine& machine, Shell& shell, const Words& line) {
 }
 
 int run_apt_mark(Machine& machine, Shell& shell, const Words& line) {
-  return with_apt_errors(shell, [&] { return mark_packages(machine, shell, CommandLine(line, "").operands); });
+  return with_apt_errors(shell, [&] { return mark_packages(machine, shell, CommandLine(shell, line).operands); });
 }
 
 }  // namespace kubeloop::kubelet_sim::kubeadm

@@ -2,7 +2,6 @@
 // files, each after a line "==> PATH".
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/clients/clients.hpp"
 #include "kubelet-sim/programs/kubeadm/node_packages.hpp"
 #include "kubelet-sim/programs/kubeadm/node_programs.hpp"
 #include "libs/base/text.hpp"
@@ -73,7 +72,7 @@ std::string in_query_format(const std::string& format, const std::string& name, 
   return text;
 }
 
-void run_dpkg_action(Shell& shell, NodePackages& packages, const ClientOptions& options) {
+void run_dpkg_action(Shell& shell, NodePackages& packages, const CommandLine& options) {
   const Words& names = options.operands;
   if (options.has("print-architecture")) return shell.print("amd64\n");
   if (options.has("i") && !names.empty()) {
@@ -105,7 +104,7 @@ void run_dpkg_action(Shell& shell, NodePackages& packages, const ClientOptions& 
 }  // namespace
 
 int run_dpkg(Machine& machine, Shell& shell, const Words& line) {
-  const ClientOptions options(line, "i,install l,list r,remove P,purge s,status W,show f,showformat=");
+  const CommandLine options(shell, line);
   const auto refusal = kubectl::refusal_of([&] {
     NodePackages packages(machine, shell);
     run_dpkg_action(shell, packages, options);

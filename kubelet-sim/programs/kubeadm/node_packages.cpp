@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {

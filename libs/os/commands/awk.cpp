@@ -135,11 +135,11 @@ class AwkRun {
     } else {
       auto expression = RegularExpression::parse(separator, true, false, &shell_.process());
       std::size_t at = 0;
-      while (expression) {
-        auto found = expression->find(text, at);
-        if (found.empty() || found[0].to == found[0].from) break;
-        add(at, found[0].from);
-        at = found[0].to;
+      for (std::size_t from = 0; expression && from < text.size();) {
+        auto found = expression->find(text, from);
+        if (found.empty()) break;
+        from = std::max(found[0].to, found[0].from + 1);
+        if (found[0].to > found[0].from) add(std::exchange(at, found[0].to), found[0].from);
       }
       parts.push_back(text.substr(at));
     }
@@ -483,9 +483,7 @@ int play_awk(Shell& shell, const Words& line) {
   if (!program.error.empty()) return shell.fail(fmt::format("{}: {}", line[0], program.error), 2);
   AwkRun run(shell, program);
   if (options.has('F')) run.set("FS", options.value('F'));
-  for (auto [one, end] = options.options.equal_range('v'); one != end; ++one) {
-    run.set(one->second.substr(0, one->second.find('=')), one->second.substr(one->second.find('=') + 1));
-  }
+  for (const auto& one : options.values('v')) run.set(one.substr(0, one.find('=')), one.substr(one.find('=') + 1));
   if (std::ranges::all_of(files, [&](const auto& file) { return run.is_assignment(file); })) files.emplace_back("-");
   return run.run(line, files);
 }

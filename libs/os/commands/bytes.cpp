@@ -117,7 +117,16 @@ void print_through_zlib(Shell& shell, Stream& stream, bool expands) {
 
 int play_dd(Shell& shell, const Words& line) {
   std::map<std::string, std::string> options = {{"bs", "512"}, {"if", "-"}};
-  for (const auto& word : line) options[word.substr(0, word.find('='))] = word.substr(word.find('=') + 1);
+  constexpr std::string_view kOperands =
+      "if= of= bs= count= skip= seek= status=none status=progress oflag=append oflag=direct oflag=sync oflag=dsync "
+      "iflag=fullblock iflag=direct conv=fsync conv=fdatasync conv=notrunc";
+  for (const auto& word : CommandLine(shell, line).operands) {
+    const auto fits = [&](std::string_view one) { return one.ends_with('=') ? word.starts_with(one) : word == one; };
+    if (std::ranges::none_of(split(kOperands, ' '), fits)) refuse_unknown(shell, "dd", word);
+    options[word.substr(0, word.find('='))] = word.substr(word.find('=') + 1);
+  }
+  if (options["conv"] == "notrunc" && options["oflag"] != "append")
+    refuse_unknown(shell, "dd", "conv=notrunc without oflag=append");
   const std::size_t block = byte_count(options["bs"]);
   if (block == 0) return shell.fail("dd: invalid number '" + options["bs"] + "'");
   auto bytes = [&](const char* name) { return std::min(byte_count(options[name]), kMaxByteCount / block) * block; };
@@ -143,8 +152,17 @@ int play_dd(Shell& shell, const Words& line) {
 // truncate and fallocate.
 int play_truncate(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
-  for (const auto& path : options.operands)
-    print_to_file_at(shell, line, path, byte_count(options.value('s', options.value('l'))));
+  const std::string text = options.value('s', options.value('l'));
+  if (text.empty()) return shell.fail(line[0] + ": a size is needed");
+  for (const auto& path : options.operands) {
+    const auto file = shell.find_file(path);
+    if (!file && options.has('c')) continue;
+    const std::size_t before = file ? file->size() : 0;
+    std::size_t size = byte_count(text);
+    if (text.starts_with('+')) size += before;
+    if (text.starts_with('-')) size = before - std::min(size, before);
+    print_to_file_at(shell, line, path, options.has('l') ? std::max(size, before) : size);
+  }
   return 0;
 }
 
@@ -183,15 +201,18 @@ int play_od(Shell& shell, const Words& line) {
 }
 
 int play_hexdump(Shell& shell, const Words& line) {
-  const CommandLine options(line, "ne");
-  if (options.has('e')) return not_simulated(shell);
+  const CommandLine options(shell, line);
   const bool is_canonical = options.has('C') || base_name(line[0]) == "hd";
   const std::size_t limit = options.has('n') ? byte_count(options.value('n')) : SIZE_MAX;
   return for_each_input(shell, line, options.operands, [&](Stream& stream) {
     std::size_t at = 0;
-    for (std::string row; !(row = shell.read_exactly(stream, std::min(kDumpRowBytes, limit - at))).empty();
+    std::size_t repeats = 0;
+    for (std::string row, last; !(row = shell.read_exactly(stream, std::min(kDumpRowBytes, limit - at))).empty();
          at += row.size()) {
       shell.take_step();
+      repeats = std::exchange(last, row) == row && !options.has('v') ? repeats + 1 : 0;
+      if (repeats == 1) shell.print("*\n");
+      if (repeats > 0) continue;
       std::string cells, shown = row;
       for (std::size_t i = 0; i < row.size(); i += is_canonical ? 1 : 2) {
         cells += is_canonical ? (i % 8 == 0 ? " " : "") + dump_cell(row.substr(i, 1), 'x', 1)
@@ -199,15 +220,14 @@ int play_hexdump(Shell& shell, const Words& line) {
       }
       std::ranges::replace_if(shown, [](char c) { return c < ' ' || c > '~'; }, '.');
       shell.print(is_canonical ? fmt::format("{:08x}{:50}  |{}|\n", at, cells, shown)
-                               : fmt::format("{:07x}{}\n", at, cells));
+                               : fmt::format("{:07x}{:40}\n", at, cells));
     }
     if (at > 0) shell.print(fmt::format("{:0{}x}\n", at, is_canonical ? 8 : 7));
   });
 }
 
 int play_xxd(Shell& shell, const Words& line) {
-  const CommandLine options(line, "lc");
-  if (options.has('r')) return shell.fail("kubeloop: xxd -r is not simulated");
+  const CommandLine options(shell, line);
   const bool is_plain = options.has('p');
   const auto width = std::clamp<std::size_t>(byte_count(options.value('c', is_plain ? "30" : "16")), 1, 256);
   const std::size_t limit = options.has('l') ? byte_count(options.value('l')) : SIZE_MAX;
@@ -233,9 +253,15 @@ int play_gzip(Shell& shell, const Words& line) {
   for (const auto& path : options.operands.empty() ? Words{"-"} : options.operands) {
     const bool replaces = path != "-" && !options.has('c') && !options.has('t') && base_name(line[0]) != "zcat";
     if (replaces && expands && !path.ends_with(".gz")) return shell.fail("gzip: " + path + ": unknown suffix");
+    if (replaces && !expands && path.ends_with(".gz") && !options.has('f')) {
+      shell.fail("gzip: " + path + " already has .gz suffix -- unchanged");
+      continue;
+    }
+    const std::string target = expands ? path.substr(0, path.size() - 3) : path + ".gz";
+    if (replaces && shell.find_file(target) && !options.has('f'))
+      return shell.fail("gzip: " + target + " already exists; not overwritten", shell.has_busybox() ? 1 : 2);
     status |= for_each_input(shell, line, {path}, [&](Stream& stream) {
-      if (replaces)
-        print_to_file(shell, line, expands ? path.substr(0, path.size() - 3) : path + ".gz", Process::Open::kTruncate);
+      if (replaces) print_to_file(shell, line, target, Process::Open::kTruncate);
       print_through_zlib(shell, stream, expands);
       if (replaces && !options.has('k')) shell.remove_file(path);
     });

@@ -1,10 +1,9 @@
-// Commands that compare texts: cmp, diff, and the checksums.
+// Commands that compare bytes: cmp and the checksums.
 #include <fmt/format.h>
 
 #include <array>
 
 #include "libs/base/crypto/checksum.hpp"
-#include "libs/base/line_diff.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 
@@ -25,44 +24,6 @@ int compare_bytes(Shell& shell, const CommandLine& options, Stream& first, Strea
         fmt::format("{} {} differ: char {}, line {}\n", options.operands[0], options.operands[1], bytes, lines));
     return 1;
   }
-}
-
-// What `diff` prints without options: "2c2", "< old", "---", "> new".
-std::string plain_diff(std::string_view unified) {
-  std::string result;
-  std::int64_t old_line = 0, new_line = 0;
-  Words removed, added;
-  auto range = [](std::int64_t next, std::size_t count) {
-    auto first = next - static_cast<std::int64_t>(count);
-    return count < 2 ? std::to_string(count == 0 ? next - 1 : first) : fmt::format("{},{}", first, next - 1);
-  };
-  auto finish = [&] {
-    if (removed.empty() && added.empty()) return;
-    char kind = removed.empty() ? 'a' : added.empty() ? 'd' : 'c';
-    result += fmt::format("{}{}{}\n", range(old_line, removed.size()), kind, range(new_line, added.size()));
-    for (const auto& row : std::exchange(removed, {})) result += "< " + row + "\n";
-    if (kind == 'c') result += "---\n";
-    for (const auto& row : std::exchange(added, {})) result += "> " + row + "\n";
-  };
-  for (auto row : split(unified, '\n')) {
-    if (row.starts_with("@@")) {
-      finish();
-      old_line = whole_number(row.substr(row.find('-') + 1));
-      new_line = whole_number(row.substr(row.find('+') + 1));
-    } else if (row.starts_with('-')) {
-      removed.emplace_back(row.substr(1));
-      ++old_line;
-    } else if (row.starts_with('+')) {
-      added.emplace_back(row.substr(1));
-      ++new_line;
-    } else if (!row.empty()) {
-      finish();
-      ++old_line;
-      ++new_line;
-    }
-  }
-  finish();
-  return result;
 }
 
 }  // namespace
@@ -88,21 +49,22 @@ int play_checksum(Shell& shell, const Words& line) {
   auto check = [&](std::string&& row, bool /*has_end*/) {
     const auto space = std::min(row.find(' '), row.size());
     const std::string path = row.substr(std::min(row.find_first_not_of(" *", space), row.size()));
-    const bool is_right = sum_of(path) == row.substr(0, space);
-    if (!options.has('s') && !(is_right && options.has('q')))
-      shell.print(fmt::format("{}: {}\n", path, is_right ? "OK" : "FAILED"));
+    if (options.has("ignore-missing") && !shell.has_file(path)) return;
+    const std::string sum = sum_of(path);
+    const bool is_right = sum == row.substr(0, space);
+    if (!options.has('s') && !(is_right && options.has("quiet")))
+      shell.print(fmt::format("{}: {}{}\n", path, is_right ? "OK" : "FAILED", sum.empty() ? " open or read" : ""));
     if (!is_right) status = 1;
   };
   if (options.has('c')) return for_each_line(shell, line, options.operands, check) != 0 ? 1 : status;
   for (const auto& path : options.operands.empty() ? Words{"-"} : options.operands) {
-    if (const auto sum = sum_of(path); !sum.empty()) shell.print(fmt::format("{}  {}\n", sum, path));
+    if (const auto sum = sum_of(path); !sum.empty())
+      shell.print(fmt::format("{} {}{}\n", sum, options.has('b') ? '*' : ' ', path));
   }
   return status;
 }
 
-// cmp and diff.
-int play_diff(Shell& shell, const Words& line) {
-  constexpr std::int64_t kMaxLines = 600;  // of both files; unified_diff() cannot pause
+int play_cmp(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   const Words& paths = options.operands;
   if (paths.size() < 2) return shell.fail(fmt::format("{}: missing operand", line[0]), 2);
@@ -111,21 +73,7 @@ int play_diff(Shell& shell, const Words& line) {
     streams[i] = paths[i] == "-" ? shell.input() : shell.open(paths[i]).value_or(nullptr);
     if (!streams[i]) return report_missing(shell, line, paths[i]), 2;
   }
-  if (base_name(line[0]) == "cmp") return compare_bytes(shell, options, *streams[0], *streams[1]);
-  std::string before = shell.read_all(*streams[0]), after = shell.read_all(*streams[1]);
-  if (before == after && options.has('s'))
-    shell.print(fmt::format("Files {} and {} are identical\n", paths[0], paths[1]));
-  if (before == after) return 0;
-  const auto lines = std::ranges::count(before, '\n') + std::ranges::count(after, '\n');
-  if (options.has('q') || lines > kMaxLines)
-    return shell.print(fmt::format("Files {} and {} differ\n", paths[0], paths[1])), 1;
-  shell.process().work(kCommandCost * lines * lines / 10);
-  if (before.ends_with('\n') && after.ends_with('\n')) before.pop_back(), after.pop_back();
-  const std::string difference = unified_diff(before, after);
-  shell.print(options.has('u') || shell.has_busybox()
-                  ? fmt::format("--- {}\n+++ {}\n{}", paths[0], paths[1], difference)
-                  : plain_diff(difference));
-  return 1;
+  return compare_bytes(shell, options, *streams[0], *streams[1]);
 }
 
 }  // namespace kubeloop::kubelet_sim

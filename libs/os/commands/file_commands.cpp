@@ -1,6 +1,7 @@
 // Commands that make, copy, move, link and remove files and folders.
 #include <fmt/format.h>
 #include <algorithm>
+#include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -36,14 +37,17 @@ void remove_unless_folder(Shell& shell, const std::string& path) {
 
 struct FileCopy {
   // Copies or moves a file, or a folder with all that it contains. Returns the exit code.
-  int copy(const std::string& from, const std::string& to) const {
-    const auto source = shell.find_file(from, follows_links || from.ends_with('.'));
+  int copy(const std::string& from, const std::string& to, bool is_operand = false) const {
+    const auto source = shell.find_file(from, follows_links || from.ends_with('.') || (is_operand && options.has('H')));
     const bool is_link = source && source->kind == File::Kind::kLink, is_folder = source && source->is_folder();
     if (std::max(from.size(), to.size()) > kMaxPathBytes)
       return report_problem(shell, line, "create", to, "File name too long");
     if (source && source == shell.find_file(to, !is_link))
       return shell.fail(fmt::format("{}: '{}' and '{}' are the same file", line[0], from, to));
-    if (!is_folder && (moves || is_link)) remove_unless_folder(shell, to);
+    const auto old = options.has('f') ? shell.find_file(to) : nullptr;
+    const bool is_in_way =
+        options.has("remove-destination") || (old && !old->allows(shell.container().credentials, File::kWrite));
+    if (!is_folder && (moves || is_link || is_in_way)) remove_unless_folder(shell, to);
     if (moves && source && !is_folder && add_name(shell, source, to)) {
       if (source->run) keep_program(from, source.get(), to);  // a saved program is known by its first name
       return 0;
@@ -57,12 +61,13 @@ struct FileCopy {
                       : is_link ? add_link(shell, std::string(source->text()), to)
                                 : fill(to, **input);
     if (!made) return report_problem(shell, line, "create", to, made.error());
+    if (options.has('v') && !moves && (is_new || !is_folder)) shell.print(fmt::format("'{}' -> '{}'\n", from, to));
     int status = 0;
     for (const auto& name : names) {
       if (!keeps(path_below(from, name), path_below(to, name)))
         status |= copy(path_below(from, name), path_below(to, name));
     }
-    if (const auto file = shell.find_file(to, false); source && file && !is_link && is_new) inherit(*file, *source);
+    if (const auto file = shell.find_file(to, false); source && file && !is_link) inherit(*file, *source, is_new);
     if (source ? source->kind == File::Kind::kProgram : is_image_program(from)) keep_program(from, source.get(), to);
     return status;
   }
@@ -98,13 +103,25 @@ struct FileCopy {
     return {};
   }
 
-  void inherit(File& file, const File& source) const {
-    if (source.kind == File::Kind::kProgram && file.kind == File::Kind::kRegular) file.kind = source.kind;
-    file.run = source.run;
-    file.mode = source.mode & ~(preserves ? 0 : shell.scope().umask);
-    if (!preserves) return;
-    file.modified = source.modified;
-    if (shell.container().credentials.user != 0) return;
+  bool preserves(std::string_view what) const {
+    const auto lists = [&](const std::string& list) { return list.empty() || list == "all" || list.contains(what); };
+    if (std::ranges::any_of(options.values("no-preserve"), lists)) return false;
+    return moves || options.has('a') || options.has('p') || std::ranges::any_of(options.values("preserve"), lists);
+  }
+
+  void inherit(File& file, const File& source, bool is_new) const {
+    const auto user = shell.container().credentials.user;
+    if (is_new) {
+      if (source.kind == File::Kind::kProgram && file.kind == File::Kind::kRegular) file.kind = source.kind;
+      file.run = source.run;
+      if (!options.value("no-preserve").contains("mode") && options.value("no-preserve") != "all")
+        file.mode = source.mode & ~shell.scope().umask;
+    } else if (file.kind != File::Kind::kRegular || (user != 0 && user != file.user)) {
+      return;
+    }
+    if (preserves("mode")) file.mode = source.mode;
+    if (preserves("timestamps")) file.modified = source.modified;
+    if (user != 0 || !preserves("ownership")) return;
     file.user = source.user;
     file.group = source.group;
   }
@@ -112,23 +129,28 @@ struct FileCopy {
   Shell& shell;
   const Words& line;
   const CommandLine& options;
-  bool moves, preserves, follows_links;
+  bool moves, follows_links;
 };
 
 // Calls `use` for "FROM TO", or for each file of "FROM... FOLDER".
-int for_each_destination(Shell& shell, const Words& line, Words files, bool may_be_folder,
+int for_each_destination(Shell& shell, const Words& line, const CommandLine& options,
                          const std::function<int(const std::string&, const std::string&)>& use) {
+  Words files = options.operands;
+  if (options.has('t')) files.push_back(path_below(options.value('t'), ""));
   if (files.size() < 2) return shell.fail(line[0] + ": missing file operand");
   const std::string target = files.back();
   files.pop_back();
+  const auto entry = base_name(line[0]) == "ln" && options.has('n') ? shell.find_file(target, false) : nullptr;
+  const bool may_be_folder = !options.has('T') && (!entry || entry->is_folder());
   const bool is_into =
       may_be_folder && (shell.has_folder(target) || (target.ends_with('/') && shell.is_assumed(target)));
-  if (!is_into && (files.size() > 1 || (target.ends_with('/') && !shell.has_folder(files[0]))))
+  if (!is_into &&
+      (files.size() > 1 || options.has("parents") || (target.ends_with('/') && !shell.has_folder(files[0]))))
     return shell.fail(fmt::format("{}: target '{}' is not a directory", line[0], target));
   int status = 0;
   for (auto& from : files) {
     while (from.size() > 1 && from.ends_with('/')) from.pop_back();
-    status |= use(from, is_into ? path_below(target, base_name(from)) : target);
+    status |= use(from, is_into ? path_below(target, options.has("parents") ? from : base_name(from)) : target);
   }
   return status;
 }
@@ -145,7 +167,7 @@ int play_touch(Shell& shell, const Words& line) {
     const auto old = shell.find_file(file);
     if (!old && options.has('c')) continue;
     if (auto made = old && old->is_folder() ? old : shell.create(file, File::Kind::kRegular)) {
-      (*made)->modified = *time;
+      if (options.has('m') || !options.has('a')) (*made)->modified = *time;
     } else {
       status = shell.has_busybox() ? shell.fail(fmt::format("touch: {}: {}", file, made.error()))
                                    : report_problem(shell, line, "touch", file, made.error());
@@ -182,15 +204,22 @@ int play_rm(Shell& shell, const Words& line) {
 int play_rmdir(Shell& shell, const Words& line) {
   int status = 0;
   const CommandLine options(shell, line);
-  for (const auto& folder : options.operands) {
+  const auto remove = [&](const std::string& folder) {
     const auto file = shell.find_file(folder, false);
-    const std::string_view problem = !file                      ? kNoSuchFile
-                                     : !file->is_folder()       ? kNotFolder
-                                     : !file->entries().empty() ? "Directory not empty"
-                                                                : "";
-    if (options.has('i') && file && !file->entries().empty()) continue;
+    if (options.has('v')) shell.print(fmt::format("rmdir: removing directory, '{}'\n", folder));
+    std::string_view problem = file ? "" : kNoSuchFile;
+    if (file && !file->is_folder()) problem = kNotFolder;
+    if (file && !file->entries().empty()) {
+      if (options.has("ignore-fail-on-non-empty")) return false;
+      problem = "Directory not empty";
+    }
     const auto removed = problem.empty() ? shell.remove_file(folder) : std::unexpected(problem);
     if (!removed) status = shell.fail(fmt::format("{}: failed to remove '{}': {}", line[0], folder, removed.error()));
+    return removed.has_value();
+  };
+  for (std::string folder : options.operands) {
+    while (remove(folder) && options.has('p') && trim(folder, "/").contains('/'))
+      folder.resize(folder.rfind('/', folder.find_last_not_of('/')));
   }
   return status;
 }
@@ -218,14 +247,9 @@ int play_copy(Shell& shell, const Words& line) {
   CommandLine options(shell, line);
   const bool moves = base_name(line[0]) == "mv", is_whole = moves || options.has('a');
   const bool is_deep = is_whole || options.has('r');
-  const FileCopy copy{shell,
-                      line,
-                      options,
-                      moves,
-                      is_whole || options.has('p'),
+  const FileCopy copy{shell, line, options, moves,
                       options.has('L') || !(is_deep || options.has('P') || options.has('d'))};
-  if (options.has('t')) options.operands.push_back(options.value('t'));
-  return for_each_destination(shell, line, options.operands, !options.has('T'), [&](const auto& from, const auto& to) {
+  return for_each_destination(shell, line, options, [&](const auto& from, const auto& to) {
     if (!shell.find_file(from, false) && !shell.is_assumed(from) && !copy.is_image_program(from))
       return report_problem(shell, line, "stat", from, kNoSuchFile);
     if (shell.has_folder(from) && !is_deep)
@@ -233,36 +257,61 @@ int play_copy(Shell& shell, const Words& line) {
     if (is_within(shell.absolute(to), shell.absolute(from)))
       return report_problem(shell, line, "copy", from, "the target is the same file, or lies below it");
     if (copy.keeps(from, to)) return 0;
-    if (copy.copy(from, to) != 0) return 1;
-    if (options.has('v'))
-      shell.print(fmt::format("{}'{}' -> '{}'\n", moves && !shell.has_busybox() ? "renamed " : "", from, to));
+    if (options.has("parents")) shell.make_folders(to + "/..");
+    if (copy.copy(from, to, true) != 0) return 1;
+    if (options.has('v') && moves)
+      shell.print(fmt::format("{}'{}' -> '{}'\n", shell.has_busybox() ? "" : "renamed ", from, to));
     const auto removed = moves ? shell.remove_file(from) : FileResult<void>();
     return removed ? 0 : report_problem(shell, line, "remove", from, removed.error());
   });
 }
 
+int play_install_files(Shell& shell, const Words& line) {
+  const CommandLine options(shell, line);
+  const auto finish = [&](const std::string& path) {
+    const std::string owner = options.value('o') + ":" + options.value('g');
+    const int code = play_chmod(shell, {"chmod", "--", options.value('m', "755"), path});
+    return owner == ":" ? code : code | play_chown(shell, {"chown", "--", owner, path});
+  };
+  if (options.has('d')) {
+    int status = 0;
+    for (const auto& path : options.operands) {
+      const auto made = shell.make_folders(path);
+      status |= made ? finish(path) : report_problem(shell, line, "create directory", path, made.error());
+    }
+    return status;
+  }
+  if (options.has('D') && options.has('t')) shell.make_folders(options.value('t'));
+  return for_each_destination(shell, line, options, [&](const std::string& from, const std::string& to) {
+    if (options.has('D')) shell.make_folders(to + "/..");
+    return play_copy(shell, {"cp", "--remove-destination", "--", from, to}) != 0 ? 1 : finish(to);
+  });
+}
+
 int play_ln(Shell& shell, const Words& line) {
   CommandLine options(shell, line);
-  if (options.operands.size() == 1) options.operands.emplace_back(".");
-  return for_each_destination(
-      shell, line, options.operands, !options.has('n') && !options.has('T'), [&](const auto& from, const auto& to) {
-        const auto source = shell.find_file(from, false);
-        if (!options.has('s') && (!source || source->is_folder())) return report_missing(shell, line, from);
-        if (options.has('f')) remove_unless_folder(shell, to);
-        const auto made = options.has('s') ? add_link(shell, from, to) : add_name(shell, source, to);
-        if (made && options.has('v'))
-          shell.print(fmt::format("'{}' {}> '{}'\n", to, options.has('s') ? '-' : '=', from));
-        return made ? 0 : shell.fail(fmt::format("{}: {}: {}", line[0], to, made.error()));
-      });
+  if (options.operands.size() == 1 && !options.has('t')) options.operands.emplace_back(".");
+  return for_each_destination(shell, line, options, [&](const auto& from, const auto& to) {
+    const auto source = shell.find_file(from, false);
+    if (!options.has('s') && (!source || source->is_folder())) return report_missing(shell, line, from);
+    if (options.has('f')) remove_unless_folder(shell, to);
+    const auto made = options.has('s') ? add_link(shell, from, to) : add_name(shell, source, to);
+    if (made && options.has('v')) shell.print(fmt::format("'{}' {}> '{}'\n", to, options.has('s') ? '-' : '=', from));
+    return made ? 0 : shell.fail(fmt::format("{}: {}: {}", line[0], to, made.error()));
+  });
 }
 
 int play_mktemp(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   std::string path = options.operands.empty() ? "tmp.XXXXXX" : options.operands[0];
-  if (options.operands.empty() || options.has('t') || options.has('p'))
-    path = path_below(options.value('p', shell.has_variable("TMPDIR") ? shell.variable("TMPDIR") : "/tmp"), path);
+  std::string folder = options.value('p', options.value("tmpdir"));
+  if (folder.empty()) folder = shell.has_variable("TMPDIR") ? shell.variable("TMPDIR") : "/tmp";
+  if (options.operands.empty() || options.has('t') || options.has('p') || options.has("tmpdir"))
+    path = path_below(folder, path);
+  if (options.has('q')) shell.process().streams[2] = nullptr;
   for (auto at = path.find("XXX"); at < path.size() && path[at] == 'X'; ++at)
     path[at] = static_cast<char>('a' + shell.container().rng.below(26));
+  path += options.value("suffix");
   if (!options.has('u')) {
     const auto made = shell.create(path, options.has('d') ? File::Kind::kFolder : File::Kind::kRegular);
     if (!made) return report_problem(shell, line, "create", path, made.error());
@@ -278,11 +327,12 @@ int play_readlink(Shell& shell, const Words& line) {
   const bool resolves = base_name(line[0]) == "realpath" || options.has('f') || options.has('e') || options.has('m');
   for (const auto& path : options.operands) {
     const auto entry = shell.process().files->look_up(shell.absolute(path), resolves);
-    if ((!entry && !options.has('m')) || (options.has('e') && !shell.has_file(path))) return 1;
+    if ((!entry && !options.has('m') && !options.has('s')) || (options.has('e') && !shell.has_file(path)))
+      return base_name(line[0]) == "realpath" && !options.has('q') ? report_missing(shell, line, path) : 1;
     if (!resolves && (!entry->file || entry->file->kind != File::Kind::kLink)) return 1;
-    shell.print((!entry     ? shell.absolute(path)
-                 : resolves ? entry->path
-                            : entry->file->text()) +
+    shell.print((!entry || options.has('s') ? shell.absolute(path)
+                 : resolves                 ? entry->path
+                                            : entry->file->text()) +
                 (options.has('n') ? "" : "\n"));
   }
   return 0;

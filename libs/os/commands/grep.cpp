@@ -64,7 +64,8 @@ class LineSearch {
 // Prints the selected lines of one file, with their context.
 struct GrepOutput {
   void show(std::size_t number, const std::string& text, char sign) {
-    if (before + after > 0 && last_shown > 0 && number > last_shown + 1) shell.print("--\n");
+    const bool has_gap = std::exchange(has_shown, true) && (last_shown == 0 || number > last_shown + 1);
+    if (before + after > 0 && has_gap && !options.has("no-group-separator")) shell.print("--\n");
     last_shown = number;
     shell.print((name.empty() ? "" : name + sign) + (options.has('n') ? std::to_string(number) + sign : "") + text +
                 "\n");
@@ -109,6 +110,7 @@ struct GrepOutput {
 
   Shell& shell;
   const CommandLine& options;
+  bool& has_shown;   // also of earlier files
   std::string name;  // empty: it is not printed
   std::size_t before = byte_count(options.value('B', options.value('C')));
   std::size_t after = byte_count(options.value('A', options.value('C')));
@@ -119,13 +121,17 @@ struct GrepOutput {
 }  // namespace
 
 int play_grep(Shell& shell, const Words& line) {
-  Words words = line;
-  if (words.size() > 1 && words[1].starts_with('-') && is_digit(words[1][1])) words[1].insert(1, "C");  // "grep -3"
-  const CommandLine options(shell, words);
+  const CommandLine options(shell, line);
   Words files = options.operands;
   std::string patterns;
-  for (auto [one, end] = options.options.equal_range('e'); one != end; ++one) patterns += one->second + "\n";
-  if (options.has('f')) patterns += shell.text_of_file(options.value('f'));
+  for (const auto& one : options.values('e')) patterns += one + "\n";
+  for (const auto& file : options.values('f')) {
+    const auto add = [&](std::string&& text, bool /*has_end*/) {
+      shell.use_memory(text.size() + 1);
+      patterns += text + "\n";
+    };
+    if (for_each_line(shell, line, {file}, add) != 0) return 2;
+  }
   if (patterns.ends_with('\n')) patterns.pop_back();
   if (!options.has('e') && !options.has('f')) {
     if (files.empty()) return shell.fail("Usage: grep [OPTION]... PATTERNS [FILE]...", 2);
@@ -139,30 +145,33 @@ int play_grep(Shell& shell, const Words& line) {
     return shell.fail(
         line[0] + ": Invalid regular expression" + (options.has('P') ? ", or one that is not simulated" : ""), 2);
   if (options.has('s')) shell.process().streams[2] = nullptr;
-  const bool is_deep = options.has('r');
-  bool is_found = false, has_error = false;
-  auto is_named = [&](char option, const std::string& path) {
+  const bool is_deep = options.has('r') || options.has('R');
+  bool has_shown = false, is_found = false, has_error = false;
+  auto is_named = [&](std::string_view option, const std::string& path) {
     return std::ranges::any_of(options.values(option), [&](const auto& one) {
       return matches_pattern(one, base_name(path), &shell.process());
     });
   };
   auto read = [&](const std::string& path, bool has_name) {
-    if (path != "-" && (is_named('2', path) || (options.has('1') && !is_named('1', path)))) return;
-    has_error |= 0 != for_each_input(shell, line, {path}, [&](Stream& stream) {
-                   const std::string name = path == "-" ? "(standard input)" : path;
-                   const auto count =
-                       GrepOutput{shell, options, has_name && !options.has('h') ? name : ""}.read(stream, search);
-                   is_found |= count > 0 || stream.is_unknown();  // what nobody knows is assumed to match
-                   if (is_found && options.has('q')) shell.process().exit(0);
-                   if (options.has(count > 0 ? 'l' : 'L')) shell.print(name + "\n");
-                 });
+    if (path != "-" && (is_named("exclude", path) || (options.has("include") && !is_named("include", path)))) return;
+    if (const auto file = options.has('I') ? shell.find_file(path) : nullptr; file && file->text().contains('\0'))
+      return;
+    has_error |=
+        0 != for_each_input(shell, line, {path}, [&](Stream& stream) {
+          const std::string name = path == "-" ? "(standard input)" : path;
+          const auto count =
+              GrepOutput{shell, options, has_shown, has_name && !options.has('h') ? name : ""}.read(stream, search);
+          is_found |= count > 0 || stream.is_unknown();  // what nobody knows is assumed to match
+          if (is_found && options.has('q')) shell.process().exit(0);
+          if (options.has(count > 0 ? 'l' : 'L')) shell.print(name + "\n");
+        });
   };
   auto visit = [&](const std::string& path, File& file, int depth) {
     if (file.kind == File::Kind::kRegular) read(files.empty() ? path.substr(2) : path, true);
-    return depth == 0 || !is_named('3', path);
+    return depth == 0 || !is_named("exclude-dir", path);
   };
   for (const auto& path : files.empty() ? Words{is_deep ? "." : "-"} : files) {
-    is_deep&& shell.has_folder(path) ? walk_files(shell, path_below(path, ""), visit)
+    is_deep&& shell.has_folder(path) ? walk_files(shell, path_below(path, ""), visit, nullptr, options.has('R'))
                                      : read(path, files.size() > 1 || options.has('H'));
   }
   return has_error ? 2 : is_found ? 0 : 1;

@@ -150,11 +150,13 @@ int play_tail(Shell& shell, const Words& line) {
       one.printed = skips ? take_beginning(shell, stream, amount, false) : split_off_end(shell, stream, amount, true);
       if (skips) one.printed += print_stream(shell, stream);
     });
-    if (path != "-" && (options.has('F') || (options.has('f') && error == 0))) followed.push_back(one);
+    if (path != "-" && (options.has('F') || (options.has('f') && (error == 0 || options.has("retry")))))
+      followed.push_back(one);
     status |= error;
   }
   if (!followed.empty())
-    follow_files(shell, std::move(followed), options.has('F') || options.value('f') == "name", titles);
+    follow_files(shell, std::move(followed), options.has('F') || options.has("retry") || options.value('f') == "name",
+                 titles);
   return status;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <deque>
 
+#include "libs/base/text.hpp"
 #include "libs/os/commands/jq_filter.hpp"
 #include "libs/os/shell/commands.hpp"
 
@@ -13,20 +14,17 @@ namespace {
 
 constexpr int kUsageCode = 2, kFilterCode = 3, kNoResultCode = 4, kErrorCode = 5;
 
-constexpr std::pair<std::string_view, char> kLongSwitches[] = {
-    {"--raw-output", 'r'},        {"--join-output", 'j'}, {"--compact-output", 'c'}, {"--exit-status", 'e'},
-    {"--null-input", 'n'},        {"--slurp", 's'},       {"--raw-input", 'R'},      {"--sort-keys", 'S'},
-    {"--monochrome-output", 'M'}, {"--unbuffered", 'M'}};
-
 class JqCommand {
  public:
-  JqCommand(Shell& shell, const Words& line) : shell_(shell), line_(line), runner_(shell) {}
+  JqCommand(Shell& shell, const Words& line) : shell_(shell), line_(line), options_(shell, line), runner_(shell) {}
 
   int play() {
-    if (const auto problem = failure_of([&] { read_options(); })) return shell_.fail("jq: " + *problem, kUsageCode);
+    if (const auto problem = failure_of([&] { define_variables(); })) return shell_.fail("jq: " + *problem, kUsageCode);
     Words names;
     for (const Binding& one : variables_) names.emplace_back(one.name);
-    const std::string text = operands_.empty() ? "." : operands_[0];
+    std::string text = options_.operands.empty() ? "." : options_.operands[0];
+    if (has('f') && !shell_.has_file(text)) return report_missing(shell_, line_, text), kUsageCode;
+    if (has('f')) text = shell_.text_of_file(text);
     shell_.scan(text.size() * (20 + names.size()));
     shell_.use_memory(std::min(text.size(), kMaxFilterBytes) * sizeof(Filter) * 2);
     auto filter = parse_filter(text, names);
@@ -47,7 +45,7 @@ class JqCommand {
   }
 
  private:
-  bool has(char letter) const { return switches_.contains(letter); }
+  bool has(char letter) const { return options_.has(letter); }
 
   std::optional<std::string> failure_of(const std::function<void()>& work) {
     Value message;
@@ -66,30 +64,21 @@ class JqCommand {
         {variables_.empty() ? nullptr : &variables_.back(), names_.emplace_back("$" + name), std::move(value)});
   }
 
-  void read_options() {
+  void define_variables() {
     const Value environment = runner_.make(Kind::kObject);
     for (const auto& [name, one] : shell_.scope().variables) {
       if (one.is_exported) runner_.put(environment, runner_.string(name), runner_.string(one.value));
     }
     define("ENV", environment);
     variables_.push_back({&variables_.back(), "env", environment});
-    for (std::size_t i = 1; i < line_.size(); ++i) {
-      const std::string& word = line_[i];
-      const auto* known = std::ranges::find_if(kLongSwitches, [&](const auto& one) { return one.first == word; });
-      if (word == "--arg" || word == "--argjson") {
-        if (i + 2 >= line_.size()) runner_.fail(word + " takes two parameters");
-        const auto value = word == "--arg" ? runner_.string(line_[i + 2]) : Reader(runner_, line_[i + 2]).next();
+    for (const std::string_view option : {"arg", "argjson", "rawfile"}) {
+      const Words pairs = options_.values(option);
+      for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        if (option == "rawfile" && !shell_.has_file(pairs[i + 1])) runner_.fail("Could not open " + pairs[i + 1]);
+        const std::string text = option == "rawfile" ? shell_.text_of_file(pairs[i + 1]) : pairs[i + 1];
+        const auto value = option == "argjson" ? Reader(runner_, text).next() : runner_.string(text);
         if (!value) runner_.fail("invalid JSON text passed to --argjson");
-        define(line_[i + 1], *value);
-        i += 2;
-      } else if (known != std::end(kLongSwitches)) {
-        switches_ += known->second;
-      } else if (word.size() < 2 || word[0] != '-') {
-        operands_.push_back(word);
-      } else if (word.find_first_not_of("rjcensRSM", 1) == std::string::npos) {
-        switches_ += word;
-      } else {
-        runner_.fail(fmt::format("the option {} is not known, or not simulated", word));
+        define(pairs[i], *value);
       }
     }
   }
@@ -98,7 +87,8 @@ class JqCommand {
     const Value all = runner_.make(Kind::kArray);
     auto use = [&](const Value& value) { has('s') ? runner_.add(all, value) : apply(value); };
     std::string raw;
-    const Words files(operands_.begin() + (operands_.empty() ? 0 : 1), operands_.end());
+    const Words& operands = options_.operands;
+    const Words files(operands.begin() + (operands.empty() ? 0 : 1), operands.end());
     const int missing = for_each_input(shell_, line_, files, [&](Stream& stream) {
       if (!has('R')) {
         for (Reader reader(runner_, "", &stream); const auto value = reader.next();) use(*value);
@@ -114,10 +104,10 @@ class JqCommand {
   }
 
   void apply(const Value& input) {
+    const int indent = has('c') ? 0 : leading_number(options_.value("indent"), 2);
     const Emit print = [&](const Item& one) {
       const bool is_raw = one.value.kind == Kind::kString && (has('r') || has('j'));
-      shell_.print((is_raw ? one.value->text : runner_.json(one.value, {has('c') ? 0 : 2, has('S')})) +
-                   (has('j') ? "" : "\n"));
+      shell_.print((is_raw ? one.value->text : runner_.json(one.value, {indent, has('S')})) + (has('j') ? "" : "\n"));
       last_ = one.value.is_true();
       return true;
     };
@@ -127,9 +117,8 @@ class JqCommand {
 
   Shell& shell_;
   const Words& line_;
+  const CommandLine options_;
   Runner runner_;
-  std::string switches_;
-  Words operands_;
   std::deque<std::string> names_;
   std::deque<Binding> variables_;
   Filter filter_;

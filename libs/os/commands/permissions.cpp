@@ -33,29 +33,62 @@ std::optional<std::int64_t> account_id(Shell& shell, std::string_view table, con
   shell.process().exit(shell.fail(fmt::format("chown: unknown user/group {}", name)));
 }
 
-// `change` returns false if the user may not do it.
-int change_files(Shell& shell, const Words& line, const Words& paths, bool is_deep,
-                 const std::function<bool(File&)>& change) {
+struct FileChange {
+  std::string_view what;                       // "mode", "ownership" or "group"
+  std::function<std::string(File&)> describe;  // for -v
+  std::function<bool(File&)> apply;            // false: the user may not do it
+};
+
+void report_change(Shell& shell, std::string_view what, const std::string& path, const std::string& before,
+                   const std::string& after) {
+  if (before == after) return shell.print(fmt::format("{} of '{}' retained as {}\n", what, path, after));
+  shell.print(fmt::format(
+      fmt::runtime(what == "mode" ? "{} of '{}' changed from {} to {}\n" : "changed {} of '{}' from {} to {}\n"), what,
+      path, before, after));
+}
+
+int change_files(Shell& shell, const Words& line, const CommandLine& options, const FileChange& change) {
   const Credentials& who = shell.container().credentials;
-  const bool is_mode = base_name(line[0]) == "chmod";
-  const auto what = is_mode ? "permissions" : "ownership";
+  const bool is_mode = change.what == "mode", is_deep = options.has('R');
+  const bool is_reported = options.has('v') || options.has('c');
   const bool may_change_all = who.can(is_mode ? Capability::kFowner : Capability::kChown);
+  const bool follows_links = is_mode || options.has('H') || options.has('L') || !(is_deep || options.has('h'));
+  if (options.has('f')) shell.process().streams[2] = nullptr;
   int status = 0;
   auto visit = [&](const std::string& path, File& found, int depth) {
-    const auto entry = shell.process().files->look_up(shell.absolute(path));
-    if (!entry || !entry->file || (depth > 0 && found.kind == File::Kind::kLink)) return false;
-    if (!entry->is_read_only && (may_change_all || who.user == entry->file->user) && change(*entry->file))
-      return is_deep;
-    status = shell.fail(fmt::format("{}: {}: {}", line[0],
-                                    shell.has_busybox() ? path : fmt::format("changing {} of '{}'", what, path),
-                                    entry->is_read_only ? kReadOnly : "Operation not permitted"));
+    if (is_mode && depth > 0 && found.kind == File::Kind::kLink) return false;
+    const auto entry = shell.process().files->look_up(shell.absolute(path), follows_links || found.is_folder());
+    if (!entry || !entry->file) return false;
+    const std::string before = is_reported ? change.describe(*entry->file) : "";
+    if (entry->is_read_only || !(may_change_all || who.user == entry->file->user) || !change.apply(*entry->file)) {
+      const auto action = fmt::format("changing {} of '{}'", is_mode ? "permissions" : "ownership", path);
+      status = shell.fail(fmt::format("{}: {}: {}", line[0], shell.has_busybox() ? path : action,
+                                      entry->is_read_only ? kReadOnly : "Operation not permitted"));
+    } else if (is_reported) {
+      const std::string after = change.describe(*entry->file);
+      if (options.has('v') || before != after) report_change(shell, change.what, path, before, after);
+    }
     return is_deep;
   };
-  for (const auto& path : paths) {
-    if (!shell.has_file(path)) status = report_missing(shell, line, path);
-    walk_files(shell, path, visit);
+  for (auto path = options.operands.begin() + (options.has("reference") ? 0 : 1); path != options.operands.end();
+       ++path) {
+    if (!shell.has_file(*path) && (follows_links || !shell.find_file(*path, false)))
+      status = report_missing(shell, line, *path);
+    const auto top = shell.find_file(*path, false);
+    const bool is_entered = is_deep && follows_links && top && !top->is_folder() && shell.has_folder(*path);
+    walk_files(shell, is_entered ? path_below(*path, "") : *path, visit, nullptr, options.has('L'));
   }
   return status;
+}
+
+// The file of --reference; null without that option. Ends the process if it or an operand is missing.
+FilePointer reference_file(Shell& shell, const Words& line, const CommandLine& options) {
+  if (options.operands.size() < (options.has("reference") ? 1 : 2))
+    shell.process().exit(shell.fail(line[0] + ": missing operand"));
+  if (!options.has("reference")) return nullptr;
+  auto file = shell.find_file(options.value("reference"));
+  if (!file) shell.process().exit(report_missing(shell, line, options.value("reference")));
+  return file;
 }
 
 }  // namespace
@@ -100,32 +133,43 @@ int play_chmod(Shell& shell, const Words& line) {
     if (word.starts_with('-') && std::string_view("rwxXst").contains(word[1])) word.insert(0, "+");
   }
   const CommandLine options(shell, words);
-  words = options.operands;
-  if (words.size() < 2) return shell.fail(line[0] + ": missing operand");
-  if (!changed_mode(0, words[0], false)) return shell.fail(fmt::format("{}: invalid mode '{}'", line[0], words[0]));
-  return change_files(shell, line, Words(words.begin() + 1, words.end()), options.has('R'), [&](File& file) {
-    file.mode = *changed_mode(file.mode, words[0], file.is_folder(), shell.scope().umask);
+  const auto model = reference_file(shell, line, options);
+  const std::string mode = model ? fmt::format("{:o}", model->mode) : options.operands[0];
+  if (!changed_mode(0, mode, false)) return shell.fail(fmt::format("{}: invalid mode '{}'", line[0], mode));
+  const auto describe = [&](File& file) {
+    return fmt::format("{:04o} ({})", file.mode, file_property(shell, "", file, 'A').substr(1));
+  };
+  const auto apply = [&](File& file) {
+    file.mode = *changed_mode(file.mode, mode, file.is_folder(), shell.scope().umask);
     return true;
-  });
+  };
+  return change_files(shell, line, options, {"mode", describe, apply});
 }
 
 // chown and chgrp.
 int play_chown(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
-  const Words& words = options.operands;
-  if (words.size() < 2) return shell.fail(line[0] + ": missing operand");
-  const std::string owner = (base_name(line[0]) == "chgrp" ? ":" : "") + words[0];
+  const auto model = reference_file(shell, line, options);
+  const bool is_chgrp = base_name(line[0]) == "chgrp";
+  std::string owner = (is_chgrp ? ":" : "") + options.operands[0];
+  if (model) owner = fmt::format("{}:{}", is_chgrp ? "" : std::to_string(model->user), model->group);
   const auto colon = owner.find_first_of(":.");
   const auto user = account_id(shell, "/etc/passwd", owner.substr(0, colon));
   const auto group = account_id(shell, "/etc/group", colon == owner.npos ? "" : owner.substr(colon + 1));
   const Credentials& who = shell.container().credentials;
   const bool is_member = !group || group == who.group || std::ranges::count(who.other_groups, *group) > 0;
-  return change_files(shell, line, Words(words.begin() + 1, words.end()), options.has('R'), [&](File& file) {
+  const auto describe = [&](File& file) {
+    const std::string group_name = group ? file_property(shell, "", file, 'G') : "";
+    return user ? concatenated({file_property(shell, "", file, 'U'), before_any(":", group_name), group_name})
+                : group_name;
+  };
+  const auto apply = [&](File& file) {
     if (!who.can(Capability::kChown) && (user.value_or(who.user) != who.user || !is_member)) return false;
     file.user = user.value_or(file.user);
     file.group = group.value_or(file.group);
     return true;
-  });
+  };
+  return change_files(shell, line, options, {user ? "ownership" : "group", describe, apply});
 }
 
 int play_umask(Shell& shell, const Words& line) {

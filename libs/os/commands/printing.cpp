@@ -92,21 +92,14 @@ int play_printf(Shell& shell, const Words& line) {
 }
 
 int play_seq(Shell& shell, const Words& line) {
-  Words numbers;
-  std::string separator = "\n", format;
-  bool has_width = false;
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    if (line[i].starts_with("-s") && (line[i].size() > 2 || i + 1 < line.size())) {
-      separator = line[i].size() > 2 ? line[i].substr(2) : line[i + 1];
-      if (line[i].size() == 2) ++i;
-    } else if (line[i] == "-f" && i + 1 < line.size()) {
-      format = line[++i];
-    } else if (line[i] == "-w") {
-      has_width = true;
-    } else {
-      numbers.push_back(line[i]);
-    }
+  Words words = line;  // "-1" is a number, not an option
+  for (auto& word : words) {
+    if (word.starts_with('-') && (is_digit(word[1]) || word[1] == '.')) word.insert(0, " ");
   }
+  const CommandLine options(shell, words);
+  const Words& numbers = options.operands;
+  const std::string separator = options.value('s', "\n"), format = options.value('f');
+  const bool has_width = options.has('w');
   std::size_t digits = 0;
   std::vector<double> values;
   for (const auto& number : numbers) {
@@ -141,8 +134,8 @@ int play_seq(Shell& shell, const Words& line) {
 
 int play_yes(Shell& shell, const Words& line) {
   constexpr int kShown = 10'000;
-  std::string row = line.size() > 1 ? line[1] : "y", text;
-  for (std::size_t i = 2; i < line.size(); ++i) row += " " + line[i];
+  const Words words = CommandLine(shell, line).operands;
+  std::string row = words.empty() ? "y" : fmt::format("{}", fmt::join(words, " ")), text;
   for (int i = 0; i < kShown && text.size() < 1 << 16; ++i) text += row + "\n";
   for (;;) shell.print(text);
 }
@@ -163,9 +156,9 @@ int play_basename(Shell& shell, const Words& line) {
 }
 
 int play_dirname(Shell& shell, const Words& line) {
-  if (line.size() < 2) return shell.fail("dirname: missing operand");
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    std::string path = line[i];
+  const Words paths = CommandLine(shell, line).operands;
+  if (paths.empty()) return shell.fail("dirname: missing operand");
+  for (std::string path : paths) {
     while (path.size() > 1 && path.ends_with('/')) path.pop_back();
     auto slash = path.rfind('/');
     path = slash == std::string::npos ? "." : path.substr(0, std::max<std::size_t>(slash, 1));
@@ -177,7 +170,8 @@ int play_dirname(Shell& shell, const Words& line) {
 
 // With an argument, it replaces only the variables that this names.
 int play_envsubst(Shell& shell, const Words& line) {
-  std::string wanted = line.size() > 1 ? " " + line[1] + " " : "";
+  const Words operands = CommandLine(shell, line).operands;
+  std::string wanted = operands.empty() ? "" : " " + operands[0] + " ";
   std::ranges::replace_if(wanted, std::not_fn(is_name_character), ' ');
   while (const auto row = shell.read_line()) {
     std::size_t printed = 0;

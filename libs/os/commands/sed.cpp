@@ -63,6 +63,14 @@ class SedParser {
       commands.push_back(std::move(command));
     }
     if (!open.empty() && error.empty()) error = "unmatched `{'";
+    std::set<std::string_view> labels = {""};
+    for (const auto& command : commands) {
+      if (command.name == ':') labels.insert(command.text);
+    }
+    for (const auto& command : commands) {
+      if ((command.name == 'b' || command.name == 't') && !labels.contains(command.text) && error.empty())
+        error = fmt::format("can't find label for jump to `{}'", command.text);
+    }
   }
 
  private:
@@ -432,8 +440,10 @@ int play_sed(Shell& shell, const Words& line) {
   const std::string backup = options.value('i');
   Words files = options.operands;
   std::string script;
-  for (auto [one, end] = options.options.equal_range('e'); one != end; ++one) script += one->second + "\n";
-  if (options.has('f')) script += shell.text_of_file(options.value('f'));
+  for (const auto& [name, text] : options.options) {
+    if (name == "f" && !shell.has_file(text)) return report_missing(shell, line, text);
+    if (name == "e" || name == "f") script += (name == "e" ? text : shell.text_of_file(text)) + "\n";
+  }
   if (script.empty() && !files.empty()) {
     script = files[0];
     files.erase(files.begin());
@@ -441,6 +451,8 @@ int play_sed(Shell& shell, const Words& line) {
   shell.use_memory(script.size() * kTreeBytes);
   SedParser parser(shell.process(), script, options.has('E'));
   parser.run();
+  if (parser.error.starts_with("can't find label"))
+    return shell.fail("sed: " + parser.error, shell.has_busybox() ? 1 : 4);
   if (!parser.error.empty()) return shell.fail(fmt::format("{}: -e expression #1, char 0: {}", line[0], parser.error));
   bool is_missing = false;
   auto run = [&](const Words& paths, SedRun::Print print) {
@@ -458,13 +470,23 @@ int play_sed(Shell& shell, const Words& line) {
     const int status = SedRun(shell, commands, options.has('n'), next, std::move(print)).run();
     return !is_missing ? status : shell.has_busybox() ? 1 : 2;
   };
-  if (!options.has('i')) return run(files.empty() ? Words{"-"} : files, [&](auto text) { shell.print(text); });
+  const auto print = [&](auto text) { shell.print(text); };
+  if (!options.has('i') && (!options.has('s') || files.empty())) return run(files.empty() ? Words{"-"} : files, print);
+  if (!options.has('i')) {
+    int status = 0;
+    for (const auto& file : files) status = std::max(status, run({file}, print));
+    return status;
+  }
   for (const auto& file : files) {
     const auto edited =
         std::make_shared<File>(File::Kind::kRegular, shell.container().kernel.new_disk()->disk(), WallTime());
     if (const int status = run({file}, [&](auto text) { shell.write(*file_stream(edited), text); })) return status;
-    if (!backup.empty()) play_copy(shell, {"sed", file, file + backup});
+    const auto old = shell.find_file(file);
+    const bool replaces_link = old && old != shell.find_file(file, false) && !options.has("follow-symlinks");
+    if (!backup.empty()) play_copy(shell, {"cp", replaces_link ? "-P" : "-L", "--", file, file + backup});
+    if (replaces_link) shell.remove_file(file);
     if (!shell.write_file(file, edited->text())) return shell.has_busybox() ? 1 : 4;
+    if (const auto copy = replaces_link ? shell.find_file(file) : nullptr) copy->mode = old->mode;
   }
   return 0;
 }

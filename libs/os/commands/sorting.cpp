@@ -77,6 +77,7 @@ double plain_number(std::string_view text) {
 
 // Compares versions: each run of digits counts as a number.
 int compare_versions(std::string_view a, std::string_view b) {
+  const auto rank = [](char c) { return std::tuple(c != '~', std::isalnum(static_cast<unsigned char>(c)) == 0, c); };
   while (!a.empty() && !b.empty()) {
     if (is_digit(a[0]) && is_digit(b[0])) {
       std::size_t i = 0, j = 0;
@@ -87,7 +88,7 @@ int compare_versions(std::string_view a, std::string_view b) {
       a.remove_prefix(i);
       b.remove_prefix(j);
     } else {
-      if (a[0] != b[0]) return a[0] < b[0] ? -1 : 1;
+      if (a[0] != b[0]) return rank(a[0]) < rank(b[0]) ? -1 : 1;
       a.remove_prefix(1);
       b.remove_prefix(1);
     }
@@ -123,18 +124,27 @@ int play_sort(Shell& shell, const Words& line) {
   CommandLine options(shell, line);
   std::string ways, separator = options.value('t');
   for (const auto& [letter, value] : options.options) {
-    if (std::string_view("nrfghVb").contains(letter)) ways += letter;
+    if (letter.size() == 1 && std::string_view("nrfghVb").contains(letter)) ways += letter;
   }
   std::vector<SortKey> keys;
-  for (auto [key, end] = options.options.equal_range('k'); key != end; ++key) {
-    keys.push_back(key_of(key->second));
+  for (const auto& key : options.values('k')) {
+    keys.push_back(key_of(key));
+    if (keys.back().ways.find_first_not_of("nrfghVb") != std::string::npos)
+      refuse_unknown(shell, "sort", "the key " + key);
     if (keys.back().ways.empty()) keys.back().ways = ways;
   }
   Words rows;
-  int status = for_each_line(shell, line, options.operands, [&](std::string&& text, bool /*has_end*/) {
+  const auto keep = [&](std::string&& text, bool /*has_end*/) {
     shell.use_memory(sizeof text + text.size());
     rows.push_back(std::move(text));
-  });
+  };
+  const auto keep_all = [&](Stream& stream) {
+    const std::string all = shell.read_all(stream);
+    for (std::size_t at = 0; at < all.size(); at += rows.back().size() + 1)
+      keep(all.substr(at, all.find('\0', at) - at), true);
+  };
+  const int status = options.has('z') ? for_each_input(shell, line, options.operands, keep_all)
+                                      : for_each_line(shell, line, options.operands, keep);
   if (!shell.is_live()) return status;
   auto compare = [&](const std::string& a, const std::string& b) {
     shell.scan((10 + a.size() + b.size()) * (1 + keys.size()));
@@ -145,8 +155,14 @@ int play_sort(Shell& shell, const Words& line) {
     }
     return 0;
   };
-  if (options.has('C'))
-    return std::ranges::is_sorted(rows, [&](const auto& a, const auto& b) { return compare(a, b) < 0; }) ? status : 1;
+  if (options.has('c') || options.has('C')) {
+    const auto wrong =
+        std::ranges::is_sorted_until(rows, [&](const auto& a, const auto& b) { return compare(a, b) < 0; });
+    if (wrong == rows.end()) return status;
+    if (options.has('C')) return 1;
+    return shell.fail(fmt::format("sort: {}:{}: disorder: {}", options.operands.empty() ? "-" : options.operands[0],
+                                  wrong - rows.begin() + 1, *wrong));
+  }
   // Lines with the same keys are compared as a whole, unless only one of them remains.
   bool is_unique = options.has('u');
   std::ranges::stable_sort(rows, [&](const std::string& a, const std::string& b) {
@@ -159,7 +175,7 @@ int play_sort(Shell& shell, const Words& line) {
     rows.erase(rest.begin(), rows.end());
   }
   std::string text;
-  for (const auto& row : rows) text += row + "\n";
+  for (const auto& row : rows) text += row + (options.has('z') ? '\0' : '\n');
   if (options.has('o')) return shell.write_file(options.value('o'), text) ? status : 2;
   shell.print(text);
   return status;

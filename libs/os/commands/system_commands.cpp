@@ -16,6 +16,10 @@ bool is_in_gvisor(const Shell& shell) {
   return sysctl_value(*shell.container().network, "kernel.osrelease") == "4.4.0";
 }
 
+void expect_no_operands(Shell& shell, const Words& line) {
+  for (const auto& word : CommandLine(shell, line).operands) refuse_unknown(shell, line[0], "the operand " + word);
+}
+
 }  // namespace
 
 std::optional<Duration> sleep_length(std::string text) {
@@ -34,8 +38,15 @@ int play_false(Shell& /*shell*/, const Words& /*line*/) {
   return 1;
 }
 
+int play_sync(Shell& shell, const Words& line) {
+  for (const auto& path : CommandLine(shell, line).operands) {
+    if (!shell.has_file(path)) return report_missing(shell, line, path);
+  }
+  return 0;
+}
+
 int play_sleep(Shell& shell, const Words& line) {
-  if (line.size() == 1) {
+  if (line.size() == 1 || (line[1].starts_with('-') && CommandLine(shell, line).operands.empty())) {
     return shell.fail(shell.has_busybox() ? "sleep: missing operand"
                                           : "sleep: missing operand\nTry 'sleep --help' for more information.");
   }
@@ -103,7 +114,8 @@ int print_ids(Shell& shell, const Words& line, const Credentials& who) {
   return 0;
 }
 
-int play_whoami(Shell& shell, const Words& /*line*/) {
+int play_whoami(Shell& shell, const Words& line) {
+  expect_no_operands(shell, line);
   std::int64_t user = shell.container().credentials.user;
   if (const auto name = account_name(shell, "/etc/passwd", user); name != std::to_string(user))
     return shell.print(name + "\n"), 0;
@@ -111,7 +123,8 @@ int play_whoami(Shell& shell, const Words& /*line*/) {
                                         : fmt::format("whoami: cannot find name for user ID {}", user));
 }
 
-int play_nproc(Shell& shell, const Words& /*line*/) {
+int play_nproc(Shell& shell, const Words& line) {
+  expect_no_operands(shell, line);
   shell.print("1\n");
   return 0;
 }
@@ -121,24 +134,29 @@ int play_uname(Shell& shell, const Words& line) {
   const std::string release = is_in_gvisor(shell) ? "4.4.0" : "6.8.0";
   if (options.has('a'))
     return shell.print(fmt::format("Linux {} {} #1 SMP x86_64 Linux\n", shell.variable("HOSTNAME"), release)), 0;
-  const std::pair<char, std::string> parts[] = {{'s', "Linux"},    {'n', shell.variable("HOSTNAME")},
-                                                {'r', release},    {'v', "#1 SMP"},
-                                                {'m', "x86_64"},   {'p', "unknown"},
-                                                {'o', "GNU/Linux"}};
+  const std::pair<char, std::string> parts[] = {{'s', "Linux"},   {'n', shell.variable("HOSTNAME")},
+                                                {'r', release},   {'v', "#1 SMP"},
+                                                {'m', "x86_64"},  {'p', "unknown"},
+                                                {'i', "unknown"}, {'o', "GNU/Linux"}};
   std::string text;
   for (const auto& [letter, part] : parts) text += options.has(letter) ? " " + part : "";
   shell.print(text.empty() ? "Linux\n" : text.substr(1) + "\n");
   return 0;
 }
 
-int play_dmesg(Shell& shell, const Words& /*line*/) {
-  if (is_in_gvisor(shell)) {
-    shell.print("[    0.000000] Starting gVisor...\n[    0.412093] Setting up VFS...\n[    0.858211] Ready!\n");
-    return 0;
-  }
-  if (!shell.container().is_privileged || shell.container().credentials.user != 0)
+int play_dmesg(Shell& shell, const Words& line) {
+  const CommandLine options(shell, line);
+  const bool is_sandbox = is_in_gvisor(shell);
+  if (!is_sandbox && (!shell.container().is_privileged || shell.container().credentials.user != 0))
     return shell.fail("dmesg: read kernel buffer failed: Operation not permitted");
-  shell.print("[    0.000000] Linux version 6.8.0 #1 SMP\n[    0.000000] Command line: root=/dev/vda1 ro\n");
+  using Messages = std::vector<std::pair<double, std::string_view>>;
+  const WallTime boot = shell.process().wall() - shell.process().now().time_since_epoch();
+  for (const auto& [time, text] :
+       is_sandbox ? Messages{{0, "Starting gVisor..."}, {0.412093, "Setting up VFS..."}, {0.858211, "Ready!"}}
+                  : Messages{{0, "Linux version 6.8.0 #1 SMP"}, {0, "Command line: root=/dev/vda1 ro"}}) {
+    const auto shown = options.has('T') ? format_date(boot, "%a %b %e %T %Y") : fmt::format("{:12.6f}", time);
+    shell.print(fmt::format("[{}] {}\n", shown, text));
+  }
   return 0;
 }
 
@@ -157,7 +175,8 @@ int play_free(Shell& shell, const Words& line) {
   return 0;
 }
 
-int play_uptime(Shell& shell, const Words& /*line*/) {
+int play_uptime(Shell& shell, const Words& line) {
+  expect_no_operands(shell, line);
   shell.print(fmt::format(" {0} up {1} min,  0 users,  load average: {2:.2f}, {2:.2f}, {2:.2f}\n",
                           format_date(shell.process().wall(), "%T"), shell.process().now().time_since_epoch() / 1min,
                           static_cast<double>(shell.container().millicores()) / 1000));
@@ -165,7 +184,7 @@ int play_uptime(Shell& shell, const Words& /*line*/) {
 }
 
 int play_top(Shell& shell, const Words& line) {
-  const CommandLine options(line, "nd");
+  const CommandLine options(shell, line);
   for (std::int64_t round = 1; shell.take_step(); ++round) {
     for (auto part : {play_uptime, play_free, play_ps}) part(shell, {line[0]});
     if (round == whole_number(options.value('n'))) break;
@@ -175,8 +194,8 @@ int play_top(Shell& shell, const Words& line) {
 }
 
 int play_sysctl(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
-  if (options.operands.empty()) return not_simulated(shell);
+  const CommandLine options(shell, line);
+  if (options.operands.empty() || options.has('p')) return not_simulated(shell);
   int status = 0;
   for (const auto& operand : options.operands) {
     const std::string name = replace_all(operand.substr(0, operand.find('=')), "/", ".");
@@ -186,17 +205,18 @@ int play_sysctl(Shell& shell, const Words& line) {
     } else if (sets) {
       auto& values = shell.container().network->sysctls;
       if (values.size() < kMaxProcesses) values[name] = operand.substr(name.size() + 1, kMaxPathBytes);
-      shell.print(fmt::format("{} = {}\n", name, operand.substr(name.size() + 1)));
+      if (!options.has('q')) shell.print(fmt::format("{} = {}\n", name, operand.substr(name.size() + 1)));
     } else if (const auto value = sysctl_value(*shell.container().network, name)) {
       shell.print(options.has('n') ? *value + "\n" : fmt::format("{} = {}\n", name, *value));
-    } else {
+    } else if (!options.has('e')) {
       status = shell.fail(fmt::format("sysctl: kubeloop does not know the value of '{}'", name));
     }
   }
   return status;
 }
 
-int play_clear(Shell& shell, const Words& /*line*/) {
+int play_clear(Shell& shell, const Words& line) {
+  expect_no_operands(shell, line);
   shell.print("\x1b[H\x1b[J");
   return 0;
 }
@@ -208,12 +228,17 @@ int play_editor(Shell& shell, const Words& line) {
 
 int play_which(Shell& shell, const Words& line) {
   int status = 0;
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   for (const auto& name : options.operands) {
-    if (shell.has_program(name)) {
-      shell.print(shell.program_path(name) + "\n");
-    } else {
+    const std::string first = shell.program_path(name), search = options.has('a') ? shell.variable("PATH") : "";
+    if (first.empty()) {
       status = 1;
+      continue;
+    }
+    shell.print(first + "\n");
+    for (const auto folder : split(search, ':')) {
+      const std::string path = path_below(std::string(folder), name);
+      if (!folder.empty() && path != first && shell.find_file(path)) shell.print(path + "\n");
     }
   }
   return status;

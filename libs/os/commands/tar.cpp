@@ -76,9 +76,8 @@ struct Archive {
 
   // Returns whether the files below it belong in the archive.
   bool pack(const std::string& path, File& file) {
-    for (auto [one, end] = options.options.equal_range('X'); one != end; ++one) {
-      if (matches_pattern(one->second, path, &shell.process()) ||
-          matches_pattern(one->second, base_name(path), &shell.process()))
+    for (const auto& one : options.values("exclude")) {
+      if (matches_pattern(one, path, &shell.process()) || matches_pattern(one, base_name(path), &shell.process()))
         return false;
     }
     if (&file == own_file.get() || file.kind == File::Kind::kDevice || file.kind == File::Kind::kFifo) return false;
@@ -105,7 +104,9 @@ struct Archive {
     if (options.operands.empty()) give_up("empty archive");
     for (const auto& path : options.operands) {
       if (!shell.find_file(path, false)) report(path, kNoSuchFile);
-      walk_files(shell, path, [&](const std::string& one, File& file, int /*depth*/) { return pack(one, file); });
+      walk_files(
+          shell, path, [&](const std::string& one, File& file, int /*depth*/) { return pack(one, file); }, nullptr,
+          options.has('h'));
     }
     shell.write(*stream, std::string(2 * kBlock, '\0'));
   }
@@ -126,9 +127,11 @@ struct Archive {
     const auto kind = type == kFolderEntry ? File::Kind::kFolder
                       : type == kLinkEntry ? File::Kind::kLink
                                            : File::Kind::kRegular;
+    if (options.has("skip-old-files") && shell.find_file(path, false))
+      return read_data(number_in(header, kSize), nullptr);
     shell.make_folders(path + "/..");
     if (type == kFolderEntry && shell.has_folder(path)) return;
-    if (type == kHardLinkEntry) return void(status |= play_ln(shell, {"tar", "-f", target, path}));
+    if (type == kHardLinkEntry) return void(status |= play_ln(shell, {"ln", "-f", "--", target, path}));
     if (const auto old = shell.find_file(path, false); old && !old->is_folder()) shell.remove_file(path);
     const auto made = shell.create(path, kind);
     if (!made) report(path, made.error());
@@ -139,6 +142,7 @@ struct Archive {
     File& file = **made;
     if (type == kLinkEntry) file.set_text(target.substr(0, kMaxPathBytes), file.modified);
     file.mode = static_cast<int>(number_in(header, kMode) & 07777);
+    if (options.has("no-same-permissions")) file.mode &= ~shell.scope().umask;
     if (!options.has('m')) file.modified = WallTime(std::chrono::seconds(number_in(header, kTime) & UINT32_MAX));
     if (shell.container().credentials.user != 0 || options.has('o')) return;
     file.user = static_cast<std::int64_t>(number_in(header, kOwner));
@@ -146,11 +150,15 @@ struct Archive {
   }
 
   void unpack(const std::string& header, std::string name, const std::string& target) {
-    const bool is_wanted = options.operands.empty() || std::ranges::any_of(options.operands, [&](const auto& one) {
-                             return is_within(shell.absolute(name), shell.absolute(one));
-                           });
+    const auto is_named = [&](const auto& one) { return is_within(shell.absolute(name), shell.absolute(one)); };
+    const auto is_excluded = [&](const auto& one) {
+      return is_named(one) || matches_pattern(one, name, &shell.process()) ||
+             matches_pattern(one, base_name(name), &shell.process());
+    };
+    const bool is_wanted = (options.operands.empty() || std::ranges::any_of(options.operands, is_named)) &&
+                           std::ranges::none_of(options.values("exclude"), is_excluded);
     if (is_wanted && (options.has('t') || options.has('v'))) shell.print(name + "\n");
-    for (auto count = whole_number(options.value('S')); count > 0 && !name.empty(); --count)
+    for (auto count = whole_number(options.value("strip-components")); count > 0 && !name.empty(); --count)
       name.erase(0, std::min(name.find('/'), name.size()) + 1);
     if (!is_wanted || options.has('t') || name.empty()) return read_data(number_in(header, kSize), nullptr);
     if (options.has('O')) return read_data(number_in(header, kSize), shell.process().streams[1].get());
@@ -213,11 +221,15 @@ struct Archive {
 }  // namespace
 
 int play_tar(Shell& shell, const Words& line) {
-  Words words = line;
-  if (words.size() > 1 && !words[1].starts_with('-')) {  // "tar cfz" is "tar -czf"
-    std::ranges::stable_partition(words[1], [](char c) { return c != 'f'; });
-    words[1].insert(0, "-");
+  Words words = {line[0]};
+  auto next = line.begin() + 1;
+  if (next != line.end() && !next->starts_with('-')) {  // "tar Cxf A B" is "tar -C A -x -f B"
+    for (const char letter : *next++) {
+      words.push_back({'-', letter});
+      if ((letter == 'f' || letter == 'C') && next != line.end()) words.push_back(*next++);
+    }
   }
+  words.insert(words.end(), next, line.end());
   const CommandLine options(shell, words);
   const std::string path = options.value('f', "-"), folder = options.value('C', ".");
   const bool packs = options.has('c');

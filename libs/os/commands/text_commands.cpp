@@ -97,6 +97,7 @@ int play_cat(Shell& shell, const Words& line) {
 
 int play_tee(Shell& shell, const Words& line) {
   CommandLine options(shell, line);
+  if (options.has('i')) shell.process().ignored.set(SIGINT);
   int status = 0;
   std::vector<StreamPointer> files;
   for (const auto& file : options.operands) {
@@ -193,8 +194,20 @@ int play_fold(Shell& shell, const Words& line) {
   CommandLine options(shell, line);
   auto width = static_cast<std::size_t>(std::max<std::int64_t>(whole_number(options.value('w', "80")), 1));
   return for_each_line(shell, line, options.operands, [&](std::string&& text, bool has_end) {
-    std::string rows = text.substr(0, width);
-    for (std::size_t at = width; at < text.size(); at += width) rows += "\n" + text.substr(at, width);
+    constexpr std::size_t kTabWidth = 8;
+    std::string rows;
+    std::size_t column = 0;
+    for (const char c : text) {
+      const auto after = [&](std::size_t at) {
+        return at + (c == '\t' && !options.has('b') ? kTabWidth - at % kTabWidth : 1);
+      };
+      if (column > 0 && after(column) > width) {
+        rows += '\n';
+        column = 0;
+      }
+      column = after(column);
+      rows += c;
+    }
     shell.print(rows + (has_end ? "\n" : ""));
   });
 }
@@ -250,7 +263,8 @@ int play_cut(Shell& shell, const Words& line) {
 
 int play_tr(Shell& shell, const Words& line) {
   CommandLine options(shell, line);
-  if (options.operands.empty()) return shell.fail(line[0] + ": missing operand");
+  if (options.operands.size() < (options.has('d') || options.has('s') ? 1 : 2))
+    return shell.fail(line[0] + ": missing operand");
   std::string from = signs_of_set(options.operands[0]);
   std::string to = options.operands.size() > 1 ? signs_of_set(options.operands[1]) : "";
   if (options.has('c') || options.has('C')) {

@@ -38,34 +38,34 @@ Words words_of_input(const std::string& text) {
   return words;
 }
 
+int time_command(Shell& shell, const Words& command, bool is_portable) {
+  const Instant began = shell.process().now();
+  const int code = shell.process().join(*shell.fork([command](Shell& own) { return own.exec(command); })).value_or(0);
+  const Duration took = shell.process().now() - began;
+  if (is_portable) return shell.fail(fmt::format("real {:.2f}\nuser 0.00\nsys 0.00", took / 1.0s), code);
+  return shell.fail(fmt::format("real\t{}m {:.2f}s\nuser\t0m 0.00s\nsys\t0m 0.00s", took / 1min, took % 1min / 1.0s),
+                    code);
+}
+
 }  // namespace
 
 // "sh -c TEXT", "sh FILE", or a shell that reads its script from the input.
 int play_shell(Shell& shell, const Words& line) {
-  std::string name(base_name(line[0])), options;
-  std::size_t i = 1;
-  for (; i < line.size() && line[i].size() > 1 && (line[i][0] == '-' || line[i][0] == '+'); ++i) {
-    if (line[i] == "--") {
-      ++i;
-      break;
-    }
-    if (line[i].starts_with("--")) continue;
-    options += line[i].substr(1);
-    if (line[i].ends_with('o') && i + 1 < line.size()) options += line[++i] == "pipefail" ? "P" : "";
-  }
-  if (options.contains('c')) {
-    if (i >= line.size())
+  const CommandLine given(shell, line);
+  const std::string name(base_name(line[0]));
+  std::string options = " ";
+  for (const auto& [letter, value] : given.options) options += (letter == "o" ? value : letter) + " ";
+  Words words = given.operands;
+  if (given.has('c')) {
+    if (words.empty())
       return shell.fail(fmt::format("{}: {}-c requires an argument", name, name == "sh" ? "0: " : ""), 2);
-    Words parameters = rest_of(line, i + 1);
-    if (parameters.empty()) parameters.push_back(line[0]);
-    return shell.exec_shell(name, line[i], std::move(parameters), options);
+    return shell.exec_shell(name, words[0], words.size() > 1 ? rest_of(words, 1) : Words{line[0]}, options);
   }
-  if (i >= line.size() || options.contains('s')) {
-    Words parameters = rest_of(line, i);
-    parameters.insert(parameters.begin(), name);
-    return shell.exec_shell(name, std::nullopt, std::move(parameters), options);
+  if (words.empty() || given.has('s')) {
+    words.insert(words.begin(), name);
+    return shell.exec_shell(name, std::nullopt, std::move(words), options);
   }
-  const std::string& file = line[i];
+  const std::string& file = words[0];
   if (!shell.has_file(file)) {
     if (shell.has_busybox())
       return shell.fail(fmt::format("{}: can't open '{}': No such file or directory", name, file), 2);
@@ -74,61 +74,76 @@ int play_shell(Shell& shell, const Words& line) {
   }
   // A script whose text nobody knows: probably it starts a server.
   if (!shell.is_text_known(file)) return shell.container().kernel.programs.play_unknown_script(shell);
-  return shell.exec_shell(name, shell.text_of_file(file), rest_of(line, i), options);
+  return shell.exec_shell(name, shell.text_of_file(file), words, options);
 }
 
 int play_env(Shell& shell, const Words& line) {
+  const CommandLine options(shell, line);
   auto& variables = shell.scope().variables;
-  if (base_name(line[0]) == "printenv" && line.size() > 1) {
+  const char end = options.has('0') ? '\0' : '\n';
+  Words words = options.operands;
+  if (base_name(line[0]) == "printenv" && !words.empty()) {
     int status = 0;
-    for (const auto& name : rest_of(line, 1)) {
+    for (const auto& name : words) {
       const auto it = variables.find(name);
       if (it == variables.end() || !it->second.is_exported) {
         status = 1;
       } else {
-        shell.print(it->second.value + "\n");
+        shell.print(it->second.value + end);
       }
     }
     return status;
   }
-  std::size_t i = 1;
-  for (; i < line.size(); ++i) {
-    auto equals = line[i].find('=');
-    if (line[i] == "-i" || line[i] == "-") {
-      variables.clear();
-    } else if (line[i] == "-u" && i + 1 < line.size()) {
-      variables.erase(line[++i]);
-    } else if (equals != std::string::npos && equals > 0) {
-      variables[line[i].substr(0, equals)] = ShellVariable{line[i].substr(equals + 1), true};
-    } else if (!line[i].starts_with('-')) {
-      break;
-    }
+  if (options.has('S') && !words.empty()) {
+    const Words parts = words_of_input(words[0]);
+    words.insert(words.erase(words.begin()), parts.begin(), parts.end());
   }
-  if (i < line.size()) return shell.exec(rest_of(line, i));
+  auto word = words.begin();
+  if (options.has('i') || (word != words.end() && *word == "-")) variables.clear();
+  for (const auto& name : options.values('u')) variables.erase(name);
+  for (; word != words.end() && (word->contains('=') || *word == "-"); ++word) {
+    if (const auto equals = word->find('='); equals != std::string::npos)
+      variables[word->substr(0, equals)] = ShellVariable{word->substr(equals + 1), true};
+  }
+  if (options.has('C') && !shell.has_folder(options.value('C')))
+    return report_problem(shell, line, "change directory to", options.value('C'), kNoSuchFile, 125);
+  if (options.has('C')) shell.scope().folder = shell.absolute(options.value('C'));
+  if (word != words.end()) return shell.exec({word, words.end()});
   for (const auto& [name, one] : variables) {
-    if (one.is_exported) shell.print(name + "=" + one.value + "\n");
+    if (one.is_exported) shell.print(name + "=" + one.value + end);
   }
   return 0;
 }
 
 int play_wrapper(Shell& shell, const Words& line) {
-  std::size_t first = 1;
-  while (first < line.size() && (line[first].starts_with('-') || line[first].contains('='))) {
-    first += line[first] == "-n" || line[first] == "-u" ? 2 : 1;
-  }
-  if (base_name(line[0]) == "gosu") ++first;
-  if (first >= line.size()) return 0;
   const std::string_view name = base_name(line[0]);
-  if (name != "tini" && name != "dumb-init" && name != "catatonit") return shell.exec(rest_of(line, first));
+  if (name.ends_with("entrypoint.sh")) {  // nobody knows its options
+    const auto program = std::find_if(line.begin() + 1, line.end(), [](const std::string& word) {
+      return !word.starts_with('-') && !word.contains('=');
+    });
+    return program == line.end() ? 0 : shell.exec({program, line.end()});
+  }
+  const CommandLine options(shell, line);
+  if (options.has("install") || options.has('l')) return not_simulated(shell);
+  Words command = rest_of(options.operands, name == "gosu" ? 1 : 0);
+  if (command.empty()) return 0;
+  if (name == "gosu" || options.has('u'))
+    shell.container().guess(fmt::format("{} is taken to succeed, and the user stays the same", name));
+  if (name == "sudo") {
+    command.insert(command.begin(), "env");
+    return play_env(shell, command);
+  }
+  if (name == "time") return time_command(shell, command, options.has('p'));
+  if (name != "tini" && name != "dumb-init" && name != "catatonit") return shell.exec(command);
   // An init process passes signals on to its child, which is not process 1 and so does not ignore them.
-  auto child = shell.fork([command = rest_of(line, first)](Shell& own) { return own.exec(command); });
+  auto child = shell.fork([command](Shell& own) { return own.exec(command); });
   shell.process().handled.set();
   shell.process().on_signal = [child](int number) { child->signal(number); };
   return shell.process().join(*child).value_or(0);
 }
 
 int play_chroot(Shell& shell, const Words& line) {
-  if (line.size() < 2 || !shell.has_folder(line[1])) {
+  if (CommandLine(shell, line).operands.empty() || !shell.has_folder(line[1])) {
     return shell.fail(fmt::format("chroot: can't change root directory to '{}': {}", line.back(), kNoSuchFile), 125);
   }
   if (!shell.container().credentials.can(Capability::kSysChroot))
@@ -142,32 +157,29 @@ int play_chroot(Shell& shell, const Words& line) {
 }
 
 int play_timeout(Shell& shell, const Words& line) {
-  std::size_t first = 1;
-  while (first < line.size() && line[first].starts_with('-')) {
-    first += line[first] == "-s" || line[first] == "-k" ? 2 : 1;
-  }
-  auto limit = first < line.size() ? sleep_length(line[first]) : std::nullopt;
-  if (!limit || first + 1 >= line.size()) return shell.fail(line[0] + ": missing operand", 125);
+  const CommandLine options(shell, line);
+  const Words& words = options.operands;
+  auto limit = words.size() > 1 ? sleep_length(words[0]) : std::nullopt;
+  if (!limit) return shell.fail(line[0] + ": missing operand", 125);
   Process& process = shell.process();
-  auto child = shell.fork([command = rest_of(line, first + 1)](Shell& own) { return own.exec(command); });
+  auto child = shell.fork([command = rest_of(words, 1)](Shell& own) { return own.exec(command); });
   if (auto code = process.join(*child, *limit > Duration(0) ? process.now() + *limit : Instant::max())) return *code;
-  const Words options(line.begin(), line.begin() + static_cast<std::ptrdiff_t>(first));
-  child->signal(signal_number(option_value(options, {"-s", "--signal"})).value_or(SIGTERM));
+  child->signal(signal_number(options.value('s')).value_or(SIGTERM));
+  if (options.has('k') && !process.join(*child, process.now() + options.seconds("k", kLongestRun)))
+    child->signal(SIGKILL);
   const int code = process.join(*child).value_or(0);
-  return shell.has_busybox() || code == 128 + SIGKILL ? code : 124;
+  return shell.has_busybox() || options.has("preserve-status") || code == 128 + SIGKILL ? code : 124;
 }
 
 int play_watch(Shell& shell, const Words& line) {
-  std::size_t first = 1;
-  while (first < line.size() && line[first].starts_with('-')) first += line[first] == "-n" ? 2 : 1;
-  if (first >= line.size()) return shell.fail("Usage: watch [-n SEC] [-t] PROG ARGS");
-  const CommandLine options(Words(line.begin(), line.begin() + static_cast<std::ptrdiff_t>(first)), "n");
+  const CommandLine options(shell, line);
+  if (options.operands.empty()) return shell.fail("Usage: watch [-n SEC] [-t] PROG ARGS");
   const auto pause = std::max<Duration>(sleep_length(options.value('n')).value_or(2s), 100ms);
-  const std::string command = fmt::format("{}", fmt::join(rest_of(line, first), " "));
+  const std::string command = fmt::format("{}", fmt::join(options.operands, " "));
   for (;; shell.process().sleep(pause)) {
-    if (shell.input()->is_terminal) play_clear(shell, line);
+    if (shell.input()->is_terminal) play_clear(shell, {"clear"});
     if (!options.has('t')) shell.print(fmt::format("Every {:.1f}s: {}\n\n", pause / 1.0s, command));
-    shell.run({"sh", "-c", command});
+    shell.run(options.has('x') ? options.operands : Words{"sh", "-c", command});
   }
 }
 
@@ -180,7 +192,10 @@ int play_xargs(Shell& shell, const Words& line) {
   const bool is_optional = options.has('r'), is_by_line = options.has('L') && separator.empty();
   Words command = options.operands, items;
   if (command.empty()) command.emplace_back("echo");
-  std::string text = shell.read_all();
+  std::string text;
+  if (for_each_input(shell, line, {options.value('a', "-")}, [&](Stream& stream) { text = shell.read_all(stream); }) !=
+      0)
+    return 1;
   shell.use_memory(text.size() * 8);  // for its words
   if (!placeholder.empty() || !separator.empty() || is_by_line) {
     if (text.ends_with(separator.empty() ? '\n' : separator[0])) text.pop_back();

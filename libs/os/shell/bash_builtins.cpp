@@ -39,7 +39,7 @@ int builtin_complaint(Shell& shell, const Words& line, std::string_view text) {
 
 struct BashBuiltins {
   static int shopt(Shell& shell, const Words& line) {
-    CommandLine options(line, "");
+    CommandLine options(shell, line);
     const bool is_changed = (options.has('s') || options.has('u')) && !options.operands.empty();
     if (options.operands.empty()) {
       for (const auto name : split(kSimulatedShellOptions, ' ')) options.operands.emplace_back(name);
@@ -51,7 +51,8 @@ struct BashBuiltins {
       if (!options.has('o') && !is_simulated && !is_among_names(kOtherShellOptions, name)) {
         status = builtin_complaint(shell, line, name + ": invalid shell option name");
       } else if (is_changed && options.has('o')) {
-        shell.set_option(name, options.has('s'));
+        if (!shell.set_option(name, options.has('s')))
+          status = builtin_complaint(shell, line, name + ": invalid option name");
       } else if (is_changed) {
         options.has('s') ? void(shell.scope_.options.insert(name)) : void(shell.scope_.options.erase(name));
         if (!is_simulated)
@@ -68,7 +69,7 @@ struct BashBuiltins {
   }
 
   static int unset(Shell& shell, const Words& line) {
-    const CommandLine options(line, "");
+    const CommandLine options(shell, line);
     VariableAccess access(shell);
     auto& variables = shell.scope_.variables;
     int status = 0;
@@ -102,7 +103,7 @@ struct BashBuiltins {
 
   // pushd and popd.
   static int change_folders(Shell& shell, const Words& line) {
-    const Words operands = CommandLine(line, "").operands;
+    const Words operands = CommandLine(shell, line).operands;
     Words& pushed = shell.scope_.pushed_folders;
     const bool goes_back = line[0] == "popd" || operands.empty();
     if (goes_back && pushed.empty()) return builtin_complaint(shell, line, "directory stack empty");
@@ -137,7 +138,7 @@ struct BashBuiltins {
 
   // Lists the names of variables (-v), exported ones (-e), functions (-A function) or files (-G PATTERN).
   static int compgen(Shell& shell, const Words& line) {
-    const CommandLine options(line, "AGW");
+    const CommandLine options(shell, line);
     const std::string what = options.value('A'), prefix = options.operands.empty() ? "" : options.operands[0];
     const bool has_exported = options.has('e') || what == "export", has_all = options.has('v') || what == "variable";
     Words names;
@@ -153,9 +154,8 @@ struct BashBuiltins {
       for (auto& path : Expander(shell).fields({pattern})) {
         if (shell.find_file(path, false)) names.push_back(std::move(path));
       }
-    } else if (!has_all && !has_exported && what != "function") {
-      shell.container().guess("compgen is taken to find nothing");
     }
+    add_words(names, options.value('W'), ' ');
     shell.scan(20 * (shell.scope_.variables.size() + shell.scope_.functions.size()));
     std::erase_if(names, [&](const std::string& name) { return !name.starts_with(prefix); });
     for (const auto& name : names) shell.print(name + "\n");
@@ -164,7 +164,7 @@ struct BashBuiltins {
 
   // Lists those that run. A subshell sees the jobs of its parent, for `kill $(jobs -p)`.
   static int jobs(Shell& shell, const Words& line) {
-    const bool shows_ids = CommandLine(line, "").has('p');
+    const bool shows_ids = CommandLine(shell, line).has('p');
     int number = 0;
     for (const auto& job : std::vector(shell.jobs_.empty() ? shell.outer_jobs_ : shell.jobs_)) {
       shell.scan(10);
@@ -178,7 +178,7 @@ struct BashBuiltins {
 
   static int hash(Shell& shell, const Words& line) {
     int status = 0;
-    const CommandLine options(line, "");
+    const CommandLine options(shell, line);
     for (const auto& name : options.operands) {
       if (!shell.has_program(name) && !shell.scope_.functions.contains(name) && !find_builtin(name, shell.kind_))
         status = builtin_complaint(shell, line, name + ": not found");
@@ -187,7 +187,7 @@ struct BashBuiltins {
   }
 
   static int disown(Shell& shell, const Words& line) {
-    const CommandLine options(line, "");
+    const CommandLine options(shell, line);
     if (options.has('a')) shell.jobs_.clear();
     if (options.options.empty() && options.operands.empty() && !shell.jobs_.empty()) shell.jobs_.pop_back();
     for (const auto& id : options.operands) std::erase(shell.jobs_, shell.find_job(id));
@@ -200,7 +200,7 @@ int play_bash_unset(Shell& shell, const Words& line) {
 }
 
 int play_bash_type(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   int status = 0;
   for (const auto& name : options.operands) {
     const std::string path = shell.program_path(name);

@@ -14,6 +14,7 @@
 #include "libs/os/shell/quoting.hpp"
 #include "libs/os/shell/reading.hpp"
 #include "libs/os/shell/scanning.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -88,10 +89,7 @@ struct Builtins {
   }
 
   static int exec(Shell& shell, const Words& line) {
-    Words command(line.begin() + 1, line.end());
-    if (shell.is_bash() && command.size() > 2 && command[0] == "-a")
-      command.erase(command.begin(), command.begin() + 2);
-    if (shell.is_bash() && !command.empty() && command[0] == "--") command.erase(command.begin());
+    const Words command = CommandLine(shell, line).operands;
     if (command.empty()) return 0;
     if (!shell.has_program(command[0])) {
       shell.abort(fmt::format("exec: {}: not found", command[0]), 127);
@@ -101,15 +99,19 @@ struct Builtins {
     return shell.run(command, true);
   }
 
+  // A value as `set` lists it, so that the shell can read it again.
+  static std::string listed_value(const Shell& shell, const std::string& value) {
+    if (shell.is_bash()) return value.empty() || with_backslashes(value) == value ? value : in_single_quotes(value);
+    return "'" + replace_all(value, "'", R"('"'"')") + "'";
+  }
+
   static int set(Shell& shell, const Words& line) {
     auto& scope = shell.scope_;
     if (line.size() == 1) {
       for (const auto& [name, one] : scope.variables) {
-        const bool is_bare = shell.is_bash() && (one.value.empty() || with_backslashes(one.value) == one.value);
         const std::string text = one.array ? declaration_of(name, one) : "";
         if (one.array && !one.is_unset) shell.print(text.substr(text.find(' ', sizeof "declare") + 1) + "\n");
-        if (!one.array && !one.is_unset)
-          shell.print(fmt::format("{0}={1}{2}{1}\n", name, is_bare ? "" : "'", one.value));
+        if (!one.array && !one.is_unset) shell.print(name + "=" + listed_value(shell, one.value) + "\n");
       }
     }
     if (shell.is_bash() && line.size() == 2 && (line[1] == "-o" || line[1] == "+o")) {
@@ -131,7 +133,9 @@ struct Builtins {
         std::string name(1, letter);
         if (letter == 'o' && i + 1 < line.size()) name = line[++i];
         if (!shell.set_option(name, word[0] == '-')) {
-          shell.abort(fmt::format("set: Illegal option {}{}", letter == 'o' ? "-o " : word.substr(0, 1), name));
+          const std::string text = fmt::format("set: Illegal option {}{}{}", letter == 'o' ? "-o " : word.substr(0, 1),
+                                               name, name == "pipefail" ? "" : ", or one that is not simulated");
+          shell.is_bash() ? void(shell.fail(shell.error_prefix() + text)) : shell.abort(text);
           return 2;
         }
       }
@@ -173,7 +177,7 @@ struct Builtins {
     if (line.size() == 1 || line[1] == "-p") {
       for (const auto& [name, one] : shell.scope_.variables) {
         bool is_listed = is_export ? one.is_exported : one.is_fixed;
-        if (is_listed) shell.print(fmt::format("{} {}='{}'\n", line[0], name, one.value));
+        if (is_listed) shell.print(fmt::format("{} {}={}\n", line[0], name, listed_value(shell, one.value)));
       }
       return 0;
     }
@@ -239,7 +243,7 @@ struct Builtins {
   }
 
   static int wait(Shell& shell, const Words& line) {
-    const CommandLine options(line, "");
+    const CommandLine options(shell, line);
     return shell.wait_for(options.operands, options.has('n'));
   }
 
@@ -251,9 +255,14 @@ struct Builtins {
     return play_kill(shell, line);
   }
 
+  static std::string folder_without_links(Shell& shell) {
+    const auto entry = shell.process().files->look_up(shell.scope_.folder);
+    return entry ? entry->path : shell.scope_.folder;
+  }
+
   static int change_folder(Shell& shell, const Words& line) {
-    const Words operands = CommandLine(line, "").operands;
-    std::string target = operands.empty() ? shell.variable("HOME") : operands[0];
+    const CommandLine options(shell, line);
+    std::string target = options.operands.empty() ? shell.variable("HOME") : options.operands[0];
     if (target == "-") target = shell.variable("OLDPWD");
     if (!shell.has_folder(target) && !shell.is_assumed(target)) {
       if (shell.kind_ == ShellKind::kBash)
@@ -264,13 +273,14 @@ struct Builtins {
     }
     shell.assign("OLDPWD", shell.scope_.folder);
     shell.scope_.folder = shell.absolute(target);
+    if (options.has('P')) shell.scope_.folder = folder_without_links(shell);
     shell.assign("PWD", shell.scope_.folder);
     if (line.size() > 1 && line[1] == "-") shell.print(shell.scope_.folder + "\n");
     return 0;
   }
 
-  static int print_folder(Shell& shell, const Words& /*line*/) {
-    shell.print(shell.scope_.folder + "\n");
+  static int print_folder(Shell& shell, const Words& line) {
+    shell.print((CommandLine(shell, line).has('P') ? folder_without_links(shell) : shell.scope_.folder) + "\n");
     return 0;
   }
 
@@ -278,14 +288,13 @@ struct Builtins {
   static int command(Shell& shell, const Words& line) {
     bool is_type = line[0] == "type";
     if (is_type && shell.is_bash()) return play_bash_type(shell, line);
-    if (!is_type && (line.size() < 2 || (line[1] != "-v" && line[1] != "-V"))) {
-      const int first = line.size() > 1 && (line[1] == "-p" || line[1] == "--") ? 2 : 1;
-      return std::ssize(line) <= first ? 0 : shell.run_without_functions({line.begin() + first, line.end()});
-    }
+    const CommandLine options(shell, line);
+    if (!is_type && options.options.empty())
+      return options.operands.empty() ? 0 : shell.run_without_functions(options.operands);
     int status = 0;
-    for (std::size_t i = is_type ? 1 : 2; i < line.size(); ++i) {
-      const std::string& name = line[i];
-      bool is_long = is_type || line[1] == "-V", is_function = shell.scope_.functions.contains(name);
+    for (const auto& name : options.operands) {
+      bool is_long = (is_type && options.options.empty()) || options.has('V');
+      bool is_function = shell.scope_.functions.contains(name);
       static constexpr std::array<std::string_view, 10> kWords = {"if",    "then", "else", "fi",   "for",
                                                                   "while", "do",   "done", "case", "esac"};
       bool is_word = std::ranges::find(kWords, name) != kWords.end();
@@ -351,8 +360,11 @@ struct Builtins {
     return value != 0 ? 0 : 1;
   }
 
-  static int quiet(Shell& shell, const Words& line) {
-    if (line[0] == "ulimit") shell.print("unlimited\n");
+  // Shows the limits of containerd.
+  static int ulimit(Shell& shell, const Words& line) {
+    const CommandLine options(shell, line);
+    if (options.operands.empty()) shell.print(options.has('n') ? "1048576\n" : "unlimited\n");
+    if (!options.operands.empty()) shell.container().guess("ulimit is taken to succeed, and changes nothing");
     return 0;
   }
 };
@@ -384,10 +396,10 @@ CommandFunction find_builtin(std::string_view name, ShellKind kind) {
                                                                              {"getopts", Builtins::getopts},
                                                                              {"let", Builtins::let},
                                                                              {"umask", play_umask},
-                                                                             {"ulimit", Builtins::quiet},
+                                                                             {"ulimit", Builtins::ulimit},
                                                                              {"alias", play_alias},
-                                                                             {"hash", Builtins::quiet},
-                                                                             {"jobs", Builtins::quiet},
+                                                                             {"hash", play_true},
+                                                                             {"jobs", play_true},
                                                                              {"unalias", play_unalias},
                                                                              {"echo", play_echo},
                                                                              {"printf", play_printf},

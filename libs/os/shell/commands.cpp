@@ -17,25 +17,22 @@ CommandLine::CommandLine(const Words& line, std::string_view with_value) {
       is_over = true;
     } else if (word[1] == '-') {
       auto equals = word.find('=');
-      options.emplace(word[2], equals == std::string::npos ? "" : word.substr(equals + 1));
+      options.emplace_back(word.substr(2, 1), equals == std::string::npos ? "" : word.substr(equals + 1));
     } else {
       for (std::size_t at = 1; at < word.size(); ++at) {
         if (!with_value.contains(word[at])) {
-          options.emplace(word[at], "");
+          options.emplace_back(word.substr(at, 1), "");
           continue;
         }
         bool is_next = at + 1 == word.size();
-        options.emplace(word[at], !is_next ? word.substr(at + 1) : i + 1 < line.size() ? line[i + 1] : "");
+        options.emplace_back(word.substr(at, 1), !is_next              ? word.substr(at + 1)
+                                                 : i + 1 < line.size() ? line[i + 1]
+                                                                       : "");
         if (is_next) ++i;
         break;
       }
     }
   }
-}
-
-std::string CommandLine::value(char letter, std::string otherwise) const {
-  auto end = options.upper_bound(letter);
-  return end == options.begin() || std::prev(end)->first != letter ? std::move(otherwise) : std::prev(end)->second;
 }
 
 int report_missing(Shell& shell, const Words& line, const std::string& file) {
@@ -57,13 +54,21 @@ std::string path_below(const std::string& folder, std::string_view name) {
   return folder + (folder.ends_with('/') ? "" : "/") + std::string(name);
 }
 
-void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after, int depth) {
-  const auto file =
+void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after,
+                bool follows_links, int depth) {
+  auto file =
       path.size() > kMaxPathBytes ? nullptr : shell.find_file(path, path.ends_with('/') || path.ends_with("/."));
   if (!file) return;
+  if (follows_links && file->kind == File::Kind::kLink) {
+    const auto link = shell.process().files->look_up(shell.absolute(path), false);
+    const auto target = shell.process().files->look_up(shell.absolute(path));
+    if (link && target && is_within(link->path, target->path)) return;  // a loop
+    if (target && target->file) file = target->file;
+  }
   shell.take_step();
   if ((!before || before(path, *file, depth)) && file->is_folder()) {
-    for (const auto& name : shell.names_in(path)) walk_files(shell, path_below(path, name), before, after, depth + 1);
+    for (const auto& name : shell.names_in(path))
+      walk_files(shell, path_below(path, name), before, after, follows_links, depth + 1);
   }
   if (after) after(path, *file, depth);
 }

@@ -11,23 +11,31 @@ namespace kubeloop::kubelet_sim {
 CommandFunction find_special_builtin(std::string_view name, ShellKind kind);
 CommandFunction find_builtin(std::string_view name, ShellKind kind);
 
-// The options and operands of a command line: "-n 5 -rk2 file".
+// The options and operands of a command line: "-n 5 -rk2 file". An option goes by its name in option_table.hpp.
 struct CommandLine {
-  // By option_table.hpp. Ends the process for --help, and for an option that the program does not declare.
+  // Ends the process for --help, and for an option that the program does not declare.
   CommandLine(Shell& shell, const Words& line);
-  // For builtins, and programs that declare nothing: any option passes, and a long one counts as its first letter.
+  // For servers that declare nothing: any option passes, and a long one counts as its first letter.
   // `with_value` lists the letters that take a value.
   CommandLine(const Words& line, std::string_view with_value);
-  Words values(char letter) const;
-  bool has(char letter) const { return options.contains(letter); }
-  // The last value of that option, or `otherwise`.
-  std::string value(char letter, std::string otherwise = "") const;
 
-  std::multimap<char, std::string> options;
+  bool has(std::string_view name) const;
+  Words values(std::string_view name) const;
+  std::string value(std::string_view name, std::string otherwise = "") const;  // the last one
+  Duration seconds(std::string_view name, Duration otherwise) const;           // `otherwise` for 0, too
+  bool has(char letter) const { return has({&letter, 1}); }
+  Words values(char letter) const { return values({&letter, 1}); }
+  std::string value(char letter, std::string otherwise = "") const { return value({&letter, 1}, std::move(otherwise)); }
+
+  std::vector<std::pair<std::string, std::string>> options;  // names and values, in the order of the line
   Words operands;
 };
+// A builtin must not end the shell, so this comes before it. Returns an exit code if it has printed help or a refusal.
+std::optional<int> check_builtin_options(Shell& shell, const Words& line);
+// For what option_table.hpp cannot declare: ends the process with "PROGRAM: WHAT is unknown or not simulated".
+[[noreturn]] void refuse_unknown(Shell& shell, std::string_view program, std::string_view what);
 
-// For programs with long options. The value in "--port 80", "--port=80" or "-p80".
+// For servers, whose flags are not all known. The value in "--port 80", "--port=80" or "-p80".
 std::string_view option_value(const Words& line, std::initializer_list<std::string_view> options,
                               std::string_view otherwise = "");
 // Whether an argument contains that text.
@@ -60,10 +68,13 @@ inline constexpr std::size_t kMaxByteCount = std::size_t{1} << 50;
 int report_problem(Shell& shell, const Words& line, std::string_view what, const std::string& file,
                    std::string_view problem, int code = 1);
 std::string path_below(const std::string& folder, std::string_view name);
-// Visits a file and, if `before` returns true, all that is below it. Follows no link, unless `path` ends with a slash.
+// Visits a file and, if `before` returns true, all that is below it. A `path` that ends with a slash is followed even
+// without `follows_links`.
 using FileVisit = std::function<bool(const std::string& path, File& file, int depth)>;
 void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after = nullptr,
-                int depth = 0);
+                bool follows_links = false, int depth = 0);
+// listing.cpp: what "%letter" means to stat. Ends the process for a letter that is not simulated.
+std::string file_property(Shell& shell, const std::string& path, File& file, char letter);
 
 // permissions.cpp. `table` is "/etc/passwd" or "/etc/group". An id without a name is returned as a number.
 std::string account_name(Shell& shell, std::string_view table, std::int64_t id);
@@ -84,12 +95,12 @@ Command play_sort, play_uniq, play_shuf;
 Command play_grep, play_sed, play_awk;
 // printing.cpp
 Command play_echo, play_printf, play_seq, play_yes, play_basename, play_dirname, play_envsubst;
-// comparing.cpp
-Command play_checksum, play_diff;
+// comparing.cpp, diff.cpp
+Command play_checksum, play_cmp, play_diff;
 // test_command.cpp
 Command play_test, play_expr;
 // file_commands.cpp
-Command play_touch, play_rm, play_rmdir, play_mkdir, play_copy, play_ln, play_mktemp, play_readlink;
+Command play_touch, play_rm, play_rmdir, play_mkdir, play_copy, play_install_files, play_ln, play_mktemp, play_readlink;
 // listing.cpp
 Command play_ls, play_stat, play_du, play_df, play_mount;
 // permissions.cpp
@@ -106,13 +117,20 @@ Command play_jq;
 // tar.cpp
 Command play_tar;
 // system_commands.cpp
-Command play_true, play_false, play_sleep, play_hostname, play_id, play_whoami, play_nproc, play_uname, play_sysctl,
-    play_top, play_free, play_uptime, play_clear, play_editor, play_which, play_dmesg;
+Command play_true, play_false, play_sync, play_sleep, play_hostname, play_id, play_whoami, play_nproc, play_uname,
+    play_sysctl, play_top, play_free, play_uptime, play_clear, play_editor, play_which, play_dmesg;
 // What `id` prints about that user.
 int print_ids(Shell& shell, const Words& line, const Credentials& who);
 // wrappers.cpp: programs that run another command
 Command play_shell, play_env, play_wrapper, play_timeout, play_xargs, play_watch, play_chroot;
 // process_commands.cpp
 Command play_ps, play_kill, play_find_process;
+struct ShownProcess {
+  int id = 0, parent = 0;
+  std::int64_t user = 0;
+  Words line;
+};
+// What `ps` prints about these processes.
+int print_processes(Shell& shell, const Words& line, const std::vector<ShownProcess>& processes);
 
 }  // namespace kubeloop::kubelet_sim

@@ -11,10 +11,14 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
+constexpr int kUsageExitCode = 2;
+constexpr std::size_t kMaxGivenOptions = 1000;  // commands search them for each line of their input
+
 struct DeclaredOption {
   std::vector<std::string_view> spellings;
-  char letter = 0;  // 0: it has no effect
+  std::string_view name;  // "": it has no effect
   bool needs_value = false, may_have_value = false;
+  std::string_view choices;  // "": any value
 };
 
 struct DeclaredOptions {
@@ -23,16 +27,20 @@ struct DeclaredOptions {
 };
 
 DeclaredOption declared_option(std::string_view word) {
-  DeclaredOption option{.letter = word[0] == '-' ? word[1] : word[0], .needs_value = word.ends_with('=')};
-  if (option.letter == '~') option.letter = 0;
-  option.may_have_value = option.needs_value || word.ends_with('?');
-  option.spellings = split(trim(word.substr(word.find('-')), "=?"), ',');
+  const auto first = word.find_first_of("-+"), sign = word.find_first_of("=?");
+  DeclaredOption option{split(word.substr(0, sign).substr(first), ',')};
+  if (word[0] != '~') option.name = first > 0 ? word.substr(0, 1) : trim(option.spellings[0], "-+");
+  if (sign == std::string_view::npos) return option;
+  option.may_have_value = true;
+  option.needs_value = word[sign] == '=';
+  option.choices = word.substr(sign + 1);
   return option;
 }
 
-const DeclaredOptions& options_of_program(std::string_view program) {
+// Null if it has no line in the table.
+const DeclaredOptions* options_of_program(std::string_view program) {
   static const auto kByName = [] {
-    std::map<std::string_view, DeclaredOptions> table = {{"", {}}};
+    std::map<std::string_view, DeclaredOptions> table;
     for (const auto& [names, text] : kProgramOptions) {
       DeclaredOptions options{.end_at_operand = text.starts_with('+')};
       for (const auto word : split(text, ' ')) {
@@ -42,99 +50,158 @@ const DeclaredOptions& options_of_program(std::string_view program) {
     }
     return table;
   }();
-  return kByName.at(kByName.contains(program) ? program : "");
+  const auto found = kByName.find(program);
+  return found == kByName.end() ? nullptr : &found->second;
+}
+
+bool fits_choice(std::string_view choice, std::string_view value) {
+  if (choice == "SIGNAL") return signal_number(value).has_value();
+  if (choice == "NUMBER") {
+    value = trim(value, " +-.");
+    return !value.empty() && is_digit(value[0]);
+  }
+  if (choice.ends_with('*')) return to_lower(value).starts_with(to_lower(trim(choice, "*")));
+  return choice.empty() || choice == "PAIR" || to_lower(choice) == to_lower(value);
 }
 
 std::string options_help(const std::string& program, const DeclaredOptions& declared) {
   std::string text = fmt::format("Usage: {} [OPTION]... [ARGUMENT]...\nkubeloop simulates this program, with {}\n",
                                  program, declared.all.empty() ? "no options." : "these options:");
   for (const auto& one : declared.all) {
-    const char* optional = one.may_have_value ? "[=VALUE]" : "";
-    text += fmt::format("  {}{}{}\n", fmt::join(one.spellings, ", "), one.needs_value ? " VALUE" : optional,
-                        one.letter == 0 ? "  (no effect here)" : "");
+    std::string_view value = one.choices.empty() ? "VALUE" : one.choices;
+    if (value == "PAIR") value = "NAME VALUE";
+    text += fmt::format("  {}", fmt::join(one.spellings, ", "));
+    if (one.may_have_value) text += one.needs_value ? fmt::format(" {}", value) : fmt::format("[={}]", value);
+    text += one.name.empty() ? "  (no effect here)\n" : "\n";
   }
   return text;
 }
 
+// Reads the line as it is constructed.
 class OptionReader {
  public:
-  OptionReader(Shell& shell, const Words& line, CommandLine& out)
-      : shell_(shell),
-        line_(line),
-        out_(out),
-        program_(base_name(line[0])),
-        declared_(options_of_program(replace_all(program_, " ", "-"))) {}
-
-  void read() {
-    for (bool is_over = false; next_ < line_.size();) {
+  OptionReader(Shell& shell, const Words& line) : shell_(shell), line_(line), program_(base_name(line[0])) {
+    static const DeclaredOptions kNone;
+    declared_ = options_of_program(replace_all(program_, " ", "-"));
+    if (declared_ == nullptr) declared_ = &kNone;
+    for (bool is_over = false; next_ < line_.size() && !exit_code;) {
       const std::string& word = line_[next_++];
-      if (is_over || word.size() < 2 || word[0] != '-') {
-        out_.operands.push_back(word);
-        is_over = is_over || declared_.end_at_operand;
+      if (is_over || !is_option(word)) {
+        operands.push_back(word);
+        is_over = is_over || declared_->end_at_operand;
       } else if (word == "--") {
         is_over = true;
       } else {
-        word[1] == '-' ? read_long(word) : read_letters(word);
+        read_option(word);
       }
     }
   }
 
+  std::vector<std::pair<std::string, std::string>> options;
+  Words operands;
+  std::optional<int> exit_code;  // after help or a refusal
+
  private:
-  [[noreturn]] void refuse(const std::string& why) { shell_.process().exit(shell_.fail(program_ + ": " + why, 2)); }
+  void refuse(const std::string& why) {
+    exit_code =
+        shell_.fail(fmt::format("{0}: {1}; '{0} --help' lists what kubeloop has", program_, why), kUsageExitCode);
+  }
 
-  const DeclaredOption& find(const std::string& spelling) {
-    for (const auto& one : declared_.all) {
-      if (std::ranges::count(one.spellings, spelling) > 0) return one;
+  bool is_option(const std::string& word) const {
+    if (word.size() < 2 || word[0] != '+') return word.size() > 1 && word[0] == '-';
+    return std::ranges::any_of(declared_->all, [](const auto& one) { return one.spellings[0].starts_with('+'); });
+  }
+
+  const DeclaredOption* find(std::string_view spelling) const {
+    for (const auto& one : declared_->all) {
+      if (std::ranges::count(one.spellings, spelling) > 0) return &one;
     }
-    if (spelling != "--help" && spelling != "--version")
-      refuse(fmt::format("the option {} is unknown or not simulated; '{} --help' lists what kubeloop has", spelling,
-                         program_));
-    shell_.print(spelling == "--help" ? options_help(program_, declared_) : program_ + " (simulated by kubeloop)\n");
-    shell_.process().exit(0);
+    return nullptr;
   }
 
-  void add(const DeclaredOption& option, const std::string& spelling, std::optional<std::string> value) {
-    if (value && !option.may_have_value)
-      refuse(fmt::format("a value for {} is not allowed or not simulated", spelling));
-    if (!value && option.needs_value && next_ == line_.size())
-      refuse(fmt::format("option '{}' requires an argument", spelling));
-    if (!value && option.needs_value) value = line_[next_++];
-    if (option.letter != 0) out_.options.emplace(option.letter, value.value_or(""));
-  }
-
-  void read_long(const std::string& word) {
+  void read_option(const std::string& word) {
     const std::string spelling = word.substr(0, word.find('='));
-    add(find(spelling), spelling, spelling == word ? std::nullopt : std::optional(word.substr(spelling.size() + 1)));
+    if (word[0] == '+' || word[1] == '-' || (spelling.size() > 2 && find(spelling)))
+      return add(spelling, spelling == word ? std::nullopt : std::optional(word.substr(spelling.size() + 1)));
+    if (find("-NUMBER") && parse_number<int>(word)) return add("-NUMBER", word.substr(1));
+    if (find("-SIGNAL") && signal_number(word.substr(1))) return add("-SIGNAL", word.substr(1));
+    for (std::size_t at = 1; at < word.size() && !exit_code; ++at) {
+      const std::string letter = {'-', word[at]};
+      const auto* option = find(letter);
+      if (option && option->may_have_value && at + 1 < word.size()) return add(letter, word.substr(at + 1));
+      add(letter, std::nullopt);
+    }
   }
 
-  void read_letters(const std::string& word) {
-    for (std::size_t at = 1; at < word.size(); ++at) {
-      const std::string spelling = {'-', word[at]};
-      const DeclaredOption& option = find(spelling);
-      add(option, spelling,
-          option.may_have_value && at + 1 < word.size() ? std::optional(word.substr(at + 1)) : std::nullopt);
-      if (option.may_have_value) return;
+  void add(const std::string& spelling, std::optional<std::string> value) {
+    const auto* option = find(spelling);
+    if (!option && (spelling == "--help" || spelling == "--version")) {
+      shell_.print(spelling == "--help" ? options_help(program_, *declared_) : program_ + " (simulated by kubeloop)\n");
+      exit_code = 0;
+      return;
     }
+    if (!option) return refuse(fmt::format("the option {} is unknown or not simulated", spelling));
+    if (++given_ > kMaxGivenOptions) return refuse("so many options are not simulated");
+    if (!value && option->needs_value) {
+      if (next_ + (option->choices == "PAIR" ? 1 : 0) >= line_.size())
+        return refuse(fmt::format("option '{}' requires an argument", spelling));
+      if (option->choices == "PAIR") options.emplace_back(option->name, line_[next_++]);
+      value = line_[next_++];
+    } else if (option->choices == "PAIR") {
+      return refuse(fmt::format("option '{}' requires two arguments", spelling));
+    }
+    const auto fits = [&](std::string_view choice) { return fits_choice(choice, *value); };
+    if (value && (!option->may_have_value || std::ranges::none_of(split(option->choices, '|'), fits)))
+      return refuse(fmt::format("the value '{}' of {} is invalid or not simulated", *value, spelling));
+    if (!option->name.empty()) options.emplace_back(option->name, value.value_or(""));
   }
 
   Shell& shell_;
   const Words& line_;
-  CommandLine& out_;
   std::string program_;
-  const DeclaredOptions& declared_;
-  std::size_t next_ = 1;
+  const DeclaredOptions* declared_ = nullptr;
+  std::size_t next_ = 1, given_ = 0;
 };
 
 }  // namespace
 
 CommandLine::CommandLine(Shell& shell, const Words& line) {
-  OptionReader(shell, line, *this).read();
+  OptionReader reader(shell, line);
+  if (reader.exit_code) shell.process().exit(*reader.exit_code);
+  options = std::move(reader.options);
+  operands = std::move(reader.operands);
 }
 
-Words CommandLine::values(char letter) const {
+std::optional<int> check_builtin_options(Shell& shell, const Words& line) {
+  if (line.size() < 2 || !line[1].starts_with('-') || !options_of_program(line[0])) return std::nullopt;
+  return OptionReader(shell, line).exit_code;
+}
+
+void refuse_unknown(Shell& shell, std::string_view program, std::string_view what) {
+  shell.process().exit(shell.fail(fmt::format("{}: {} is unknown or not simulated", program, what), kUsageExitCode));
+}
+
+bool CommandLine::has(std::string_view name) const {
+  return std::ranges::any_of(options, [&](const auto& one) { return one.first == name; });
+}
+
+Words CommandLine::values(std::string_view name) const {
   Words all;
-  for (auto [one, end] = options.equal_range(letter); one != end; ++one) all.push_back(one->second);
+  for (const auto& [given, text] : options) {
+    if (given == name) all.push_back(text);
+  }
   return all;
+}
+
+std::string CommandLine::value(std::string_view name, std::string otherwise) const {
+  const auto last = std::find_if(options.rbegin(), options.rend(), [&](const auto& one) { return one.first == name; });
+  if (last != options.rend()) return last->second;
+  return otherwise;
+}
+
+Duration CommandLine::seconds(std::string_view name, Duration otherwise) const {
+  const auto time = sleep_length(value(name, "0"));
+  return time && *time > 0s ? *time : otherwise;
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -140,7 +140,7 @@ int play_alias(Shell& shell, const Words& line) {
   const auto show = [&](const auto& alias) {
     shell.print(fmt::format("alias {}='{}'\n", alias.first, replace_all(alias.second, "'", "'\\''")));
   };
-  const Words words = CommandLine(line, "").operands;
+  const Words words = CommandLine(shell, line).operands;
   if (words.empty()) std::ranges::for_each(aliases, show);
   int status = 0;
   for (const auto& word : words) {
@@ -157,7 +157,7 @@ int play_alias(Shell& shell, const Words& line) {
 }
 
 int play_unalias(Shell& shell, const Words& line) {
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   const auto aliases = aliases_of(shell);
   if (options.has('a')) shell.scope().variables.erase(kAliasTable);
   int status = 0;
@@ -174,7 +174,7 @@ int play_unalias(Shell& shell, const Words& line) {
 int play_history(Shell& shell, const Words& line) {
   const auto terminal = UserTerminal::of(shell.input());
   if (!terminal) return 0;
-  const CommandLine options(line, "");
+  const CommandLine options(shell, line);
   if (options.has('c')) terminal->history.clear();
   const auto& history = terminal->history;
   const auto wanted = options.operands.empty() ? history.size() : byte_count(options.operands[0]);

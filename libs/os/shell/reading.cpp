@@ -97,7 +97,7 @@ int report_bad_array_name(Shell& shell, const Words& line, const std::string& na
 
 int play_read(Shell& shell, const Words& line) {
   constexpr int kLateStatus = 128 + SIGALRM;
-  const CommandLine options(line, "ptndNuia");
+  const CommandLine options(shell, line);
   if (options.has('a') && !shell.is_bash()) return shell.fail(shell.error_prefix() + "read: Illegal option -a", 2);
   RecordReader reader(shell, options);
   if (!reader.input) return report_bad_descriptor(shell, line, options);
@@ -129,7 +129,7 @@ int play_read(Shell& shell, const Words& line) {
 }
 
 int play_mapfile(Shell& shell, const Words& line) {
-  const CommandLine options(line, "dnOsu");
+  const CommandLine options(shell, line);
   const std::string name = options.operands.empty() ? "MAPFILE" : options.operands[0];
   const RecordReader reader(shell, options);
   VariableAccess access(shell);

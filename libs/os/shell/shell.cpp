@@ -7,6 +7,7 @@
 #include <array>
 
 #include "libs/base/text.hpp"
+#include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/prompt.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -51,7 +52,7 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
   scope_ = std::move(inherited);
   count_scope_bytes();
   name_ = scope_.parameters.at(0);
-  script_file_ = is_bash() && text && !options.contains('c') ? name_.substr(0, kMaxPathBytes) : "";
+  script_file_ = is_bash() && text && !options.contains(" c ") ? name_.substr(0, kMaxPathBytes) : "";
   calls_.clear();
   outer_jobs_.clear();
   is_in_trap_ = false;
@@ -61,7 +62,10 @@ int Shell::exec_shell(const std::string& name, std::optional<std::string> text, 
   locals_ = nullptr;
   jobs_.clear();
   is_program_ = false;
-  for (char letter : options) set_option(letter == 'P' ? "pipefail" : std::string(1, letter), true);
+  for (const auto option : split(options, ' ')) {
+    const bool is_known = option.empty() || option == "c" || option == "s" || set_option(option, true);
+    if (!is_known && option != "pipefail") refuse_unknown(*this, name, fmt::format("the option {}", option));
+  }
   text ? play_text(*text, Text::kWholeProcess) : play_input();
   return finish();
 }
@@ -221,6 +225,13 @@ bool Shell::set_option(std::string_view name, bool is_on) {
   const std::string other(name == "E" ? "errtrace" : name == "C" ? "noclobber" : name);
   if (other == "noclobber" || (other == "errtrace" && is_bash()))
     is_on ? void(scope_.options.insert(other)) : void(scope_.options.erase(other));
+  constexpr std::string_view kWithoutEffect =
+      "b notify B braceexpand h hashall H histexpand history ignoreeof m monitor o emacs vi";
+  constexpr std::string_view kGuessed = "v verbose P physical T functrace posix";
+  const auto is_among = [&](std::string_view names) { return std::ranges::count(split(names, ' '), other) > 0; };
+  if (std::ranges::count(kSetOptions, other) > 0 || is_among("e u x f a") || is_among(kWithoutEffect)) return true;
+  if (!is_among(kGuessed)) return false;
+  if (is_on) container().guess(fmt::format("the option {} of the shell is taken to have no effect", name));
   return true;
 }
 

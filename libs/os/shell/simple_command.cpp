@@ -148,9 +148,16 @@ int Shell::run(const Words& line) {
 int Shell::run(const Words& line, bool is_last) {
   if (line.empty() || !is_live()) return status_;
   if (!is_program_) {
-    if (auto builtin = find_special_builtin(line[0], kind_)) return recovered(builtin(*this, line));
-    if (auto it = scope_.functions.find(line[0]); it != scope_.functions.end()) return call_function(it->second, line);
-    if (auto builtin = find_builtin(line[0], kind_)) return recovered(builtin(*this, line));
+    auto builtin = find_special_builtin(line[0], kind_);
+    if (!builtin) {
+      if (auto it = scope_.functions.find(line[0]); it != scope_.functions.end())
+        return call_function(it->second, line);
+      builtin = find_builtin(line[0], kind_);
+    }
+    if (builtin) {
+      const auto refused = check_builtin_options(*this, line);
+      return refused ? *refused : recovered(builtin(*this, line));
+    }
   }
   if (!is_last) return run_child(fork([line](Shell& child) { return child.exec(line); }));
   status_ = exec(line);

@@ -1,0 +1,94 @@
+#!/usr/bin/env python3
+"""Prints docs/programs.md: the simulated programs and their options, from the tables that the programs use.
+
+usage: tools/programs_page.py > docs/programs.md
+"""
+import pathlib
+import re
+import typing
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+STRINGS = r'(?:"[^"]*"\s*)+'
+HEAD = """# Simulated programs and their options
+
+<!-- Generated: tools/programs_page.py > docs/programs.md -->
+
+A [container](containers.md) has one of these programs if its image has it.
+A [node](node-console.md) also has those under "On nodes".
+`PROGRAM --help` prints the same list. Any other option or value fails with exit code 2:
+
+```
+$ sort -M
+sort: the option -M is unknown or not simulated; 'sort --help' lists what kubeloop has
+```
+
+Long options cannot be abbreviated.
+The last column has options that change nothing in the simulation, such as colors, caches and defaults.
+"""
+OTHERS = """
+## Programs with a syntax of their own
+
+{}
+
+`find --help`, `kubectl --help` and `etcdctl --help` list what these take.
+On a node, so do `kubeadm --help` and `openssl help`.
+Where equal lines allow several shortest results, `diff` may print another one than GNU's.
+`dd` takes `if`, `of`, `bs`, `count`, `skip`, `seek`, `status` and the flags for appending and syncing.
+Servers, database clients and the programs of test images ignore the flags that they do not know.
+"""
+
+
+class Option(typing.NamedTuple):
+    spellings: list
+    sign: str  # "=": it needs a value; "?": it may have one
+    choices: list
+    has_effect: bool
+
+    def text(self):
+        value = "\\|".join(self.choices).replace("PAIR", "NAME VALUE") or "VALUE"
+        return "`" + ",".join(self.spellings) + {"": "", "=": f" {value}", "?": f"[={value}]"}[self.sign] + "`"
+
+
+def joined(literals):
+    return "".join(re.findall(r'"([^"]*)"', literals))
+
+
+def option(word):
+    prefix, spellings, sign, choices = re.fullmatch(r"(~|\w:|)([^=?]+)([=?]?)(.*)", word).groups()
+    return Option(spellings.split(","), sign, choices.split("|") if choices else [], prefix != "~")
+
+
+def sections():
+    """{heading: [(names, options)]} of option_table.hpp."""
+    table = (ROOT / "libs/os/shell/option_table.hpp").read_text().partition("kProgramOptions")[2]
+    found = {}
+    for heading, names, text in re.findall(rf"^ *// ([^\n]*)|\{{({STRINGS}),\s*({STRINGS})\}}", table, re.MULTILINE):
+        if heading:
+            rows = found.setdefault(heading, [])
+        else:
+            rows.append((joined(names).split(), [option(word) for word in joined(text).split() if word != "+"]))
+    return found
+
+
+def program_names():
+    """All that program_table.cpp names."""
+    table = (ROOT / "kubelet-sim/programs/program_table.cpp").read_text()
+    return {name for names in re.findall(rf"^ +\{{\w+,\s*({STRINGS})\}}", table, re.MULTILINE)
+            for name in joined(names).split()}
+
+
+def page():
+    text, others = HEAD, program_names()
+    for heading, rows in sections().items():
+        text += f"\n## {heading}\n\n| program | options | accepted without effect |\n|---|---|---|\n"
+        for names, options in sorted(rows, key=lambda row: row[0]):
+            others -= set(names)
+            cells = [", ".join(f"`{name.replace('crictl-', 'crictl ')}`" for name in names),
+                     " ".join(one.text() for one in options if one.has_effect),
+                     " ".join(one.text() for one in options if not one.has_effect)]
+            text += "| " + " | ".join(cells) + " |\n"
+    return text + OTHERS.format(", ".join(f"`{name}`" for name in sorted(others)))
+
+
+if __name__ == "__main__":
+    print(page(), end="")
