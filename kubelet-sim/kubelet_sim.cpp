@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <unordered_map>
 
+#include "kubelet-sim/kubelet/metrics/node_pages.hpp"
 #include "kubelet-sim/kubelet/node/node_agent.hpp"
 #include "kubelet-sim/kubelet/node/pods_by_node.hpp"
 #include "kubelet-sim/kubelet/node/token_request.hpp"
@@ -21,7 +22,6 @@
 #include "kubelet-sim/traffic/api_gateway.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/cluster_watch.hpp"
-#include "libs/base/metrics.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/informer.hpp"
@@ -84,6 +84,10 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     served_at = o.served_at;
     write_slots->free = o.max_pod_writes;
     network.api_server = traffic::api_gateway(env, transport, tasks);
+    network.machine_network = [this](const std::string& name) {
+      const Machine* machine = find_machine(name);
+      return machine ? machine->system->network : nullptr;
+    };
     if (cluster) {
       runtime.kernel().control_plane = &cluster->plane;
       cluster->plane.api_server = network.api_server;
@@ -201,6 +205,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   void boot(Node& node) {
     node.machine = std::make_shared<Machine>(node.profile, runtime, [this, &node] { follow_machine(node); });
     node.machine->find_machine = [this](const std::string& host) { return find_machine(host); };
+    node.machine->kubelet_server = kubelet_server.get();
     node.bare = node.profile;
     const nlohmann::json& saved = persistence.saved_machine(node.profile.name);
     const bool is_stopped = node.is_plain() && saved.is_null() ? !node.agent : silent.contains(node.profile.name);
@@ -340,6 +345,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   client::Informer<api::Node> nodes;
   traffic::ClusterWatch traffic;
   traffic::ClusterNetwork network;
+  std::unique_ptr<KubeletServer> kubelet_server;
   int ingress_port;
   std::map<std::string, std::unique_ptr<Node>> all_nodes;
   std::unordered_map<std::string_view, Node*> node_index;
@@ -352,7 +358,10 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
 };
 
 KubeletSim::KubeletSim(Env env, http::Transport& transport, Options options)
-    : state_(std::make_shared<State>(std::move(env), transport, std::move(options))) {}
+    : state_(std::make_shared<State>(std::move(env), transport, std::move(options))) {
+  State& state = *state_;
+  state.kubelet_server = std::make_unique<KubeletServer>(*this, state.client, state.tasks, state.network.api_server);
+}
 KubeletSim::~KubeletSim() = default;
 
 awaitable<void> KubeletSim::run() {
@@ -411,6 +420,11 @@ bool KubeletSim::is_node_running(std::string_view name) const {
 
 bool KubeletSim::has_node_reported(std::string_view name) const {
   return is_node_running(name) && state_->find(name)->agent->has_reported();
+}
+
+bool KubeletSim::lacks_serving_certificate(std::string_view name) const {
+  const auto* node = state_->find(name);
+  return node && node->machine && node->machine->lacks_serving_certificate;
 }
 
 Persistence& KubeletSim::persistence() {
@@ -475,17 +489,7 @@ std::string KubeletSim::metrics() const {
     ++nodes;
     pods += node->agent->pods().size();
   }
-  static constexpr metrics::Definition kNodes{metrics::Type::kGauge, "kubeloop_kubelet_running_nodes", "",
-                                              "Simulated nodes whose kubelet runs."};
-  static constexpr metrics::Definition kWorkers{metrics::Type::kGauge, "kubeloop_kubelet_pods", "",
-                                                "Pods that have a worker."};
-  static constexpr metrics::Definition kStarted{metrics::Type::kCounter, "kubeloop_kubelet_containers_started_total",
-                                                "", "Containers started since the process began."};
-  metrics::Registry out;
-  out.series(kNodes).set(nodes);
-  out.series(kWorkers).set(pods);
-  out.series(kStarted).set(state_->runtime.started_total());
-  return out.text() + client::task_failures_text(state_->tasks);
+  return kubelets_page(nodes, pods, state_->runtime.started_total()) + client::task_failures_text(state_->tasks);
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -76,6 +76,8 @@ class KubeletSim {
   bool is_node_running(std::string_view name) const;
   // Whether its kubelet runs, and has registered the node since it started.
   bool has_node_reported(std::string_view name) const;
+  // Whether its kubelet waits for the certificate that serverTLSBootstrap has asked for.
+  bool lacks_serving_certificate(std::string_view name) const;
   const NodeProfile* find_node(std::string_view name) const;  // null when it is not simulated here
   // The operating system of the node, which is made at the first call. Null for an unknown node.
   Machine* machine(std::string_view name);

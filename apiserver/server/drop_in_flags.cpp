@@ -1,6 +1,7 @@
 // Declares the flags of envtest and kubeadm, and derives the server's addresses and certificate from them.
 #include "apiserver/server/drop_in_flags.hpp"
 
+#include "apiserver/admission/options.hpp"
 #include "apiserver/hub/feature_gates.hpp"
 #include "apiserver/server/server_program.hpp"
 #include "libs/api/flags/cert_dir.hpp"
@@ -65,6 +66,8 @@ std::string apply_node_mode(const CommandLine& line, ServerProgramOptions& optio
   options.kubelet_key_file = node->key_file;
   options.hub.secure_port = options.secure_port;
   if (!line.has_option("--authorization-mode")) options.authorization.read_modes("AlwaysAllow");  // Kubernetes' default
+  if (!admission_options(options.hub).enabled.contains("NodeRestriction"))                        // likewise
+    options.hub.disabled_admission_plugins.emplace_back("NodeRestriction");
   if (options.drop_in.cert_dir.empty()) options.drop_in.cert_dir = "/var/run/kubernetes";
   if (!line.has_option("--etcd-compaction-interval")) options.hub.compaction_interval = 24h;  // labs read the history
   if (!std::getenv(kNodeLabVariable)) options.hub.max_history_bytes = std::size_t{8} << 20;

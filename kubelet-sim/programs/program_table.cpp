@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/programs/console/tools.hpp"
 #include "kubelet-sim/programs/control-plane/etcdctl.hpp"
+#include "kubelet-sim/programs/control-plane/server_tls.hpp"
 #include "kubelet-sim/programs/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "kubelet-sim/programs/test-images/programs.hpp"
@@ -169,6 +170,7 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
     {run_journalctl, "journalctl"},
     {run_crictl, "crictl"},
     {run_apparmor_parser, "apparmor_parser"},
+    {run_apparmor_mode, "aa-enforce aa-complain"},
     {run_apparmor_status, "aa-status apparmor_status"},
     {run_service, "service"},
     {run_daemon_by_hand, "kubelet containerd"},
@@ -204,7 +206,8 @@ void add_node_tools(File& programs, Machine& machine) {
 const Programs kAllPrograms{.find_command = find_command,
                             .play_other = play_program,
                             .play_unknown_script = [](Shell& shell) { return run_unknown_server(shell); },
-                            .next_words = words_of_program};
+                            .next_words = words_of_program,
+                            .find_tls = tls_of_server};
 
 CommandFunction find_image_program(std::string_view name) {
   static const auto kPrograms = commands_by_name(kImagePrograms);

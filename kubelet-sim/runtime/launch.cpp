@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
+#include "kubelet-sim/runtime/security_profiles.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/os/shell/shell.hpp"
@@ -125,14 +126,6 @@ void settle_spec(PodRuntime& pod, const api::Pod& spec, const ControlPlane* plan
 void set_confinement(Container& inside, const api::Pod& pod, const api::Container& container) {
   inside.credentials = credentials_of(pod, container, image_user(pod, container, inside.image));
   inside.is_privileged = container.securityContext && container.securityContext->privileged.value_or(false);
-  const auto seccomp = seccomp_profile_of(pod, container), apparmor = apparmor_profile_of(pod, container);
-  inside.has_seccomp_filter = !seccomp.type.empty() && seccomp.type != "Unconfined";
-  if (apparmor.type != "Unconfined")
-    inside.apparmor_profile = apparmor.type == "Localhost" ? apparmor.localhostProfile : "cri-containerd.apparmor.d";
-  for (const auto* profile : {&seccomp, &apparmor}) {
-    if (profile->type == "Localhost")
-      inside.guess("the profile " + profile->localhostProfile + " is taken to allow everything");
-  }
 }
 
 }  // namespace
@@ -209,6 +202,9 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
   variables.merge(usual_variables(inside));
   inside.variables = PackedVariables(variables, services);
   if (auto error = entry_for(behaviour.start_errors, record.attempt); !error.empty()) return error;
+  const std::string refusal = apply_security_profiles(inside, spec, container, line.empty() ? "" : base_name(line[0]),
+                                                      files_of_node(pod.node), node(pod.node).has_seccomp_default);
+  if (!refusal.empty()) return kCannotStart + refusal;
   if (is_too_long(line, variables)) return std::string(kCannotStart) + "exec: argument list too long";
   const bool is_described = !behaviour.runs.empty();
   if (is_described) {

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "libs/api/codec/json.hpp"
+#include "libs/os/kernel/confinement.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -36,7 +37,7 @@ api::SecurityProfile chosen_profile(const api::Pod& pod, const api::Container& c
 
 std::string seccomp_error(const std::string& profile, const NodeFiles& files) {
   constexpr std::string_view kFailed = "failed to create containerd container: ";
-  const std::string path = absolute_path("/var/lib/kubelet/seccomp", profile);
+  const std::string path = absolute_path(kSeccompFolder, profile);
   const auto file = files(path);
   if (!file)
     return fmt::format("{0}cannot load seccomp profile \"{1}\": open {1}: no such file or directory", kFailed, path);

@@ -13,8 +13,7 @@ namespace kubeloop::kubelet_sim {
 // Finds a file of the node; null if there is none. Most pods never call it, so most nodes need no files.
 using NodeFiles = std::function<FilePointer(const std::string& path)>;
 
-// Each line is a loaded profile: "NAME (enforce)".
-inline constexpr const char* kAppArmorProfiles = "/sys/kernel/security/apparmor/profiles";
+inline constexpr const char* kSeccompFolder = "/var/lib/kubelet/seccomp";
 
 std::vector<MissingVolume> missing_host_paths(const api::Pod& pod, const ReferencedObjects* objects,
                                               const NodeFiles& files);

@@ -56,6 +56,8 @@ class Runtime {
   // Whether the node's network plugin works.
   void set_network_plugin(const std::string& node, bool is_ready);
   bool is_network_ready(const std::string& node) const;
+  // Whether the containers that start there get the runtime's seccomp profile if they name none.
+  void set_seccomp_default(const std::string& name, bool is_on) { node(name).has_seccomp_default = is_on; }
 
   // The runtime state of the pod on that node, created if absent.
   PodRuntime& pod(const std::string& node, const api::Pod& pod);
@@ -115,7 +117,7 @@ class Runtime {
   struct Node {
     std::string address;
     std::string cidr_prefix;  // "10.128.1."
-    bool has_network_plugin = true;
+    bool has_network_plugin = true, has_seccomp_default = false;
     int next_host = 2;         // .1 is the gateway
     Instant puller_free_at{};  // images are pulled one at a time
     std::map<std::string, CachedImage> images;

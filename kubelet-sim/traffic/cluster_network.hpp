@@ -51,6 +51,8 @@ class ClusterNetwork final : public Network {
 
   // Answers what arrives at the Service `kubernetes`.
   std::function<http::Response(const WebRequest&)> api_server;
+  // The network of the node with that name, on which its kubelet listens; null if there is none.
+  std::function<std::shared_ptr<NetworkNamespace>(const std::string& node)> machine_network;
 
  private:
   Instant now() const;

@@ -19,8 +19,7 @@ checks:
     node: node-1
     # The commands of all rules for that user, each once.
     run: |
-      cat /etc/sudoers /etc/sudoers.d/* 2>/dev/null | grep -E '^ *%?{{operator}}[[:space:]]' |
-        sed -E 's/#.*//; s/^[^=]*= *(\([^)]*\))? *([A-Z]+: *)*//' | tr , '\n' | sed 's/^ *//; s/ *$//' | sort -u
+      sudo -l -U {{operator}} | grep '^ *(' | sed -E 's/^ *\([^)]*\) *([A-Z_]+: *)*//' | sort -u
     matches: '^(/usr)?/bin/systemctl +restart +kubelet(\.service)?\s*$'
 - name: The admin keeps all rights
   say: The user admin can no longer run any command as root.

@@ -15,24 +15,21 @@ checks:
   say: The kubelet of {{worker}} is set up to take anonymous requests.
   onNode:
     node: "{{worker}}"
-    run: |
-      pgrep -f 'kubelet .*--anonymous-[a]uth=false' ||
-        ! sed 's/#.*//' /var/lib/kubelet/config.yaml | tr -d ' \n{' | grep -q anonymous:enabled:true
+    run: curl -sk https://localhost:10250/pods | grep -x Unauthorized
 - name: The kubelet has requests authorized
   say: The kubelet of {{worker}} is set up to allow every request.
   onNode:
     node: "{{worker}}"
     run: |
-      pgrep -f 'kubelet .*--authorization-[m]ode[= ]Webhook' ||
-        ! grep -q '^[^#]*AlwaysAllow' /var/lib/kubelet/config.yaml
+      key=/var/lib/kubelet/pki/kubelet-client-current.pem
+      curl -sk --cert $key --key $key https://localhost:10250/metrics | grep ^Forbidden
 - name: The kubelet runs without a read-only port
   say: The kubelet of {{worker}} does not run, or runs with a read-only port.
   points: 2
   onNode:
     node: "{{worker}}"
     run: |
-      systemctl is-active kubelet && ! pgrep -f 'kubelet .*--read-only-[p]ort[= ][1-9]' &&
-        ! grep -q '^readOnlyPort: *[1-9]' /var/lib/kubelet/config.yaml
+      systemctl is-active kubelet && ! ss -ltnp | grep '"kubelet"' | grep -vE ':(10248|10250) '
 - name: etcd keeps its data
   say: The data of etcd is no longer in /var/lib/etcd.
   onNode: {node: controlplane, run: test -f /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal}

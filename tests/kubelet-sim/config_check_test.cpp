@@ -3,7 +3,10 @@
 
 #include <fstream>
 
+#include "kubelet-sim/programs/console/config_containerd.hpp"
+#include "kubelet-sim/programs/console/kubelet_settings.hpp"
 #include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/kubelet-sim/setup_world.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -19,6 +22,61 @@ TEST_CASE("each field of a configuration file is read as the real program reads 
     CHECK_MESSAGE(row[1] == (found.error.empty() ? lenient : "error"), line);
   }
   CHECK(count > 500);
+}
+
+TEST_CASE("the values in a configuration file get the verdict of the real program") {
+  SetupWorld world(false);
+  std::ifstream file(source_folder() + "/tests/golden/node_configuration_values.jsonl");
+  int count = 0;
+  for (std::string line; std::getline(file, line); ++count) {
+    const auto row = nlohmann::json::parse(line);
+    const std::string kind = row[0], real = row[2];
+    Json document = row[1];
+    if (kind == "KubeletConfiguration") {
+      const std::string error = kubelet_value_error(document, {});
+      CHECK_MESSAGE((real.empty() ? error.empty() : error.ends_with("invalid configuration: " + real)), line, error);
+      continue;
+    }
+    document.update({{"apiVersion", "kubeadm.k8s.io/v1beta4"}, {"kind", kind}});
+    const std::string said =
+        world.on("controlplane", fmt::format("echo '{}' > c; kubeadm config validate --config c", document.dump()));
+    // Only the field and the value are compared, because some reasons are shortened.
+    const std::size_t first = real.starts_with('[') ? 1 : 0;
+    std::string subject = real.substr(first, real.find(": ", real.find("value: ") + 7) - first);
+    if (real.starts_with("error unmarshaling")) subject = "was not of the form";
+    CHECK_MESSAGE((real.empty() ? said == "ok\n" : said.contains(subject)), line, said);
+  }
+  CHECK(count > 100);
+}
+
+TEST_CASE("containerd refuses a config.toml with a mistake") {
+  const auto error = [](const char* text) {
+    const auto setup = read_containerd_setup(text);
+    return doctest::String(setup ? "" : setup.error().c_str());
+  };
+  using doctest::Contains;
+  CHECK(error("version = 3\n[plugins.'a.b'\n") ==
+        "failed to unmarshal TOML at row 2 column 15: toml: expected character ]");
+  CHECK(error("[a]\n[b]\n[a]") == Contains("table a already exists"));
+  CHECK(error("a = 1\na = 2") == Contains("key a is already defined"));
+  for (const char* wrong : {"a = True", "a = runc", "a: 1", "a = 'b", "a = [1 2]", "a = 1 b = 2", "a = {b = 1", "= 1",
+                            "a = \"\\q\"", "a = [[[[[[[[[[[[[[[[[[[[[[[["})
+    CHECK_MESSAGE(error(wrong) == Contains("failed to unmarshal TOML"), std::string(wrong));
+  CHECK(error("version = 4") == Contains("equal to or less than `3`"));
+  CHECK(error("version = 2\ndisabled_plugins = ['cri']") == Contains("invalid disabled plugin URI"));
+  CHECK(error("# c\r\na = [ # d\n 'x', {b = 1}, {b = 2},\n]\n[[t]]\nb.c = \"\"\"x\n\"\"\"\n[[t]]\nb.c = -1_0 # e\n") ==
+        "");
+}
+
+TEST_CASE("containerd reads its file when it starts") {
+  NodeShell node;
+  using doctest::Contains;
+  const std::string restart = " /etc/containerd/config.toml; systemctl restart containerd; sleep 1; journalctl -n 9";
+  CHECK(node.run("containerd config default >" + restart) == Contains("options.SystemdCgroup is not simulated"));
+  CHECK(node.run("echo '[' >>" + restart) == Contains("containerd: failed to unmarshal TOML at row"));
+  CHECK(node.run("systemctl is-active containerd") == "activating\n");
+  node.run("echo 'disabled_plugins = [\"cri\"]' >" + restart);
+  CHECK(node.run("sleep 11; journalctl -u kubelet -n 2") == Contains("unknown service runtime.v1.RuntimeService"));
 }
 
 TEST_CASE("the journal names the settings of the kubelet that are unknown or have no effect") {

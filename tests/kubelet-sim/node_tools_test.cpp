@@ -29,6 +29,8 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
   for (const std::string refused : {"id -g", "id", "hostname", "-i", "-u nobody whoami"})
     CHECK(node.run("su kim -c 'sudo " + refused + "'") == Contains("Sorry, user kim is not allowed"));
   CHECK(node.run("sudo -l -U kim") == Contains("    (root) NOPASSWD: /usr/bin/whoami\n"));
+  CHECK(node.run("echo 'kim ALL = NOPASWD: ALL' > /etc/sudoers.d/typo; su kim -c 'sudo hostname'") ==
+        Contains("syntax error at NOPASWD\nSorry, user kim"));
   CHECK(node.run("usermod -rG ops kim; id -Gn kim; gpasswd -a kim ops; id -Gn kim") ==
         "kim\nAdding user kim to group ops\nkim ops\n");
 }

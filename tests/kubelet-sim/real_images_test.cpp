@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "kubelet-sim/kubelet/node/scratch_space.hpp"
+#include "libs/os/kernel/confinement.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -23,7 +23,8 @@ constexpr Programs kOwnPrograms{
     .find_command = find_own_command,
     .play_other = [](Shell& shell, const Words& line) { return shell.fail("other " + line[0], 7); },
     .play_unknown_script = not_simulated,
-    .next_words = [](Shell&, const Words&) { return Words{"stop", "reload", "start"}; }};
+    .next_words = [](Shell&, const Words&) { return Words{"stop", "reload", "start"}; },
+    .find_tls = [](Process&, std::int64_t) { return std::shared_ptr<const TlsSettings>(); }};
 
 std::string log_of(const std::string& script) {
   simulator::SimLoop loop;

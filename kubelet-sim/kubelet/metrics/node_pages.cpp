@@ -145,6 +145,9 @@ std::string configuration_page(const KubeletSim& sim, const NodeProfile& node, c
   config["crashLoopBackOff"]["maxContainerRestartPeriod"] = format_go_duration(timings.backoff_last);
   config["clusterDomain"] = "cluster.local";
   config["serializeImagePulls"] = true;
+  config["authentication"] = {{"anonymous", {{"enabled", false}}}, {"webhook", {{"enabled", true}}}};
+  config["authorization"]["mode"] = "Webhook";
+  if (!node.server_configuration.empty()) config.merge_patch(nlohmann::json::parse(node.server_configuration));
   return page.dump();
 }
 
@@ -187,6 +190,20 @@ constexpr NodePage kNodePages[] = {
 };
 
 }  // namespace
+
+std::string kubelets_page(std::size_t nodes, std::size_t pods, std::uint64_t started) {
+  static constexpr metrics::Definition kNodes{metrics::Type::kGauge, "kubeloop_kubelet_running_nodes", "",
+                                              "Simulated nodes whose kubelet runs."};
+  static constexpr metrics::Definition kWorkers{metrics::Type::kGauge, "kubeloop_kubelet_pods", "",
+                                                "Pods that have a worker."};
+  static constexpr metrics::Definition kStarted{metrics::Type::kCounter, "kubeloop_kubelet_containers_started_total",
+                                                "", "Containers started since the process began."};
+  metrics::Registry out;
+  out.series(kNodes).set(nodes);
+  out.series(kWorkers).set(pods);
+  out.series(kStarted).set(started);
+  return out.text();
+}
 
 void NodePages::add_cpu_times(const std::string& node, NodeSample& sample) {
   const Instant now = sim_.env().clock.now();

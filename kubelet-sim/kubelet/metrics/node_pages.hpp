@@ -9,6 +9,9 @@
 
 namespace kubeloop::kubelet_sim {
 
+// The metrics of the whole process: its running nodes, its pods with a worker, and the containers that it has started.
+std::string kubelets_page(std::size_t nodes, std::size_t pods, std::uint64_t started);
+
 class NodePages {
  public:
   // `sim` must outlive it.

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/kubelet/node/node_health.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
@@ -12,7 +13,6 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr ResourceUsage kSystemUsage{40, 400 << 20};  // of the kernel, the kubelet and the container runtime
 constexpr const char* kUsageWindow = "15s";
 
 nlohmann::json usage_json(const ResourceUsage& usage) {

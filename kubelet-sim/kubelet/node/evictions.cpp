@@ -6,24 +6,28 @@
 
 #include "kubelet-sim/kubelet/node/scratch_space.hpp"
 #include "kubelet-sim/runtime/container_usage.hpp"
+#include "libs/api/quantity.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr Duration kRound = 10s;                 // between two looks at the machine
 constexpr std::int64_t kDiskUsed = 20484 << 10;  // logs and the writable layer of a container
+constexpr std::int64_t kSystemDiskBytes = std::int64_t{10} << 30;  // the operating system and the images
 constexpr const char* kShutdownMessage = "Pod was terminated in response to imminent node shutdown.";
 
 }  // namespace
 
 void Evictions::on_node(const api::Node& node) {
   auto machine = machine_state(node.metadata.annotations);
-  if (machine == machine_) return;
+  // With thresholds of its own, the kubelet looks at the machine all the time.
+  const bool begins_watching = !context_.profile.eviction_hard.empty() && !is_relieving_;
+  if (machine == machine_ && !begins_watching) return;
   bool begins_shutdown = machine.shutdown && !machine_.shutdown;
   machine_ = std::move(machine);
   update_health();
   if (begins_shutdown) context_.tasks.spawn("shutdown", shut_down(*machine_.shutdown));
-  if (is_relieving_ || !find_shortage(machine_, context_.profile.capacity)) return;
+  if (is_relieving_ || !(begins_watching || shortage())) return;
   is_relieving_ = true;
   context_.tasks.spawn("evictions", relieve());
 }
@@ -49,10 +53,31 @@ awaitable<void> Evictions::measure_scratch_space() {
   }
 }
 
+// Unless an annotation says what is available, that is what the system and the pods leave.
+std::optional<Shortage> Evictions::shortage() const {
+  const NodeProfile& node = context_.profile;
+  if (node.eviction_hard.empty()) return find_shortage(machine_, node.capacity);
+  const auto& capacity = node.whole_capacity.empty() ? node.capacity : node.whole_capacity;
+  std::int64_t memory = kSystemUsage.bytes;
+  for (const auto& worker : pods_.running()) {
+    for (const auto& container : worker->pod()->spec.containers)
+      memory += container_usage(context_.runtime, *worker->pod(), container, context_.env.clock.now()).bytes;
+  }
+  const auto left = [&](const char* resource, std::int64_t used) {
+    const auto whole = capacity.find(resource);
+    if (whole == capacity.end()) return std::string();
+    return std::to_string(std::max<std::int64_t>(api::quantity_value(whole->second) - used, 0) / 1024) + "Ki";
+  };
+  MachineState machine = machine_;
+  if (machine.memory_available.empty()) machine.memory_available = left("memory", memory);
+  if (machine.disk_available.empty()) machine.disk_available = left("ephemeral-storage", kSystemDiskBytes);
+  return find_shortage(machine, capacity, node.eviction_hard);
+}
+
 void Evictions::update_health() {
   Instant now = context_.env.clock.now();
-  if (auto shortage = find_shortage(machine_, context_.profile.capacity)) {
-    auto& until = shortage->resource == PressedResource::kMemory ? memory_pressure_until_ : disk_pressure_until_;
+  if (auto found = shortage()) {
+    auto& until = found->resource == PressedResource::kMemory ? memory_pressure_until_ : disk_pressure_until_;
     until = now + context_.timings.pressure_transition;
   }
   health_.is_network_ready = machine_.is_network_ready && has_network_plugin_;
@@ -66,7 +91,7 @@ void Evictions::update_health() {
 // Looks at the machine every 10 s, and at once when an evicted pod has ended, until the pressure is over.
 awaitable<void> Evictions::relieve() {
   for (;;) {
-    auto shortage = find_shortage(machine_, context_.profile.capacity);
+    auto shortage = this->shortage();
     bool has_evicted = false;
     if (shortage) {
       bool is_memory = shortage->resource == PressedResource::kMemory;
@@ -79,7 +104,7 @@ awaitable<void> Evictions::relieve() {
       has_evicted = evict_one(*shortage);
     }
     update_health();
-    if (!health_.has_memory_pressure && !health_.has_disk_pressure) break;
+    if (!health_.has_memory_pressure && !health_.has_disk_pressure && context_.profile.eviction_hard.empty()) break;
     Duration pause = has_evicted ? context_.timings.relist : kRound;
     co_await sleep_for(context_.env, pause);
   }

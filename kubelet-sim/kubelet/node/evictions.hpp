@@ -22,6 +22,7 @@ class Evictions {
   const NodeHealth& health() const { return health_; }
 
  private:
+  std::optional<Shortage> shortage() const;
   awaitable<void> relieve();
   awaitable<void> measure_scratch_space();
   awaitable<void> shut_down(Duration total);

@@ -7,13 +7,13 @@
 #include <tuple>
 
 #include "libs/api/quantity.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr std::int64_t kMemoryThreshold = 100 << 20;  // memory.available<100Mi
-constexpr float kDiskThreshold = 0.15F;               // imagefs.available<15%
+constexpr std::int64_t kLargestThreshold = std::int64_t{1} << 50;  // bytes
 constexpr std::int64_t kCriticalPriority = 2'000'000'000;
 
 std::string resource_name(PressedResource resource) {
@@ -67,23 +67,32 @@ MachineState machine_state(const api::StringMap& annotations) {
   return state;
 }
 
-std::optional<Shortage> find_shortage(const MachineState& machine, const api::StringMap& capacity) {
-  Shortage shortage;
-  shortage.resource = PressedResource::kMemory;
-  shortage.available = machine.memory_available;
-  shortage.threshold = kMemoryThreshold;
-  if (!machine.memory_available.empty() && api::quantity_value(machine.memory_available) < shortage.threshold) {
-    return shortage;
-  }
-  auto disk = capacity.find("ephemeral-storage");
-  if (machine.disk_available.empty() || disk == capacity.end()) return std::nullopt;
-  shortage.resource = PressedResource::kDisk;
-  shortage.available = machine.disk_available;
+std::int64_t eviction_threshold(const api::StringMap& eviction_hard, const std::string& signal,
+                                const api::StringMap& capacity) {
+  const auto set = eviction_hard.find(signal);
+  if (set == eviction_hard.end()) return 0;
+  if (!set->second.ends_with('%')) return std::min(api::quantity_value(set->second), kLargestThreshold);
+  const auto whole = capacity.find(signal == "memory.available" ? "memory" : "ephemeral-storage");
+  if (whole == capacity.end() || set->second == "100%") return 0;  // which turns the signal off
   // The percentage has single precision, which the threshold in the messages shows.
-  shortage.threshold = static_cast<std::int64_t>(static_cast<double>(api::quantity_value(disk->second)) *
-                                                 static_cast<double>(kDiskThreshold));
-  if (api::quantity_value(machine.disk_available) >= shortage.threshold) return std::nullopt;
-  return shortage;
+  const float share = leading_number<float>(set->second) / 100;
+  return static_cast<std::int64_t>(static_cast<double>(api::quantity_value(whole->second)) *
+                                   static_cast<double>(share));
+}
+
+std::optional<Shortage> find_shortage(const MachineState& machine, const api::StringMap& capacity,
+                                      const api::StringMap& eviction_hard) {
+  static const api::StringMap kDefaults = {{"memory.available", "100Mi"}, {"imagefs.available", "15%"}};
+  const auto threshold = [&](const char* signal) {
+    return eviction_threshold(eviction_hard.empty() ? kDefaults : eviction_hard, signal, capacity);
+  };
+  const Shortage possible[] = {{PressedResource::kMemory, machine.memory_available, threshold("memory.available")},
+                               {PressedResource::kDisk, machine.disk_available,
+                                std::max(threshold("nodefs.available"), threshold("imagefs.available"))}};
+  for (const auto& one : possible) {
+    if (!one.available.empty() && api::quantity_value(one.available) < one.threshold) return one;
+  }
+  return std::nullopt;
 }
 
 const Candidate* next_victim(const std::vector<Candidate>& candidates, const Shortage& shortage) {

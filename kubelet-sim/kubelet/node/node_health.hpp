@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "kubelet-sim/kubelet/lifecycle/lifecycle.hpp"
+#include "kubelet-sim/runtime/container_usage.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "libs/api/views/pod.hpp"
 
@@ -26,6 +27,8 @@ struct MachineState {
 // Invalid values are ignored.
 MachineState machine_state(const api::StringMap& annotations);
 
+inline constexpr ResourceUsage kSystemUsage{40, 400 << 20};  // of the kernel, the kubelet and the container runtime
+
 enum class PressedResource { kMemory, kDisk };
 
 // What the kubelet says about its node now.
@@ -43,7 +46,12 @@ struct Shortage {
   std::string available;       // as written
   std::int64_t threshold = 0;  // bytes
 };
-std::optional<Shortage> find_shortage(const MachineState& machine, const api::StringMap& capacity);
+// `eviction_hard` is that of NodeProfile.
+std::optional<Shortage> find_shortage(const MachineState& machine, const api::StringMap& capacity,
+                                      const api::StringMap& eviction_hard = {});
+// In bytes; 0 if that signal has none.
+std::int64_t eviction_threshold(const api::StringMap& eviction_hard, const std::string& signal,
+                                const api::StringMap& capacity);
 
 // A pod as a candidate for eviction. `usage` in bytes, by container.
 struct Candidate {

@@ -37,6 +37,8 @@ struct NodeProfile {
   std::string kubelet_version = kKubeletVersion;
   api::StringMap whole_capacity;  // if its kubelet reserves a part, which is then missing from `capacity`
   std::string unsafe_sysctls;     // that its kubelet allows, with commas: "kernel.msg*,net.core.somaxconn"
+  api::StringMap eviction_hard;   // by signal: "200Mi" or "10%"; empty: the defaults
+  std::string server_configuration;  // JSON for /configz; "": it has no machine yet
 };
 
 // A Node with this annotation and the value "none" is not adopted.

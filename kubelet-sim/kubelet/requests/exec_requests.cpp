@@ -42,6 +42,8 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
   auto pod = sim.find_pod(key);
   if (!pod) return refusal(404, "pod does not exist");
   if (!sim.is_node_running(pod->spec.nodeName)) return refusal(503, "the kubelet is silent");
+  if (sim.lacks_serving_certificate(pod->spec.nodeName))
+    return refusal(500, "error dialing backend: remote error: tls: internal error");
   const auto* runtime = sim.runtime().find(pod->spec.nodeName, identity_of(*pod));
   const auto* record = runtime ? runtime->latest(name) : nullptr;
   const auto* container = find_container(*pod, name);

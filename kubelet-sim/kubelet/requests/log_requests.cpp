@@ -105,6 +105,7 @@ http::Response serve_log(const KubeletSim& sim, const http::Request& request, bo
   auto pod = sim.find_pod(key);
   if (!pod) return plain(404, fmt::format("pod \"{}\" not found", url.segments[2]));
   if (!sim.is_node_running(pod->spec.nodeName)) return plain(503, "the kubelet is silent");
+  if (sim.lacks_serving_certificate(pod->spec.nodeName)) return plain(500, "remote error: tls: internal error");
   bool is_previous = http::is_switched_on(url, "previous");
   // While a container waits for its restart, the previous instance is also the latest one.
   const auto* status = status_of(*pod, name);

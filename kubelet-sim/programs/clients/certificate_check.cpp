@@ -7,6 +7,7 @@
 #include "kubelet-sim/traffic/gateway.hpp"
 #include "kubelet-sim/traffic/ingress.hpp"
 #include "libs/api/container_requests.hpp"
+#include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/key_proof.hpp"
 #include "libs/base/text.hpp"
 
@@ -61,15 +62,39 @@ CertificateCheck check_gateway_certificate(const traffic::IngressCertificate& sh
                                            const std::string& trusted, WallTime now) {
   if (!shown.chain) return {"", "", "the server shows no certificate", shown.reason};
   auto problem = shown.chain->why_untrusted(trusted, now);
-  if (problem.empty() && !shown.chain->has_name(host))
+  if (problem.empty() && !host.empty() && !shown.chain->has_name(host))
     problem = "no alternative certificate subject name matches target hostname '" + host + "'";
   return {shown.chain->subject(), shown.chain->issuer(), problem, shown.reason};
 }
 
+// `host` is "" if the client does not check the name.
+CertificateCheck check_server_certificate(const TlsSettings& server, const std::string& host,
+                                          const std::string& trusted, WallTime now) {
+  auto chain = crypto::ServerChain::read(server.certificate, server.key);
+  if (chain) {
+    const auto facts = crypto::read_certificate(server.certificate);
+    const bool names_address = facts && std::ranges::count(facts->ip_addresses, host) > 0;
+    return check_gateway_certificate({std::move(chain), ""}, names_address ? "" : host, trusted, now);
+  }
+  if (!server.is_self_signed) return {};
+  return {"CN=localhost", "CN=localhost-ca", "self-signed certificate in certificate chain"};
+}
+
 }  // namespace
 
+TlsSettings tls_settings_at(Shell& shell, const Dialed& dialed) {
+  auto settings = dialed.connection ? dialed.connection->tls : nullptr;
+  const ControlPlane* plane = shell.container().kernel.control_plane;
+  if (!settings && plane && is_api_server(shell, dialed)) {  // by way of its Service
+    const auto node = plane->node_network(plane->plan.address);
+    const Listener* listener = node ? node->listener_for(kKubeadmApiPort, "127.0.0.1", shell.process().now()) : nullptr;
+    if (listener) settings = listener->tls;
+  }
+  return settings ? *settings : TlsSettings();
+}
+
 CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std::string& host,
-                                   const std::string& ca_file) {
+                                   const std::string& ca_file, bool checks_name) {
   const auto* network = cluster_network(shell);
   if (!network || !dialed.connection) return {};
   shell.process().work(kCertificateCheckCost);
@@ -86,12 +111,23 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
     const auto port = static_cast<int>(dialed.connection->port);
     check = check_gateway_certificate(traffic::gateway_certificate(network->cluster(), *gateway, port, to_lower(host)),
                                       to_lower(host), trusted, shell.process().wall());
+  } else if (const auto& server = dialed.connection->tls) {
+    check = check_server_certificate(*server, checks_name ? to_lower(host) : "", trusted, shell.process().wall());
   }
   // The files of the public authorities are not simulated.
   if (ca_file.empty() || ca_file.starts_with("/etc/ssl/") || ca_file.starts_with("/etc/pki/")) return check;
   const bool is_garbage = (is_ingress || gateway) && shell.find_file(ca_file) && !crypto::has_certificate(trusted);
   check.is_ca_file_bad = !shell.has_file(ca_file) || is_garbage;
   return check;
+}
+
+WebPage page_for_missing_tls(const TlsSettings& server) {
+  if (server.is_go)
+    return {400, "HTTP/1.0 400 Bad Request\r\n\r\n", {}, "Client sent an HTTP request to an HTTPS server.\n"};
+  return {400,
+          "HTTP/1.1 400 Bad Request\r\n\r\n",
+          {},
+          "<html>\n<head><title>400 The plain HTTP request was sent to HTTPS port</title></head>\n</html>\n"};
 }
 
 bool is_api_server(Shell& shell, const Dialed& dialed) {

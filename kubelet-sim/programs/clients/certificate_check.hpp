@@ -1,7 +1,8 @@
 // What a client of https learns about its server. Nothing is encrypted, but the certificates of the Ingress controller,
-// of Gateways and of the API server are checked. That of any other server is taken to be right.
+// of Gateways, and of servers with TlsSettings are checked. That of any other server is taken to be right.
 #pragma once
 #include "kubelet-sim/programs/clients/clients.hpp"
+#include "libs/os/kernel/tls.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -14,7 +15,11 @@ struct CertificateCheck {
 
 // `dialed` must have a connection. `ca_file` has the authorities to trust; "": the public ones.
 CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std::string& host,
-                                   const std::string& ca_file);
+                                   const std::string& ca_file, bool checks_name = true);
+// Those of the server that `dialed` has reached; the usual ones if they are not known.
+TlsSettings tls_settings_at(Shell& shell, const Dialed& dialed);
+// What such a server answers to a request without TLS.
+WebPage page_for_missing_tls(const TlsSettings& server);
 // For a client that goes on with a certificate that is not simulated.
 void guess_about_certificate(Shell& shell, const CertificateCheck& check, const std::string& host);
 

@@ -162,7 +162,22 @@ class CurlTransfer {
     return options_.value("cacert", bundle.empty() ? shell_.variable("SSL_CERT_FILE") : bundle);
   }
 
+  CurlResult agree_on_tls(const Dialed& dialed) {
+    const std::string most = options_.value("tls-max", "default");
+    const auto newest = most == "default" ? kTls13 : tls_version_named(most, "");
+    if (!newest) return {2, "option --tls-max: is badly used here"};
+    TlsOffer offer{options_.has("tlsv1.3") ? kTls13 : kTls12, *newest};
+    if (options_.has("ciphers")) offer.ciphers = ciphers_of_openssl_list(options_.value("ciphers"));
+    if (offer.ciphers && offer.ciphers->empty())
+      return {59, "failed setting cipher list: " + options_.value("ciphers")};
+    const auto agreed = negotiate_tls(tls_settings_at(shell_, dialed), offer);
+    if (!agreed) return {35, "TLS connect error: " + agreed.error()};
+    trace(fmt::format("* SSL connection using {} / {}\n", agreed->protocol(), agreed->cipher));
+    return {};
+  }
+
   CurlResult shake_hands(const Dialed& dialed) {
+    if (auto result = agree_on_tls(dialed); result.code != 0) return result;
     const bool verifies = !options_.has("k");
     const auto check = check_certificate(shell_, dialed, url_.host, verifies ? ca_file() : "");
     if (check.is_ca_file_bad) return {77, "error setting certificate file: " + ca_file()};
@@ -179,9 +194,10 @@ class CurlTransfer {
     return {};
   }
 
-  // Only the API server asks for one.
+  // Only the API server and the kubelet ask for one.
   CurlResult show_certificate(const Dialed& dialed, http::Request& sent) {
-    if (url_.scheme != "https" || !options_.has("E") || !is_api_server(shell_, dialed)) return {};
+    if (url_.scheme != "https" || !options_.has("E")) return {};
+    if (!is_api_server(shell_, dialed) && !tls_settings_at(shell_, dialed).reads_client_certificate) return {};
     const std::string certificate = options_.value("E"), key = options_.value("key", certificate);
     const auto shown =
         show_client_certificate(shell_, sent, shell_.text_of_file(certificate), shell_.text_of_file(key));
@@ -219,7 +235,9 @@ class CurlTransfer {
     http::append_request_head(head, sent, "");
     trace(prefixed_lines(head, "> ") + "> \n");
     if (auto result = show_certificate(dialed, sent); result.code != 0) return result;
-    auto page = fetch_page(shell_, *dialed.connection, sent, began_ + whole);
+    const auto& tls = dialed.connection->tls;
+    const bool lacks_tls = url_.scheme != "https" && tls && !tls->is_plain;
+    auto page = lacks_tls ? page_for_missing_tls(*tls) : fetch_page(shell_, *dialed.connection, sent, began_ + whole);
     if (!page && page.error() == "timeout") {
       return {28, fmt::format("Operation timed out after {} milliseconds with 0 bytes received", whole / 1ms)};
     }

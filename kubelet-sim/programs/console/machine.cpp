@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/programs/console/config_containerd.hpp"
 #include "kubelet-sim/programs/console/installed_packages.hpp"
+#include "kubelet-sim/programs/console/kubelet_process.hpp"
 #include "kubelet-sim/programs/console/other_units.hpp"
 #include "kubelet-sim/programs/console/programs.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
@@ -113,8 +115,17 @@ NodeProfile Machine::as_set_up(NodeProfile machine) const {
   if (setup_.max_pods > 0) machine.capacity["pods"] = std::to_string(setup_.max_pods);
   machine.unsafe_sysctls = setup_.unsafe_sysctls;
   machine.labels.insert(setup_.labels.begin(), setup_.labels.end());
-  if (!setup_.reserved.empty()) machine.whole_capacity = machine.capacity;
-  for (const auto& [resource, amount] : setup_.reserved) {
+  machine.server_configuration = server_configuration(setup_);
+  machine.eviction_hard.insert(setup_.eviction_hard.begin(), setup_.eviction_hard.end());
+  // What must stay free is not allocatable either.
+  auto reserved = setup_.reserved;
+  for (const auto& [signal, resource] :
+       {std::pair("memory.available", "memory"), {"nodefs.available", "ephemeral-storage"}}) {
+    const std::int64_t bytes = eviction_threshold(machine.eviction_hard, signal, machine.capacity);
+    if (bytes > 0) reserved[resource] += bytes * 1000;
+  }
+  if (!reserved.empty()) machine.whole_capacity = machine.capacity;
+  for (const auto& [resource, amount] : reserved) {
     const auto whole = machine.capacity.find(resource);
     if (whole == machine.capacity.end()) continue;
     const auto left = std::max<std::int64_t>(api::quantity_milli(whole->second) - amount, 0);
@@ -124,7 +135,9 @@ NodeProfile Machine::as_set_up(NodeProfile machine) const {
 }
 
 KubeletSurroundings Machine::surroundings() const {
-  KubeletSurroundings around{.does_containerd_run = services[0].is_active(), .now = clock_.wall()};
+  KubeletSurroundings around{.does_containerd_run = services[0].is_active(),
+                             .now = clock_.wall(),
+                             .does_containerd_serve_cri = does_containerd_serve_cri_};
   const ControlPlane* plane = system->kernel.control_plane;
   if (!plane || node.role == NodeProfile::Role::kPlain) return around;
   Words hosts = {plane->plan.address, kubeadm::kControlPlaneName};
@@ -231,7 +244,7 @@ void Machine::try_start(SystemService& service) {
         true);
     return fail(service, "203/EXEC");
   }
-  if (&service != &kubelet()) return activate(service);
+  if (&service != &kubelet()) return start_containerd();
   const auto setup = read_kubelet_setup(*system->files, service.command, surroundings());
   if (!setup) {
     log_kubelet_error("command failed", setup.error());
@@ -244,8 +257,22 @@ void Machine::try_start(SystemService& service) {
   if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);
 }
 
+void Machine::start_containerd() {
+  SystemService& service = containerd();
+  const auto setup = read_containerd_setup(read_node_config(*system->files, kContainerdConfig).value_or(""));
+  if (!setup) {
+    log(service, fmt::format("containerd[{}]", service.pid), "containerd: " + setup.error(), true);
+    return fail(service, "1/FAILURE");
+  }
+  does_containerd_serve_cri_ = setup->serves_cri;
+  activate(service);
+  for (const auto& note : setup->notes) log(service, fmt::format("containerd[{}]", service.pid), note);
+  if (!setup->serves_cri && kubelet().is_active()) fail(kubelet(), "1/FAILURE");
+}
+
 void Machine::use_setup(KubeletSetup setup) {
   setup_ = std::move(setup);
+  runtime.set_seccomp_default(node.name, setup_.has_seccomp_default);
   if (ControlPlane* plane = system->kernel.control_plane) {
     plane->own_dns.erase(node.name);
     if (setup_.name_servers != Words{traffic::kDnsAddress} || setup_.domain != "cluster.local")
@@ -254,12 +281,14 @@ void Machine::use_setup(KubeletSetup setup) {
 }
 
 void Machine::activate(SystemService& service) {
-  auto process = system->spawn(idle_daemon(service.command));
+  auto process = system->spawn(&service == &kubelet() ? std::bind_front(run_kubelet_process, std::ref(*this))
+                                                      : idle_daemon(service.command));
   if (!process) return fail(service, "1/FAILURE");
   set_state(service, SystemService::State::kActive);
   process->on_exit = [this, &service](int code) { fail(service, std::to_string(code)); };  // somebody has killed it
   service.pid = process->id();
-  service.process = std::move(process);
+  service.process = process;
+  if (&service == &kubelet()) process->run_now();  // its ports are open for the caller who has made the node boot
 }
 
 void Machine::fail(SystemService& service, const std::string& exit_status) {
@@ -273,6 +302,7 @@ void Machine::set_state(SystemService& service, SystemService::State state) {
   if (const auto process = std::exchange(service.process, nullptr)) {
     process->on_exit = nullptr;
     process->signal(SIGKILL);
+    system->network->close_listeners(*process);
   }
   service.state = state;
   service.since = clock_.wall();

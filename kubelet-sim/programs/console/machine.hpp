@@ -80,6 +80,8 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
 
   const NodeProfile& node;
   std::function<Machine*(const std::string& name_or_address)> find_machine;  // among all nodes; null: there is none
+  KubeletServer* kubelet_server = nullptr;                                   // must be set before boot()
+  bool lacks_serving_certificate = false;  // its kubelet waits for one, so nobody gets logs or runs commands
   Runtime& runtime;
   const std::shared_ptr<Container> system;  // the processes and files of the node itself
   std::array<SystemService, 2> services;
@@ -97,6 +99,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   void resume_services(const nlohmann::json& saved);
   void use_setup(KubeletSetup setup);
   void try_start(SystemService& service);
+  void start_containerd();
   void activate(SystemService& service);
   void fail(SystemService& service, const std::string& exit_status);
   void set_state(SystemService& service, SystemService::State state);
@@ -105,6 +108,7 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   std::function<void()> on_change_;
   KubeletSetup setup_;
   std::string kubelet_package_;  // its version when the kubelet started
+  bool does_containerd_serve_cri_ = true;
   api::StringMap copied_manifests_;
   std::optional<TimerId> timer_;
   Instant timer_at_{};

@@ -105,7 +105,7 @@ struct NodeSocket {
 
 // Those that listen, also for pods with hostNetwork.
 std::vector<NodeSocket> node_sockets(Machine& machine, Instant now) {
-  constexpr std::int64_t kKubeletPort = 10250, kKubeletHealthPort = 10248, kSshPort = 22;
+  constexpr std::int64_t kSshPort = 22;
   std::vector<NodeSocket> sockets;
   for (const auto& [id, parent, process] : node_processes(machine)) {
     const Container& container = process->container();
@@ -120,10 +120,6 @@ std::vector<NodeSocket> node_sockets(Machine& machine, Instant now) {
     if (std::ranges::count(sockets, socket.port, &NodeSocket::port) == 0) sockets.push_back(socket);
   };
   add({kSshPort, false, false, "systemd", 1});
-  if (machine.kubelet().is_active()) {
-    add({kKubeletHealthPort, true, false, "kubelet", machine.kubelet().pid});
-    add({kKubeletPort, false, false, "kubelet", machine.kubelet().pid});
-  }
   std::ranges::stable_sort(sockets, {}, &NodeSocket::port);
   return sockets;
 }

@@ -5,6 +5,7 @@
 
 #include <ctime>
 
+#include "kubelet-sim/programs/console/config_containerd.hpp"
 #include "kubelet-sim/programs/console/installed_packages.hpp"
 #include "libs/base/text.hpp"
 
@@ -18,6 +19,10 @@ int run_service(Machine& machine, Shell& shell, const Words& line) {
 
 int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
   const auto name = base_name(line[0]);
+  if (name == "containerd" && Words(line.begin() + 1, line.end()) == Words{"config", "default"}) {
+    shell.print(kDefaultContainerdConfig);
+    return 0;
+  }
   if (!has_word(line, "--version")) {
     return shell.fail(fmt::format("kubeloop: {0} runs only as a service: systemctl start {0}", name));
   }

@@ -9,8 +9,14 @@
 
 namespace kubeloop::kubelet_sim {
 
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(KubeletPorts, secure, read_only, health, address, health_address,
+                                                tls_min_version, tls_cipher_suites, certificate_file, key_file,
+                                                requests_certificate)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(KubeletAccess, allows_anonymous, reviews_tokens, reviews_access,
+                                                has_debugging_handlers, client_ca_file)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(KubeletSetup, static_pod_path, cut_off_by, max_pods, reserved, labels,
-                                                name_servers, domain, unsafe_sysctls)
+                                                name_servers, domain, unsafe_sysctls, ports, access,
+                                                has_seccomp_default, eviction_hard)
 
 namespace {
 
@@ -88,6 +94,7 @@ nlohmann::json Machine::saved(bool with_services) const {
   for (const auto& [name, service] : other_services) out["services"].push_back(saved_service(service));
   for (const Process* process : background_processes(*this)) out["background"].push_back(*process->started_as);
   out["kubeletSetup"] = setup_;
+  if (!does_containerd_serve_cri_) out["servesCri"] = false;
   out["kubeletPackage"] = kubelet_package_;
   for (const auto& [number, at, service, writer, text, is_error] : journal)
     out["journal"].push_back({number, at.time_since_epoch().count(), service, writer, text, is_error});
@@ -111,6 +118,8 @@ void Machine::resume_services(const nlohmann::json& saved) {
   using enum SystemService::State;
   setup_ = saved.at("kubeletSetup");
   if (node.role != NodeProfile::Role::kPlain) use_setup(setup_);
+  runtime.set_seccomp_default(node.name, setup_.has_seccomp_default);
+  does_containerd_serve_cri_ = saved.value("servesCri", true);
   kubelet_package_ = saved.at("kubeletPackage");
   for (const auto& row : saved.value("journal", nlohmann::json::array()))
     journal.push_back({row.at(0), saved_time(row.at(1)), row.at(2), row.at(3), row.at(4), row.at(5)});

@@ -8,6 +8,7 @@
 
 #include "kubelet-sim/programs/console/config_check.hpp"
 #include "kubelet-sim/programs/console/config_schemas.hpp"
+#include "kubelet-sim/programs/console/kubelet_settings.hpp"
 #include "kubelet-sim/programs/console/node_files.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/ip_address.hpp"
@@ -25,16 +26,33 @@ using Settings = std::map<std::string, std::string>;
 constexpr std::size_t kMaxUnitWords = 64;  // in a command line, and values of one setting
 // The flags that have an effect here, each with its field in the configuration file.
 constexpr std::pair<const char*, const char*> kKubeletSettings[] = {
+    {"address", "/address"},
     {"allowed-unsafe-sysctls", "/allowedUnsafeSysctls"},
+    {"anonymous-auth", "/authentication/anonymous/enabled"},
+    {"authentication-token-webhook", "/authentication/webhook/enabled"},
+    {"authorization-mode", "/authorization/mode"},
     {"client-ca-file", "/authentication/x509/clientCAFile"},
     {"cluster-dns", "/clusterDNS"},
     {"cluster-domain", "/clusterDomain"},
     {"container-runtime-endpoint", "/containerRuntimeEndpoint"},
+    {"enable-debugging-handlers", "/enableDebuggingHandlers"},
+    {"eviction-hard", "/evictionHard"},
     {"fail-swap-on", "/failSwapOn"},
+    {"healthz-bind-address", "/healthzBindAddress"},
+    {"healthz-port", "/healthzPort"},
     {"kube-reserved", "/kubeReserved"},
     {"max-pods", "/maxPods"},
+    {"merge-default-eviction-settings", "/mergeDefaultEvictionSettings"},  // only in the file
     {"pod-manifest-path", "/staticPodPath"},
-    {"system-reserved", "/systemReserved"}};
+    {"port", "/port"},
+    {"read-only-port", "/readOnlyPort"},
+    {"rotate-server-certificates", "/serverTLSBootstrap"},
+    {"seccomp-default", "/seccompDefault"},
+    {"system-reserved", "/systemReserved"},
+    {"tls-cert-file", "/tlsCertFile"},
+    {"tls-cipher-suites", "/tlsCipherSuites"},
+    {"tls-min-version", "/tlsMinVersion"},
+    {"tls-private-key-file", "/tlsPrivateKeyFile"}};
 // These have one too, or say what a node does anyway.
 constexpr std::string_view kUsualKubeletFlags = " bootstrap-kubeconfig config kubeconfig node-ip node-labels ";
 
@@ -136,7 +154,10 @@ std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const
         std::ranges::none_of(kKubeletSettings, [&](const auto& one) { return one.first == name; }))
       notes.push_back(fmt::format("kubeloop: the effect of --{} is not simulated", name));
   }
-  if (!flags.contains("config")) return flags;
+  if (!flags.contains("config")) {
+    const std::string error = kubelet_value_error(nlohmann::json::object(), flags);
+    return error.empty() ? std::expected<Settings, std::string>(flags) : std::unexpected(error);
+  }
   const auto failed = fmt::format("failed to load kubelet config file, path: {}, error: ", flags["config"]);
   const auto config = read_yaml_config(files, flags["config"]);
   if (!config) return std::unexpected(failed + config.error());
@@ -149,7 +170,7 @@ std::expected<Settings, std::string> read_kubelet_flags(FileSystem& files, const
   if (!found.error.empty()) return std::unexpected(failed + "failed to decode: " + found.error);
   if (!found.unknown.empty())
     notes.push_back(fmt::format("\"Using lenient decoding as strict decoding failed\" err={:?}", found.unknown));
-  flags.emplace("authorization-mode", config_text_at(*config, "/authorization/mode"));
+  if (const std::string error = kubelet_value_error(*config, flags); !error.empty()) return std::unexpected(error);
   add_file_settings(*config, flags, notes);
   return flags;
 }
@@ -183,15 +204,16 @@ std::expected<std::string, std::string> check_node_kubeconfig(FileSystem& files,
 
 // Takes the settings that change the node. Returns an error, or "".
 std::string read_node_settings(FileSystem& files, Settings& flags, KubeletSetup& setup) {
-  const std::string& mode = flags["authorization-mode"];
-  if (!mode.empty() && mode != "Webhook" && mode != "AlwaysAllow") return "unknown authorization mode " + mode;
+  if (auto error = read_server_settings(flags, setup); !error.empty()) return error;
+  if (auto error = read_eviction_settings(flags, setup); !error.empty()) return error;
+  for (const std::string& path : {setup.ports.certificate_file, setup.ports.key_file}) {
+    if (const auto text = read_node_config(files, path); !text && !path.empty()) return text.error();
+  }
+  setup.has_seccomp_default = is_kubelet_switch_on(flags, "seccomp-default", false);
   const std::string swaps = read_node_config(files, "/proc/swaps").value_or("");
   if (flags["fail-swap-on"] != "false" && std::ranges::count(swaps, '\n') > 1)
     return "running with swap on is not supported, please disable swap or set --fail-swap-on flag to false";
-  const std::string& pods = flags["max-pods"];
-  if (pods.size() > 9 || !std::ranges::all_of(pods, is_digit))
-    return fmt::format("invalid configuration: maxPods (--max-pods) {} must be a number that is not negative", pods);
-  if (!pods.empty()) setup.max_pods = std::stoll(pods);
+  setup.max_pods = std::min<std::int64_t>(parse_go_integer(flags["max-pods"]).value_or(0), INT32_MAX);
   setup.unsafe_sysctls = flags["allowed-unsafe-sysctls"];
   setup.domain = flags["cluster-domain"];
   for (const auto server : split(flags["cluster-dns"], ',')) {
@@ -287,11 +309,38 @@ std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, c
   if (!around.does_containerd_run || socket != kContainerdSocket) {
     return std::unexpected("failed to run Kubelet: " + runtime_dial_error(socket));
   }
+  if (!around.does_containerd_serve_cri) {
+    return std::unexpected(fmt::format(
+        "failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint \"unix://{}\": "
+        "rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService",
+        socket));
+  }
   KubeletSetup setup{flags["pod-manifest-path"], *cut_off_by};
   setup.notes = std::move(notes);
   const std::string error = read_node_settings(files, flags, setup);
   if (!error.empty()) return std::unexpected("failed to run Kubelet: " + error);
   return setup;
+}
+
+std::string server_configuration(const KubeletSetup& setup) {
+  const KubeletPorts& ports = setup.ports;
+  const KubeletAccess& access = setup.access;
+  nlohmann::json config = {{"address", ports.address},
+                           {"port", ports.secure},
+                           {"healthzBindAddress", ports.health_address},
+                           {"healthzPort", ports.health},
+                           {"enableDebuggingHandlers", access.has_debugging_handlers},
+                           {"seccompDefault", setup.has_seccomp_default}};
+  config["authentication"]["anonymous"]["enabled"] = access.allows_anonymous;
+  config["authentication"]["webhook"]["enabled"] = access.reviews_tokens;
+  config["authentication"]["x509"]["clientCAFile"] = access.client_ca_file;
+  config["authorization"]["mode"] = access.reviews_access ? "Webhook" : "AlwaysAllow";
+  if (ports.read_only != 0) config["readOnlyPort"] = ports.read_only;
+  if (ports.requests_certificate) config["serverTLSBootstrap"] = true;
+  if (!ports.tls_min_version.empty()) config["tlsMinVersion"] = ports.tls_min_version;
+  if (!ports.tls_cipher_suites.empty()) config["tlsCipherSuites"] = split(ports.tls_cipher_suites, ',');
+  if (!setup.eviction_hard.empty()) config["evictionHard"] = setup.eviction_hard;
+  return config.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 const nlohmann::json& default_kubelet_configuration() {

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "kubelet-sim/kubelet/requests/kubelet_server.hpp"
 #include "libs/os/kernel/process.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -28,6 +29,14 @@ std::string unit_setting(const UnitFiles& unit, std::string_view name);
 // ExecStart, with the variables of Environment and EnvironmentFile.
 Words unit_command(FileSystem& files, const UnitFiles& unit);
 
+struct KubeletPorts {
+  std::int64_t secure = 10250, read_only = 0, health = 10248;  // 0: closed
+  std::string address = "0.0.0.0", health_address = "127.0.0.1";
+  std::string tls_min_version, tls_cipher_suites;  // as in the flags; "": the defaults
+  std::string certificate_file, key_file;          // "": those that the kubelet makes itself
+  bool requests_certificate = false;               // serverTLSBootstrap
+};
+
 struct KubeletSetup {
   std::string static_pod_path = "/etc/kubernetes/manifests";  // "": no static pods
   std::string cut_off_by;                                     // why it cannot reach the API server; "": it can
@@ -37,6 +46,10 @@ struct KubeletSetup {
   Words name_servers;
   std::string domain;
   std::string unsafe_sysctls;  // see NodeProfile
+  KubeletPorts ports;
+  KubeletAccess access;
+  bool has_seccomp_default = false;
+  std::map<std::string, std::string> eviction_hard;  // see NodeProfile
   Words notes;                 // for the journal
 };
 
@@ -46,12 +59,16 @@ struct KubeletSurroundings {
   Words servers = {"https://control-plane:6443"};  // at which an API server answers; this one is in node.files
   std::string ca_pem;                              // which it trusts; "": certificates are placeholders
   WallTime now{};
+  bool does_containerd_serve_cri = true;
 };
 
 // What a kubelet with this command line runs with, or the error with which it exits. Parses YAML, which needs more
 // stack than a simulated process has.
 std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
                                                             const KubeletSurroundings& around);
+
+// The settings of its server, as a JSON merge patch for /configz.
+std::string server_configuration(const KubeletSetup& setup);
 
 // What a client of the container runtime says when nobody listens on that socket.
 std::string runtime_dial_error(std::string_view socket);

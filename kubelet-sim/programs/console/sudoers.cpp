@@ -14,6 +14,8 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr std::size_t kMaxSudoEntries = 200;  // of a list with its aliases, and of a user's commands
+// Each may also begin with NO.
+constexpr std::string_view kSudoTags = " EXEC FOLLOW INTERCEPT LOG_INPUT LOG_OUTPUT MAIL PASSWD SETENV ";
 
 std::string sudoers_text(FileSystem& files) {
   std::string text = files.find("/etc/sudoers") ? node_file_text(files, "/etc/sudoers")
@@ -84,9 +86,18 @@ void Sudoers::read_grants(std::string_view text) {
     return part;
   };
   Grant grant{"root"};
+  const std::size_t before = grants_.size();
   for (text = trim(text); !text.empty() && grants_.size() < kMaxSudoEntries;) {
     if (text.starts_with('(')) grant.targets = take_until(')').substr(1);
-    while (text.contains(':') && text.find(':') < text.find_first_of("/,")) grant.tags = take_until(':') + ": ";
+    while (text.contains(':') && text.find(':') < text.find_first_of("/,")) {
+      const std::string tag(trim(take_until(':')));
+      if (!kSudoTags.contains(" " + tag.substr(tag.starts_with("NO") ? 2 : 0) + " ")) {
+        shell_.fail("sudoers: syntax error at " + tag);  // sudo goes on without that line
+        grants_.resize(before);
+        return;
+      }
+      grant.tags = tag + ": ";
+    }
     for (const auto& command : expanded(take_until(','))) grants_.push_back({grant.targets, grant.tags, command});
   }
 }

@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/programs/control-plane/programs.hpp"
 #include "kubelet-sim/programs/control-plane/running_etcd.hpp"
+#include "kubelet-sim/programs/control-plane/server_tls.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
@@ -43,6 +44,10 @@ class EtcdProgram {
       const std::string name = word.substr(2, word.find('=') - 2);
       if (!kEtcdFlags.contains(" " + name + " ") && !name.starts_with("experimental-"))
         return shell_.fail("flag provided but not defined: -" + name, 2);
+    }
+    if (const auto offer = tls_offer_of_etcd(line_); !offer) {
+      log("warn", "failed to verify flags", offer.error());
+      return 1;
     }
     const auto server = std::make_shared<RunningEtcd>();
     const std::string tag = image_tag(shell_.container().image_name);

@@ -17,7 +17,11 @@ struct SnapshotFile {
 };
 
 std::expected<SnapshotFile, std::string> read_snapshot_file(const Call& call, std::string_view verb) {
-  if (!call.is_etcdutl) call.shell.write(2, fmt::format("Deprecated: Use `etcdutl snapshot {}` instead.\n\n", verb));
+  if (!call.is_etcdutl) {
+    call.shell.write(2, fmt::format("Deprecated: Use `etcdutl snapshot {0}` instead.\nkubeloop: etcd 3.6 has `snapshot "
+                                    "{0}` only in etcdutl; its etcdctl refuses it.\n\n",
+                                    verb));
+  }
   const std::string& path = call.operands[0];
   const auto stream = call.shell.open(path);
   if (!stream) return std::unexpected(fmt::format("open {}: {}", path, to_lower(stream.error())));

@@ -74,6 +74,7 @@ std::optional<int> play_control_plane(Shell& shell, const Words& line) {
   }
   if (!shell.is_in_main_session()) return std::nullopt;
   Process& self = shell.process();
+  self.line = line;  // not shortened, since tls_of_server() reads it
   self.handled.set(SIGTERM);
   self.on_signal = [&self](int) { self.exit_after(Duration(0), 0); };
   if (is_elected) return run_elected_component(shell, line);
@@ -121,8 +122,15 @@ std::pair<std::string, std::int64_t> host_and_port(std::string_view url) {
 }
 
 bool listen_for_probes(Shell& shell, std::int64_t port, bool is_loopback_only, const WebHandler& others) {
-  const WebHandler handler = [others](const WebRequest& web) {
+  const WebHandler handler = [others, is_real = shell.container().kernel.control_plane->host !=
+                                                nullptr](const WebRequest& web) {
     if (others && !web.request.headers.get("User-Agent").starts_with("kube-probe/")) return others(web);
+    // A probe must not fail because the way to the daemon does: a real one checks no certificate, and waits in no
+    // queue.
+    if (others && is_real) {
+      http::Response answer = others(web);
+      if (answer.code != 429 && answer.code != 503 && answer.code != 504) return answer;
+    }
     const bool is_known = web.path.starts_with("/health") || web.path == "/livez" || web.path == "/readyz";
     return is_known ? http::Response(200, "text/plain", "ok")
                     : http::Response(404, "text/plain", "404 page not found\n");

@@ -25,7 +25,8 @@ std::expected<std::string, std::string> read_component_file(Shell& shell, const 
 void print_klog(Shell& shell, char level, std::string_view text);
 // The port and the host of "https://127.0.0.1:2379/path"; 0 if it has none.
 std::pair<std::string, std::int64_t> host_and_port(std::string_view url);
-// Opens a port that answers probes. Prints Go's error and returns false if it is in use.
+// Opens a port that answers probes; with `others` a real daemon does. Prints Go's error and returns false if it is in
+// use.
 bool listen_for_probes(Shell& shell, std::int64_t port, bool is_loopback_only, const WebHandler& others = nullptr);
 
 // With the command line and copies of all mounted files, except those below `without`.

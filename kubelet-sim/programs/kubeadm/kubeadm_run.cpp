@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include "kubelet-sim/programs/console/config_check.hpp"
+#include "kubelet-sim/programs/kubeadm/validation.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "libs/base/crypto/issuing.hpp"
 #include "libs/base/text.hpp"
@@ -14,7 +15,7 @@ namespace {
 
 constexpr Duration kRetryPause = 300ms;
 
-// The kinds of a configuration file, and their simulated fields. Those of the components are not checked.
+// The kinds of a configuration file, and their simulated fields. "": the file of a component.
 const std::map<std::string, std::string_view> kConfigurationKinds = {
     {"ClusterConfiguration",
      "apiServer caCertificateValidityPeriod certificateValidityPeriod certificatesDir clusterName controlPlaneEndpoint "
@@ -40,17 +41,6 @@ void turn_arguments_into_lists(Json& value) {
       list.push_back(Json{{"name", argument.key()}, {"value", argument.value()}});
     inner = list;
   }
-}
-
-bool is_ipv4_range(std::string_view text) {
-  const auto is_number_up_to = [](std::string_view digits, int most) {
-    return !digits.empty() && digits.size() <= 3 && std::ranges::all_of(digits, is_digit) &&
-           std::stoi(std::string(digits)) <= most;
-  };
-  const auto halves = split(text, '/');
-  if (halves.size() != 2 || !is_number_up_to(halves[1], 28)) return false;
-  const auto bytes = split(halves[0], '.');
-  return bytes.size() == 4 && std::ranges::all_of(bytes, [&](auto byte) { return is_number_up_to(byte, 255); });
 }
 
 std::string collection_of(const Json& object) {
@@ -79,6 +69,14 @@ KubeadmRun::KubeadmRun(Machine& on, Shell& in, kubectl::Flags given)
   if (flags.has("cert-dir")) configuration.cluster["certificatesDir"] = shell.absolute(flags.value("cert-dir"));
 }
 
+void KubeadmRun::check_fields(const std::string& kind, const Json& document, bool knows_all_fields) {
+  const auto found = check_config_fields(kind, document);
+  if (!found.error.empty()) give_up(found.error);
+  if (!knows_all_fields || found.unknown.empty()) return;
+  strict_error = fmt::format("error unmarshaling configuration {}: {}", kind, found.unknown);
+  shell.fail("Warning: " + strict_error);
+}
+
 void KubeadmRun::read_config_file(const std::string& path) {
   for (Json& read : kubectl::read_yaml(shell, kubectl::read_file(shell, path), path)) {
     const std::string kind = text_at(read, "kind"), version = text_at(read, "apiVersion");
@@ -87,16 +85,13 @@ void KubeadmRun::read_config_file(const std::string& path) {
     if (known == kConfigurationKinds.end())
       give_up(fmt::format("kubeloop: the kind {} is unknown or not simulated", kind));
     if (documents_.contains(kind)) give_up(fmt::format("invalid configuration: kind {:?} is specified twice", kind));
+    if (kind == "KubeletConfiguration") check_fields(kind, read, true);
     if (!known->second.empty()) {
       if (version != kConfigApiVersion && version != "kubeadm.k8s.io/v1beta3")
         give_up(fmt::format("no kind {:?} is registered for version {:?}", kind, version));
       if (version != kConfigApiVersion) turn_arguments_into_lists(read);
-      const auto found = check_config_fields(kind, read);
-      if (!found.error.empty()) give_up(found.error);
-      if (version == kConfigApiVersion && !found.unknown.empty()) {
-        strict_error = fmt::format("error unmarshaling configuration {}: {}", kind, found.unknown);
-        shell.fail("Warning: " + strict_error);
-      }
+      check_fields(kind, read, version == kConfigApiVersion);
+      if (kind == "InitConfiguration" || kind == "JoinConfiguration") validate_node_values(kind, read);
       read.erase("apiVersion");
       read.erase("kind");
       for (const auto& field : read.items()) {
@@ -248,30 +243,7 @@ Json component_pods(ApiSession& api, const std::string& component) {
 
 void validate_configuration(const Configuration& configuration) {
   const Json& cluster = configuration.cluster;
-  for (const char* field : {"networking.serviceSubnet", "networking.podSubnet"}) {
-    const std::string range = text_at(cluster, field);
-    if (!range.empty() && !is_ipv4_range(range))
-      give_up(fmt::format("{}: Invalid value: {:?}: couldn't parse subnet, which must be IPv4 here", field, range));
-  }
-  const std::string pods = text_at(cluster, "networking.podSubnet"),
-                    endpoint = text_at(cluster, "controlPlaneEndpoint");
-  std::int64_t node_mask = 24;
-  for (const Json& argument : json_at(cluster, "controllerManager.extraArgs")) {
-    if (text_at(argument, "name").starts_with("node-cidr-mask-size"))
-      node_mask = whole_number(text_at(argument, "value"));
-  }
-  if (const auto mask = whole_number(pods.substr(pods.find('/') + 1)); mask > node_mask)
-    give_up(
-        fmt::format("networking.podSubnet: Invalid value: {:?}: the size of pod subnet with mask {} is smaller than "
-                    "the size of node subnet with mask {}",
-                    pods, mask, node_mask));
-  if (endpoint.find_first_of("/ _") != std::string::npos)
-    give_up(
-        fmt::format("hostport {0}: host '{0}' must be a valid IP address or a valid RFC-1123 DNS subdomain", endpoint));
-  for (const char* field : {"certificatesDir", "etcd.local.dataDir"}) {
-    if (!text_at(cluster, field).starts_with('/'))
-      give_up(fmt::format("{}: Invalid value: {:?}: path is not absolute", field, text_at(cluster, field)));
-  }
+  validate_cluster_values(cluster);
   for (const char* field : {"certificateValidityPeriod", "caCertificateValidityPeriod"}) {
     if (!parse_go_duration(text_at(cluster, field))) give_up(fmt::format("{}: invalid duration", field));
   }

@@ -61,6 +61,7 @@ class KubeadmRun {
   Pki pki;
 
  private:
+  void check_fields(const std::string& kind, const Json& document, bool knows_all_fields);
   void read_config_file(const std::string& path);
 
   std::map<std::string, Json> documents_;  // by kind

@@ -143,6 +143,8 @@ constexpr OpensslCommand kOpensslCommands[] = {
      "in= inform= out= outform= new newkey= pkeyopt= key= keyout= nodes noenc subj= addext= config= extensions= "
      "reqexts= x509 CA= CAkey= days= not_before= not_after= set_serial= sha256 batch noout text subject pubkey modulus "
      "verify"},
+    {"s_client", run_openssl_client,
+     "connect= servername= tls1 tls1_1 tls1_2 tls1_3 no_tls1_2 no_tls1_3 cipher= CAfile= showcerts brief"},
     {"verify", run_openssl_verify, "CAfile= untrusted= verbose"},
     {"version", openssl_version, "a"},
     {"x509", run_openssl_x509,

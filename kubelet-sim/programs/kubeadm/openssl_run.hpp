@@ -57,5 +57,6 @@ std::string base64_lines(std::string_view bytes);
 int run_openssl_x509(OpensslRun& run);
 int run_openssl_req(OpensslRun& run);
 int run_openssl_verify(OpensslRun& run);
+int run_openssl_client(OpensslRun& run);  // openssl_client.cpp
 
 }  // namespace kubeloop::kubelet_sim::kubeadm

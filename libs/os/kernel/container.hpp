@@ -15,6 +15,7 @@
 
 namespace kubeloop::kubelet_sim {
 
+class Confinement;
 struct ControlPlane;
 
 // What all containers of all nodes share. It must outlive those that run.
@@ -112,6 +113,7 @@ class Container {
   int oom_score_adjustment = 0;
   bool has_seccomp_filter = false, is_privileged = false;
   std::string apparmor_profile;  // "": unconfined
+  std::shared_ptr<Confinement> confinement;  // null unless it has a profile from its node
   std::vector<std::string> guesses;
   std::shared_ptr<FileSystem> files;
   std::set<std::string, std::less<>> known_paths;  // made or removed by commands, so nothing is assumed about them

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "libs/base/text.hpp"
+#include "libs/os/kernel/confinement.hpp"
 #include "libs/os/kernel/container.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -52,8 +53,10 @@ std::string status_file(const Process& process) {
 }
 
 std::string profile_file(const Process& process) {
-  const std::string& profile = process.container().apparmor_profile;
-  return profile.empty() ? "unconfined\n" : profile + " (enforce)\n";
+  const Container& container = process.container();
+  if (container.apparmor_profile.empty()) return "unconfined\n";
+  const AppArmorProfile* loaded = container.confinement ? container.confinement->apparmor() : nullptr;
+  return container.apparmor_profile + (loaded && loaded->complains ? " (complain)\n" : " (enforce)\n");
 }
 
 std::string oom_score_file(const Process& process) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "libs/os/kernel/confinement.hpp"
 #include "libs/os/kernel/container.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -244,8 +245,10 @@ FileResult<StreamPointer> Process::open(std::string_view path, Open how) {
     file = entry->file;
     if (file->is_folder()) return std::unexpected(kIsFolder);
     if (!file->allows(container_.credentials, File::kRead)) return std::unexpected(kDenied);
+    if (!check_file_access(*this, path, 'r')) return std::unexpected(kDenied);
     if (auto load = file->load) load(*file, *this);
   } else {
+    if (!check_file_access(*this, path, how == Open::kAppend ? 'a' : 'w')) return std::unexpected(kDenied);
     auto created = files->create(path, File::Kind::kRegular, container_.credentials, wall());
     if (!created) return std::unexpected(created.error());
     file = *created;

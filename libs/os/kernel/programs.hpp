@@ -1,13 +1,17 @@
 // The programs that processes can run. The kernel gets them at its start, so this library needs to know none that
 // belongs to a cluster.
 #pragma once
+#include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace kubeloop::kubelet_sim {
 
+class Process;
 class Shell;
+struct TlsSettings;
 using Command = int(Shell& shell, const std::vector<std::string>& line);
 using CommandFunction = Command*;
 
@@ -21,6 +25,8 @@ struct Programs {
   int (*play_unknown_script)(Shell& shell);
   // For Tab: what the last of these words of a command may be. Empty if only a path can follow.
   std::vector<std::string> (*next_words)(Shell& shell, const std::vector<std::string>& words);
+  // What a server that opens this port offers there, by its command line and its files. Null if that is not known.
+  std::shared_ptr<const TlsSettings> (*find_tls)(Process& server, std::int64_t port);
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "libs/base/text.hpp"
+#include "libs/os/kernel/confinement.hpp"
 #include "libs/os/kernel/container.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -30,6 +31,10 @@ std::string address_in_hosts_file(Process& process, const std::string& host) {
 bool NetworkNamespace::listen(Listener listener) {
   auto is_same = [&](const Listener& one) { return one.port == listener.port && one.is_udp == listener.is_udp; };
   if (listener.port != 0 && std::ranges::any_of(listeners, is_same)) return false;
+  if (Process* owner = listener.owner) {
+    if (!may_listen(*owner)) return true;
+    if (!listener.tls) listener.tls = owner->container().kernel.programs.find_tls(*owner, listener.port);
+  }
   listeners.push_back(std::move(listener));
   return true;
 }
@@ -53,8 +58,9 @@ std::optional<Connection> NetworkNamespace::connect(std::int64_t port, const std
   if (!listener) return std::nullopt;
   Pipe request, answer;
   const auto accept = listener->accept;  // which may close the listener
+  const auto tls = listener->tls;
   accept(Connection{request.reader, answer.writer, client, port});
-  return Connection{answer.reader, request.writer, is_loopback_address(client) ? client : address, port};
+  return Connection{answer.reader, request.writer, is_loopback_address(client) ? client : address, port, tls};
 }
 
 std::function<void(Connection)> serve_each(Process& server, std::function<void(Process&, Connection&)> serve) {
@@ -86,6 +92,10 @@ std::expected<Words, NetworkError> resolve_host(Process& process, const std::str
 std::expected<Connection, NetworkError> connect_to(Process& process, const std::string& host, std::int64_t port,
                                                    Duration timeout) {
   process.work(kForkCost);
+  for (const std::string call : {"socket", "connect"}) {
+    if (!check_system_call(process, call))
+      return std::unexpected(NetworkError{NetworkError::Kind::kUnreachable, "the seccomp profile refuses " + call});
+  }
   const auto addresses = resolve_host(process, host);
   if (!addresses) return std::unexpected(addresses.error());
   const std::string& address = addresses->front();

@@ -13,11 +13,14 @@
 
 namespace kubeloop::kubelet_sim {
 
+struct TlsSettings;  // tls.hpp
+
 // One end of a connection. Dropping `out` tells the peer that nothing more comes.
 struct Connection {
   StreamPointer in, out;
   std::string peer;       // its address
   std::int64_t port = 0;  // of the server
+  std::shared_ptr<const TlsSettings> tls = nullptr;  // of the server; null: not known
 };
 
 struct Listener {
@@ -28,6 +31,7 @@ struct Listener {
   std::function<void(Connection)> accept;  // must not wait
   bool is_udp = false;                     // each connection carries one sender's datagrams
   bool serves_api = false;                 // its program simulates a webhook or an API of its own
+  std::shared_ptr<const TlsSettings> tls = nullptr;  // null: Programs::find_tls decides
 };
 
 // What the containers of a pod share: an address and its ports.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "libs/os/images/contents.hpp"
+#include "libs/os/kernel/confinement.hpp"
 #include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -14,6 +15,28 @@ constexpr std::size_t kMaxKnownPaths = 1000;
 
 void remember_path(Container& container, const std::string& path) {
   if (container.known_paths.size() < kMaxKnownPaths) container.known_paths.insert(path);
+}
+
+// Whether the container's profiles allow it.
+FileResult<void> check_creation(Shell& shell, const std::string& path, File::Kind kind) {
+  if (!shell.container().confinement) return {};
+  std::string_view call;
+  if (kind == File::Kind::kFolder) call = "mkdir";
+  if (kind == File::Kind::kFifo) call = "mknodat";
+  if (kind == File::Kind::kLink) call = shell.has_busybox() ? "symlink" : "symlinkat";
+  if (const auto made = call.empty() ? FileResult<void>() : check_system_call(shell.process(), call); !made)
+    return made;
+  return check_file_access(shell.process(), path, 'w', kind == File::Kind::kFolder);
+}
+
+FileResult<void> check_removal(Shell& shell, const std::string& path, std::string_view program) {
+  const auto file = shell.container().confinement ? shell.find_file(path, false) : nullptr;
+  if (!file) return {};
+  std::string_view call = file->is_folder() ? "rmdir" : "unlink";
+  if (!shell.has_busybox() && program != "rmdir") call = "unlinkat";
+  if (const auto made = program == "mv" ? FileResult<void>() : check_system_call(shell.process(), call); !made)
+    return made;
+  return check_file_access(shell.process(), path, 'w', false, false);
 }
 
 }  // namespace
@@ -91,6 +114,7 @@ bool Shell::write_file(std::string_view path, std::string_view text, Process::Op
 
 FileResult<FilePointer> Shell::create(std::string_view given, File::Kind kind) {
   const std::string path = absolute(given);
+  if (const auto allowed = check_creation(*this, path, kind); !allowed) return std::unexpected(allowed.error());
   make_assumed_parent(path);
   const bool is_masked = kind != File::Kind::kLink && !find_file(path);
   auto file = process_->files->create(path, kind, container().credentials, process_->wall());
@@ -111,6 +135,7 @@ FileResult<void> Shell::make_folders(std::string_view given) {
 
 FileResult<void> Shell::remove_file(std::string_view given) {
   const std::string path = absolute(given);
+  if (const auto allowed = check_removal(*this, path, name_); !allowed) return allowed;
   const bool is_only_assumed = !find_file(path, false) && is_assumed(path);
   remember_path(container(), path);
   return is_only_assumed ? FileResult<void>() : process_->files->remove(path, container().credentials);

@@ -237,7 +237,7 @@ inline constexpr auto kProgramOptions = std::to_array<std::pair<std::string_view
     // On nodes
     {"apparmor_parser",
      "-R,--remove ~-r,--replace ~-a,--add ~-q,--quiet ~-v,--verbose ~-W,--write-cache ~-K,--skip-cache "
-     "~-T,--skip-read-cache ~-I,--Include="},
+     "-C,--Complain -N,--names -Q,--skip-kernel-load ~-T,--skip-read-cache ~-I,--Include="},
     {"crictl",
      "+ ~-r,--runtime-endpoint,-i,--image-endpoint=unix:///run/containerd/containerd.sock|"
      "unix:///var/run/containerd/containerd.sock|/run/containerd/containerd.sock|/var/run/containerd/containerd.sock "

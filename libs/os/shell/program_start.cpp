@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "libs/base/text.hpp"
+#include "libs/os/kernel/confinement.hpp"
 #include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/confined_programs.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -101,7 +103,9 @@ int Shell::exec(const Words& line) {
     return fail(fmt::format("{}{}: {}", error_prefix(), name, problem), 127);
   }
   const auto script = find_script(*process_->files, path);
-  if (script && (script->is_folder() || !is_executable(path))) {
+  const bool is_confined = !process_->line.empty();  // the runtime starts the first program before the profile applies
+  if ((script && (script->is_folder() || !is_executable(path))) ||
+      (is_confined && !check_file_access(*process_, path, 'x'))) {
     return fail(fmt::format("{}{}: {}", error_prefix(), name, kDenied), 126);
   }
   if (is_too_long_for_linux(line)) return fail(fmt::format("{}{}: Argument list too long", error_prefix(), name), 126);
@@ -117,6 +121,7 @@ int Shell::exec(const Words& line) {
   is_interactive_ = false;
   if (script) return exec_script(path, line);
   name_ = base_name(name);
+  if (const std::string refusal = refusal_by_profiles(*this, line); !refusal.empty()) return fail(refusal);
   const auto binary = process_->files->is_used() ? process_->files->find(path) : nullptr;
   if (binary && binary->run) return binary->run(*this, line);
   // A copy does what its original does. That of busybox, like busybox itself, goes by its name.

@@ -1,0 +1,64 @@
+// Checks the version and the disabled plugins, and names the settings that have no effect.
+#include "kubelet-sim/programs/console/config_containerd.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "kubelet-sim/programs/console/config_toml.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr int kNewestContainerdConfig = 3;
+constexpr std::size_t kMaxContainerdNotes = 20;
+
+// Whether it has an effect, or says what a node does anyway.
+bool is_simulated_containerd_setting(const std::vector<std::string>& key, const std::string& value) {
+  static const TomlSettings kDefaults = read_toml(kDefaultContainerdConfig).value();
+  if (key.back() == "SystemdCgroup") return value == "true";
+  if (key.back() == "runtime_type" || key[0] == "version" || key[0] == "disabled_plugins") return true;
+  const auto usual = kDefaults.find(key);
+  return usual != kDefaults.end() && trim(usual->second, "'") == trim(value, "'\"");
+}
+
+std::string toml_failure(const TomlError& error) {
+  const std::string place = error.row == 0 ? "" : fmt::format(" at row {} column {}", error.row, error.column);
+  return fmt::format("failed to unmarshal TOML{}: toml: {}", place, error.message);
+}
+
+}  // namespace
+
+std::expected<ContainerdSetup, std::string> read_containerd_setup(std::string_view text) {
+  auto settings = read_toml(text);
+  if (!settings) return std::unexpected(toml_failure(settings.error()));
+  const auto setting = [&](const char* name, const char* otherwise) {
+    const auto found = settings->find(std::vector<std::string>{name});
+    return found == settings->end() ? otherwise : found->second;
+  };
+  const auto version = parse_number<int>(setting("version", "1"));
+  if (!version) return std::unexpected(toml_failure({.message = "version must be an integer"}));
+  if (*version > kNewestContainerdConfig) {
+    return std::unexpected(
+        fmt::format("expected containerd config version equal to or less than `3`, got `{}`", *version));
+  }
+  ContainerdSetup setup;
+  const std::string disabled = setting("disabled_plugins", "");
+  for (const auto entry : split(disabled, ',')) {
+    const std::string_view name = trim(entry, "[]'\" \t\r\n");
+    if (name.empty() || name.contains('#')) continue;
+    if (*version > 1 && !name.starts_with("io.containerd."))
+      return std::unexpected(fmt::format("invalid disabled plugin URI {:?} expect io.containerd.x.vx", name));
+    if (name == "cri" || name == "io.containerd.grpc.v1.cri" || name.starts_with("io.containerd.cri.v1."))
+      setup.serves_cri = false;
+  }
+  for (const auto& [key, value] : *settings) {
+    if (setup.notes.size() < kMaxContainerdNotes && !is_simulated_containerd_setting(key, value))
+      setup.notes.push_back(fmt::format("kubeloop: the effect of {} is not simulated", fmt::join(key, ".")));
+  }
+  return setup;
+}
+
+}  // namespace kubeloop::kubelet_sim

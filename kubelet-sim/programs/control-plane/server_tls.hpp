@@ -1,0 +1,16 @@
+// The TLS settings of the control plane's programs and of nginx, from their flags and files.
+#pragma once
+#include <memory>
+
+#include "libs/os/kernel/process.hpp"
+#include "libs/os/kernel/tls.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+// For Programs::find_tls.
+std::shared_ptr<const TlsSettings> tls_of_server(Process& server, std::int64_t port);
+
+// By etcd's command line, or the error with which it exits.
+std::expected<TlsOffer, std::string> tls_offer_of_etcd(const Words& line);
+
+}  // namespace kubeloop::kubelet_sim
