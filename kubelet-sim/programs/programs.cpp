@@ -5,6 +5,8 @@
 #include <array>
 
 #include "kubelet-sim/programs/addons/network_addons.hpp"
+#include "kubelet-sim/programs/clients/databases.hpp"
+#include "kubelet-sim/programs/control-plane/pod_scheduler.hpp"
 #include "kubelet-sim/programs/control-plane/programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
@@ -105,6 +107,7 @@ int play_program(Shell& shell, const Words& line) {
   const auto* image = shell.container().image;
   const bool is_own = image && (image->servers.contains(name) || image->servers.contains(line[0]));
   if (const auto code = play_control_plane(shell, line)) return *code;
+  if (const auto code = play_pod_scheduler(shell, line)) return *code;
   if (const auto program = find_image_program(name)) return program(shell, line);
   for (const auto& guarded : kGuardedPrograms) {
     if (name == guarded.name && !shell.container().credentials.can(guarded.needed))
@@ -112,7 +115,7 @@ int play_program(Shell& shell, const Words& line) {
   }
   if (name == "httpd" && !is_own && shell.has_busybox()) return run_busybox_httpd(shell, line);
   const bool is_question = line.size() > 1 && is_listed(line[1], kQuestions);
-  if (is_question && !(is_own && image->name.ends_with("nginx"))) return not_simulated(shell);
+  if (is_question && !(is_own && image->name.ends_with("nginx"))) return unsimulated_program(shell);
   if (const auto code = run_network_addon(shell, line)) return *code;
   if (is_own) return run_image_server(shell, *image, line);
   if (const auto code = run_as_language(shell, line)) return *code;
@@ -124,13 +127,13 @@ int play_program(Shell& shell, const Words& line) {
   if (image && image->name == "hello-world") return shell.print(server_texts("", image->name).greeting), 0;
   if (shell.container().is_machine && !line[0].contains('/')) {
     const auto* server = find_known_image(name);
-    return server && server->servers.contains(name) ? run_installed_server(shell, line) : not_simulated(shell);
+    return server && server->servers.contains(name) ? run_installed_server(shell, line) : unsimulated_program(shell);
   }
   // What only an application's image may have is its server, if the container ends with it.
   const bool is_whole_container =
       &shell.process() == shell.container().main().get() && image && !image->has_program(name);
   if (is_usual_program(name) || (!shell.container().has_every_program && !line[0].contains('/') && !is_whole_container))
-    return not_simulated(shell);
+    return unsimulated_program(shell);
   return run_installed_server(shell, line);
 }
 

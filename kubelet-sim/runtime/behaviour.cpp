@@ -5,23 +5,10 @@
 #include <array>
 
 #include "kubelet-sim/runtime/pod_runtime.hpp"
+#include "libs/os/images/mistakes.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// Images with "nosuch" or "missing" in their name or tag cannot be pulled, so that users and tests can see how pulls
-// fail. Of the images without an organisation, only the known ones exist, and of the known ones only their tags.
-PullError pull_error_of(const std::string& name, const KnownImage* image, bool is_described) {
-  std::string tag = image_tag(name);
-  std::string_view repository = std::string_view(name).substr(0, name.find('@'));
-  if (repository.ends_with(":" + tag)) repository.remove_suffix(tag.size() + 1);
-  auto says_missing = [](std::string_view text) { return text.contains("nosuch") || text.contains("missing"); };
-  if (says_missing(repository)) return PullError::kDenied;
-  if (says_missing(tag)) return PullError::kNotFound;
-  if (image) return name.contains('@') || image->has_tag(tag) ? PullError::kNone : PullError::kNotFound;
-  bool is_official = !repository.contains('/') || repository.starts_with("docker.io/library/");
-  return is_official && !is_described ? PullError::kDenied : PullError::kNone;
-}
 
 // In the manifest of a component, an image that nobody knows is a misspelt one.
 bool is_control_plane_program(const api::Pod& pod, const api::Container& container) {
@@ -90,10 +77,12 @@ Behaviour behaviour_of(const api::Pod& pod, const api::Container& container, con
     pull.size_bytes = image->size_bytes;
   }
   behaviour.user = image_user(pod, container, image);
-  pull.error = pull_error_of(container.image, image, is_replaced || !matching.empty());
-  if (!image && !is_replaced && matching.empty() && is_control_plane_program(pod, container))
-    pull.error = PullError::kNotFound;
-  pull.is_guessed = pull.error != PullError::kNone;
+  const bool is_described = is_replaced || !matching.empty();
+  ImageMistake mistake = find_image_mistake(container.image, is_described);
+  if (!image && !is_described && is_control_plane_program(pod, container))
+    mistake = {PullError::kNotFound, "it is none of the images of the control plane"};
+  pull.error = mistake.error;
+  pull.rule = std::move(mistake.rule);
 
   for (const auto* rule : matching) {
     for (const auto& [name, text] : rule->texts) apply_behaviour(behaviour, name, text);

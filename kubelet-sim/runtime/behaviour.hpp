@@ -21,7 +21,7 @@ struct PullBehaviour {
   Duration latency = 1500ms;
   std::int64_t size_bytes = 50'000'000;
   PullError error = PullError::kNone;
-  bool is_guessed = false;  // the error follows from the image's name alone
+  std::string rule;  // by which the error follows from the image's name; "" if the user has asked for it
 };
 
 struct RunBehaviour {
@@ -53,6 +53,8 @@ struct ProbeReply {
   int code = 503;                        // when it fails: the HTTP status, or the exit code
   std::string output = "not healthy\n";  // when it fails: what the probe's command prints; kErrors: the runtime's error
   std::string http_error;                // when it fails: why the answer is no HTTP ("EOF"); then there is no status
+  std::string url{};                     // to which it was redirected last; "": it was not
+  std::string warning{};                 // of a success
   bool operator==(const ProbeReply&) const = default;
 };
 

@@ -38,6 +38,8 @@ struct ControlPlane {
   std::function<std::shared_ptr<NetworkNamespace>(const std::string& address)> node_network;
   // By node: clusterDNS and clusterDomain of its kubelet, if they are not the usual ones.
   std::map<std::string, std::pair<std::vector<std::string>, std::string>> own_dns;
+  // Each scheduler that runs in an ordinary pod keeps a copy, so that they can be counted.
+  std::shared_ptr<const bool> pod_schedulers = std::make_shared<bool>();
   bool is_serving = false;  // a hub answers at the cluster's port
   Signal began_serving;
 };

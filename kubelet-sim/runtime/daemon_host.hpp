@@ -23,6 +23,7 @@ struct DaemonRequest {
   std::vector<std::string> api_addresses;    // "172.18.0.1:6443": where it finds the API server
   std::string store;                         // of an API server: the name of its store
   bool serves_cluster = true;                // of an API server: it listens where the kubeconfigs expect it
+  bool is_of_control_plane = true;           // else `kubeloop status` and `kubeloop logs` do not know it
 };
 
 // A process of the host. It is killed when this is destroyed.

@@ -57,6 +57,27 @@ std::optional<Connection> connect_to_other_host(Process& self, const std::string
   return connection ? std::optional(std::move(*connection)) : std::nullopt;
 }
 
+// Where a redirect leads; nothing if that is another host.
+std::optional<api::HttpGetAction> redirected_get(api::HttpGetAction get, std::string_view host, std::int64_t port,
+                                                 std::string_view location) {
+  get.port = std::to_string(port);
+  const auto scheme = location.find("://");
+  if (location.starts_with('/') || scheme == location.npos) {
+    get.path.resize(location.starts_with('/') ? 0 : get.path.rfind('/', get.path.find('?')) + 1);
+    get.path += location;
+    return get;
+  }
+  get.scheme = to_lower(location.substr(0, scheme)) == "https" ? "HTTPS" : "HTTP";
+  location.remove_prefix(scheme + 3);
+  const std::string_view authority = location.substr(0, location.find('/'));
+  const auto colon = authority.find(':');
+  if (authority.substr(0, colon) != host) return std::nullopt;
+  get.port = get.scheme == "HTTPS" ? "443" : "80";
+  if (colon != authority.npos) get.port = authority.substr(colon + 1);
+  get.path = authority.size() == location.size() ? "/" : location.substr(authority.size());
+  return get;
+}
+
 ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int64_t port, const char* agent,
                           Instant deadline, int redirects = 0) {
   using enum ProbeReply::Kind;
@@ -73,14 +94,23 @@ ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int
   const auto response =
       exchange_http(self, *connection, request, fmt::format("{}:{}", connection->peer, port), deadline);
   if (!response) return ProbeReply{response.error() == "timeout" ? kHangs : kFails, 0, "", response.error()};
-  // A redirect to another host counts as a success.
-  if (const auto next = response->headers.get("Location"); response->code / 100 == 3 && next.starts_with('/')) {
-    if (redirects == kMaxRedirects) return ProbeReply{kFails, 0, "", "stopped after 10 redirects"};
-    api::HttpGetAction moved = get;
-    moved.path = next;
-    return get_as_kubelet(self, moved, port, agent, deadline, redirects + 1);
+  if (response->code / 100 != 3) return reply_of(response->code < 400 ? kOk : kFails, "", response->code);
+  const std::string host = get.host.empty() ? connection->peer : get.host;
+  const auto location = response->headers.get("Location");
+  const auto moved = location.empty() ? std::nullopt : redirected_get(get, host, port, location);
+  if (!moved) {
+    ProbeReply reply;
+    reply.warning =
+        "Probe terminated redirects, Response body: " + valid_utf8(response->text().substr(0, kMaxProbeOutput));
+    return reply;
   }
-  return reply_of(response->code < 400 ? kOk : kFails, "", response->code);
+  if (redirects + 1 == kMaxRedirects) return ProbeReply{kFails, 0, "", "stopped after 10 redirects"};
+  const auto next_port = leading_number<std::int64_t>(moved->port);
+  ProbeReply reply = get_as_kubelet(self, *moved, next_port, agent, deadline, redirects + 1);
+  if (reply.kind == kRefuses)
+    reply = ProbeReply{kFails, 0, "", fmt::format("dial tcp {}:{}: connect: connection refused", host, next_port)};
+  if (reply.url.empty() && location.contains("://")) reply.url = valid_utf8(std::string(location));
+  return reply;
 }
 
 // A number or a name; -1 if it is neither.
@@ -88,6 +118,12 @@ std::int64_t probed_port(const api::Container& container, const std::string& por
   auto named = std::ranges::find(container.ports, port, &api::ContainerPort::name);
   if (named != container.ports.end()) return named->containerPort;
   return leading_number<std::int64_t>(port, -1);
+}
+
+bool names_loopback(const api::Probe& probe) {
+  if (!probe.httpGet && !probe.tcpSocket) return false;
+  const std::string& host = probe.httpGet ? probe.httpGet->host : probe.tcpSocket->host;
+  return host == "localhost" || host.starts_with("127.");
 }
 
 HandlerBody probe_body(const api::Container& container, const api::Probe& probe) {
@@ -146,7 +182,11 @@ void Runtime::run_handler(PodRuntime& pod, const api::Pod& spec, const RunHandle
   if (!container || !pod.latest(op.container)) return;
   HandlerBody body;
   if (const auto* kind = std::get_if<ProbeKind>(&op.kind)) {
-    body = probe_body(*container, *probe_of(*container, *kind));
+    const api::Probe& probe = *probe_of(*container, *kind);
+    body = probe_body(*container, probe);
+    // The kubelet probes from the node, so localhost is not the pod.
+    if (names_loopback(probe) && !spec.spec.hostNetwork)
+      body = [](Process& /*self*/) { return reply_of(ProbeReply::Kind::kRefuses); };
   } else if (std::get<HookKind>(op.kind) == HookKind::kPostStart) {
     body = hook_body(*container, *container->lifecycle->postStart, behaviour(spec, *container).post_start);
   } else {

@@ -6,7 +6,8 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/runtime/pod_runtime.hpp"
+#include "kubelet-sim/runtime/env_files.hpp"
+#include "libs/api/field_error.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
@@ -39,9 +40,10 @@ class Collector {
         }
       }
     }
-    for (const auto& one : container.env) {
-      if (bytes_ > kMaxProjectedBytes) return;
+    for (std::size_t i = 0; i < container.env.size() && bytes_ <= kMaxProjectedBytes; ++i) {
+      const api::EnvVar& one = container.env[i];
       auto value = one.valueFrom ? value_from(*one.valueFrom, container.name) : with_variables(one.value, all);
+      if (!value && from_.state) value = file_variable(*from_.state, container, i).value_or(std::nullopt);
       if (value && has_room(one.name, *value)) all[one.name] = std::move(*value);
     }
   }
@@ -97,7 +99,7 @@ class Collector {
       return found == map.end() ? "" : found->second;
     }
     std::string all;
-    for (const auto& [key, value] : map) all += (all.empty() ? "" : "\n") + key + "=\"" + value + "\"";
+    for (const auto& [key, value] : map) all += (all.empty() ? "" : "\n") + key + "=" + api::go_quoted(value);
     return all;
   }
 

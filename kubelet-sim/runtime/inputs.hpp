@@ -11,12 +11,15 @@
 
 namespace kubeloop::kubelet_sim {
 
+struct PodRuntime;
+
 // All must outlive the call that gets them.
 struct InputSources {
   const api::Pod& pod;
   const ReferencedObjects* objects = nullptr;  // null: there are none
   std::string pod_ip, host_ip;
-  const api::Node* node = nullptr;  // what it can allocate stands for a limit that is not set
+  const api::Node* node = nullptr;    // what it can allocate stands for a limit that is not set
+  const PodRuntime* state = nullptr;  // has the files for fileKeyRef
 };
 
 // Adds all keys of envFrom to `variables`, then env; later ones win.

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/runtime/control_plane.hpp"
+#include "kubelet-sim/runtime/mount_checks.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/runtime/security_profiles.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
@@ -123,6 +124,15 @@ void settle_spec(PodRuntime& pod, const api::Pod& spec, const ControlPlane* plan
   if (own || !pod.spec) pod.spec = own ? own : std::make_shared<const api::Pod>(spec);
 }
 
+// Why runc cannot set the container up; "" if it can.
+std::string init_error(const api::Pod& pod, const api::Container& container, Container& inside, const Words& line) {
+  std::string error = mount_error(pod, container, inside);
+  if (!error.empty() || line.empty()) return error;
+  if (inside.uses_entrypoint && inside.image && inside.image->runs_arguments) return hidden_program_error(inside, "sh");
+  error = hidden_program_error(inside, line[0]);
+  return error.empty() ? exec_error(inside, line[0]) : error;
+}
+
 void set_confinement(Container& inside, const api::Pod& pod, const api::Container& container) {
   inside.credentials = credentials_of(pod, container, image_user(pod, container, inside.image));
   inside.is_privileged = container.securityContext && container.securityContext->privileged.value_or(false);
@@ -193,7 +203,7 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
   record.inside = make_inside(pod, spec, container, record);
   Container& inside = *record.inside;
   const auto object = links_.find_node ? links_.find_node(pod.node) : nullptr;
-  const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address, object.get()};
+  const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address, object.get(), &pod};
   const auto saved = saved_variables(record.id);
   const auto services = links_.service_variables && !saved ? links_.service_variables(spec) : nullptr;
   Variables variables = saved ? *saved : variables_of(sources, container, services ? *services : Variables());
@@ -211,9 +221,8 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
     inside.has_every_program = inside.runs_unknown_program = true;
   } else if (inside.memory_limit > 0 && inside.memory_limit < kLeastMemoryLimit) {
     return std::string(kCannotStart) + "container init was OOM-killed (memory limit too low?)";
-  } else if (!(inside.uses_entrypoint && inside.image && inside.image->runs_arguments) && !line.empty()) {
-    const std::string error = exec_error(inside, line[0]);
-    if (!error.empty()) return std::string(kCannotStart) + "error during container init: " + error;
+  } else if (const std::string error = init_error(spec, container, inside, line); !error.empty()) {
+    return std::string(kCannotStart) + "error during container init: " + error;
   }
   if (!behaviour.log.empty()) inside.log.append(behaviour.log + "\n", false, record.started_wall);
   Process::Body body = is_described ? described_program(line) : command_body(line);

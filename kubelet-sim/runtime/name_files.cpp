@@ -45,12 +45,14 @@ std::string resolv_conf_text(const api::Pod& pod) {
 
 std::string hosts_text(const api::Pod& pod, const std::string& ip) {
   const auto& spec = pod.spec;
-  const auto& host = spec.hostNetwork ? spec.nodeName : spec.hostname.empty() ? pod.metadata.name : spec.hostname.str();
+  std::string host = spec.hostname.empty() ? pod.metadata.name : spec.hostname.str();
+  if (!spec.hostnameOverride.empty()) host = spec.hostnameOverride.str();
+  if (spec.hostNetwork) host = spec.nodeName;
   auto text = fmt::format(
       "# Kubernetes-managed hosts file{}.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
       "fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n{}\t",
       spec.hostNetwork ? " (host network)" : "", ip);
-  if (!spec.subdomain.empty() && !spec.hostNetwork) {
+  if (!spec.subdomain.empty() && !spec.hostNetwork && spec.hostnameOverride.empty()) {
     text += fmt::format("{}.{}.{}.svc.cluster.local\t", host, spec.subdomain, pod.metadata.namespace_);
   }
   text += host + (spec.hostAliases.empty() ? "\n" : "\n\n# Entries added by HostAliases.\n");

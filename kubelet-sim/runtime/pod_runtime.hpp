@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "kubelet-sim/runtime/behaviour.hpp"
+#include "kubelet-sim/runtime/spec_extras.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/base/time.hpp"
 #include "libs/os/kernel/container.hpp"
@@ -77,13 +78,13 @@ struct PullRecord {
   Duration with_waiting{};  // including that wait
   std::int64_t size_bytes = 0;
   std::string error;  // "" = it succeeded
-  bool is_guessed = false;  // the error: the image may exist although the tables lack it
+  std::string rule;   // see PullBehaviour
 };
 
 struct PodRuntime {
   std::string node, namespace_, name;
-  std::string uid;          // identity_of(pod)
-  bool is_resumed = false;  // from a snapshot, so that its back-offs go on
+  std::string uid;             // identity_of(pod)
+  bool is_resumed = false;     // from a snapshot, so that its back-offs go on
   bool has_own_files = false;  // a container that has ended had used a writable volume
   std::optional<Sandbox> sandbox;
   std::optional<PullRecord> pull;
@@ -99,6 +100,7 @@ struct PodRuntime {
   // settings from its kubelet, keeps the version with which its first container has started.
   PodPtr spec;
   bool keeps_spec = false;
+  std::shared_ptr<const SpecExtras> extras;  // null for most pods
 
   // What its containers share; null before the first one starts.
   std::shared_ptr<NetworkNamespace> network;

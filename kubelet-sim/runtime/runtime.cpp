@@ -192,9 +192,9 @@ void Runtime::pull_image(Node& entry, PodRuntime& pod, const api::Pod& spec, con
   if (!container) return;
   std::string full = normalized_image(container->image);
   PullBehaviour planned = entry_for(behaviour(spec, *container).pulls, pod.tries[full]++);
-  if (planned.is_guessed && is_loaded(pod.node, container->image)) planned.error = PullError::kNone;
+  if (!planned.rule.empty() && is_loaded(pod.node, container->image)) planned.error = PullError::kNone;
   PullRecord pull;
-  pull.is_guessed = planned.is_guessed && !container->image.contains("nosuch") && !container->image.contains("missing");
+  pull.rule = planned.rule;
   pull.size_bytes = planned.size_bytes;
   pull.error = pull_error_text(planned.error, container->image);
   // If the image is present, the node only checks it with the registry.
@@ -389,6 +389,17 @@ bool Runtime::has_image(const std::string& name, std::string_view image, Instant
   auto it = all.find(normalized_image(image));
   if (it != all.end()) return it->second.present_from <= now;
   return is_loaded(name, image);
+}
+
+std::vector<const NetworkNamespace*> Runtime::networks_beside(const NetworkNamespace& own) const {
+  std::vector<const NetworkNamespace*> networks;
+  const Node* entry = find_node(own.node);
+  if (!entry || own.address != entry->address) return networks;
+  for (const auto& [uid, pod] : entry->pods) {
+    if (pod.network && pod.network.get() != &own && pod.network->address == own.address)
+      networks.push_back(pod.network.get());
+  }
+  return networks;
 }
 
 std::vector<std::string> Runtime::pods_on(const std::string& name) const {

@@ -71,6 +71,10 @@ class Runtime {
   // Applies `op` to the pod on that node. Does nothing if it is no longer possible (no such container).
   void apply(const std::string& node, const api::Pod& pod, const RuntimeOp& op, Instant now, WallTime wall);
   void forget(const std::string& node, const std::string& uid);
+  // Lets the pod's kubelet look at it again.
+  void announce_change(const PodRuntime& pod) const {
+    if (links_.on_change) links_.on_change(pod);
+  }
   // Ends all processes without a report, as when kubelet-sim is killed.
   void kill_all();
 
@@ -103,6 +107,10 @@ class Runtime {
   // The same, and the reference shows all later changes too.
   const std::map<std::string, CachedImage>& follow_images(const std::string& name) { return node(name).images; }
   bool has_image(const std::string& node, std::string_view image, Instant now) const;
+
+  // The networks that share their ports with `own`: those of the other pods with hostNetwork on its node. None if
+  // `own` is that of an ordinary pod.
+  std::vector<const NetworkNamespace*> networks_beside(const NetworkNamespace& own) const;
 
   // The uids of all pods known on that node, sorted.
   std::vector<std::string> pods_on(const std::string& node) const;
@@ -154,7 +162,7 @@ class Runtime {
   RuntimeLinks links_;
   Kernel kernel_;
   Volumes volumes_;
-  std::shared_ptr<nlohmann::json> saved_;  // until it is restored
+  std::shared_ptr<nlohmann::json> saved_;    // until it is restored
   std::vector<std::function<void()>> undo_;  // what commands do to shared volumes while they catch up
   std::map<std::string, Node> nodes_;
   std::unordered_map<std::string_view, Node*> node_index_;

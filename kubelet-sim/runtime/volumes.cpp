@@ -47,6 +47,34 @@ std::optional<std::int64_t> fs_group_of(const api::Pod& pod) {
   return pod.spec.securityContext ? pod.spec.securityContext->fsGroup : std::nullopt;
 }
 
+// All that is in the tree, without following links.
+std::vector<File*> tree_of(File& root) {
+  std::vector<File*> files{&root};
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    for (const auto& [name, entry] : files[i]->entries()) files.push_back(entry.get());
+  }
+  return files;
+}
+
+// Gives the files of a volume to the pod's fsGroup.
+void give_to_group(File& root, std::int64_t group) {
+  for (File* file : tree_of(root)) {
+    if (file->kind == File::Kind::kLink) continue;
+    file->group = group;
+    file->mode |= file->is_folder() ? 02770 : 0660;
+  }
+}
+
+// Shows the files of `data` as the kubelet's atomic writer does: through links into "..data", itself a link.
+void link_projected_files(File& root, const FilePointer& data, WallTime now) {
+  const auto micros = (now.time_since_epoch() % 1s) / 1us;
+  const std::string name = fmt::format("{}.{:06}000", format_date(now, "..%Y_%m_%d_%H_%M_%S"), micros);
+  root.modified = now;
+  root.entries() = {{name, data}};
+  root.add("..data", File::Kind::kLink, name);
+  for (const auto& [entry, file] : data->entries()) root.add(entry, File::Kind::kLink, "..data/" + entry);
+}
+
 bool is_in_memory(const api::Volume& volume) {
   return volume.emptyDir ? volume.emptyDir->medium == "Memory" : is_projected(volume) && !volume.configMap;
 }
@@ -81,10 +109,7 @@ std::string unsigned_token(const api::Pod& pod, const api::TokenProjection& toke
 
 void add_image_files(File& root, const KnownImage* image) {
   using enum File::Kind;
-  for (auto folder : split("etc home lib mnt opt root run sbin srv sys usr/lib usr/local/bin usr/sbin usr/share "
-                           "var/lib var/log var/run",
-                           ' '))
-    root.add(folder, kFolder);
+  for (auto folder : split(kUsualFolders, ' ')) root.add(folder, kFolder);
   for (auto folder : {"tmp", "var/tmp", "dev/shm"}) root.add(folder, kFolder)->mode = 01777;
   add_devices(root);
   for (auto folder : {"bin", "usr/bin"}) {
@@ -199,8 +224,8 @@ FilePointer Volumes::persistent(const std::string& name, const std::string& node
   }
   const auto& folder = spec.hostPath ? spec.hostPath : spec.local;
   auto root = folder && !node.empty() ? folder_on_node(content, folder->path, node) : content.root;
-  const bool has_new_claim = std::exchange(last_claims.try_emplace(metadata.uid, claim_uid).first->second, claim_uid) !=
-                             claim_uid;
+  const bool has_new_claim =
+      std::exchange(last_claims.try_emplace(metadata.uid, claim_uid).first->second, claim_uid) != claim_uid;
   if (has_new_claim && spec.persistentVolumeReclaimPolicy == "Recycle") root->entries().clear();
   return root;
 }
@@ -245,6 +270,7 @@ FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volum
                    host->type.starts_with("File") ? File::Kind::kRegular : File::Kind::kFolder);
   }
   const auto* bound = links_.objects ? links_.objects->bound_volume(*pod.spec, volume) : nullptr;
+  const bool is_on_node = bound && bound->spec.local && FileSystem(machine(pod.node)).find(bound->spec.local->path);
   auto root = bound        ? persistent(bound->metadata.name, pod.node)
               : volume.nfs ? exported(*volume.nfs)
                            : kernel_.new_disk();
@@ -254,9 +280,13 @@ FilePointer Volumes::make_volume(const PodRuntime& pod, const api::Volume& volum
     root->disk()->is_measured = !is_in_memory(volume) && (limit > 0 || scratch_limit_of(*pod.spec) > 0);
   }
   if (before_shared_mount && !root->entries().empty()) return root;  // it keeps its saved mode
-  const auto group = fs_group_of(*pod.spec);
-  root->mode = (group ? 02777 : 0777) | (is_in_memory(volume) ? 01000 : 0);
-  root->group = group.value_or(root->group);
+  // The kubelet manages neither the owner nor the mode of these, whatever fsGroup says.
+  if (volume.nfs || (bound && (bound->spec.hostPath || bound->spec.nfs))) return root;
+  if (!is_on_node && root->entries().empty()) root->mode = is_in_memory(volume) ? 01777 : 0777;
+  if (const auto group = fs_group_of(*pod.spec)) {
+    const bool is_root_given = root->group == *group && (root->mode & 02770) == 02770;
+    if (!is_root_given || !pod.extras || !pod.extras->trusts_volume_root) give_to_group(*root, *group);
+  }
   if (!is_projected(volume)) return root;
   const auto index = static_cast<std::size_t>(&volume - pod.spec->spec.volumes.data());  // the same in each version
   root->refresh = [this, &pod, index, began, round = std::int64_t{-1}](File& folder) mutable {
@@ -273,15 +303,23 @@ void Volumes::project(File& root, const PodPtr& known, const api::Volume& volume
   if (!pod || pod->metadata.uid != known->metadata.uid) pod = known;
   const auto missing = links_.objects ? missing_volumes(*pod, *links_.objects) : std::vector<MissingVolume>();
   if (std::ranges::count(missing, volume.name, &MissingVolume::volume) > 0) return;
-  const auto before = std::exchange(root.entries(), {});
-  root.modified = kernel_.clock.wall();
+  const auto link = root.entries().find("..data");
+  FileSystem before(link == root.entries().end() ? kernel_.new_disk() : root.entries().at(link->second->text()));
+  const auto data = std::make_shared<File>(File::Kind::kFolder, root.disk(), kernel_.clock.wall());
+  data->group = root.group;
   const auto node = links_.find_node ? links_.find_node(pod->spec.nodeName) : nullptr;
-  for (auto& [path, wanted] : projected_files(InputSources{*pod, links_.objects, "", "", node.get()}, volume)) {
-    if (auto old = before.find(path); old != before.end() && (wanted.token || old->second->text() == wanted.text)) {
-      root.entries().insert(*old);
+  auto files = projected_files(InputSources{*pod, links_.objects, "", "", node.get()}, volume);
+  std::size_t kept = 0;
+  for (auto& [path, wanted] : files) {
+    const auto old = before.find(absolute_path("/", path));
+    const bool is_same = old && !old->is_folder() && (wanted.token || old->text() == wanted.text);
+    auto file = data->add(path, File::Kind::kRegular, std::move(wanted.text));
+    if (is_same) {
+      const auto entry = FileSystem(data).look_up(absolute_path("/", path));
+      if (entry && entry->folder) entry->folder->entries()[std::string(base_name(entry->path))] = old;
+      ++kept;
       continue;
     }
-    auto file = root.add(path, File::Kind::kRegular, std::move(wanted.text));
     file->mode = wanted.mode | (fs_group_of(*pod) ? 0440 : 0);
     file->group = root.group;
     if (!wanted.token) continue;
@@ -292,6 +330,8 @@ void Volumes::project(File& root, const PodPtr& known, const api::Volume& volume
       load_token(self, reader, *pod, token);
     };
   }
+  const bool has_changed = kept < files.size() || tree_of(*before.find("/")).size() != tree_of(*data).size();
+  if (has_changed || root.entries().empty()) link_projected_files(root, data, kernel_.clock.wall());
 }
 
 // As a kubelet does, it takes a new token after 80 % of the old one's life.

@@ -37,6 +37,7 @@ class ClusterNetwork final : public Network {
 
   // A Party and a Route point into the cluster: do not keep them while you wait.
   const Cluster& cluster() const { return cluster_; }
+  const Runtime& runtime() const { return runtime_; }
   Party party_of(const NetworkNamespace& network) const;
   Resolver resolver_of(const NetworkNamespace& network) const;
   Route route_to(const Party& client, const std::string& ip, const Port& port);
@@ -71,7 +72,7 @@ class ClusterNetwork final : public Network {
   Rng canary_rng_;
   std::map<std::string, std::weak_ptr<NameServer>> name_servers_;    // by the key of the pod
   std::multimap<std::string, std::weak_ptr<Process>> kube_proxies_;  // by node
-  std::unique_ptr<Container> built_in_;  // made at the first connection
+  std::unique_ptr<Container> built_in_;                              // made at the first connection
 };
 
 // `kubeloop up --serve`: until it is cancelled, the Ingress controller answers at `ingress_port` of the host's

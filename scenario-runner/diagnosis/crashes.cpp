@@ -114,7 +114,7 @@ RootCause logged_cause(const PodCase& at, const Part& container, const std::stri
   if (shown.empty() && !trim(log).empty()) cause.text += "; its log is not shown, because the pod reads a Secret";
   const ServerNeed* need = kubelet_sim::unmet_need(image, log);
   using enum ServerNeed::Kind;
-  if (need == nullptr) {
+  if (need == nullptr || need->kind == kCapability) {
     blame_by_words(at, container, kubelet_sim::failure_line(image, log, false), cause);
   } else if (need->kind == kWrite || need->kind == kRoot) {
     blame_by_words(at, container, shown + (need->kind == kWrite ? " Read-only" : " Permission denied"), cause);

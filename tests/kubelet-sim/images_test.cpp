@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "libs/os/images/catalogue.hpp"
+#include "libs/os/images/mistakes.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -72,7 +72,7 @@ TEST_CASE("every line in the tables of images is valid") {
   auto wrong = read_image_tables({{"x.images", "a | 1\nb | 1 | nosystem | x\n  needs\nc | 1 | any | 5M | /a"}});
   CHECK(wrong.errors.size() == 4);
   for (const auto& image : known_images()) {
-    CHECK_MESSAGE((image.has_tag("latest") || image.tags.size() > 1), image.name);
+    CHECK_MESSAGE((tag_mistake(image, "latest").empty() || image.tags.size() > 1), image.name);
     if (!image.has_every_program && !image.command.empty() && !image.runs_arguments) {
       CHECK_MESSAGE(image.has_program(image.entrypoint.empty() ? image.command[0] : image.entrypoint[0]), image.name);
     }

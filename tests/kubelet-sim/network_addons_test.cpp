@@ -3,6 +3,7 @@
 #include "kubelet-sim/traffic/corefile.hpp"
 
 #include "kubelet-sim/programs/kubeadm/addons.hpp"
+#include "libs/os/images/mistakes.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/support/command.hpp"
 
@@ -72,8 +73,7 @@ TEST_CASE("the images of the add-ons are known, and kube-proxy has the version o
   REQUIRE(images.size() == 3);
   CHECK(images[0] == "registry.k8s.io/kube-proxy:v1.35.1");
   for (const auto& image : images) {
-    const auto* known = find_known_image(image);
-    CHECK_MESSAGE((known && known->has_tag(image.substr(image.rfind(':') + 1))), image);
+    CHECK_MESSAGE((find_known_image(image) && find_image_mistake(image).rule.empty()), image);
   }
 }
 

@@ -27,7 +27,7 @@ std::string http_error(const api::HttpGetAction& get, const api::Container& cont
                     : reply.kind == ProbeReply::Kind::kFails
                         ? reply.http_error
                         : fmt::format("dial tcp {}: connect: connection refused", host);
-  return fmt::format("Get \"{}://{}{}\": {}", scheme, host, path, why);
+  return fmt::format("Get \"{}\": {}", reply.url.empty() ? scheme + "://" + host + path : reply.url, why);
 }
 
 }  // namespace

@@ -57,6 +57,8 @@ Turn Stepper::run() {
     mount_volumes();
     work();
     probe_all();
+    warn_of_spec();
+    warn_of_logic();
   }
   if (has_report_ || is_retry) publish();
   if (state_.stage == Stage::kDone) delete_pod();

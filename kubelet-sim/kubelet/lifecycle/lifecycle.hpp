@@ -37,8 +37,8 @@ struct Rejection {
 
 // Why the node ends a pod that it runs: pressure, a critical pod that needs the room, or its own shutdown.
 struct Eviction {
-  std::string reason;   // "Evicted", "Preempting", "Terminated"
-  std::string message;  // in the pod's status
+  std::string reason;             // "Evicted", "Preempting", "Terminated"
+  std::string message;            // in the pod's status
   std::string condition_message;  // "": the pod itself is to blame, and gets no condition DisruptionTarget
   Duration grace{};
 };
@@ -200,7 +200,8 @@ struct PodState {
   std::int64_t synced_generation = 0;
   bool has_passed_deadline = false;
 
-  std::vector<WorkStep> steps;  // not reported yet
+  std::vector<WorkStep> steps;     // not reported yet
+  std::set<std::string> warnings;  // about what is not simulated; each is given once
 
   Activity activity = Activity::kNone;
   std::list<Work> queue;

@@ -162,6 +162,9 @@ void Stepper::take_reply(const api::Container& container, ProbeKind kind, const 
           container.name);
     return;
   }
+  if (!reply.warning.empty())
+    event("Warning", "ProbeWarning", fmt::format("{} probe warning: {}", title_of(kind), reply.warning),
+          container.name);
   bool is_success = reply.kind == ProbeReply::Kind::kOk;
   memory.in_row = memory.was_success == is_success ? memory.in_row + 1 : 1;
   memory.was_success = is_success;

@@ -8,6 +8,7 @@
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
 #include "kubelet-sim/kubelet/lifecycle/reasons.hpp"
 #include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+#include "kubelet-sim/runtime/env_files.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/time.hpp"
 #include "libs/os/images/image.hpp"
@@ -152,12 +153,13 @@ void Stepper::finish_pull(const api::Container& container) {
   event("Warning", "Failed", fmt::format("Failed to pull image \"{}\": {}", container.image, pull.error),
         container.name);
   event("Warning", "Failed", "Error: ErrImagePull", container.name);
-  if (pull.is_guessed) {
-    event("Normal", "UnknownImage",
-          fmt::format(
-              "kubeloop does not know the image \"{0}\". If its name is right, declare it: kubeloop image load {0}",
-              container.image),
-          container.name);
+  if (!pull.rule.empty()) {
+    event(
+        "Normal", "UnknownImage",
+        fmt::format("kubeloop asks no registry, and assumes that \"{0}\" does not exist: {1}. If it does, declare it: "
+                    "kubeloop image load {0}",
+                    container.image, pull.rule),
+        container.name);
   }
   raise_backoff(state_.pulls, container.image, observed_.now, observed_.now, timings_);
   state_.pull_errors[container.image] = pull.error;
@@ -168,10 +170,12 @@ void Stepper::finish_pull(const api::Container& container) {
 void Stepper::create(const api::Container& container) {
   std::string error;
   if (observed_.objects) error = environment_error(pod_, container, *observed_.objects);
+  if (error.empty()) error = file_variables_error(*observed_.pod_runtime, container);
   if (error.empty()) error = user_error(pod_, container, observed_.runtime->behaviour(pod_, container).user);
   if (error.empty()) {
     const auto& sandbox = observed_.pod_runtime->sandbox;
-    error = sub_path_error({pod_, observed_.objects, sandbox ? sandbox->ip : "", observed_.host_ip}, container);
+    const std::string ip = sandbox ? sandbox->ip : "";
+    error = sub_path_error({pod_, observed_.objects, ip, observed_.host_ip, nullptr, observed_.pod_runtime}, container);
   }
   if (!error.empty()) {
     event("Warning", "Failed", "Error: " + error, container.name);

@@ -80,6 +80,11 @@ class Stepper {
   void finish_start(const api::Container& container);
   void finish_post_start(const api::Container& container);
 
+  // warnings.cpp: what is not simulated
+  void warn_of_logic();
+  void warn_of_spec();
+  void warn_once(const char* reason, const std::string& message, const std::string& container = "");
+
   // stop_containers.cpp
   void begin_stop(const api::Container& container, const std::string& message, Duration grace);
   bool continue_stop(const api::Container& container, bool is_its_turn);

@@ -4,6 +4,7 @@
 #include "kubelet-sim/kubelet/lifecycle/lifecycle.hpp"
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
 #include "kubelet-sim/runtime/container_usage.hpp"
+#include "kubelet-sim/runtime/env_files.hpp"
 #include "libs/api/codec/json_writer.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/kubelet_steps.hpp"
@@ -158,6 +159,7 @@ awaitable<void> PodWorker::read_pod() {
     if (answer) {
       auto read = api::decode_view<api::Pod>(*answer);
       if (!read || read->metadata.uid != pod_->metadata.uid) break;
+      take_spec_extras(*answer, read->metadata.generation);
       const std::uint64_t revision = read->metadata.revision();
       if (revision <= pod_->metadata.revision()) break;
       update(std::make_shared<const api::Pod>(std::move(*read)), revision);
@@ -167,6 +169,18 @@ awaitable<void> PodWorker::read_pod() {
     if (const int code = answer.error().code; code >= 400 && code < 500 && code != 429) break;
     co_await sleep_for(context_.env, kReadRetry);
   }
+}
+
+// Each answer of the API server has the whole pod, so this costs no request.
+void PodWorker::take_spec_extras(const std::string& whole_pod, std::int64_t generation) {
+  if (generation <= extras_generation_) return;
+  extras_generation_ = generation;
+  context_.runtime.pod(context_.profile.name, *pod_).extras = read_spec_extras(whole_pod);
+}
+
+// A container may start before the first status of its generation has been written.
+bool PodWorker::needs_spec_extras() const {
+  return extras_generation_ < pod_->metadata.generation && !is_mirror(*pod_) && has_file_variables(*pod_);
 }
 
 Turn PodWorker::next_turn() {
@@ -190,6 +204,7 @@ awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self) {
   if (self->is_taken_over_ && !self->has_begun_) co_await self->read_pod();
   int turns_at_once = 0;
   for (;;) {
+    if (self->needs_spec_extras()) co_await self->read_pod();
     PodPtr pod = self->pod_;
     const Instant began = self->now();
     Turn turn = self->next_turn();
@@ -252,6 +267,7 @@ awaitable<void> PodWorker::write_status(PodPtr pod, StatusPtr status, client::Ca
                                                client::PatchType::kStrategicMerge, std::move(body), cause, "status");
   if (answer) {
     record_status_written(state_, status, written_revision(*answer));
+    take_spec_extras(*answer, pod->metadata.generation);
     co_return;
   }
   // 404: the pod is gone, as the watch will report. A 409 may mean a new pod with the same name, or not: retry until

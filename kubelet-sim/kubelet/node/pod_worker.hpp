@@ -52,6 +52,8 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
  private:
   static awaitable<void> run(std::shared_ptr<PodWorker> self);
   awaitable<void> read_pod();
+  void take_spec_extras(const std::string& whole_pod, std::int64_t generation);
+  bool needs_spec_extras() const;
   Turn next_turn();
   Observation observe() const;
   Instant now() const { return context_.env.clock.now(); }
@@ -69,9 +71,10 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
   bool is_ahead_of_watch_ = false;  // `pod_` was read, and the watch has not reached it yet
   bool has_begun_ = false;
   bool has_coroutine_ = false;
-  bool has_news_ = false;       // since the last turn began
-  std::uint64_t revision_ = 0;  // of the newest change that the worker has not taken yet; 0: none
-  std::uint64_t cause_ = 0;     // of the change that caused the work in progress; 0: a timer did
+  bool has_news_ = false;                // since the last turn began
+  std::uint64_t revision_ = 0;           // of the newest change that the worker has not taken yet; 0: none
+  std::uint64_t cause_ = 0;              // of the change that caused the work in progress; 0: a timer did
+  std::int64_t extras_generation_ = -1;  // of the pod whose SpecExtras the runtime has
   Boxed<Rejection> rejection_, resize_refusal_;
   Boxed<Eviction> eviction_;
   PodState state_;

@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/kubelet/webhooks/rules.hpp"
 #include "kubelet-sim/runtime/pod_runtime.hpp"
+#include "kubelet-sim/runtime/unsimulated.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/http/url.hpp"
@@ -76,8 +77,11 @@ http::Response serve_pod_port(const KubeletSim& sim, const PodTarget& to, const 
   if (!inside) return {502, "text/plain", "no container is running there\n"};
   const std::string rules = sim.runtime().behaviour(*to.pod, *container).webhook;
   if (rules.empty()) {
-    inside->guess(request.method == "POST" ? "as a webhook, it is taken to allow everything and to change nothing"
+    const std::size_t known = inside->guesses.size();
+    inside->guess(request.method == "POST" ? kWebhookGuess
                                            : "as the server of an APIService, it is taken to have no resources");
+    if (inside->guesses.size() > known)
+      sim.runtime().announce_change(*sim.runtime().find(to.pod->spec.nodeName, identity_of(*to.pod)));
   }
   auto response = answer_as_webhook(rules, http::parse_url(to.target).path, request);
   response.headers.add("Kubeloop-Dial", "connected");

@@ -1,41 +1,55 @@
-// The clients of databases, as probes and init containers use them: they find out whether the server takes a
-// connection. Queries and passwords are not simulated.
+// Connects the client of a database to its server. Those that only check the server are done then.
+#include "kubelet-sim/programs/clients/databases.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/clients/clients.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
+#include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-// In the texts, {0} is the host, {1} the port and {2} the error of the C library.
+std::string percent_decoded(const std::string& text) {
+  return http::parse_url("/" + text).path.substr(1);
+}
+
+int talk_rabbitmq(const DatabaseSession& session) {
+  if (std::ranges::count(session.line, "ping") == 0) return unsimulated_program(session.shell);
+  session.shell.print("Ping succeeded\n");
+  return 0;
+}
+
 struct DatabaseClient {
   std::string_view names;
   int port = 0;  // 0: whichever the server in the same pod has
   std::string_view options = "host,h,H= port=";
-  std::string_view question = "ping", answer;  // it prints the answer if its command line contains the question
+  int (*talk)(const DatabaseSession&) = nullptr;
+  // {0} is the host, {1} the port and {2} the error of the C library.
   std::string_view error = "Error: could not connect to {0}:{1}: {2}";
   int error_code = 1;
 };
 
-constexpr std::string_view kPostgresOptions = "host,h= port,p= timeout,t= U,username= d,dbname= c,command= q,quiet";
-constexpr std::string_view kMysqlOptions = "host,h= port,P= timeout,connect-timeout= u,user= p= e,execute=";
+// A password follows -p without a space, so the rest of that word must not be read as options.
+constexpr std::string_view kMysqlOptions =
+    "host,h= port,P= timeout,connect-timeout= u,user= p,password= e,execute= D,database= S,socket= protocol= "
+    "N,skip-column-names";
 constexpr DatabaseClient kDatabaseClients[] = {
-    {"pg_isready", 5432, kPostgresOptions, "", "{0}:{1} - accepting connections", "{0}:{1} - no response", 2},
-    {"psql", 5432, "host,h= port,p= U,username= d,dbname= c,command=", "select 1",
-     " ?column? \n----------\n        1\n(1 row)\n",
-     "psql: error: connection to server at \"{0}\", port {1} failed: {2}", 2},
-    {"redis-cli valkey-cli", 6379, "host,h= port,p= timeout,t= a=", "ping", "PONG",
-     "Could not connect to Redis at {0}:{1}: {2}"},
-    {"mysqladmin mariadb-admin", 3306, kMysqlOptions, "ping", "mysqld is alive",
+    {"pg_isready", 5432, "host,h= port,p= timeout,t= U,username= d,dbname= q,quiet", nullptr, "{0}:{1} - no response",
+     2},
+    {"psql", 5432, "host,h= port,p= U,username= d,dbname= c,command= f,file= v,set= t,tuples-only A,no-align",
+     talk_psql, "psql: error: connection to server at \"{0}\", port {1} failed: {2}", 2},
+    {"redis-cli valkey-cli", 6379, "host,h= port,p= timeout,t= a,pass= user= u= n= s= r= i= cert= key= cacert=",
+     talk_redis, "Could not connect to Redis at {0}:{1}: {2}"},
+    {"mysqladmin mariadb-admin", 3306, kMysqlOptions, talk_mysql,
      "mysqladmin: connect to server at '{0}' failed\nerror: 'Can't connect to MySQL server on '{0}:{1}' ({2})'"},
-    {"mysql mariadb", 3306, kMysqlOptions, "select 1", "1\n1",
+    {"mysql mariadb", 3306, kMysqlOptions, talk_mysql,
      "ERROR 2003 (HY000): Can't connect to MySQL server on '{0}:{1}' ({2})"},
-    {"mongo mongosh", 27017, "host= port= u= p=", "ping", "{{ ok: 1 }}", "MongoNetworkError: connect to {0}:{1}: {2}"},
-    {"rabbitmq-diagnostics rabbitmqctl", 0, "", "ping", "Ping succeeded",
+    {"mongo mongosh", 27017, "host= port= u,username= p,password= eval= authenticationDatabase=", talk_mongo,
+     "MongoNetworkError: connect to {0}:{1}: {2}"},
+    {"rabbitmq-diagnostics rabbitmqctl", 0, "", talk_rabbitmq,
      "Error: unable to perform an operation on node 'rabbit@{0}'", 69},
 };
 
@@ -46,33 +60,76 @@ DatabaseClient database_client_named(std::string_view name) {
   return {};
 }
 
+traffic::WebAddress named_server(const Shell& shell, const Words& line, const ClientOptions& options,
+                                 const DatabaseClient& client) {
+  const auto url = std::ranges::find_if(
+      line, [](const std::string& word) { return word.contains("://") && !word.contains(' ') && word[0] != '-'; });
+  const bool is_postgres = client.port == 5432;
+  std::string host = url != line.end() ? *url : options.value("host", is_postgres ? shell.variable("PGHOST") : "");
+  if (host.starts_with('/')) host.clear();  // the directory of a socket
+  auto server = traffic::WebAddress::parse(host);
+  if (server.port.empty()) server.port = options.value("port", is_postgres ? shell.variable("PGPORT") : "");
+  if (server.port.empty() && client.port == 3306) server.port = shell.variable("MYSQL_TCP_PORT");
+  return server;
+}
+
+// A bare -p of mysql asks for the password, and takes no value.
+Words without_password_prompt(Words line, const DatabaseClient& client) {
+  if (client.port == 3306) std::erase_if(line, [](const auto& word) { return word == "-p" || word == "--password"; });
+  return line;
+}
+
+// mysql finds its socket whatever the port of the server is.
+int usual_database_port(const Shell& shell, const DatabaseClient& client, const traffic::WebAddress& server) {
+  const bool uses_socket = client.port == 3306 && (server.host.empty() || server.host == "localhost");
+  if (client.port != 0 && !uses_socket) return client.port;
+  for (const auto& listener : shell.container().network->listeners) {
+    if (!uses_socket || &listener.owner->container() == &shell.container()) return static_cast<int>(listener.port);
+  }
+  return client.port;
+}
+
 }  // namespace
 
+bool is_run_by_user(const Shell& shell) {
+  return shell.process().session->is_attended && (!shell.is_in_main_session() || shell.container().input);
+}
+
+int unsimulated_program(Shell& shell) {
+  if (shell.container().is_machine || !is_run_by_user(shell)) return not_simulated(shell);
+  return shell.fail(fmt::format("kubeloop: {} is not simulated; applications do not run in simulated containers",
+                                shell.process().line.at(0)));
+}
+
+DatabaseLogin DatabaseSession::with_url(DatabaseLogin login) const {
+  if (server.user.empty()) return login;
+  const auto colon = server.user.find(':');
+  if (colon != 0) login.user = percent_decoded(server.user.substr(0, colon));
+  if (colon != std::string::npos) login.password = percent_decoded(server.user.substr(colon + 1));
+  return login;
+}
+
 int play_database_client(Shell& shell, const Words& line) {
-  if (has_word(line, "--version")) return not_simulated(shell);
+  if (has_word(line, "--version") || has_word(line, "--help")) return unsimulated_program(shell);
   const auto client = database_client_named(base_name(line[0]));
-  const ClientOptions options(line, client.options);
-  const bool is_postgres = client.port == 5432, is_isready = client.names == "pg_isready";
-  const auto url = std::ranges::find_if(line, [](const auto& word) { return word.contains("://"); });
-  auto server = traffic::WebAddress::parse(
-      url != line.end() ? *url : options.value("host", is_postgres ? shell.variable("PGHOST") : ""));
-  if (server.port.empty()) server.port = options.value("port", is_postgres ? shell.variable("PGPORT") : "");
-  const auto& listeners = shell.container().network->listeners;
-  const int usual = client.port != 0 || listeners.empty() ? client.port : static_cast<int>(listeners[0].port);
-  const int port = traffic::parse_port_number(server.port).value_or(usual);
+  const ClientOptions options(without_password_prompt(line, client), client.options);
+  const auto server = named_server(shell, line, options, client);
+  const bool is_isready = client.names == "pg_isready";
+  const int port = traffic::parse_port_number(server.port).value_or(usual_database_port(shell, client, server));
   const auto host = server.host.empty() ? "127.0.0.1" : server.host;
-  const auto dialed = dial(shell, host, port, options.seconds("timeout", is_isready ? 3s : kTcpConnectTimeout));
-  const int code = dialed.connection ? 0 : client.error_code;
-  if (is_isready && options.has("q")) return code;
-  const auto text = fmt::format(fmt::runtime(code == 0 ? client.answer : client.error),
-                                is_postgres && server.host.empty() ? "/var/run/postgresql" : host, port,
-                                dialed.ip.empty() ? "Name or service not known" : dialed.error_text());
-  if (code != 0 && !is_isready) return fail_by_rule(shell, text, dialed.error.rule, code);
-  const bool is_asked =
-      std::ranges::any_of(line, [&](const auto& word) { return to_lower(word).contains(client.question); });
-  if (!is_asked || text.empty()) return not_simulated(shell);
-  shell.print(text + "\n");
-  return fail_by_rule(shell, "", dialed.error.rule, code);
+  auto dialed = dial(shell, host, port, options.seconds("timeout", is_isready ? 3s : kTcpConnectTimeout));
+  const std::string shown = client.port == 5432 && server.host.empty() ? "/var/run/postgresql" : host;
+  if (!dialed.connection) {
+    if (is_isready && options.has("q")) return client.error_code;
+    const auto text = fmt::format(fmt::runtime(client.error), shown, port,
+                                  dialed.ip.empty() ? "Name or service not known" : dialed.error_text());
+    if (is_isready) shell.print(text + "\n");
+    return fail_by_rule(shell, is_isready ? "" : text, dialed.error.rule, client.error_code);
+  }
+  if (client.talk) return client.talk({shell, line, options, server, dialed.ip, port, *dialed.connection});
+  if (!is_isready) return unsimulated_program(shell);
+  if (!options.has("q")) shell.print(fmt::format("{}:{} - accepting connections\n", shown, port));
+  return 0;
 }
 
 }  // namespace kubeloop::kubelet_sim

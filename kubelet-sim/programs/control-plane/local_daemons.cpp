@@ -80,6 +80,7 @@ class LocalDaemons final : public DaemonHost, public std::enable_shared_from_thi
     std::string program, identity;  // both are empty for the store tool and for --help
     ProcessId process;
     int port = 0;
+    bool is_listed = false;
   };
 
   explicit LocalDaemons(LocalDaemonOptions options) : options_(std::move(options)) {
@@ -110,7 +111,7 @@ class LocalDaemons final : public DaemonHost, public std::enable_shared_from_thi
   }
 
   void forget(int number) {
-    const bool is_listed = !running_.extract(number).mapped().program.empty();
+    const bool is_listed = running_.extract(number).mapped().is_listed;
     std::error_code ignored;
     fs::remove_all(folder_of(number), ignored);
     if (is_listed) write_list();
@@ -135,7 +136,11 @@ class LocalDaemons final : public DaemonHost, public std::enable_shared_from_thi
 class LocalProcess final : public HostProcess {
  public:
   LocalProcess(std::shared_ptr<LocalDaemons> host, int number, const LocalDaemons::Running& running)
-      : host_(std::move(host)), number_(number), process_(running.process), program_(running.program) {}
+      : host_(std::move(host)),
+        number_(number),
+        process_(running.process),
+        program_(running.program),
+        is_listed_(running.is_listed) {}
   LocalProcess(const LocalProcess&) = delete;
   // NOLINTNEXTLINE(bugprone-exception-escape): dump() replaces what is not UTF-8, and does not throw
   ~LocalProcess() override {
@@ -150,7 +155,7 @@ class LocalProcess final : public HostProcess {
   std::string take_output() override { return take_stream("/output"); }
   std::string take_errors() override {
     std::string text = take_stream("/errors");
-    if (!text.empty() && !program_.empty()) add_to_log(text);
+    if (!text.empty() && is_listed_) add_to_log(text);
     return text;
   }
   std::string take_written(const std::string& path) override {
@@ -179,6 +184,7 @@ class LocalProcess final : public HostProcess {
   int number_;
   ProcessId process_;
   std::string program_;
+  bool is_listed_;
   std::optional<int> exit_code_;
   std::map<std::string, GrowingFile> files_;
 };
@@ -202,6 +208,7 @@ Result<std::unique_ptr<HostProcess>> LocalDaemons::start(const DaemonRequest& re
   if (is_hub && runs_api_server()) return failure(409, "Conflict", "another API server runs");
   if (is_hub && !has_store(request.store)) return failure(404, "NotFound", "there is no store " + request.store);
   running.port = is_hub && request.serves_cluster ? options_.api_port : find_free_port();
+  running.is_listed = request.is_of_control_plane;
   std::vector<std::string> routes;
   routes.reserve(request.api_addresses.size() + 1);
   for (const auto& address : request.api_addresses) routes.push_back(fmt::format("{}={}", address, options_.api_port));
@@ -254,7 +261,7 @@ Result<std::unique_ptr<HostProcess>> LocalDaemons::launch(DaemonStart start, Run
   }
   running.process = *process;
   running_[number] = running;
-  if (!running.program.empty()) write_list();
+  if (running.is_listed) write_list();
   return std::make_unique<LocalProcess>(shared_from_this(), number, running);
 }
 
@@ -262,7 +269,7 @@ Result<std::unique_ptr<HostProcess>> LocalDaemons::launch(DaemonStart start, Run
 void LocalDaemons::write_list() const {
   nlohmann::json list = nlohmann::json::object();
   for (const auto& [number, one] : running_) {
-    if (one.program.empty() || list.contains(one.program)) continue;
+    if (!one.is_listed || list.contains(one.program)) continue;
     list[one.program] = {{"pid", one.process.pid},
                          {"startTime", one.process.start_time},
                          {"identity", one.identity},

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <span>
 
+#include "kubelet-sim/programs/clients/database_login.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/text_format.hpp"
@@ -17,7 +18,16 @@ constexpr Duration kDatabaseTimeout = 5s, kDatabasePatience = 60s;
 struct NeededHost {
   std::string name;  // "": the container does not use one
   int port = 0;
+  DatabaseLogin login{};  // without a user, it only connects
 };
+
+// WORDPRESS_DB_HOST has WORDPRESS_DB_USER and WORDPRESS_DB_PASSWORD beside it.
+DatabaseLogin login_beside(const Shell& shell, std::string_view host_variable) {
+  if (!host_variable.ends_with("_HOST")) return {};
+  const std::string prefix(host_variable.substr(0, host_variable.rfind('_')));
+  if (!shell.has_variable(prefix + "_PASSWORD")) return {};
+  return {shell.variable(prefix + "_USER"), shell.variable(prefix + "_PASSWORD")};
+}
 
 // `need.names` are variables and "=DEFAULT", of which the first with a value counts, and at last the usual port.
 NeededHost needed_host(const Shell& shell, const ServerNeed& need) {
@@ -25,13 +35,16 @@ NeededHost needed_host(const Shell& shell, const ServerNeed& need) {
     const std::string value = name.starts_with('=') ? std::string(name.substr(1)) : shell.variable(name);
     if (value.empty()) continue;
     const auto address = traffic::WebAddress::parse(value.substr(0, value.find(',')));
-    return {address.host, static_cast<int>(whole_number(address.port.empty() ? need.names.back() : address.port))};
+    return {address.host, static_cast<int>(whole_number(address.port.empty() ? need.names.back() : address.port)),
+            login_beside(shell, name)};
   }
   return {};
 }
 
 bool answers(Process& process, const NeededHost& host) {
-  return host.name.empty() || connect_to(process, host.name, host.port, kDatabaseTimeout).has_value();
+  if (host.name.empty()) return true;
+  auto connection = connect_to(process, host.name, host.port, kDatabaseTimeout);
+  return connection && (host.login.user.empty() || log_in_to_database(process, *connection, host.login).is_accepted());
 }
 
 bool wait_for_host(Process& process, const NeededHost& host) {
@@ -62,6 +75,11 @@ bool is_need_met(const Shell& shell, const ServerNeed& need) {
       return !container.uses_entrypoint || container.has_arguments;
     case ServerNeed::Kind::kHost:
       return wait_for_host(shell.process(), needed_host(shell, need));
+    case ServerNeed::Kind::kCapability:
+      return !container.uses_entrypoint || container.credentials.user != 0 ||
+             std::ranges::all_of(need.names, [&](auto name) {
+               return (container.credentials.capabilities & capabilities_named(name).value_or(0)) != 0;
+             });
     case ServerNeed::Kind::kWantedHost:
       break;
   }

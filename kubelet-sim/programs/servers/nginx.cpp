@@ -86,15 +86,19 @@ NginxScope scope_of_request(const NginxDirective& http, const WebRequest& web) {
 }
 
 std::string with_nginx_variables(std::string text, const WebRequest& web) {
-  const std::pair<std::string_view, std::string_view> names[] = {{"$hostname", "{host}"},
-                                                                 {"$server_addr", "{ip}"},
-                                                                 {"$server_port", "{port}"},
-                                                                 {"$remote_addr", "{client}"},
-                                                                 {"$request_uri", "{path}"},
-                                                                 {"$request_method", "{method}"},
-                                                                 {"$time_local", "{log-date}"},
-                                                                 {"$host", web.request.headers.get("Host")},
-                                                                 {"$uri", web.path}};
+  const auto host = web.request.headers.get("Host");
+  const std::pair<std::string_view, std::string_view> names[] = {
+      {"$http_host", host},
+      {"$scheme", web.connection.port == 443 ? "https" : "http"},
+      {"$hostname", "{host}"},
+      {"$server_addr", "{ip}"},
+      {"$server_port", "{port}"},
+      {"$remote_addr", "{client}"},
+      {"$request_uri", "{path}"},
+      {"$request_method", "{method}"},
+      {"$time_local", "{log-date}"},
+      {"$host", host.substr(0, host.find(':'))},
+      {"$uri", web.path}};
   for (const auto& [name, value] : names) text = replace_all(std::move(text), name, value);
   return request_text(text, web, http::Response());
 }
@@ -194,6 +198,29 @@ std::string prepare_block(Shell& shell, const NginxDirective& http, const NginxD
   return "";
 }
 
+// Started as root, it gives its files to the user of its workers, and they become that user.
+bool changes_user(const Container& container, const KnownImage& image, const NginxDirective& config) {
+  return image.name == "nginx" && container.credentials.user == 0 && NginxScope{{&config}}.value("user", "") != "root";
+}
+
+// The master keeps its ports open, but nobody answers there.
+void let_workers_fail(Shell& shell, ServerPlan& plan) {
+  const auto& own = shell.container().credentials;
+  if (own.can(Capability::kSetgid) && own.can(Capability::kSetuid)) return;
+  shell.fail(fmt::format(
+      "nginx: [emerg] {}(101) failed (1: Operation not permitted)\nnginx: [alert] worker process exited with fatal "
+      "code 2 and cannot be respawned",
+      own.can(Capability::kSetgid) ? "setuid" : "setgid"));
+  plan.reload = nullptr;
+  for (auto& port : plan.ports) {
+    port.handler = nullptr;
+    port.talk = [](Process& process, Connection& connection) {
+      const Instant end = process.now() + 5min;
+      while (!process.read(*connection.in, kPipeBytes, end).value_or("").empty()) process.work(kForkCost);
+    };
+  }
+}
+
 // It keeps bodies and its process id in files. An image for another user than root has them in /tmp.
 std::string check_own_files(const Container& container, const KnownImage& image, const NginxDirective& config) {
   if (!image.name.ends_with("nginx") && !image.name.ends_with("nginx-unprivileged")) return "";
@@ -205,6 +232,8 @@ std::string check_own_files(const Container& container, const KnownImage& image,
       scope.value("client_body_temp_path", is_root ? "/var/cache/nginx/client_temp" : "/tmp/client_temp");
   if (const auto why = write_obstacle(container, absolute_path("/etc/nginx", bodies)); !why.empty())
     return fmt::format("mkdir() \"{}\" failed ({})", bodies, why);
+  if (changes_user(container, image, config) && !container.credentials.can(Capability::kChown))
+    return fmt::format("chown(\"{}\", 101) failed (1: Operation not permitted)", bodies);
   const auto id = is_root ? scope.value("pid", "/run/nginx.pid") : "/tmp/nginx.pid";
   const auto why = write_obstacle(container, absolute_path("/etc/nginx", id));
   return why.empty() ? "" : fmt::format("open() \"{}\" failed ({})", id, why);
@@ -273,6 +302,7 @@ int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
     server.container().network->close_listeners(server);
     open_ports(server, nginx_ports(*changed), server.now());
   };
+  if (changes_user(shell.container(), image, *config)) let_workers_fail(shell, plan);
   process.line.insert(process.line.begin(), "nginx: master process");
   return run_server(shell, plan);
 }

@@ -108,7 +108,8 @@ class NginxParser {
       return;
     }
     for (const auto& [name, file] : File::Entries(found->entries())) {
-      if (error.empty() && matches_pattern(base_name(path), name)) read_file(absolute_path(folder, name), outer, depth);
+      if (!error.empty() || name.starts_with('.') || !matches_pattern(base_name(path), name)) continue;
+      read_file(absolute_path(folder, name), outer, depth);
     }
   }
 

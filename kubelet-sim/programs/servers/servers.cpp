@@ -1,11 +1,16 @@
 // Starts the server of a simulated container: checks what it needs, opens its ports, and lets it end on SIGTERM.
-#include "kubelet-sim/programs/servers/needs.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "kubelet-sim/programs/clients/databases.hpp"
+#include "kubelet-sim/programs/servers/database_setup.hpp"
+#include "kubelet-sim/programs/servers/listen_options.hpp"
+#include "kubelet-sim/programs/servers/needs.hpp"
+#include "kubelet-sim/runtime/runtime.hpp"
+#include "kubelet-sim/runtime/unsimulated.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/text_format.hpp"
@@ -29,6 +34,85 @@ bool goes_to_background(std::string_view name, const Words& line) {
 // Servers that do not speak HTTP hang up on whatever they get.
 void hang_up(Process& process, Connection& connection) {
   process.read(*connection.in, kPipeBytes, process.now() + 1min);
+}
+
+bool has_port(const Listener& listener, const ServerPlan::Port& port) {
+  return port.number != 0 && listener.port == port.number && listener.is_udp == port.is_udp;
+}
+
+// Whether another pod with hostNetwork is known to listen there.
+bool is_taken_on_node(const Process& server, const ServerPlan::Port& port) {
+  const auto* cluster = dynamic_cast<const traffic::ClusterNetwork*>(server.container().kernel.network);
+  if (!cluster) return false;
+  for (const auto* network : cluster->runtime().networks_beside(*server.container().network)) {
+    for (const auto& one : network->listeners) {
+      if (has_port(one, port) && !one.owner->container().runs_unknown_program) return true;
+    }
+  }
+  return false;
+}
+
+ServerPlan::Port guessed_port(std::int64_t number, WebHandler handler, const ListenOptions& options) {
+  return {.number = number,
+          .handler = std::move(handler),
+          .is_loopback_only = options.is_loopback_only(number),
+          .is_guessed = true};
+}
+
+// Those of its line in the tables, where its variables and flags have moved them.
+std::vector<ServerPlan::Port> ports_of_image(Shell& shell, const KnownImage& image, const Site& site,
+                                             const ListenOptions& options) {
+  // Nobody knows what stands in a website that comes with a volume.
+  const bool has_own_site = has_mount_like(shell.container(), {"html", "www", "htdocs"});
+  const bool is_podinfo = base_name(shell.process().line.at(0)) == "podinfo";
+  std::vector<ServerPlan::Port> ports;
+  for (const auto& served : image.ports) {
+    Site one = site;
+    if (!has_own_site) one.paths = served.paths;
+    if (served.sick_after != Duration::max())
+      one.sick_from = shell.process().now() + image.ready_after + served.sick_after;
+    std::int64_t port = whole_number(shell.variable(served.variable));
+    if (port <= 0) port = served.port;
+    if (ports.empty() && options.main_port > 0) port = options.main_port;
+    const WebHandler handler = is_podinfo ? WebHandler(podinfo_page) : WebHandler(one);
+    ports.push_back({port, one.paths.empty() ? WebHandler() : depending_on_hosts(shell, image, handler),
+                     options.is_loopback_only(port)});
+  }
+  return ports;
+}
+
+// Whether a variable like KC_HTTP_PORT has that port. Those that Kubernetes adds for Services do not count.
+bool is_port_in_variables(Shell& shell, std::int64_t port) {
+  return std::ranges::any_of(shell.scope().variables, [&](const auto& entry) {
+    const std::string name = to_lower(entry.first);
+    const std::string& value = entry.second.value;
+    const bool is_about_port = name.contains("_port") || name.contains("_addr") || name.contains("listen");
+    const bool is_of_service = name.contains("_service_port") || (name.contains("_port_") && name.ends_with("p_port"));
+    return is_about_port && !is_of_service && !value.starts_with("tcp://") && !value.starts_with("udp://") &&
+           value.substr(value.rfind(':') + 1) == std::to_string(port);
+  });
+}
+
+// The further ports that its flags name, and the declared ones that a variable names. Nobody knows which of its
+// services it offers on each, so they have the paths of all.
+void add_configured_ports(Shell& shell, const KnownImage& image, Site site, const ListenOptions& options,
+                          std::vector<ServerPlan::Port>& ports) {
+  std::set<std::int64_t> numbers = options.ports;
+  for (const auto port : shell.container().declared_ports) {
+    if (std::ranges::count(ports, port, &ServerPlan::Port::number) == 0 && is_port_in_variables(shell, port))
+      numbers.insert(port);
+  }
+  site.paths.clear();
+  for (const auto& served : image.ports) site.paths.insert(site.paths.end(), served.paths.begin(), served.paths.end());
+  for (const auto port : numbers)
+    ports.push_back(guessed_port(port, site.paths.empty() ? WebHandler() : WebHandler(site), options));
+}
+
+void make_database_port(ServerPlan::Port& port, const std::shared_ptr<DatabaseSetup>& setup) {
+  if (setup->port > 0) port.number = setup->port;
+  port.is_loopback_only |= setup->is_loopback_only;
+  port.handler = nullptr;
+  port.talk = [setup](Process& process, Connection& connection) { serve_database(*setup, process, connection); };
 }
 
 int serve_here(Shell& shell, const ServerPlan& plan) {
@@ -59,14 +143,19 @@ int serve_here(Shell& shell, const ServerPlan& plan) {
 }  // namespace
 
 std::int64_t open_ports(Process& server, const std::vector<ServerPlan::Port>& ports, Instant from) {
+  NetworkNamespace& network = *server.container().network;
   std::set<std::pair<std::int64_t, bool>> opened;
   for (const auto& port : ports) {
     if (port.number < 0 || !opened.emplace(port.number, port.is_udp).second) continue;
+    if (!port.is_guessed && is_taken_on_node(server, port)) return port.number;
     auto accept = port.handler ? serve_http(server, port.handler) : serve_each(server, port.talk ? port.talk : hang_up);
-    const bool is_open = server.container().network->listen(
-        {port.number, port.is_loopback_only, from, &server, accept, port.is_udp, port.serves_api});
-    // Nobody knows whether an unknown program really opens the ports that its container declares.
-    if (!is_open && !server.container().runs_unknown_program) return port.number;
+    if (network.listen({port.number, port.is_loopback_only, from, &server, accept, port.is_udp, port.serves_api}))
+      continue;
+    auto& other = *std::ranges::find_if(network.listeners, [&](const Listener& one) { return has_port(one, port); });
+    // Nobody knows whether, and at which address, an unknown program opens a port. A proxy often takes the pod's
+    // address, and leaves 127.0.0.1 to the server behind it.
+    if (!port.is_guessed && !other.owner->container().runs_unknown_program) return port.number;
+    if (other.owner != &server) other.is_loopback_only = other.is_loopback_only && port.is_loopback_only;
   }
   return 0;
 }
@@ -81,12 +170,12 @@ int run_server(Shell& shell, const ServerPlan& plan) {
 
 int run_site(Shell& shell, std::int64_t port, Site site, ServerPlan plan) {
   plan.texts = site.texts;
-  plan.ports.push_back({port, std::move(site)});
+  plan.ports.push_back({port, std::move(site), listen_options(shell.process().line).is_loopback_only(port)});
   return run_server(shell, plan);
 }
 
 int run_unknown_server(Shell& shell, ServerPlan plan) {
-  if (!shell.is_in_main_session()) return not_simulated(shell);  // it is rather a check than a server
+  if (!shell.is_in_main_session()) return unsimulated_program(shell);  // it is rather a check than a server
   Container& container = shell.container();
   container.runs_unknown_program = true;
   const bool is_in_background = shell.process().ignored[SIGINT];
@@ -95,12 +184,14 @@ int run_unknown_server(Shell& shell, ServerPlan plan) {
     shell.process().sleep(kUnknownWorkTime);
     return 0;
   }
-  container.guess(shell.process().line.at(0) +
-                  " is not simulated; it is taken for a server that answers every request");
+  container.guess(shell.process().line.at(0) + std::string(kUnknownServerGuess));
   plan.texts = server_texts("", "");
-  for (auto port : container.declared_ports) plan.ports.push_back({port, Site()});
-  if (plan.ports.empty()) plan.ports.push_back({0, Site()});
-  for (auto port : container.probed_ports) plan.ports.push_back({port, Site()});
+  const ListenOptions options = listen_options(shell.process().line, false);
+  std::vector<std::int64_t> ports = container.declared_ports;
+  if (ports.empty() && plan.ports.empty()) ports.push_back(0);
+  ports.insert(ports.end(), container.probed_ports.begin(), container.probed_ports.end());
+  ports.insert(ports.end(), options.ports.begin(), options.ports.end());
+  for (auto port : ports) plan.ports.push_back(guessed_port(port, Site(), options));
   return run_server(shell, plan);
 }
 
@@ -121,29 +212,23 @@ int run_image_server(Shell& shell, const KnownImage& image, const Words& line) {
   site.text = option_value(line, {"-text", "--text"}, "hello-world");
   site.work = image.request_work;
   if (serves_files) site.root = plan.texts.root;
-  // Nobody knows what stands in a configuration or in a website that comes with a volume.
-  const bool has_own_site = has_mount_like(shell.container(), {"html", "www", "htdocs"});
-  for (const auto& served : image.ports) {
-    Site one = site;
-    if (!has_own_site) one.paths = served.paths;
-    if (served.sick_after != Duration::max())
-      one.sick_from = shell.process().now() + image.ready_after + served.sick_after;
-    std::int64_t port = whole_number(shell.variable(served.variable));
-    if (port <= 0) port = served.port;
-    if (plan.ports.empty()) port = port_in(line, port);
-    const WebHandler handler = name == "podinfo" ? WebHandler(podinfo_page) : WebHandler(one);
-    plan.ports.push_back({port, one.paths.empty() ? WebHandler() : depending_on_hosts(shell, image, handler)});
+  const ListenOptions options = listen_options(line);
+  plan.ports = ports_of_image(shell, image, site, options);
+  const auto database = read_database_setup(shell, image, line);
+  if (!database) return shell.fail(database.error());
+  if (*database) make_database_port(plan.ports[0], *database);
+  if (!image.ports.empty()) {
+    shell.container().guess(std::string(name) + std::string(kKnownServerGuess));
+    add_configured_ports(shell, image, site, options, plan.ports);
   }
-  if (!image.ports.empty()) shell.container().guess(std::string(name) + " only listens; its own logic does not run");
-  if (has_mount_like(shell.container(), {"/etc", "conf"})) plan.ports.push_back({0, site});
+  // Nobody knows what stands in a configuration that comes with a volume.
+  if (has_mount_like(shell.container(), {"/etc", "conf"})) plan.ports.push_back(guessed_port(0, site, options));
   return run_server(shell, plan);
 }
 
 std::int64_t port_in(const Words& line, std::int64_t otherwise) {
-  auto value = option_value(line, {"--port", "-port", "--http-port", "-listen", "--listen", "-addr", "--address",
-                                   "--web.listen-address", "-p", "-l", "--bind", "-b"});
-  value = value.substr(value.rfind(':') + 1);
-  return !value.empty() && std::ranges::all_of(value, is_digit) ? whole_number(value) : otherwise;
+  const std::int64_t port = listen_options(line).main_port;
+  return port > 0 ? port : otherwise;
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -16,6 +16,7 @@ struct ServerPlan {
     bool is_loopback_only = false;
     bool serves_api = false, is_udp = false;          // see Listener
     std::function<void(Process&, Connection&)> talk;  // what it speaks in place of HTTP
+    bool is_guessed = false;                          // the program may not really open it, so it clashes with no other
   };
   std::vector<Port> ports;
   ServerTexts texts;

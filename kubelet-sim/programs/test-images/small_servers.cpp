@@ -80,8 +80,9 @@ int play_liveness(Shell& shell, const Words& line) {
   site.sick_from = shell.process().now() + 10s;
   auto answer = [site](const WebRequest& web) {
     if (web.path != "/redirect") return site(web);
-    http::Response moved = error_page(302);
-    moved.headers.add("Location", std::string(http::parse_url(web.request.target).get("loc")));
+    const std::string location(http::parse_url(web.request.target).get("loc"));
+    http::Response moved(302, "text/html; charset=utf-8", fmt::format("<a href=\"{}\">Found</a>.\n\n", location));
+    moved.headers.add("Location", location);
     return moved;
   };
   return run_test_server(shell, {{port_in(line, 8080), answer}});

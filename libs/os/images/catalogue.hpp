@@ -22,7 +22,7 @@ struct ServedPort {
 
 // Without it, the server prints `log` and ends with 1.
 struct ServerNeed {
-  enum class Kind { kVariable, kRoot, kWrite, kFile, kCommand, kHost, kWantedHost };
+  enum class Kind { kVariable, kRoot, kWrite, kFile, kCommand, kHost, kWantedHost, kCapability };
   Kind kind = Kind::kVariable;
   std::vector<std::string_view> names;  // variables, any of which will do; or the path at which a volume will do
   std::string log;
@@ -48,7 +48,6 @@ struct KnownImage {
   std::vector<std::string> entrypoint, command;
   std::vector<ServerNeed> needs;
 
-  bool has_tag(std::string_view tag) const;
   // `program` is a name or a path. A path must be in a folder for programs.
   bool has_program(std::string_view program) const;
   // Whether it may have a program that the table does not list: nobody lists all that belongs to an application.

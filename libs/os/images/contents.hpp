@@ -15,6 +15,10 @@ struct ImageFile {
   std::string_view text;  // "->TARGET": a link. {port} is the image's first port.
 };
 
+// Those of every image with a system.
+inline constexpr std::string_view kUsualFolders =
+    "etc home lib mnt opt root run sbin srv sys usr/lib usr/local/bin usr/sbin usr/share var/lib var/log var/run";
+
 // Later files replace earlier ones. `image` may be null: an unknown image.
 std::vector<ImageFile> files_of(const KnownImage* image);
 

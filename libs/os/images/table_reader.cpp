@@ -113,6 +113,7 @@ class TableReader {
     if (need.names[0] == "write") need.kind = Kind::kWrite;
     if (need.names[0] == "host") need.kind = is_wanted ? Kind::kWantedHost : Kind::kHost;
     if (need.names[0] == "file") need.kind = Kind::kFile;
+    if (need.names[0] == "capability") need.kind = Kind::kCapability;
     if (need.names[0] == "command") need.kind = Kind::kCommand;
     if (need.kind != Kind::kVariable) need.names.erase(need.names.begin());
     if (need.names.empty() && need.kind != Kind::kCommand) return "it needs nothing";

@@ -1,0 +1,43 @@
+// The parts of Stepper that tell the user, in Warning events, what of a pod is not simulated or cannot be found.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+#include "kubelet-sim/runtime/unsimulated.hpp"
+
+namespace kubeloop::kubelet_sim {
+
+void Stepper::warn_once(const char* reason, const std::string& message, const std::string& container) {
+  if (state_.warnings.insert(message).second) event("Warning", reason, message, container);
+}
+
+void Stepper::warn_of_spec() {
+  const auto& extras = observed_.pod_runtime->extras;
+  if (!extras || state_.stage != Stage::kSyncing) return;
+  for (const auto& warning : extras->warnings) warn_once("NotSimulated", warning);
+  if (!observed_.objects || !state_.has_volumes) return;  // by then, a Secret from the same manifest has arrived
+  std::vector<std::string> missing;
+  for (const auto& name : extras->pull_secrets) {
+    if (!name.empty() && !observed_.objects->find(ReferencedKind::kSecret, pod_.metadata.namespace_, name))
+      missing.push_back(name);
+  }
+  if (missing.empty()) return;
+  warn_once(
+      "FailedToRetrieveImagePullSecret",
+      fmt::format("Unable to retrieve some image pull secrets ({}); attempting to pull the image may not succeed.",
+                  fmt::join(missing, ", ")));
+}
+
+void Stepper::warn_of_logic() {
+  for (const auto& [name, records] : observed_.pod_runtime->containers) {
+    if (records.empty() || records.back().inside->guesses.empty()) continue;
+    const api::Container* container = find_container(pod_, name);
+    if (!container) continue;
+    for (const auto& guess : records.back().inside->guesses) {
+      const std::string warning = logic_warning(pod_, *container, guess);
+      if (!warning.empty()) warn_once("NotSimulated", warning, name);
+    }
+  }
+}
+
+}  // namespace kubeloop::kubelet_sim
