@@ -201,6 +201,9 @@ endforeach()
 add_custom_target(test_released)
 add_dependencies(test_released apiserver scheduler controller-manager kubelet-sim kubeloop)
 
+add_test(NAME e2e/kubectl_writing COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/kubectl_writing_test.py)
+set_tests_properties(e2e/kubectl_writing PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+
 add_test(NAME e2e/beside_kubectl COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/beside_kubectl_test.py)
 set_tests_properties(e2e/beside_kubectl PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 

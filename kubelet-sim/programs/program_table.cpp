@@ -136,6 +136,7 @@ constexpr std::pair<CommandFunction, std::string_view> kImagePrograms[] = {
 constexpr std::pair<NodeProgram*, std::string_view> kNodeTools[] = {
     {run_node_kubectl, "kubectl"},
     {run_k, "k"},
+    {run_yq, "yq"},
     {run_editor, "vi vim nano editor ex view"},
     {run_pager, "less more"},
     {run_sudo, "sudo"},

@@ -43,5 +43,9 @@ TEST_CASE("kubectl on a node matches the real one: logs, wait, top and taint") {
   replay_kubectl_transcript("pods");
 }
 
+TEST_CASE("yq on a node matches the real one") {
+  replay_kubectl_transcript("yq");
+}
+
 }  // namespace
 }  // namespace kubeloop::kubelet_sim

@@ -21,7 +21,7 @@ TEST_CASE("kubectl on a node needs a kubeconfig, and can change it") {
         "Context \"bot\" created.\nUser \"bot\" set.\nbot\nown\n"
         "error: unable to read client-key /nope for bot due to open /nope: no such file or directory\n");
   CHECK(node.run("k config use-context nope") == "error: no context exists with the name: \"nope\"\n");
-  CHECK(node.run("k explain pods") == Contains("The kubectl on your own machine"));
+  CHECK(node.run("k port-forward web 80") == Contains("The kubectl on your own machine"));
 }
 
 TEST_CASE("kubectl on a node makes objects from flags") {
@@ -70,6 +70,45 @@ TEST_CASE("kubectl on a node runs, enters and drains pods") {
         Contains("(will retry after 5s)"));
   CHECK(node.run("k delete pdb keep; k drain node-2 --force") == Contains("pod/web evicted\nnode/node-2 drained\n"));
   CHECK(node.node("node-2")["spec"]["unschedulable"] == true);
+}
+
+TEST_CASE("kubectl's help describes every command and flag, and its examples use only flags that are accepted") {
+  NodeShell node;
+  const std::string walk = R"sh(walk() {
+      kubectl help "$@"
+      for below in $(kubectl "$@" -h | sed -n '/^Available Commands:/,/^$/s/^  \([a-z-]*\) .*/\1/p'); do
+        walk "$@" $below
+      done
+    }
+    cd /tmp; { walk; kubectl options; } > help
+  )sh";
+  CHECK(node.run(walk + "grep -B1 'no description' help") == "");
+  CHECK(node.run("grep -A1 -e '--rule=..:' /tmp/help") == Contains("The pathType is Exact"));
+  CHECK(node.run("k create svc nodeport --help") == Contains("kubectl create service nodeport web --tcp=80:8080"));
+  const auto errors =
+      node.run("cd /tmp; grep '^  kubectl' help | grep -v options] > examples; bash examples </dev/null");
+  CHECK(errors == Contains("The connection to the server"));
+  for (const char* refusal : {"unknown flag", "unknown shorthand", "unknown command", "not simulated"})
+    CHECK_FALSE(errors == Contains(refusal));
+}
+
+TEST_CASE("kubectl tells a mistake from what is not simulated") {
+  NodeShell node;
+  CHECK(node.run("k apply --nope") == "error: unknown flag: --nope\nSee 'kubectl apply --help' for usage.\n");
+  CHECK(node.run("k apply -k .") == "error: kubeloop: the flag -k is not simulated\n");
+  CHECK(node.run("k auth reconcile -f -") == Contains("kubectl auth reconcile is not simulated"));
+  CHECK(node.run("k aply") == "error: unknown command \"aply\" for \"kubectl\"\n");
+}
+
+TEST_CASE("yq says what it cannot keep, and then leaves the file alone") {
+  NodeShell node;
+  CHECK(
+      node.run("cd /tmp; echo 'a: 1 # why' > f; yq .a f; yq -i '.a = 2' f; echo $?; cat f") ==
+      "1\nError: kubeloop: the file has comments, and keeping them is not simulated; it is unchanged\n1\na: 1 # why\n");
+  CHECK(node.run("yq /tmp/f") == Contains("the output lacks those of the input"));
+  CHECK(node.run("printf 'a: &x 1\\nb: *x\\n' | yq .b") == Contains("anchors, aliases and tags are not simulated"));
+  CHECK(node.run("yq 'group_by(.a)' /tmp/f") == Contains("not simulated"));
+  CHECK(node.run("yq -o xml /tmp/f") == Contains("not simulated"));
 }
 
 }  // namespace

@@ -14,6 +14,8 @@ NodeProgram run_sudo, run_su, run_ssh, run_scp;
 int run_in_container(Shell& shell, const std::shared_ptr<Container>& container, Process::Body body);
 // kubelet-sim/programs/kubectl/kubectl.cpp
 NodeProgram run_node_kubectl;
+// yq/yq.cpp
+NodeProgram run_yq;
 // accounts.cpp
 NodeProgram run_id, run_useradd, run_usermod, run_userdel, run_groupadd, run_groupdel, run_gpasswd;
 // network_tools.cpp

@@ -44,6 +44,8 @@ Refusal refusal_from(const WebPage& page) {
   Words causes;
   for (const Json& cause : json_at(status, "details.causes"))
     causes.push_back(text_at(cause, "field") + ": " + text_at(cause, "message"));
+  if (reason == "Invalid" && text_at(status, "details.kind").empty())
+    return {"The request is invalid: " + (causes.empty() ? message : causes[0]), page.code, message};
   if (reason == "Invalid" && !causes.empty()) {
     return {fmt::format("The {} \"{}\" is invalid: {}{}", text_at(status, "details.kind"),
                         text_at(status, "details.name"), causes.size() > 1 ? "\n* " : "", fmt::join(causes, "\n* ")),

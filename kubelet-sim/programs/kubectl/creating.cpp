@@ -1,9 +1,11 @@
 // The kinds that kubectl create makes from flags. A dry run on the client needs no server.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "libs/api/names.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
@@ -12,9 +14,13 @@ namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
 std::map<std::string, std::string> data_from_flags(Invocation& run) {
+  if (run.flags.has("from-env-file") && (run.flags.has("from-file") || run.flags.has("from-literal")))
+    give_up("from-env-file cannot be combined with from-file or from-literal");
   std::map<std::string, std::string> data;
   const auto add = [&](std::string_view key, std::string_view value) {
     run.shell.use_memory(2 * value.size() + sizeof(Json));
+    if (const auto problems = api::check_config_key(key); !problems.empty())
+      give_up(fmt::format("\"{}\" is not a valid key name: {}", key, fmt::join(problems, ",")));
     if (!data.emplace(key, value).second)
       give_up(fmt::format("cannot add key \"{}\", another key by that name already exists", key));
   };
@@ -24,20 +30,23 @@ std::map<std::string, std::string> data_from_flags(Invocation& run) {
     add(pair.substr(0, equals), pair.substr(equals + 1));
   };
   for (const auto& pair : run.flags.all("from-literal")) add_pair(pair);
-  for (const auto& source : run.flags.all("from-file")) {
+  for (const auto& source : list_in_flag(run.flags, "from-file")) {
     const auto equals = source.find('=');
     const std::string path = source.substr(equals + 1);
     const auto file = run.shell.find_file(path);
+    if (!run.shell.has_file(path) && !path.starts_with("/dev/"))
+      give_up(fmt::format("error reading {}: no such file or directory", path));
     if (!file || !file->is_folder()) {
       add(equals == source.npos ? std::string(base_name(path)) : source.substr(0, equals), read_file(run.shell, path));
       continue;
     }
+    if (equals != source.npos) give_up("cannot give a key name for a directory path");
     for (const auto& name : run.shell.names_in(path)) {
       const auto entry = run.shell.find_file(path_below(path, name), false);
       if (entry && entry->kind == File::Kind::kRegular) add(name, read_file(run.shell, path_below(path, name)));
     }
   }
-  for (const auto& path : run.flags.all("from-env-file")) {
+  for (const auto& path : list_in_flag(run.flags, "from-env-file")) {
     const std::string text = read_file(run.shell, path);
     run.shell.use_memory(static_cast<std::size_t>(std::ranges::count(text, '\n')) * sizeof(std::string_view));
     for (auto line : split(text, '\n')) {
@@ -50,11 +59,31 @@ std::map<std::string, std::string> data_from_flags(Invocation& run) {
   return data;
 }
 
+// For --append-hash: ten characters of the SHA-256 of the content as Go writes it in JSON, without vowels.
+void append_content_hash(const Invocation& run, Target& target) {
+  constexpr std::size_t kHashLength = 10;
+  if (!run.flags.is_on("append-hash")) return;
+  Json content{
+      {"kind", target.kind.name}, {"name", target.name}, {"data", target.manifest.value("data", Json::object())}};
+  if (target.kind.name == "Secret") content["type"] = text_at(target.manifest, "type");
+  if (target.manifest.contains("binaryData")) content["binaryData"] = target.manifest["binaryData"];
+  std::string text;
+  for (const char c : json_text(content))
+    text += c == '<' || c == '>' || c == '&' ? fmt::format("\\u{:04x}", static_cast<int>(c)) : std::string(1, c);
+  target.name += '-';
+  for (const char digit : crypto::sha256_hex(text).substr(0, kHashLength)) {
+    const auto at = std::string_view("013ae").find(digit);
+    target.name += at == std::string_view::npos ? digit : "ghkmt"[at];
+  }
+  target.manifest["metadata"]["name"] = target.name;
+}
+
 void create_secret(Invocation& run, const Words& words, const std::string& type,
                    const std::map<std::string, std::string>& data) {
   Target secret = new_object(run, words, "", "Secret");
   if (!type.empty()) secret.manifest["type"] = type;
   for (const auto& [key, value] : data) secret.manifest["data"][key] = crypto::base64_encode(value);
+  append_content_hash(run, secret);
   create_from_flags(run, secret, "secret");
 }
 
@@ -77,34 +106,13 @@ void copy_job_template(Invocation& run, Json& job) {
 
 }  // namespace
 
-Target new_object(Invocation& run, const Words& words, const std::string& group, const std::string& name) {
-  if (words.size() != 1) give_up(fmt::format("exactly one NAME is required, got {}", words.size()));
-  Kind kind{group, "v1", to_lower(name) + (name.ends_with('s') ? "es" : "s"), to_lower(name), name};
-  kind.is_namespaced = name != "Namespace" && name != "PriorityClass" && !name.starts_with("Cluster");
-  Target target = run.target_in_namespace(kind, words[0]);
-  target.manifest = {{"apiVersion", kind.api_version()}, {"kind", name}, {"metadata", {{"name", words[0]}}}};
-  if (kind.is_namespaced && run.flags.has("namespace")) target.manifest["metadata"]["namespace"] = target.namespace_;
-  return target;
-}
-
-void create_from_flags(Invocation& run, const Target& target, const std::string& what) {
-  const auto refusal = refusal_of([&] { create_object(run, target, "kubectl-create"); });
-  if (refusal)
-    give_up(refusal->code == 0 ? refusal->message : fmt::format("failed to create {} {}", what, refusal->message));
-}
-
-Json new_container(const Invocation& run, const std::string& name, const std::string& image) {
-  Json container{{"name", name}, {"image", image}, {"resources", Json::object()}};
-  if (!run.flags.command.empty()) container["command"] = run.flags.command;
-  return container;
-}
-
 void create_config_map(Invocation& run, const Words& words) {
   Target map = new_object(run, words, "", "ConfigMap");
   for (const auto& [key, value] : data_from_flags(run)) {
     const bool is_text = Json::parse(json_text(value)) == value;  // printing replaces what is not UTF-8
     map.manifest[is_text ? "data" : "binaryData"][key] = is_text ? value : crypto::base64_encode(value);
   }
+  append_content_hash(run, map);
   create_from_flags(run, map, "configmap:");
 }
 
@@ -123,7 +131,17 @@ void create_tls_secret(Invocation& run, const Words& words) {
 }
 
 void create_registry_secret(Invocation& run, const Words& words) {
-  const std::string user = run.flags.required("docker-username"), password = run.flags.required("docker-password");
+  if (run.flags.has("from-file")) {
+    auto data = data_from_flags(run);
+    if (data.size() == 1 && !run.flags.value("from-file").contains('='))
+      data = {{".dockerconfigjson", data.begin()->second}};
+    return create_secret(run, words, "kubernetes.io/dockerconfigjson", data);
+  }
+  const std::string user = run.flags.value("docker-username"), password = run.flags.value("docker-password");
+  if (user.empty() || password.empty())
+    give_up(
+        "either --from-file or the combination of --docker-username, --docker-password and --docker-server is "
+        "required");
   const std::string mail =
       run.flags.has("docker-email") ? ",\"email\":" + json_text(run.flags.value("docker-email")) : "";
   const auto config =
@@ -134,9 +152,7 @@ void create_registry_secret(Invocation& run, const Words& words) {
 }
 
 void create_namespace(Invocation& run, const Words& words) {
-  Target made = new_object(run, words, "", "Namespace");
-  made.manifest["spec"] = made.manifest["status"] = Json::object();
-  create_object(run, made, "kubectl-create");
+  create_object(run, new_object(run, words, "", "Namespace"), "kubectl-create");
 }
 
 void create_account(Invocation& run, const Words& words) {
@@ -147,36 +163,35 @@ void create_job(Invocation& run, const Words& words) {
   Target job = new_object(run, words, "batch", "Job");
   if (run.flags.has("from") == run.flags.has("image")) give_up("either --image or --from must be specified");
   if (run.flags.has("from")) {
+    if (!run.flags.command.empty()) give_up("cannot specify --from and command");
     copy_job_template(run, job.manifest);
   } else {
     Json& pod = job.manifest["spec"]["template"];
-    pod["metadata"] = Json::object();
     pod["spec"]["containers"].push_back(new_container(run, job.name, run.flags.value("image")));
     pod["spec"]["restartPolicy"] = "Never";
   }
-  job.manifest["status"] = Json::object();
   create_from_flags(run, job, "job:");
 }
 
 void create_deployment(Invocation& run, const Words& words) {
   Target made = new_object(run, words, "apps", "Deployment");
   run.flags.required("image");
+  const Words images = list_in_flag(run.flags, "image");
+  if (images.size() > 1 && !run.flags.command.empty()) give_up("cannot specify multiple --image options and command");
   const Json labels{{"app", made.name}};
   made.manifest["metadata"]["labels"] = labels;
-  made.manifest["status"] = Json::object();
   Json& spec = made.manifest["spec"];
-  spec = {{"replicas", run.flags.number("replicas", 1)},
-          {"selector", {{"matchLabels", labels}}},
-          {"strategy", Json::object()}};
+  spec = {{"replicas", run.flags.number("replicas", 1)}, {"selector", {{"matchLabels", labels}}}};
   spec["template"]["metadata"]["labels"] = labels;
   Json& containers = spec["template"]["spec"]["containers"];
-  for (const auto& image : run.flags.all("image")) {
+  for (const auto& image : images) {
     std::string name(base_name(image));
     name = name.substr(0, name.find_first_of(":@"));
+    if (name.find_first_of("_.") != name.npos) name += "-" + random_name_suffix(run.shell);
     std::ranges::replace_if(name, [](char c) { return c == '_' || c == '.'; }, '-');
     containers.push_back(new_container(run, name, image));
   }
-  if (run.flags.has("port")) containers[0]["ports"][0]["containerPort"] = run.flags.number("port", 0);
+  if (run.flags.number("port", -1) >= 0) containers[0]["ports"][0]["containerPort"] = run.flags.number("port", 0);
   create_from_flags(run, made, "deployment:");
 }
 

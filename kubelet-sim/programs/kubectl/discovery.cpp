@@ -38,6 +38,9 @@ void Invocation::discover(const std::string& path) {
                           text_at(one, "singularResource"), text_at(one, "responseKind.kind"),
                           discovered_names(json_at(one, "shortNames")), discovered_names(json_at(one, "categories")),
                           text_at(one, "scope") == "Namespaced", seen.insert(text_at(one, "resource")).second});
+        kinds_.back().verbs = discovered_names(json_at(one, "verbs"));
+        for (const Json& part : json_at(one, "subresources"))
+          kinds_.back().is_scalable |= text_at(part, "subresource") == "scale";
       }
     }
   }

@@ -69,12 +69,14 @@ std::vector<Target> pods_to_evict(Invocation& run, const std::string& node) {
 bool evict_pod(Invocation& run, const Target& pod) {
   Json options = Json::object();
   if (const auto grace = run.flags.number("grace-period", -1); grace >= 0) options["gracePeriodSeconds"] = grace;
+  if (run.is_dry_run("server")) options["dryRun"].push_back("All");
   const Json eviction{{"apiVersion", "policy/v1"},
                       {"kind", "Eviction"},
                       {"metadata", {{"name", pod.name}, {"namespace", pod.namespace_}}},
                       {"deleteOptions", options}};
   const bool deletes = run.flags.is_on("disable-eviction");
-  if (!deletes) run.shell.print(fmt::format("evicting pod {}/{}\n", pod.namespace_, pod.name));
+  if (!deletes && !run.is_dry_run("server"))
+    run.shell.print(fmt::format("evicting pod {}/{}\n", pod.namespace_, pod.name));
   const auto refusal = refusal_of([&] {
     run.api.write(deletes ? "DELETE" : "POST", pod.path() + (deletes ? "" : "/eviction"), deletes ? options : eviction);
   });
@@ -90,6 +92,14 @@ void drain_node(Invocation& run, const Target& node) {
   const Duration limit = run.flags.duration("timeout", 0s);
   const Instant deadline = process.now() + (limit > 0s ? limit : kLongestRun);
   std::vector<Target> refused = pods_to_evict(run, node.name), ending;
+  if (run.is_dry_run("client") || run.is_dry_run("server")) {
+    const char* note = run.is_dry_run("client") ? "dry run" : "server dry run";
+    for (const auto& pod : refused) {
+      run.shell.print(fmt::format("evicting pod {}/{} ({})\n", pod.namespace_, pod.name, note));
+      if (run.is_dry_run("server")) evict_pod(run, pod);
+    }
+    return run.report(node, node.manifest, "drained");
+  }
   const auto is_evicted = [&](const Target& pod) {
     if (!evict_pod(run, pod)) return false;
     ending.push_back(pod);

@@ -37,6 +37,10 @@ Words Flags::operands_of(const Words& line, std::string_view known) {
   return Flags(line, known, false).operands;
 }
 
+std::string Flags::first_unknown(const Words& line, std::string_view known) {
+  return Flags(line, known, false).first_unknown_;
+}
+
 Flags::Flags(const Words& line, std::string_view known, bool is_strict) {
   constexpr std::size_t kMaxWords = 2000, kMostLetters = 4;
   if (line.size() > kMaxWords) give_up("kubeloop: the command line has too many words");
@@ -60,6 +64,7 @@ Flags::Flags(const Words& line, std::string_view known, bool is_strict) {
     const auto found = find_known_flag(known, word[1] == '-' ? word.substr(2, end - 2) : word.substr(1, 1));
     const auto flag = found.value_or(KnownFlag());
     const bool has_value = end < word.size();
+    if (!found && first_unknown_.empty()) first_unknown_ = word.substr(0, end);
     if (is_strict && (!found || (has_value && word[end] != '=' && !flag.takes_value)))
       give_up(fmt::format("kubeloop: the flag {} is unknown or not simulated", word.substr(0, word.find('='))));
     if (is_strict && !has_value && flag.takes_value && i + 1 == line.size()) give_up("flag needs an argument: " + word);
@@ -67,6 +72,7 @@ Flags::Flags(const Words& line, std::string_view known, bool is_strict) {
     given_[flag.name].push_back(has_value    ? word.substr(end + (word[end] == '=' ? 1 : 0))
                                 : takes_next ? line[++i]
                                              : "true");
+    in_order.push_back(fmt::format("--{}={}", flag.name, given_[flag.name].back()));
   }
 }
 

@@ -21,6 +21,8 @@ class Flags {
   Flags(const Words& line, std::string_view known);
   // The operands, while the flags are not all known yet: an unknown one is taken to have a value.
   static Words operands_of(const Words& line, std::string_view known);
+  // The first flag that is not among them, as it is written: "--name" or "-n". Empty if there is none.
+  static std::string first_unknown(const Words& line, std::string_view known);
 
   // All go by the long name.
   bool has(const std::string& name) const { return given_.contains(name); }
@@ -33,12 +35,14 @@ class Flags {
   Duration duration(const std::string& name, Duration otherwise) const;
 
   Words operands;
-  Words command;  // after "--"
+  Words command;   // after "--"
+  Words in_order;  // all flags, as "--name=value"
 
  private:
   Flags(const Words& line, std::string_view known, bool is_strict);
 
   std::map<std::string, Words> given_;
+  std::string first_unknown_;
 };
 
 }  // namespace kubeloop::kubelet_sim::kubectl

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 #include "libs/os/shell/commands.hpp"
@@ -19,6 +20,23 @@ void check_manifest_head(const Json& manifest, const std::string& file) {
         fmt::format("error validating \"{}\": error validating data: {} not set; if you choose to ignore these "
                     "errors, turn validation off with --validate=false",
                     file, field));
+  }
+}
+
+// For --local, which asks no server.
+Target local_target(Json manifest, const std::string& file) {
+  const std::string version = text_at(manifest, "apiVersion"), name = text_at(manifest, "kind");
+  const auto slash = version.find('/');
+  Kind kind{slash == version.npos ? "" : version.substr(0, slash), version.substr(slash + 1), "", to_lower(name), name};
+  Target target{std::move(kind), text_at(manifest, "metadata.namespace"), text_at(manifest, "metadata.name")};
+  target.manifest = std::move(manifest);
+  target.file = file;
+  return target;
+}
+
+void check_choice_of_objects(const Flags& flags) {
+  for (const char* flag : {"selector", "field-selector"}) {
+    if (flags.is_on("all") && flags.has(flag)) give_up(fmt::format("cannot set --all and --{} at the same time", flag));
   }
 }
 
@@ -71,6 +89,10 @@ void Invocation::add_manifests(const std::string& path, int depth, std::vector<T
     Json items = is_list ? std::move(document["items"]) : Json::array({std::move(document)});
     for (Json& manifest : items) {
       check_manifest_head(manifest, file);
+      if (flags.is_on("local")) {
+        found.push_back(local_target(std::move(manifest), file));
+        continue;
+      }
       const std::string name = text_at(manifest, "metadata.name"), own = text_at(manifest, "metadata.namespace");
       Kind kind;
       all_kinds();
@@ -103,13 +125,29 @@ std::vector<Target> Invocation::manifests() {
   for (const auto& list : flags.all("filename")) {
     for (auto path : split(list, ',')) add_manifests(std::string(path), 0, found);
   }
+  check_choice_of_objects(flags);
+  const auto selector = api::parse_label_selector(flags.value("selector"));
+  if (!selector) give_up(selector.error().message);
+  if (selector->is_everything()) return found;
+  std::erase_if(found, [&](const Target& one) {
+    const Json& labels = json_at(one.manifest, "metadata.labels");
+    using Labels = std::map<std::string, std::string>;
+    return !selector->matches(labels.is_null() ? Labels() : labels.get<Labels>());
+  });
   return found;
 }
 
 std::vector<Target> Invocation::targets(const Words& words, bool may_list) {
   const bool has_selector = flags.has("selector") || flags.has("field-selector");
-  if (flags.has("filename") && (!words.empty() || has_selector))
-    give_up("kubeloop: -f together with types or selectors is not simulated");
+  check_choice_of_objects(flags);
+  if (flags.is_on("local") && is_dry_run("server"))
+    give_up("cannot specify --local and --dry-run=server - did you mean --dry-run=client?");
+  if (flags.is_on("local") && (!words.empty() || !flags.has("filename")))
+    give_up("you must specify resources by --filename when --local is set.");
+  if (flags.has("filename") && !words.empty())
+    give_up("when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well");
+  if (flags.has("filename") && flags.has("field-selector"))
+    give_up("kubeloop: -f together with --field-selector is not simulated");
   if (flags.has("filename")) return manifests();
   if (words.empty()) give_up("You must provide one or more resources by argument or filename.");
   std::vector<Target> found;
@@ -148,6 +186,7 @@ std::string Invocation::list_query(const std::string& more) const {
 }
 
 std::vector<Target> Invocation::fetch(const Target& target) {
+  if (flags.is_on("local")) return {target};
   if (!target.name.empty() || !target.file.empty()) {
     Json object = flags.is_on("ignore-not-found") ? api.find(target.path()) : api.get(target.path());
     if (object.is_null()) return {};

@@ -14,6 +14,8 @@ struct Kind {
   std::string group, version, plural, singular, name;
   Words short_names, categories;
   bool is_namespaced = true, is_preferred = true;
+  bool is_scalable = false;
+  Words verbs;
 
   std::string api_version() const { return group.empty() ? version : group + "/" + version; }
   std::string with_group(const std::string& word) const { return group.empty() ? word : word + "." + group; }
@@ -70,6 +72,7 @@ class Invocation {
   ApiSession api;
   Machine* machine;  // on which it runs; null in a container
   int exit_code = 0;
+  bool has_reported = false;  // an object, after which YAML needs a separator
 
  private:
   void discover(const std::string& path);

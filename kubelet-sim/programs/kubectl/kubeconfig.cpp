@@ -100,7 +100,7 @@ const Json& kubeconfig_entry(const Json& config, const std::string& kind, const 
   return kNone;
 }
 
-Json merged_kubeconfig(Shell& shell, const Words& paths) {
+Json merged_kubeconfig(Shell& shell, const Words& paths, bool keeps_paths) {
   Json merged{{"apiVersion", "v1"}, {"kind", "Config"}, {"current-context", ""}};
   for (const auto& path : paths) {
     if (!shell.find_file(path)) continue;
@@ -113,7 +113,7 @@ Json merged_kubeconfig(Shell& shell, const Words& paths) {
         shell.scan(json_at(merged, kind + "s").size() * sizeof(Json));
         if (!entry.is_object() || !kubeconfig_entry(merged, kind, text_at(entry, "name")).is_null()) continue;
         if (!entry[kind].is_object()) entry[kind] = Json::object();
-        make_paths_absolute(entry[kind], shell.absolute(path));
+        if (!keeps_paths) make_paths_absolute(entry[kind], shell.absolute(path));
         merged[kind + "s"].push_back(std::move(entry));
       }
     }

@@ -20,8 +20,9 @@ struct ApiAccess {
 
 // The files that count, in their order: --kubeconfig, else those of $KUBECONFIG, else ~/.kube/config.
 Words kubeconfig_paths(Shell& shell, const Flags& flags);
-// Those of them that exist, merged: the first entry with a name wins. Relative paths in them are made absolute.
-nlohmann::json merged_kubeconfig(Shell& shell, const Words& paths);
+// Those of them that exist, merged: the first entry with a name wins. Relative paths in them are made absolute,
+// unless it `keeps_paths`.
+nlohmann::json merged_kubeconfig(Shell& shell, const Words& paths, bool keeps_paths = false);
 // The body of the "cluster", "user" or "context" with that name; null if there is none.
 const nlohmann::json& kubeconfig_entry(const nlohmann::json& config, const std::string& kind, const std::string& name);
 

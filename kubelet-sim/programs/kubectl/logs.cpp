@@ -26,16 +26,27 @@ void print_container_log(Invocation& run, const Target& pod, const std::string& 
   const auto tail = run.flags.number("tail", run.flags.has("selector") ? 10 : -1);
   std::string limits = tail >= 0 ? fmt::format("&tailLines={}", tail) : "";
   if (run.flags.has("since")) limits += fmt::format("&sinceSeconds={}", run.flags.duration("since", 0s) / 1s);
-  if (!run.flags.is_on("follow")) return run.shell.print(run.api.send("GET", path + limits));
+  if (run.flags.has("since-time")) limits += "&sinceTime=" + http::url_encode(run.flags.value("since-time"));
+  if (run.flags.has("limit-bytes")) limits += fmt::format("&limitBytes={}", run.flags.number("limit-bytes", 0));
+  const std::string prefix = run.flags.is_on("prefix") ? fmt::format("[pod/{}/{}] ", pod.name, container) : "";
+  const auto print = [&](std::string_view text) {
+    for (std::size_t end = 0; !prefix.empty() && !text.empty(); text.remove_prefix(end)) {
+      end = std::min(text.find('\n'), text.size() - 1) + 1;
+      run.shell.print(prefix + std::string(text.substr(0, end)));
+    }
+    run.shell.print(text);
+  };
+  if (!run.flags.is_on("follow")) return print(run.api.send("GET", path + limits));
+  if (run.flags.has("limit-bytes")) give_up("kubeloop: --limit-bytes with --follow is not simulated");
   // A container gets no stream, so it asks again and prints what is new.
   std::size_t shown = limits.empty() ? 0 : run.api.send("GET", path).size();
-  if (!limits.empty()) run.shell.print(run.api.send("GET", path + limits));
+  if (!limits.empty()) print(run.api.send("GET", path + limits));
   for (;; run.shell.process().sleep(1s)) {
     run.shell.set_memory(0);
     const bool goes_on = does_log_go_on(run.api.get(pod.path()), container);
     const std::string log = run.api.send("GET", path);
     if (log.size() < shown) return;  // it is that of the next container
-    run.shell.print(std::string_view(log).substr(std::exchange(shown, log.size())));
+    print(std::string_view(log).substr(std::exchange(shown, log.size())));
     if (!goes_on) return;
   }
 }
@@ -71,7 +82,8 @@ Words containers_of(Invocation& run, const Json& pod, const std::string& named) 
   if (run.flags.is_on("all-containers") || names.size() < 2) return names;
   const Json& wish = api::member_of(json_at(pod, "metadata.annotations"), "kubectl.kubernetes.io/default-container");
   if (wish.is_string()) return {wish.get<std::string>()};
-  run.shell.fail(fmt::format("Defaulted container \"{}\" out of: {}", names[0], fmt::join(names, ", ")));
+  if (!run.flags.is_on("quiet"))
+    run.shell.fail(fmt::format("Defaulted container \"{}\" out of: {}", names[0], fmt::join(names, ", ")));
   return {names[0]};
 }
 

@@ -1,110 +1,81 @@
-// kubectl create -f, apply and replace. On the client, apply removes what the last manifest had and this one lacks.
+// kubectl create -f and replace.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include <algorithm>
-
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
-#include "libs/api/codec/json_member.hpp"
-#include "libs/api/schema/schema.hpp"
-#include "libs/base/text.hpp"
+#include "kubelet-sim/programs/kubectl/writing.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
-std::string manifest_query(const Invocation& run, const std::string& manager) {
-  const std::string check = run.flags.value("validate", "strict");
-  const char* level = check == "false" || check == "ignore" ? "Ignore" : check == "warn" ? "Warn" : "Strict";
-  return run.write_query(manager) + "&fieldValidation=" + level;
+void create_from_manifest(Invocation& run, Target target, const std::string& manager, const std::string& done) {
+  if (run.flags.is_on("save-config")) api::note_as_applied(target.manifest);
+  const Json result = send_creation(run, target, manager);
+  target.name = text_at(result, "metadata.name");
+  report_object(run, target, result, done);
 }
 
-// Puts `error when creating "FILE": ` before the server's message.
-void while_doing(const Target& target, std::string_view what, const std::function<void()>& work) {
-  auto refusal = refusal_of(work);
-  if (!refusal) return;
-  if (refusal->text.starts_with("Error from server"))
-    refusal->text.insert(refusal->text.find(": ") + 2, fmt::format("error when {} \"{}\": ", what, target.file));
-  throw Refusal(std::move(*refusal));
+void replace_from_manifest(Invocation& run, Target target) {
+  record_command(run, target.manifest);
+  const bool was_applied = json_at(target.manifest, "metadata.annotations").contains(kLastApplied);
+  if (was_applied || run.flags.is_on("save-config")) api::note_as_applied(target.manifest);
+  if (run.is_dry_run("client")) return report_object(run, target, target.manifest, "replaced");
+  const std::string path = target.path() + (run.flags.has("subresource") ? "/" + run.flags.value("subresource") : "");
+  if (text_at(target.manifest, "metadata.resourceVersion").empty())
+    target.manifest["metadata"]["resourceVersion"] = text_at(run.api.get(path), "metadata.resourceVersion");
+  const Json result = run.api.write("PUT", path + validated_query(run, "kubectl-replace"), target.manifest);
+  report_object(run, target, result, "replaced");
 }
 
-void for_each_manifest(Invocation& run, const Words& words, std::string_view verb,
-                       const std::function<void(Target&)>& use) {
-  if (!words.empty()) give_up(fmt::format("kubeloop: kubectl {} {} is unknown or not simulated", verb, words[0]));
-  if (!run.flags.has("filename")) give_up("must specify one of -f and -k");
-  auto manifests = run.manifests();
-  if (manifests.empty() && run.exit_code == 0) give_up(fmt::format("no objects passed to {}", verb));
-  for (auto& target : manifests) run.attempt([&] { use(target); });
-}
-
-void apply_on_client(Invocation& run, Target& target) {
-  const std::string manager = "kubectl-client-side-apply";
-  api::note_as_applied(target.manifest);
-  const Json live = run.api.find(target.path());
-  if (live.is_null()) return while_doing(target, "creating", [&] { create_object(run, target, manager); });
-  const Json& noted = api::member_of(json_at(live, "metadata.annotations"), kLastApplied);
-  if (run.is_dry_run("client")) {
-    return run.report(target, target.manifest,
-                      noted == target.manifest["metadata"]["annotations"][kLastApplied] ? "unchanged" : "configured");
+// Whether --raw has been carried out.
+bool sends_raw_file(Invocation& run, const std::string& method) {
+  if (!run.flags.has("raw")) return false;
+  if (run.flags.all("filename").size() != 1) give_up("--raw can only use a single local file or stdin");
+  for (const char* flag : {"output", "recursive", "selector", "dry-run", "force"}) {
+    if (run.flags.has(flag)) give_up(fmt::format("--raw and --{} are mutually exclusive", flag));
   }
-  const auto last = read_yaml(run.shell, noted.is_string() ? noted.get<std::string>() : "", kLastApplied);
-  const auto* known = api::Schema::builtin().find_kind(target.kind.group, target.kind.version, target.kind.name);
-  const Json patch =
-      api::client_apply_patch(last.empty() ? Json() : last[0], target.manifest, live, known ? known->type : nullptr);
-  const Json result =
-      run.api.patch(target.path() + manifest_query(run, manager), known ? "strategic-merge" : "merge", patch);
-  run.report(target, result, result == live ? "unchanged" : "configured");
-}
-
-void replace_by_force(Invocation& run, Target& target) {
-  if (run.flags.has("dry-run")) give_up("--dry-run can not be used when --force is set");
-  Json options{{"propagationPolicy", "Background"}};
-  if (const auto grace = run.flags.number("grace-period", -1); grace >= 0) options["gracePeriodSeconds"] = grace;
-  const std::string uid = text_at(run.api.find(target.path()), "metadata.uid");
-  if (!uid.empty()) {
-    run.api.write("DELETE", target.path(), options);
-    run.shell.print(
-        fmt::format("{} \"{}\" deleted\n", target.kind.with_group(to_lower(target.kind.name)), target.name));
-    for (; text_at(run.api.find(target.path()), "metadata.uid") == uid; run.shell.process().sleep(500ms))
-      run.shell.set_memory(0);
-  }
-  target.manifest["metadata"].erase("resourceVersion");
-  create_object(run, target, "kubectl-replace", "replaced");
+  run.shell.print(run.api.send(method, run.flags.value("raw"), read_file(run.shell, run.flags.value("filename"))));
+  return true;
 }
 
 }  // namespace
 
-void create_object(Invocation& run, Target target, const std::string& manager, const std::string& done) {
-  if (run.flags.is_on("save-config")) api::note_as_applied(target.manifest);
-  if (!run.is_dry_run("client"))
-    target.manifest = run.api.write("POST", target.collection_path() + manifest_query(run, manager), target.manifest);
-  target.name = text_at(target.manifest, "metadata.name");
-  run.report(target, target.manifest, done);
+std::vector<Target> required_manifests(Invocation& run, const Words& words, std::string_view verb) {
+  if (!words.empty())
+    give_up(
+        fmt::format("Unexpected args: [{}]\nSee 'kubectl {} -h' for help and examples", fmt::join(words, " "), verb));
+  if (!run.flags.has("filename")) give_up("must specify one of -f and -k");
+  auto manifests = run.manifests();
+  if (manifests.empty() && run.exit_code == 0) give_up(fmt::format("no objects passed to {}", verb));
+  return manifests;
 }
 
 void create_from_files(Invocation& run, const Words& words) {
-  for_each_manifest(run, words, "create", [&](Target& target) {
-    while_doing(target, "creating", [&] { create_object(run, target, "kubectl-create"); });
-  });
-}
-
-void apply_files(Invocation& run, const Words& words) {
-  for_each_manifest(run, words, "apply", [&](Target& target) {
-    if (!run.flags.is_on("server-side")) return apply_on_client(run, target);
-    const auto query = manifest_query(run, "kubectl") + (run.flags.is_on("force-conflicts") ? "&force=true" : "");
-    run.report(target, run.api.patch(target.path() + query, "apply", target.manifest), "serverside-applied");
-  });
+  if (sends_raw_file(run, "POST")) return;
+  for (const auto& target : required_manifests(run, words, "create")) {
+    run.attempt([&] {
+      while_doing(target, "creating", [&] { create_from_manifest(run, target, "kubectl-create", "created"); });
+    });
+  }
 }
 
 void replace_from_files(Invocation& run, const Words& words) {
-  for_each_manifest(run, words, "replace", [&](Target& target) {
-    if (run.flags.is_on("force")) return replace_by_force(run, target);
-    while_doing(target, "replacing", [&] {
-      if (text_at(target.manifest, "metadata.resourceVersion").empty())
-        target.manifest["metadata"]["resourceVersion"] =
-            text_at(run.api.get(target.path()), "metadata.resourceVersion");
-      run.report(target, run.api.write("PUT", target.path() + manifest_query(run, "kubectl-replace"), target.manifest),
-                 "replaced");
+  if (sends_raw_file(run, "PUT")) return;
+  const bool is_forced = run.flags.is_on("force");
+  for (const char* flag : {"grace-period", "timeout"}) {
+    if (run.flags.has(flag) && !is_forced) give_up(fmt::format("--{} must have --force specified", flag));
+  }
+  if (is_forced && (run.is_dry_run("client") || run.is_dry_run("server")))
+    give_up("--dry-run can not be used when --force is set");
+  const auto manifests = required_manifests(run, words, "replace");
+  if (is_forced) delete_for_replacement(run, manifests, true);
+  for (Target target : manifests) {
+    run.attempt([&] {
+      if (!is_forced) return while_doing(target, "replacing", [&] { replace_from_manifest(run, target); });
+      if (json_at(target.manifest, "metadata.annotations").contains(kLastApplied))
+        api::note_as_applied(target.manifest);
+      create_from_manifest(run, target, "kubectl-replace", "replaced");
     });
-  });
+  }
 }
 
 }  // namespace kubeloop::kubelet_sim::kubectl

@@ -1,21 +1,18 @@
-// kubectl run and exec. No connection of a simulated program can be upgraded, so on a node the API server only decides
-// whether the request may be made, and the streams are then joined within the simulation.
+// kubectl run, exec and attach. No connection of a simulated program can be upgraded, so on a node the API server only
+// decides whether the request may be made, and the streams are then joined within the simulation.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
 constexpr Duration kPodStartLimit = 1min, kPodStartPoll = 200ms;
-
-void require_node(const Invocation& run) {
-  if (!run.machine) give_up("kubeloop: exec and attach from a container are not simulated");
-}
 
 // `request` is "exec?..." or "attach?...". It passes authorization, admission and the audit log.
 std::shared_ptr<Container> enter_container(Invocation& run, const Target& pod, const std::string& name,
@@ -34,38 +31,76 @@ std::shared_ptr<Container> enter_container(Invocation& run, const Target& pod, c
   give_up(fmt::format("Internal error occurred: unable to upgrade connection: container not found (\"{}\")", name));
 }
 
-Json pod_from_flags(Invocation& run, Json pod) {
-  const std::string name = text_at(pod, "metadata.name");
-  pod["metadata"]["labels"] = run.flags.has("labels") ? pairs_in_flag(run.flags, "labels") : Json{{"run", name}};
-  if (run.flags.has("annotations")) pod["metadata"]["annotations"] = pairs_in_flag(run.flags, "annotations");
-  Json container{{"name", name}, {"image", run.flags.required("image")}, {"resources", Json::object()}};
-  Words arguments(run.flags.operands.begin() + 2, run.flags.operands.end());
-  arguments.insert(arguments.end(), run.flags.command.begin(), run.flags.command.end());
-  if (!arguments.empty()) container[run.flags.is_on("command") ? "command" : "args"] = arguments;
-  for (const auto& pair : run.flags.all("env")) {
-    if (!pair.contains('=')) give_up("invalid env: " + pair);
-    container["env"].push_back({{"name", pair.substr(0, pair.find('='))}, {"value", pair.substr(pair.find('=') + 1)}});
+// Only the mistakes that people make: capitals in the name, spaces, and a part that is empty.
+bool is_image_reference(const std::string& image) {
+  const std::string_view name = base_name(image);
+  const auto repository = name.substr(0, name.find_first_of(":@"));
+  return !repository.empty() && repository == to_lower(repository) && !image.contains(' ') && !image.ends_with(':');
+}
+
+// The values of a flag such as --env=NAME=VALUE, in their order.
+std::vector<std::pair<std::string, std::string>> assignments_in_flag(const Flags& flags, const std::string& name) {
+  std::vector<std::pair<std::string, std::string>> pairs;
+  for (const auto& text : flags.all(name)) {
+    const auto equals = text.find('=');
+    if (equals == 0 || equals == text.npos) give_up(fmt::format("invalid {}: {}", name, text));
+    pairs.emplace_back(text.substr(0, equals), text.substr(equals + 1));
   }
-  if (run.flags.has("port")) container["ports"][0]["containerPort"] = run.flags.number("port", 0);
-  if (run.flags.has("image-pull-policy")) container["imagePullPolicy"] = run.flags.value("image-pull-policy");
-  if (run.flags.is_on("privileged")) container["securityContext"]["privileged"] = true;
-  if (run.flags.is_on("stdin")) container["stdin"] = container["stdinOnce"] = true;
-  if (run.flags.is_on("tty") && run.shell.input()->is_terminal) container["tty"] = true;
-  pod["spec"] = {{"containers", Json::array({container})},
-                 {"dnsPolicy", "ClusterFirst"},
-                 {"restartPolicy", run.flags.value("restart", "Always")}};
-  pod["status"] = Json::object();
-  for (const Json& overrides : read_yaml(run.shell, run.flags.value("overrides"), "--overrides"))
-    pod.merge_patch(overrides);
+  return pairs;
+}
+
+Json container_to_run(Invocation& run, const std::string& name, const Words& words) {
+  const Flags& flags = run.flags;
+  const std::string image = flags.required("image"), policy = flags.value("image-pull-policy");
+  if (!is_image_reference(image)) give_up(fmt::format("Invalid image name \"{}\": invalid reference format", image));
+  if (!policy.empty() && policy != "Always" && policy != "IfNotPresent" && policy != "Never")
+    give_up("invalid image pull policy: " + policy);
+  Json container{{"name", name}, {"image", image}, {"imagePullPolicy", policy}};
+  Words arguments(words.begin() + 1, words.end());
+  arguments.insert(arguments.end(), flags.command.begin(), flags.command.end());
+  container[flags.is_on("command") ? "command" : "args"] = arguments;
+  for (const auto& [key, value] : assignments_in_flag(flags, "env"))
+    container["env"].push_back({{"name", key}, {"value", value}});
+  if (flags.has("port")) container["ports"][0]["containerPort"] = flags.number("port", 0);
+  if (flags.is_on("privileged")) container["securityContext"]["privileged"] = true;
+  container["stdin"] = flags.is_on("stdin");
+  container["stdinOnce"] = flags.is_on("stdin") && !flags.is_on("leave-stdin-open");
+  container["tty"] = flags.is_on("tty") && run.shell.input()->is_terminal;
+  return container;
+}
+
+Target pod_from_flags(Invocation& run, const Words& words) {
+  Target pod = new_object(run, {words[0]}, "", "Pod");
+  Json& metadata = pod.manifest["metadata"];
+  metadata["labels"] = run.flags.has("labels") ? pairs_in_flag(run.flags, "labels") : Json{{"run", pod.name}};
+  for (const auto& [key, value] : assignments_in_flag(run.flags, "annotations")) metadata["annotations"][key] = value;
+  const std::string restart = run.flags.value("restart", "Always");
+  if (restart != "Always" && restart != "OnFailure" && restart != "Never")
+    give_up("invalid restart policy: " + restart);
+  pod.manifest["spec"] = {{"containers", Json::array({container_to_run(run, pod.name, words)})},
+                          {"dnsPolicy", "ClusterFirst"},
+                          {"restartPolicy", restart}};
+  apply_overrides(run, pod);
   return pod;
 }
 
-void wait_for_first_start(Invocation& run, Target& pod) {
+bool has_container_started(const Json& pod, const std::string& name) {
+  for (const char* list : {"containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"}) {
+    for (const Json& status : json_at(json_at(pod, "status"), list)) {
+      if (text_at(status, "name") == name)
+        return !json_at(status, "state").contains("waiting") || json_at(status, "lastState").contains("terminated");
+    }
+  }
+  return text_at(pod, "status.phase") == "Failed";
+}
+
+void wait_for_first_start(Invocation& run, Target& pod, const std::string& container) {
   Process& process = run.shell.process();
-  for (const Instant deadline = process.now() + kPodStartLimit;; process.sleep(kPodStartPoll)) {
+  const Instant deadline = process.now() + run.flags.duration("pod-running-timeout", kPodStartLimit);
+  for (;; process.sleep(kPodStartPoll)) {
     run.shell.set_memory(0);
     pod.manifest = run.api.get(pod.path());
-    if (text_at(pod.manifest, "status.phase") != "Pending") return;
+    if (has_container_started(pod.manifest, container)) return;
     if (process.now() >= deadline) give_up("timed out waiting for the condition");
   }
 }
@@ -89,16 +124,13 @@ int copy_input_to(Shell& shell, const std::weak_ptr<Container>& target) {
   return 0;
 }
 
-// Prints all that the container prints, until it ends.
-void attach_to_pod(Invocation& run, Target pod) {
-  wait_for_first_start(run, pod);
-  const std::string name = text_at(json_at(pod.manifest, "spec.containers").at(0), "name");
-  const auto inside = enter_container(run, pod, name, "attach?stderr=true");
+// Prints the log from `position` on, until the container ends. Returns its exit code.
+int join_streams(Invocation& run, const std::shared_ptr<Container>& inside, std::size_t position) {
   InputCopier copier;
   if (run.flags.is_on("stdin"))
     copier.process =
         run.shell.fork([target = std::weak_ptr(inside)](Shell& own) { return copy_input_to(own, target); });
-  for (std::size_t position = 0;;) {
+  for (;;) {
     if (const auto piece = inside->log.next(position)) {
       run.shell.write(piece->is_error ? 2 : 1, piece->text);
     } else if (inside->has_ended() || !inside->main()) {
@@ -107,53 +139,97 @@ void attach_to_pod(Invocation& run, Target pod) {
       run.shell.process().wait(inside->log.changed);
     }
   }
-  run.exit_code = inside->main() ? inside->main()->exit_code().value_or(0) : 0;
+  return inside->main() ? inside->main()->exit_code().value_or(0) : 0;
 }
 
 }  // namespace
 
+void require_node(const Invocation& run) {
+  if (!run.machine) give_up("kubeloop: exec and attach from a container are not simulated");
+}
+
+Target pod_named(Invocation& run, const std::string& word) {
+  return pod_of(run, run.fetch(run.targets({word.contains('/') ? word : "pods/" + word}).at(0)).at(0));
+}
+
+std::shared_ptr<Container> enter_for_command(Invocation& run, const Target& pod, const Words& command) {
+  if (const auto phase = text_at(pod.manifest, "status.phase"); phase == "Succeeded" || phase == "Failed")
+    give_up("cannot exec into a container in a completed pod; current phase is " + phase);
+  const std::string name = containers_of(run, pod.manifest, run.flags.value("container")).at(0);
+  std::string request = "exec?stderr=true";
+  for (const auto& word : command) request += "&command=" + http::url_encode(word);
+  auto inside = enter_container(run, pod, name, request);
+  if (inside->has_ended() || !inside->main())
+    give_up(fmt::format("Internal error occurred: unable to upgrade connection: container not found (\"{}\")", name));
+  if (const auto error = exec_error(*inside, command[0]); !error.empty())
+    give_up("Internal error occurred: error executing command in container: " + exec_failure(error));
+  return inside;
+}
+
+int attach_from_start(Invocation& run, Target pod, const std::string& container) {
+  wait_for_first_start(run, pod, container);
+  return join_streams(run, enter_container(run, pod, container, "attach?stderr=true"), 0);
+}
+
 void run_pod(Invocation& run, const Words& words) {
   if (words.empty()) give_up("NAME is required for run");
-  const bool attaches = run.flags.is_on("attach", run.flags.is_on("stdin")) && !run.is_dry_run("client");
+  const bool attaches = run.flags.is_on("attach", run.flags.is_on("stdin"));
+  if (run.flags.is_on("tty") && !run.flags.is_on("stdin"))
+    give_up("-i/--stdin is required for containers with -t/--tty=true");
+  if (run.flags.is_on("expose") && !run.flags.has("port")) give_up("--port must be set when exposing a service");
   if (run.flags.is_on("rm") && !attaches) give_up("--rm should only be used for attached containers");
+  if (attaches && (run.is_dry_run("client") || run.is_dry_run("server")))
+    give_up("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
   if (attaches) require_node(run);
-  Target pod = new_object(run, {words[0]}, "", "Pod");
-  pod.manifest = pod_from_flags(run, pod.manifest);
+  Target pod = pod_from_flags(run, words);
+  Target service = new_object(run, {words[0]}, "", "Service");
   if (run.flags.is_on("expose")) {
-    Target service = new_object(run, {words[0]}, "", "Service");
-    run.flags.required("port");
     const Json port{
         {"port", run.flags.number("port", 0)}, {"protocol", "TCP"}, {"targetPort", run.flags.number("port", 0)}};
     service.manifest["spec"] = {{"ports", Json::array({port})}, {"selector", json_at(pod.manifest, "metadata.labels")}};
+    if (run.flags.has("labels")) service.manifest["metadata"]["labels"] = service.manifest["spec"]["selector"];
     create_object(run, service, "kubectl-run");
-    if (run.flags.value("output") == "yaml") run.shell.print("---\n");
+    if (run.flags.value("output") == "yaml" && run.is_dry_run("client")) run.shell.print("---\n");
   }
   if (!attaches) return create_object(run, pod, "kubectl-run");
-  run.api.write("POST", pod.collection_path() + run.write_query("kubectl-run"), pod.manifest);
-  run.attempt([&] { attach_to_pod(run, pod); });
+  pod.manifest = as_generated(run, pod);
+  send_creation(run, pod, "kubectl-run");
+  run.attempt([&] {
+    run.exit_code = attach_from_start(run, pod, text_at(json_at(pod.manifest, "spec.containers").at(0), "name"));
+  });
   if (!run.flags.is_on("rm")) return;
-  run.api.write("DELETE", pod.path(), Json::object());
-  if (!run.flags.is_on("quiet"))
-    run.shell.print(fmt::format("pod \"{}\" deleted from {} namespace\n", pod.name, pod.namespace_));
+  for (const Target& made : run.flags.is_on("expose") ? std::vector{pod, service} : std::vector{pod}) {
+    run.api.write("DELETE", made.path(), Json::object());
+    if (!run.flags.is_on("quiet"))
+      run.shell.print(
+          fmt::format("{} \"{}\" deleted from {} namespace\n", made.kind.singular, made.name, made.namespace_));
+  }
 }
 
 void exec_in_pod(Invocation& run, const Words& words) {
   require_node(run);
-  if (words.size() != 1 || run.flags.command.empty())
-    give_up("expected 'exec (POD | TYPE/NAME) [-c CONTAINER] -- COMMAND'");
-  const Target pod =
-      pod_of(run, run.fetch(run.targets({words[0].contains('/') ? words[0] : "pods/" + words[0]}).at(0)).at(0));
-  const std::string name = containers_of(run, pod.manifest, run.flags.value("container")).at(0);
-  std::string request = "exec?stderr=true";
-  for (const auto& word : run.flags.command) request += "&command=" + http::url_encode(word);
-  const auto inside = enter_container(run, pod, name, request);
-  if (inside->has_ended() || !inside->main())
-    give_up(fmt::format("Internal error occurred: unable to upgrade connection: container not found (\"{}\")", name));
-  if (const auto error = exec_error(*inside, run.flags.command[0]); !error.empty())
-    give_up("Internal error occurred: error executing command in container: " + exec_failure(error));
+  if (words.empty()) give_up("pod, type/name or --filename must be specified");
+  if (words.size() > 1) give_up("exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead");
+  if (run.flags.command.empty()) give_up("you must specify at least one command for the container");
+  const auto inside = enter_for_command(run, pod_named(run, words[0]), run.flags.command);
   if (!run.flags.is_on("stdin")) run.shell.process().streams[0] = std::make_shared<Stream>();
   run.exit_code = run_in_container(run.shell, inside, command_body(run.flags.command));
   if (run.exit_code != 0) run.shell.fail(fmt::format("command terminated with exit code {}", run.exit_code));
+}
+
+void attach_to_pod(Invocation& run, const Words& words) {
+  require_node(run);
+  if (words.empty()) give_up("at least 1 argument is required for attach");
+  if (words.size() > 2) give_up("expected POD, TYPE/NAME, or TYPE NAME");
+  const Target pod = pod_named(run, words.size() == 2 ? words[0] + "/" + words[1] : words[0]);
+  if (const auto phase = text_at(pod.manifest, "status.phase"); phase == "Succeeded" || phase == "Failed")
+    give_up("cannot attach a container in a completed pod; current phase is " + phase);
+  const std::string name = containers_of(run, pod.manifest, run.flags.value("container")).at(0);
+  const auto inside = enter_container(run, pod, name, "attach?stderr=true");
+  if (!run.flags.is_on("quiet")) run.shell.fail("If you don't see a command prompt, try pressing enter.");
+  std::size_t position = 0;
+  while (inside->log.next(position)) run.shell.take_step();
+  join_streams(run, inside, position);
 }
 
 }  // namespace kubeloop::kubelet_sim::kubectl

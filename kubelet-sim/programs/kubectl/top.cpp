@@ -51,7 +51,8 @@ void show_node_usage(Invocation& run, const Words& words) {
   if (!run.flags.is_on("no-headers")) rows.push_back({"NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)"});
   for (const auto& node : nodes) {
     UsageRow whole;
-    whole.add(json_at(run.api.get("/api/v1/nodes/" + http::url_encode(node.names[0])), "status.allocatable"));
+    whole.add(json_at(run.api.get("/api/v1/nodes/" + http::url_encode(node.names[0])),
+                      run.flags.is_on("show-capacity") ? "status.capacity" : "status.allocatable"));
     rows.push_back({node.names[0], node.cpu(), usage_share(node.millicores, whole.millicores), node.memory(),
                     usage_share(node.bytes, whole.bytes)});
   }
@@ -77,6 +78,17 @@ void show_pod_usage(Invocation& run, const Words& words) {
   for (const auto& pod : pods) {
     rows.push_back(pod.names);
     rows.back().insert(rows.back().end(), {pod.cpu(), pod.memory()});
+  }
+  if (run.flags.is_on("sum")) {
+    UsageRow total;
+    for (const auto& pod : pods) {
+      total.millicores += pod.millicores;
+      total.bytes += pod.bytes;
+    }
+    for (const Words& cells : {Words{"________", "________"}, Words{total.cpu(), total.memory()}}) {
+      rows.emplace_back(pods[0].names.size());
+      rows.back().insert(rows.back().end(), cells.begin(), cells.end());
+    }
   }
   for (Words& row : rows) {
     if (!run.namespace_().empty()) row.erase(row.begin());

@@ -5,7 +5,8 @@
 #include <algorithm>
 
 #include "kubelet-sim/programs/clients/clients.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/rollout_status.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
@@ -42,41 +43,43 @@ Instant end_of_patience(const Invocation& run) {
   give_up(fmt::format("timed out waiting for the condition on {}/{}", target.kind.plural, target.name));
 }
 
-Json delete_options_of(const Invocation& run) {
-  const std::string cascade = run.flags.value("cascade", "background");
-  static const std::map<std::string, std::string> kPolicies = {{"background", "Background"},
-                                                               {"true", "Background"},
-                                                               {"foreground", "Foreground"},
-                                                               {"orphan", "Orphan"},
-                                                               {"false", "Orphan"}};
-  if (!kPolicies.contains(cascade))
-    give_up(fmt::format(R"(invalid cascade value ({}). Must be "background", "foreground", or "orphan")", cascade));
-  Json options{{"propagationPolicy", kPolicies.at(cascade)}};
-  const bool is_forced = run.flags.is_on("force");
-  const auto grace = run.flags.number("grace-period", run.flags.is_on("now") ? 1 : is_forced ? 0 : -1);
-  if (grace >= 0) options["gracePeriodSeconds"] = grace == 0 && !is_forced ? 1 : grace;
-  if (run.is_dry_run("server")) options["dryRun"].push_back("All");
-  return options;
-}
+using DeletedObjects = std::vector<std::pair<Target, std::string>>;  // with their uids
 
 // Returns the uid of the object; nothing if it was not there, and need not be.
-std::optional<std::string> delete_object(Invocation& run, const Target& target, const Json& options) {
+std::optional<std::string> send_deletion(Invocation& run, const Target& target, const Json& options,
+                                         bool may_be_missing) {
+  if (run.is_dry_run("client")) return "";
   Json answer;
-  const bool is_dry = run.is_dry_run("client");
-  auto refusal = is_dry ? std::nullopt : refusal_of([&] { answer = run.api.write("DELETE", target.path(), options); });
-  const bool may_be_missing = run.flags.is_on("ignore-not-found", run.flags.is_on("all") || run.flags.has("selector"));
-  if (refusal && refusal->code == 404 && may_be_missing) return std::nullopt;
-  if (refusal && refusal->code != 0 && !target.file.empty())
+  auto refusal = refusal_of([&] { answer = run.api.write("DELETE", target.path(), options); });
+  if (!refusal) return text_at(answer, "metadata.uid") + text_at(answer, "details.uid");
+  if (refusal->code == 404 && may_be_missing) return std::nullopt;
+  if (refusal->code != 0 && !target.file.empty())
     refusal->text.insert(refusal->text.find(": ") + 2, fmt::format("error when deleting \"{}\": ", target.file));
-  if (refusal) throw Refusal(std::move(*refusal));
-  const std::string text = fmt::format("{} \"{}\" {}deleted{}{}\n", target.kind.with_group(to_lower(target.kind.name)),
-                                       target.name, options.value("gracePeriodSeconds", -1) == 0 ? "force " : "",
-                                       target.namespace_.empty() ? "" : " from " + target.namespace_ + " namespace",
-                                       is_dry                     ? " (dry run)"
-                                       : run.is_dry_run("server") ? " (server dry run)"
-                                                                  : "");
-  run.shell.print(run.flags.has("output") ? target.label() + "\n" : text);
-  return text_at(answer, "metadata.uid") + text_at(answer, "details.uid");
+  throw Refusal(std::move(*refusal));
+}
+
+void report_deletion(Invocation& run, const Target& target, const Json& options) {
+  if (run.flags.value("output") == "name") return run.shell.print(target.label() + "\n");
+  std::string text = fmt::format("{} \"{}\" {}deleted", target.kind.with_group(to_lower(target.kind.name)), target.name,
+                                 options.value("gracePeriodSeconds", -1) == 0 ? "force " : "");
+  if (!target.namespace_.empty()) text += " from " + target.namespace_ + " namespace";
+  if (run.is_dry_run("client")) text += " (dry run)";
+  if (run.is_dry_run("server")) text += " (server dry run)";
+  run.shell.print(text + "\n");
+}
+
+void wait_until_deleted(Invocation& run, const DeletedObjects& deleted) {
+  if (is_repeated_run(run.shell)) return;
+  const Instant deadline = end_of_patience(run);
+  for (const auto& one : deleted) {
+    const auto is_gone = [&] {
+      Json object;
+      const auto refusal = refusal_of([&] { object = listed_again(run, one.first); });
+      if (refusal && refusal->code != 403) throw Refusal(*refusal);  // who may only delete cannot wait
+      return object.is_null() || text_at(object, "metadata.uid") != one.second;
+    };
+    if (!poll_until(run, deadline, is_gone)) give_up_waiting(one.first);
+  }
 }
 
 // `wish` is the value of --for, other than "create".
@@ -110,10 +113,13 @@ void wait_for_creation(Invocation& run, const Words& words, Instant deadline) {
   }
 }
 
-std::string rollout_progress(const Target& target, const Json& object) {
+std::string rollout_progress(const Target& target, const Json& object, std::int64_t revision) {
   const std::string& kind = target.kind.name;
   if (!api::has_rollouts(kind)) give_up("no status viewer has been implemented for " + target.kind.with_group(kind));
   if (object.is_null()) give_up("object has been deleted");
+  const auto& running = api::text_at(json_at(object, "metadata.annotations"), "deployment.kubernetes.io/revision");
+  if (revision > 0 && kind == "Deployment" && running != std::to_string(revision))
+    give_up(fmt::format("desired revision ({}) is different from the running revision ({})", revision, running));
   auto line = api::rollout_status(kind, object);
   if (!line) give_up(line.error());
   return std::move(*line);
@@ -121,38 +127,71 @@ std::string rollout_progress(const Target& target, const Json& object) {
 
 }  // namespace
 
+Json delete_options_of(const Invocation& run, bool is_forced) {
+  const std::string cascade = run.flags.value("cascade", "background");
+  static const std::map<std::string, std::string> kPolicies = {{"background", "Background"},
+                                                               {"true", "Background"},
+                                                               {"foreground", "Foreground"},
+                                                               {"orphan", "Orphan"},
+                                                               {"false", "Orphan"}};
+  if (!kPolicies.contains(cascade))
+    give_up(fmt::format(R"(invalid cascade value ({}). Must be "background", "foreground", or "orphan")", cascade));
+  Json options{{"propagationPolicy", kPolicies.at(cascade)}};
+  auto grace = run.flags.number("grace-period", -1);
+  if (run.flags.is_on("now") && grace != -1) give_up("--now and --grace-period cannot be specified together");
+  if (is_forced && grace > 0) give_up("--force and --grace-period greater than 0 cannot be specified together");
+  if (run.flags.is_on("now") || (grace == 0 && !run.flags.is_on("force"))) grace = 1;
+  if (is_forced && grace < 0) grace = 0;
+  if (grace >= 0) options["gracePeriodSeconds"] = grace;
+  if (run.is_dry_run("server")) options["dryRun"].push_back("All");
+  return options;
+}
+
+void delete_for_replacement(Invocation& run, const std::vector<Target>& targets, bool reports) {
+  const Json options = delete_options_of(run, false);
+  DeletedObjects deleted;
+  for (const auto& target : targets) {
+    auto uid = send_deletion(run, target, options, true);
+    if (!uid) continue;
+    deleted.emplace_back(target, std::move(*uid));
+    if (reports) report_deletion(run, target, options);
+  }
+  wait_until_deleted(run, deleted);
+}
+
 void delete_objects(Invocation& run, const Words& words) {
+  if (run.flags.has("raw")) return run.shell.print(run.api.send("DELETE", run.flags.value("raw")));
   if (run.flags.value("output", "name") != "name")
     give_up("unexpected -o output mode: " + run.flags.value("output") + ". We only support '-o name'");
-  const Json options = delete_options_of(run);
-  std::vector<std::pair<Target, std::string>> deleted;
+  if (run.flags.is_on("all") && words.size() > 1) give_up("name cannot be provided when a selector is specified");
+  const Json options = delete_options_of(run, run.flags.is_on("force"));
+  if (options.value("gracePeriodSeconds", -1) == 0) {
+    run.shell.fail(
+        "Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The "
+        "resource may continue to run on the cluster indefinitely.");
+  }
+  const bool may_be_missing = run.flags.is_on("ignore-not-found", run.flags.is_on("all") || run.flags.has("selector"));
+  DeletedObjects deleted;
   bool has_any = false;
   for (const auto& named : run.targets(words)) {
     run.attempt([&] {
       for (const auto& target : named.name.empty() ? run.fetch(named) : std::vector<Target>{named}) {
         has_any = true;
-        if (auto uid = delete_object(run, target, options)) deleted.emplace_back(target, std::move(*uid));
+        auto uid = send_deletion(run, target, options, may_be_missing);
+        if (!uid) continue;
+        deleted.emplace_back(target, std::move(*uid));
+        report_deletion(run, target, options);
       }
     });
   }
   if (!has_any && run.exit_code == 0) run.shell.print("No resources found\n");
-  if (!run.flags.is_on("wait", true) || run.is_dry_run("client") || run.is_dry_run("server") ||
-      is_repeated_run(run.shell))
-    return;
-  const Instant deadline = end_of_patience(run);
-  for (const auto& one : deleted) {
-    const auto is_gone = [&] {
-      Json object;
-      const auto refusal = refusal_of([&] { object = listed_again(run, one.first); });
-      if (refusal && refusal->code != 403) throw Refusal(*refusal);  // who may only delete cannot wait
-      return object.is_null() || text_at(object, "metadata.uid") != one.second;
-    };
-    if (!poll_until(run, deadline, is_gone)) give_up_waiting(one.first);
-  }
+  if (run.flags.is_on("wait", true) && !run.is_dry_run("client") && !run.is_dry_run("server"))
+    wait_until_deleted(run, deleted);
 }
 
 void wait_for_objects(Invocation& run, const Words& words) {
-  const std::string wish = run.flags.value("for");
+  std::string wish = run.flags.value("for");
+  wish.replace(0, wish.find('='), to_lower(wish.substr(0, wish.find('='))));
   if (wish != "delete" && wish != "create" && !wish.starts_with("condition=") && !wish.starts_with("jsonpath="))
     give_up(fmt::format("unrecognized condition: \"{}\"", wish));
   if (run.flags.all("for").size() > 1) give_up("kubeloop: several --for are not simulated");
@@ -171,7 +210,7 @@ void wait_for_objects(Invocation& run, const Words& words) {
     run.attempt([&] {
       if (wish != "create" && !is_wish_met(run, wish, target, object) && !poll_until(run, deadline, is_met))
         give_up_waiting(target);
-      run.report(target, object, "condition met");
+      report_object(run, target, object, "condition met");
     });
   }
 }
@@ -182,7 +221,7 @@ void follow_rollouts(Invocation& run, const Words& words) {
     for (const auto& target : run.fetch(named)) {
       std::string last;
       const auto is_done = [&] {
-        const std::string line = rollout_progress(target, listed_again(run, target));
+        const std::string line = rollout_progress(target, listed_again(run, target), run.flags.number("revision", 0));
         if (std::exchange(last, line) != line) run.shell.print(line + "\n");
         return !line.starts_with("Waiting") || !run.flags.is_on("watch", true);
       };

@@ -25,7 +25,7 @@ spec:
               kubectl auth can-i create configmaps; echo $?
               kubectl auth whoami -o jsonpath='{.status.userInfo.username}{"\n"}'
               kubectl get pods --token=wrong
-              kubectl explain pods; echo $?
+              kubectl port-forward before 80; echo $?
               kubectl apply --kustomize .; echo $?
               helm list; echo $?
   - wait: {object: pod/default/before, shows: {STATUS: Completed}, within: 5m}
@@ -39,9 +39,9 @@ spec:
           1
           system:serviceaccount:default:default
           error: You must be logged in to the server (Unauthorized)
-          error: kubeloop: kubectl explain is unknown or not simulated; `kubectl help` lists what is
+          error: kubeloop: kubectl port-forward is not simulated; `kubectl help` lists what is
           1
-          error: kubeloop: the flag --kustomize is unknown or not simulated
+          error: kubeloop: the flag --kustomize is not simulated
           1
           kubeloop: helm is not simulated inside the cluster
           1
