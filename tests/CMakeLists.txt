@@ -207,6 +207,9 @@ set_tests_properties(e2e/kubectl_writing PROPERTIES LABELS "e2e;ci" ENVIRONMENT 
 add_test(NAME e2e/beside_kubectl COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/beside_kubectl_test.py)
 set_tests_properties(e2e/beside_kubectl PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 
+add_test(NAME e2e/kubectl_reading COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/kubectl_reading_test.py)
+set_tests_properties(e2e/kubectl_reading PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+
 add_test(NAME diagnosis COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis/diagnosis_test.py)
 set_tests_properties(diagnosis PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 

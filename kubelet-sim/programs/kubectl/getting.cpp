@@ -1,188 +1,207 @@
-// kubectl get and describe. The server makes the tables.
+// kubectl get: as the server's Tables or as objects, once or as a watch.
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
+#include "kubelet-sim/programs/kubectl/listing.hpp"
+#include "kubelet-sim/programs/kubectl/printing.hpp"
+#include "kubelet-sim/programs/kubectl/tables.hpp"
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
-#include "libs/api/codec/yaml.hpp"
-#include "libs/api/quantity.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
-#include "libs/os/shell/commands.hpp"
-#include "libs/os/shell/quoting.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
-constexpr const char* kAcceptTable = "application/json;as=Table;v=v1;g=meta.k8s.io";
-
-std::string shown_pairs(const Json& pairs, std::string_view separator) {
-  Words texts;
-  for (const auto& [key, value] : pairs.items()) texts.push_back(key + "=" + value.get<std::string>());
-  return texts.empty() ? "<none>" : fmt::format("{}", fmt::join(texts, separator));
+bool is_watch_wanted(const Flags& flags) {
+  return flags.is_on("watch") || flags.is_on("watch-only");
 }
 
-// `inner` is the member of an item that holds the object; "" if the item is the object.
-void sort_as_asked(Invocation& run, Json& items, const std::string& inner) {
-  if (!run.flags.has("sort-by")) return;
-  std::vector<std::pair<Json, Json>> keyed;
-  for (Json& item : items) {
-    const auto values = values_at(run.shell, run.flags.value("sort-by"), inner.empty() ? item : item[inner]);
-    const std::string key = values.empty() ? "" : values[0];
-    const auto amount = api::parse_quantity(key);
-    const bool is_number = amount && key.find_first_of("0123456789") != key.npos;
-    keyed.emplace_back(is_number ? Json(static_cast<double>(amount->nano())) : Json(key), std::move(item));
+bool is_table_wanted(const Flags& flags) {
+  const std::string output = flags.value("output");
+  return output == "wide" || (output.empty() && flags.value("template").empty());
+}
+
+std::string accepted_by_get(const Flags& flags) {
+  return is_table_wanted(flags) && flags.is_on("server-print", true) ? kAcceptTable : kAcceptObjects;
+}
+
+void check_flags_of_kubectl_get(const Flags& flags, const Words& words) {
+  const std::string output = flags.value("output");
+  if (flags.has("raw")) {
+    if (!words.empty()) give_up("arguments may not be passed when --raw is specified");
+    if (is_watch_wanted(flags) || flags.has("selector"))
+      give_up("--raw may not be specified with other flags that filter the server request or alter the output");
+    if (!output.empty()) give_up("--raw and --output are mutually exclusive");
+  } else if (words.empty() && !flags.has("filename") && !flags.has("kustomize")) {
+    const std::string text =
+        "You must specify the type of resource to get. Use \"kubectl api-resources\" for a complete list of supported "
+        "resources.\n\nerror: Required resource not specified.\n"
+        "Use \"kubectl explain <resource>\" for a detailed description of that resource (e.g. kubectl explain pods).\n"
+        "See 'kubectl get -h' for help and examples";
+    throw Refusal{text, 0, text};
   }
-  std::ranges::stable_sort(keyed, [](const auto& one, const auto& other) { return one.first < other.first; });
-  for (std::size_t i = 0; i < keyed.size(); ++i) items[i] = std::move(keyed[i].second);
+  if (flags.is_on("show-labels") && !output.empty() && output != "wide")
+    give_up(fmt::format("--show-labels option cannot be used with {} printer", output));
+  if (flags.is_on("output-watch-events") && !is_watch_wanted(flags))
+    give_up("--output-watch-events option can only be used with --watch or --watch-only");
 }
 
-// The first row is the head.
-std::vector<Words> table_rows(Invocation& run, const Target& target, Json table, bool shows_kind) {
-  const Json& columns = table["columnDefinitions"];
-  sort_as_asked(run, table["rows"], "object");
-  const auto row_of = [&](const Json* item) {
-    Words row;
-    if (target.kind.is_namespaced && target.namespace_.empty())
-      row.push_back(item ? text_at(*item, "object.metadata.namespace") : "NAMESPACE");
-    for (std::size_t i = 0; i < columns.size(); ++i) {
-      if (integer_at(columns[i], "priority") > 0 && run.flags.value("output") != "wide") continue;
-      const Json cell = item ? item->at("cells").at(i) : Json(with_case(text_at(columns[i], "name"), true));
-      row.push_back(cell.is_string() ? cell.get<std::string>() : cell.is_null() ? "" : json_text(cell));
-      if (item && shows_kind && text_at(columns[i], "format") == "name")
-        row.back() = Target{target.kind, "", row.back()}.label();
-    }
-    if (run.flags.is_on("show-labels"))
-      row.push_back(item ? shown_pairs(json_at(*item, "object.metadata.labels"), ",") : "LABELS");
-    return row;
-  };
-  std::vector<Words> rows = {row_of(nullptr)};
-  for (const Json& item : table["rows"]) {
+// The object, list or Table.
+Json response_for(Invocation& run, const Target& target) {
+  const std::string subresource = run.flags.value("subresource"), accept = accepted_by_get(run.flags);
+  const bool needs_objects = run.flags.has("sort-by") && accept == kAcceptTable;
+  const std::string query = run.list_query(needs_objects ? "includeObject=Object" : "");
+  if (target.name.empty() && target.file.empty()) {
+    if (!subresource.empty()) give_up("subresource cannot be used when bulk resources are specified");
+    return list_in_chunks(run, target.collection_path() + query, accept);
+  }
+  return run.api.get(target.path() + (subresource.empty() ? "" : "/" + http::url_encode(subresource)) + query, accept);
+}
+
+struct GetResults {
+  std::vector<std::pair<const Target*, Json>> responses;
+  std::vector<Refusal> refusals;  // printed after the output
+};
+
+GetResults results_for(Invocation& run, const std::vector<Target>& targets) {
+  GetResults results;
+  for (const auto& target : targets) {
     run.shell.take_step();
-    rows.push_back(row_of(&item));
+    const auto refusal = refusal_of([&] { results.responses.emplace_back(&target, response_for(run, target)); });
+    if (!refusal || (refusal->code == 404 && run.flags.is_on("ignore-not-found"))) continue;
+    if (refusal->code == 0) throw Refusal(*refusal);  // the next request would fail in the same way
+    results.refusals.push_back(*refusal);
   }
-  return rows;
+  return results;
 }
 
-void report_none_found(Invocation& run, bool is_namespaced) {
-  if (run.exit_code != 0 || run.flags.is_on("ignore-not-found")) return;
-  const bool has_namespace = is_namespaced && !run.namespace_().empty();
-  run.shell.fail(has_namespace ? fmt::format("No resources found in {} namespace.", run.namespace_())
+[[noreturn]] void refuse_sorting_field(const Flags& flags) {
+  const std::string path = flags.value("sort-by");
+  give_up(fmt::format("couldn't find any field with path \"{{.{}}}\" in the list of objects", trim(path, "{.}")));
+}
+
+// As in kubectl, --sort-by fails for several Tables, and hides the rows of a Table in which it finds nothing.
+void print_as_tables(Invocation& run, GetResults& results) {
+  auto& responses = results.responses;
+  if (responses.size() > 1 && !run.flags.value("sort-by").empty()) refuse_sorting_field(run.flags);
+  const auto differs = [](const auto& one, const auto& other) {
+    return one.first->kind.api_version() != other.first->kind.api_version() ||
+           one.first->kind.name != other.first->kind.name;
+  };
+  const bool shows_kind = std::ranges::adjacent_find(responses, differs) != responses.end();
+  bool is_namespaced = !run.namespace_().empty();
+  std::string text;
+  for (std::size_t i = 0; i < responses.size();) {
+    const auto& first = responses[i];
+    TablePrinter printer(run.flags, first.first->kind, shows_kind);
+    is_namespaced = is_namespaced && first.first->kind.is_namespaced;
+    for (; i < responses.size() && !differs(first, responses[i]); ++i) {
+      Json table = as_table(std::move(responses[i].second), run.shell.process().wall());
+      if (table["rows"].size() < 2 || sort_by_flag(run, table["rows"], "object")) printer.add(table);
+    }
+    const std::string lines = printer.take_text();
+    run.shell.scan(lines.size());
+    if (!text.empty() && !lines.empty() && !run.flags.is_on("no-headers")) text += '\n';
+    text += lines;
+  }
+  run.shell.print(text);
+  if (!text.empty() || !results.refusals.empty() || run.exit_code != 0 || run.flags.is_on("ignore-not-found")) return;
+  run.shell.fail(is_namespaced ? fmt::format("No resources found in {} namespace.", run.namespace_())
                                : "No resources found");
 }
 
-void print_tables(Invocation& run, const std::vector<Target>& targets) {
-  const auto differs = [](const Target& one, const Target& other) { return one.kind.name != other.kind.name; };
-  const bool shows_kind = std::ranges::adjacent_find(targets, differs) != targets.end();
-  const bool has_heads = !run.flags.is_on("no-headers");
-  std::vector<std::vector<Words>> tables;
-  const Target* last = nullptr;
-  for (const auto& target : targets) {
-    const auto path = target.name.empty() ? target.collection_path() : target.path();
-    const auto query = run.list_query(run.flags.has("sort-by") ? "includeObject=Object" : "");
-    std::vector<Words> rows;
-    const auto refusal =
-        refusal_of([&] { rows = table_rows(run, target, run.api.get(path + query, kAcceptTable), shows_kind); });
-    if (refusal && !(refusal->code == 404 && run.flags.is_on("ignore-not-found")))
-      run.exit_code = run.shell.fail(refusal->text);
-    if (rows.size() < 2) continue;
-    if (!last || differs(*last, target)) tables.emplace_back(has_heads ? 1 : 0, rows[0]);
-    tables.back().insert(tables.back().end(), rows.begin() + 1, rows.end());
-    last = &target;
-  }
-  for (const auto& table : tables) {
-    if (&table != &tables.front() && has_heads) run.shell.print("\n");
-    run.print_rows(table);
-  }
-  if (tables.empty()) report_none_found(run, !targets.empty() && targets[0].kind.is_namespaced);
+// One name, or one file. The output is then the object itself, not a List.
+bool implies_single_object(Invocation& run, const std::vector<Target>& targets) {
+  const Words files = list_in_flag(run.flags, "filename");
+  if (files.empty()) return targets.size() == 1 && !targets[0].name.empty();
+  return files.size() == 1 && files[0] != "-" && !run.shell.has_folder(files[0]);
 }
 
-// Asks every second, and prints the rows of the objects that have changed.
-void watch_table(Invocation& run, const Target& target) {
-  const auto path = (target.name.empty() ? target.collection_path() : target.path()) + run.list_query();
-  std::set<std::string> known;
-  for (bool has_head = run.flags.is_on("no-headers");; run.shell.process().sleep(1s)) {
-    run.shell.set_memory(0);
-    const Json table = run.api.get(path, kAcceptTable);
-    const auto rows = table_rows(run, target, table, false);
-    const auto before = std::exchange(known, {});
-    std::vector<Words> changed;
-    for (std::size_t i = 1; i < rows.size(); ++i) {
-      const Json& metadata = json_at(table["rows"][i - 1], "object.metadata");
-      const std::string version = text_at(metadata, "uid") + text_at(metadata, "resourceVersion");
-      known.insert(version);
-      if (!before.contains(version)) changed.push_back(rows[i]);
-    }
-    if (!changed.empty() && !std::exchange(has_head, true)) changed.insert(changed.begin(), rows[0]);
-    run.print_rows(changed);
+void print_as_objects(Invocation& run, GetResults& results, bool is_single) {
+  Json items = Json::array();
+  for (auto& [target, response] : results.responses) {
+    for (Json& item : target->name.empty() ? items_of_kind(response, target->kind) : Json::array({std::move(response)}))
+      items.push_back(std::move(item));
   }
+  if ((is_single && !results.refusals.empty()) || (items.empty() && run.flags.is_on("ignore-not-found"))) return;
+  if (is_single && items.size() == 1) return run.print_object(std::move(items[0]));
+  if (!sort_by_flag(run, items, "")) refuse_sorting_field(run.flags);
+  run.print_object(
+      {{"apiVersion", "v1"}, {"kind", "List"}, {"metadata", {{"resourceVersion", ""}}}, {"items", std::move(items)}});
 }
 
-void describe_object(Invocation& run, const Target& target) {
-  constexpr std::string_view kNextLine = "\n              ";
-  Json object = target.manifest;
-  run.shell.print(fmt::format("Name:         {}\n", target.name));
-  if (target.kind.is_namespaced) run.shell.print(fmt::format("Namespace:    {}\n", target.namespace_));
-  if (Json& notes = object["metadata"]["annotations"]; notes.is_object()) notes.erase(kLastApplied);
-  run.shell.print(fmt::format("Labels:       {}\nAnnotations:  {}\n",
-                              shown_pairs(json_at(object, "metadata.labels"), kNextLine),
-                              shown_pairs(json_at(object, "metadata.annotations"), kNextLine)));
-  const std::string uid = text_at(object, "metadata.uid");
-  for (const char* shown : {"apiVersion", "kind", "metadata"}) object.erase(shown);
-  if (target.kind.name == "Secret") {
-    for (Json& value : object["data"]) value = "(hidden)";
+void watch_as_table(Invocation& run, const Target& target, const std::string& path, Json listed) {
+  TablePrinter printer(run.flags, target.kind, false);
+  const auto print = [&](const std::string& type, Json response) {
+    printer.add(as_table(std::move(response), run.shell.process().wall()),
+                run.flags.is_on("output-watch-events") ? type : "");
+    run.shell.print(printer.take_text());
+  };
+  const std::string version = text_at(listed, "metadata.resourceVersion");
+  if (text_at(listed, "kind") == "Table" && !run.flags.is_on("watch-only")) sort_by_flag(run, listed["rows"], "object");
+  if (!run.flags.is_on("watch-only")) print("ADDED", std::move(listed));
+  watch_collection(run, path, accepted_by_get(run.flags), version, print);
+}
+
+void watch_as_objects(Invocation& run, const Target& target, const std::string& path, Json listed) {
+  ObjectPrinter printer(run.shell, run.flags);
+  const auto add = [&](const std::string& type, Json object) {
+    if (run.flags.is_on("output-watch-events")) return printer.add({{"type", type}, {"object", std::move(object)}});
+    printer.add(std::move(object));
+  };
+  if (!run.flags.is_on("watch-only")) {
+    for (Json& item : items_of_kind(listed, target.kind)) add("ADDED", std::move(item));
+    printer.flush(true);
   }
-  if (!object.empty()) run.shell.print(api::to_yaml(object));
-  const Target events{Kind{"", "v1", "events"}, target.namespace_};
-  const auto path = events.collection_path() + "?fieldSelector=" + http::url_encode("involvedObject.uid=" + uid);
-  Json found;
-  if (refusal_of([&] { found = run.api.get(path); })) return;  // who may not read events still gets the rest
-  std::vector<Words> rows;
-  for (const Json& event : found["items"])
-    rows.push_back({"  " + text_at(event, "type"), text_at(event, "reason"), text_at(event, "message")});
-  run.shell.print(rows.empty() ? "Events:       <none>\n" : "Events:\n");
-  run.print_rows(rows);
+  watch_collection(run, path, kAcceptObjects, text_at(listed, "metadata.resourceVersion"),
+                   [&](const std::string& type, Json object) {
+                     add(type, std::move(object));
+                     printer.flush(true);
+                   });
+}
+
+void watch_target(Invocation& run, const std::vector<Target>& targets) {
+  if (targets.empty()) return;
+  if (targets.size() > 1) {
+    if (targets.front().kind.name != targets.back().kind.name) give_up("you may only specify a single resource type");
+    give_up(
+        fmt::format("watch is only supported on individual resources and resource collections, but {} resources "
+                    "were found",
+                    targets.size()));
+  }
+  const Target& target = targets[0];
+  const bool is_sorted = run.flags.has("sort-by");
+  if (is_sorted) {
+    run.shell.fail(run.flags.is_on("watch")
+                       ? "warning: --watch requested, --sort-by will be ignored for watch events received"
+                       : "warning: --watch-only requested, --sort-by will be ignored");
+  }
+  std::string query = is_sorted ? "includeObject=Object" : "";
+  if (!target.name.empty()) {
+    if (run.fetch(target).empty()) return;
+    query += "&fieldSelector=" + http::url_encode("metadata.name=" + target.name);
+  }
+  const std::string path = target.collection_path() + run.list_query(query);
+  Json listed = list_in_chunks(run, path, accepted_by_get(run.flags));
+  if (is_table_wanted(run.flags)) return watch_as_table(run, target, path, std::move(listed));
+  watch_as_objects(run, target, path, std::move(listed));
 }
 
 }  // namespace
 
 void get_objects(Invocation& run, const Words& words) {
+  check_flags_of_kubectl_get(run.flags, words);
   if (run.flags.has("raw")) return run.shell.print(run.api.send("GET", run.flags.value("raw")));
   const auto targets = run.targets(words, true);
-  const std::string output = run.flags.value("output");
-  if (run.flags.is_on("watch")) {
-    if (targets.size() != 1 || run.flags.has("sort-by") || (!output.empty() && output != "wide"))
-      give_up("kubeloop: --watch is simulated only for the table of one kind");
-    return watch_table(run, targets[0]);
+  if (is_watch_wanted(run.flags)) return watch_target(run, targets);
+  auto results = results_for(run, targets);
+  if (is_table_wanted(run.flags)) {
+    print_as_tables(run, results);
+  } else {
+    print_as_objects(run, results, implies_single_object(run, targets));
   }
-  if (output.empty() || output == "wide") return print_tables(run, targets);
-  Json items = Json::array();
-  for (const auto& target : targets) {
-    run.attempt([&] {
-      for (auto& one : run.fetch(target)) items.push_back(std::move(one.manifest));
-    });
-  }
-  const bool is_single = targets.size() == 1 && !targets[0].name.empty();
-  if (items.empty() && (is_single || run.flags.is_on("ignore-not-found"))) return;
-  if (is_single) return run.print_object(std::move(items[0]));
-  sort_as_asked(run, items, "");
-  run.print_object(
-      {{"apiVersion", "v1"}, {"kind", "List"}, {"metadata", {{"resourceVersion", ""}}}, {"items", std::move(items)}});
-}
-
-void describe_objects(Invocation& run, const Words& words) {
-  run.shell.container().guess("kubectl describe prints a short form, which differs from the real one");
-  const auto targets = run.targets(words, true);
-  bool is_first = true;
-  for (const auto& target : targets) {
-    run.attempt([&] {
-      for (const auto& one : run.fetch(target)) {
-        if (!std::exchange(is_first, false)) run.shell.print("\n\n");
-        describe_object(run, one);
-      }
-    });
-  }
-  if (is_first) report_none_found(run, !targets.empty() && targets[0].kind.is_namespaced);
+  for (const auto& refusal : results.refusals) run.exit_code = run.shell.fail(refusal.text);
 }
 
 }  // namespace kubeloop::kubelet_sim::kubectl

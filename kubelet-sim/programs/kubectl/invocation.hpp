@@ -83,8 +83,6 @@ class Invocation {
 };
 
 // json_template.cpp
-// The text of a template such as "{range .items[*]}{.metadata.name}{end}".
-std::string fill_template(Shell& shell, std::string_view text, const Json& object);
 // The values at "{.a.b}", ".a.b" or "a.b", as texts.
 Words values_at(Shell& shell, std::string path, const Json& object);
 

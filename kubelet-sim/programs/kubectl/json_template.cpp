@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
+#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "kubelet-sim/programs/kubectl/printing.hpp"
+#include "libs/api/codec/go_texts.hpp"
 #include "libs/api/json_path.hpp"
 #include "libs/base/text.hpp"
 
@@ -73,45 +75,87 @@ std::vector<const Json*> found_by(Shell& shell, const TemplatePart& part, const 
   return std::move(*values);
 }
 
-Words shown_values(Shell& shell, const std::vector<const Json*>& values) {
-  Words texts;
-  for (const Json* value : values) {
-    texts.push_back(value->is_string() ? value->get<std::string>() : json_text(*value));
-    shell.use_memory(texts.back().size());
-  }
-  return texts;
+std::string shown_json_value(const Json& value) {
+  return value.is_structured() || value.is_null() ? api::html_escaped_json(json_text(value)) : go_text(value);
 }
 
-void fill_parts(Shell& shell, const std::vector<TemplatePart>& parts, const Json& object, std::string& out) {
+// For --allow-missing-template-keys=false. After a filter or wildcard, no result need not mean a missing key.
+[[noreturn]] void refuse_missing_key(const TemplatePart& part) {
+  if (part.text.find_first_of("*?:") != part.text.npos || part.text.contains("..")) {
+    give_up(fmt::format("kubeloop: {{{}}} finds nothing; whether a key is missing is not simulated for such a path",
+                        part.text));
+  }
+  give_up(fmt::format("error executing jsonpath \"{{{}}}\": a key is not found", part.text));
+}
+
+std::string shown_results(const std::vector<const Json*>& values, bool prints_json) {
+  if (prints_json) {
+    Json all = Json::array();
+    for (const Json* value : values) all.push_back(*value);
+    return api::html_escaped_json(json_text(all, 4)) + "\n";
+  }
+  Words texts;
+  for (const Json* value : values) texts.push_back(shown_json_value(*value));
+  return fmt::format("{}", fmt::join(texts, " "));
+}
+
+std::string filled_parts(Shell& shell, const std::vector<TemplatePart>& parts, const Json& object,
+                         JsonPathOptions options) {
+  std::string out;
   for (const auto& part : parts) {
     shell.take_step();
-    if (!part.path) {
-      shell.use_memory(part.text.size());
-      out += part.text;
-    } else if (part.is_range) {
-      for (const Json* value : found_by(shell, part, object)) fill_parts(shell, part.inner, *value, out);
-    } else {
-      out += fmt::format("{}", fmt::join(shown_values(shell, found_by(shell, part, object)), " "));
+    const Json text = part.text;
+    const auto values = part.path ? found_by(shell, part, object) : std::vector{&text};
+    if (values.empty() && !options.allows_missing_keys) refuse_missing_key(part);
+    for (const Json* value : values) {
+      if (part.is_range) {
+        out += filled_parts(shell, part.inner, *value, options);
+      } else {
+        shell.use_memory(json_text(*value).size());
+      }
     }
+    if (!part.is_range) out += shown_results(values, options.prints_json);
   }
+  return out;
+}
+
+std::vector<TemplatePart> parsed_json_template(std::string_view text) {
+  constexpr std::size_t kMaxBytes = 8 << 10;
+  if (text.size() > kMaxBytes) give_up("kubeloop: the template is too long");
+  return take_template_parts(text, 0);
 }
 
 }  // namespace
 
-std::string fill_template(Shell& shell, std::string_view text, const Json& object) {
-  constexpr std::size_t kMaxBytes = 8 << 10;
-  if (text.size() > kMaxBytes) give_up("kubeloop: the template is too long");
-  std::string out;
-  fill_parts(shell, take_template_parts(text, 0), object, out);
-  return out;
+void check_json_template(std::string_view text) {
+  parsed_json_template(text);
 }
 
-Words values_at(Shell& shell, std::string path, const Json& object) {
+std::string fill_json_template(Shell& shell, std::string_view text, const Json& object, JsonPathOptions options) {
+  return filled_parts(shell, parsed_json_template(text), object, options);
+}
+
+std::vector<Json> json_values_at(Shell& shell, std::string path, const Json& object) {
   shell.take_step();
   shell.scan(path.size() * sizeof(TemplatePart));
   if (path.starts_with('{') && path.ends_with('}')) path = path.substr(1, path.size() - 2);
+  if (path.find_first_of("{}") != path.npos) {
+    give_up(
+        "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'");
+  }
   const auto part = template_path(path.starts_with('.') ? path : "." + path);
-  return shown_values(shell, found_by(shell, part, object));
+  std::vector<Json> values;
+  for (const Json* value : found_by(shell, part, object)) {
+    shell.use_memory(json_text(*value).size());
+    values.push_back(*value);
+  }
+  return values;
+}
+
+Words values_at(Shell& shell, std::string path, const Json& object) {
+  Words texts;
+  for (const Json& value : json_values_at(shell, std::move(path), object)) texts.push_back(shown_json_value(value));
+  return texts;
 }
 
 }  // namespace kubeloop::kubelet_sim::kubectl

@@ -7,6 +7,7 @@
 
 #include "kubelet-sim/programs/console/tools.hpp"
 #include "kubelet-sim/programs/kubectl/help.hpp"
+#include "kubelet-sim/programs/kubectl/printing.hpp"
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
@@ -22,14 +23,15 @@ constexpr std::string_view kGlobalFlags = "namespace,n= help,h cache-dir= v=";
 constexpr int kVerbosityOfRequests = 6;
 
 // Groups of flags, which the table names by a letter.
-constexpr std::pair<char, std::string_view> kFlagGroups[] = {{'o', "output,o= show-managed-fields"},
-                                                             {'f', "filename,f= recursive,R"},
-                                                             {'l', "selector,l= field-selector= all all-namespaces,A"},
-                                                             {'s', "selector,l="},
-                                                             {'r', "record"},
-                                                             {'w', "dry-run field-manager="},
-                                                             {'c', "validate save-config"},
-                                                             {'d', "from-literal= from-file= from-env-file="}};
+constexpr std::pair<char, std::string_view> kFlagGroups[] = {
+    {'o', "output,o= show-managed-fields template= allow-missing-template-keys"},
+    {'f', "filename,f= recursive,R"},
+    {'l', "selector,l= field-selector= all all-namespaces,A"},
+    {'s', "selector,l="},
+    {'r', "record"},
+    {'w', "dry-run field-manager="},
+    {'c', "validate save-config"},
+    {'d', "from-literal= from-file= from-env-file="}};
 
 struct VerbEntry {
   std::string_view name;  // each word may have several spellings: "create configmap|cm"
@@ -39,8 +41,12 @@ struct VerbEntry {
 
 // The first one that fits counts.
 constexpr VerbEntry kVerbs[] = {
-    {"get", get_objects, "ofl", "no-headers ignore-not-found raw= show-labels sort-by= watch,w"},
-    {"describe", describe_objects, "fl", ""},
+    {"get", get_objects, "ofl",
+     "no-headers ignore-not-found raw= show-labels sort-by= watch,w watch-only output-watch-events label-columns,L= "
+     "show-kind subresource= chunk-size= server-print"},
+    {"describe", describe_objects, "fl", "show-events chunk-size="},
+    {"events", show_events, "o", "all-namespaces,A for= types= no-headers watch,w chunk-size="},
+    {"explain", explain_kind, "", "recursive api-version= output,o="},
     {"logs", show_logs, "s",
      "container,c= follow,f previous,p tail= since= since-time= limit-bytes= timestamps prefix all-containers"},
     {"create configmap|cm", create_config_map, "owcd", "append-hash"},
@@ -157,16 +163,6 @@ std::string flags_of_verb(const VerbEntry& verb) {
   for (const auto& [letter, flags] : kFlagGroups)
     known += verb.groups.contains(letter) ? fmt::format(" {}", flags) : "";
   return known;
-}
-
-// Before anything is changed.
-void check_output_format(const Flags& flags, const VerbEntry& verb) {
-  const std::string output = flags.value("output");
-  const bool is_table = output == "wide" || output.starts_with("custom-columns=");
-  if (output.empty() || output == "json" || output == "yaml" || output == "name" || output.starts_with("jsonpath="))
-    return;
-  if (!is_table || (verb.run != get_objects && verb.run != list_resources))
-    give_up(fmt::format("kubeloop: the output format \"{}\" is unknown or not simulated", output));
 }
 
 // The first spelling of each word that the operands begin with: "create service" for "create svc foo".
@@ -322,7 +318,7 @@ int run_kubectl(Shell& shell, const Words& line, Machine* machine) {
   const bool needs_server = !verb->name.starts_with("config");
   const Flags for_session = verb->flags.contains("user=") ? flags.without("user") : flags;
   Invocation run(shell, flags, needs_server ? ApiSession(shell, for_session) : ApiSession(shell, ApiAccess()), machine);
-  check_output_format(run.flags, *verb);
+  if (verb->groups.contains('o')) check_printer_flags(shell, run.flags, verb->run == get_objects);
   const auto& all = run.flags.operands;
   const auto taken = words_of_verb(*verb, all);
   if (taken == 0) give_up("flags cannot be placed before the command");

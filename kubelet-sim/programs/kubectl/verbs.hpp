@@ -10,8 +10,8 @@ using api::kLastApplied;
 
 using Verb = void(Invocation& run, const Words& words);
 
-// getting.cpp
-Verb get_objects, describe_objects;
+// getting.cpp, describing.cpp, events.cpp, explaining.cpp
+Verb get_objects, describe_objects, show_events, explain_kind;
 // logs.cpp
 Verb show_logs;
 // The pod itself, or one of those that a workload or a Service selects.

@@ -1,6 +1,7 @@
 // Creates, signs and verifies X.509 certificates with OpenSSL. Also reads and signs certificate requests.
 #include "libs/base/crypto/certificates.hpp"
 
+#include <arpa/inet.h>
 #include <openssl/bio.h>
 #include <openssl/bn.h>
 #include <openssl/ec.h>
@@ -15,6 +16,7 @@
 
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/peer_certificate.hpp"
+#include "libs/base/crypto/request_names.hpp"
 
 namespace kubeloop::crypto {
 namespace {
@@ -269,6 +271,31 @@ Result<RequestedSubject> read_request(const std::string& pem) {
                                                          : "other");
   }
   return subject;
+}
+
+Result<RequestNames> read_request_names(const std::string& pem) {
+  static const std::map<int, std::string> kKinds = {
+      {GEN_DNS, "DNS"}, {GEN_EMAIL, "email"}, {GEN_URI, "URI"}, {GEN_IPADD, "IP"}};
+  const auto request = verified_request(pem);
+  if (!request) return failure(request.error());
+  RequestNames found;
+  for (const char* attribute : {"CN", "serialNumber", "O", "OU", "C", "L", "ST", "street", "postalCode"})
+    found.subject[attribute] = name_entries(X509_REQ_get_subject_name(request->get()), attribute);
+  const auto names = alternative_names(request->get());
+  for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
+    int type = 0;
+    const void* value = GENERAL_NAME_get0_value(sk_GENERAL_NAME_value(names.get(), i), &type);
+    if (!kKinds.contains(type)) continue;
+    const unsigned char* bytes = ASN1_STRING_get0_data(static_cast<const ASN1_STRING*>(value));
+    const int size = ASN1_STRING_length(static_cast<const ASN1_STRING*>(value));
+    char address[INET6_ADDRSTRLEN] = "";
+    if (type != GEN_IPADD) {
+      found.alternatives[kKinds.at(type)].emplace_back(bytes, bytes + size);
+    } else if (size == 4 || size == 16) {
+      found.alternatives["IP"].emplace_back(inet_ntop(size == 4 ? AF_INET : AF_INET6, bytes, address, sizeof address));
+    }
+  }
+  return found;
 }
 
 Result<std::string> sign_request(const Credential& ca, const std::string& pem, const std::vector<std::string>& usages,
