@@ -106,7 +106,10 @@ Persistence::Version Persistence::version_of(const PodRuntime& pod) {
       const Container& inside = *record.inside;
       const auto root = inside.files ? inside.files->mounts().at("/").root : nullptr;
       add(root ? hash_of_changes(*root, visited_) : 0);
-      add(inside.files && inside.files->past ? inside.files->past->files.size() : 0);
+      if (const auto past = inside.files ? inside.files->past : nullptr) {
+        add(past->files.size());
+        for (const auto& [place, runs] : past->rounds) add(runs.size());
+      }
       add(static_cast<std::uint64_t>(record.attempt));
       for (const bool flag : {inside.has_ended(), inside.has_every_program, inside.is_removed}) add(flag ? 1 : 0);
       add(std::bit_width(inside.log.end()));  // the first lines of a log matter most

@@ -94,7 +94,7 @@ json Runtime::saved_pod(const PodRuntime& pod) const {
       one["began"] = (record.started_wall + record.paused).time_since_epoch().count();
       one["at"] = kernel_.clock.wall().time_since_epoch().count();
       const auto& past = record.inside->files ? record.inside->files->past : record.past;
-      if (past) one["past"] = saved_past(*past);
+      if (past) one.update({{"past", saved_past(*past)}, {"loops", past->rounds}});
     }
   }
   return saved;
@@ -133,6 +133,7 @@ void Runtime::hide_own_changes(const PodRuntime& pod, const api::Container& spec
   const json& own = api::member_of(saved_->at("containers"), record.id);
   FileSystem& files = *record.inside->files;
   if (own.contains("past")) files.past = restored_past(own["past"]);
+  if (files.past && own.contains("loops")) own["loops"].get_to(files.past->rounds);
   if (!saved_->contains("at")) return;
   for (const auto& mount : spec.volumeMounts) {
     const std::string path = absolute_path("/", mount.mountPath);

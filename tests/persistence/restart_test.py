@@ -76,6 +76,26 @@ class Files(Case):
             self.restart()
         self.assertEqual(box.on_node(f"{IN_BOX} ls /claim").split(), ["monday", "tuesday"])
 
+    def test_a_command_that_once_waited_does_not_repeat_its_writes(self):
+        box = self.box
+        box.kubeloop("up", "--nodes=1", "--port", free_port())
+        box.create("persistentvolumeclaims", CLAIM)
+        script = ("until [ -f /tmp/go ]; do sleep 1; done; for i in $(seq 999); do [ -f /tmp/go ] && break; sleep 1; done; "
+                  "echo first > /claim/db; sleep 9999")
+        container = {"name": "box", "image": "busybox:1.36", "command": ["sh", "-c", script],
+                     "volumeMounts": [{"name": "claim", "mountPath": "/claim"}]}
+        box.create("pods", {"metadata": {"name": "box"}, "spec": {**BOX["spec"], "containers": [container]}})
+        wait_until("it runs", lambda: box.get(f"{DEFAULT}/pods/box")["status"]["phase"] == "Running")
+        box.on_node(f"{IN_BOX} sh -c 'touch /tmp/go; until [ -s /claim/db ]; do sleep 1; done; echo later > /claim/db'; sleep 2")
+        for _ in range(2):
+            self.restart()
+            self.assertEqual(box.on_node(f"sleep 2; {IN_BOX} cat /claim/db").split(), ["later"])
+
+    def test_a_login_that_starts_too_many_jobs_leaves_room_for_the_next(self):
+        self.box.kubeloop("up", "--nodes=1", "--port", free_port())
+        self.box.on_node("(for i in $(seq 300); do nohup sleep 999 & done) >/dev/null 2>&1; true")
+        self.assertEqual(self.box.on_node("echo a | cat | cat").split(), ["a"])
+
     def test_a_crash_between_the_record_of_a_pod_and_the_index(self):
         self.box.create_box_cluster()
         self.box.write_everywhere("monday")

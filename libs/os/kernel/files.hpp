@@ -143,7 +143,7 @@ class FileSystem {
   // Call it before the entry is created, written or removed (volume_past.hpp).
   void note_change(const Entry& entry);
 
-  std::shared_ptr<VolumePast> past;  // null until the container's own command changes a volume
+  std::shared_ptr<VolumePast> past;  // null until the own command changes a volume or runs a loop
   bool is_own_command = false;       // the process that runs now descends from the first one of its container
   bool has_used_volume = false;  // a path has led into a writable volume
   std::int64_t unpaid_names = 0;  // in the paths that were followed; the next process that works pays for them

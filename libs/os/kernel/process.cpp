@@ -264,6 +264,12 @@ FileResult<StreamPointer> Process::open(std::string_view path, Open how) {
 
 ProcessPointer Process::fork(Body body) {
   work(kForkCost);
+  constexpr std::size_t kReserved = 16;  // on a node, so that another login can end those of a greedy one
+  const auto& all = container_.processes->by_id;
+  const auto is_ours = [this](const auto& one) { return one.second->session == session; };
+  if (container_.is_machine && all.size() + kReserved >= kMaxProcesses &&
+      std::cmp_greater(std::ranges::count_if(all, is_ours), kReserved))
+    return nullptr;
   auto child = container_.spawn(std::move(body));
   if (!child) return nullptr;
   child->line = line;

@@ -54,6 +54,20 @@ void FileSystem::note_change(const Entry& entry) {
   remember_tree(*past, entry.path, entry.file);
 }
 
+LoopRounds::LoopRounds(FileSystem* files, const std::string& place, bool is_catching_up) {
+  if (files == nullptr || !files->is_own_command) return;
+  if (!files->past) files->past = std::make_shared<VolumePast>();
+  past_ = files->past;
+  if (past_->rounds.size() >= VolumePast::kMaxLoops && !past_->rounds.contains(place)) return;
+  earlier_ = &past_->rounds[place];
+  run_ = past_->runs_begun[place]++;
+  if (is_catching_up && run_ < earlier_->size()) limit_ = (*earlier_)[run_];
+}
+
+void LoopRounds::note_end() {
+  if (earlier_ != nullptr && run_ == earlier_->size() && run_ < VolumePast::kMaxRuns) earlier_->push_back(rounds_);
+}
+
 nlohmann::json saved_past(const VolumePast& past) {
   auto saved = nlohmann::json::object();
   for (const auto& [path, file] : past.files) saved[path] = file ? saved_file(*file) : nlohmann::json();

@@ -3,6 +3,7 @@
 // catches up on a private view of the volume in which those changes are undone.
 #pragma once
 #include <nlohmann/json_fwd.hpp>
+#include <vector>
 
 #include "libs/os/kernel/files.hpp"
 
@@ -13,6 +14,26 @@ struct VolumePast {
 
   std::map<std::string, FilePointer, std::less<>> files;  // copies, by path in the container; null: it did not exist
   std::size_t bytes = 0;
+
+  // By the place of a loop in its script: after how many rounds it has ended, each time that it ran.
+  static constexpr std::size_t kMaxLoops = 64, kMaxRuns = 16;
+  std::map<std::string, std::vector<std::int64_t>> rounds;
+  std::map<std::string, std::size_t> runs_begun;  // not saved
+};
+
+// Counts the rounds of one run of a loop. What a loop has once waited for may be missing while its command catches up.
+// It then ends after as many rounds as the first time; otherwise the writes after it would be repeated in the present.
+class LoopRounds {
+ public:
+  LoopRounds(FileSystem* files, const std::string& place, bool is_catching_up);
+  bool begin_round() { return rounds_ != limit_ && ++rounds_ > 0; }
+  void note_end();
+
+ private:
+  std::vector<std::int64_t>* earlier_ = nullptr;  // in `past_`; null if this run is not noted
+  std::shared_ptr<VolumePast> past_;
+  std::size_t run_ = 0;
+  std::int64_t rounds_ = 0, limit_ = -1;
 };
 
 nlohmann::json saved_past(const VolumePast& past);

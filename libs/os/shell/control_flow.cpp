@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "libs/os/kernel/volume_past.hpp"
 #include "libs/os/shell/conditions.hpp"
 #include "libs/os/shell/expansion.hpp"
 #include "libs/os/shell/patterns.hpp"
@@ -190,15 +191,17 @@ bool Shell::leaves_loop() {
 
 void Shell::play_loop(const ShellNode& node) {
   int status = 0;
+  LoopRounds rounds(process_->files.get(), node.source, process_->session->is_held);
   ++loops_;
   while (take_step()) {
     play_condition(*node.parts[0]);
-    if (leaves_loop() || (status_ == 0) == node.is_until) break;
+    if (leaves_loop() || (status_ == 0) == node.is_until || !rounds.begin_round()) break;
     play(*node.parts[1]);
     status = status_;
     if (leaves_loop()) break;
   }
   --loops_;
+  rounds.note_end();
   if (is_live()) status_ = status;
 }
 
@@ -210,13 +213,15 @@ void Shell::play_counting(const ShellNode& node) {
     return calculated(Expander(*this).text(node.words[i]));
   };
   int status = 0;
+  LoopRounds rounds(process_->files.get(), node.source, process_->session->is_held);
   ++loops_;
-  for (value(0); take_step() && value(1) != 0 && is_live(); value(2)) {
+  for (value(0); take_step() && value(1) != 0 && is_live() && rounds.begin_round(); value(2)) {
     play(*node.parts[0]);
     status = status_;
     if (leaves_loop()) break;
   }
   --loops_;
+  rounds.note_end();
   if (is_live()) status_ = status;
 }
 
@@ -229,9 +234,10 @@ void Shell::play_for(const ShellNode& node) {
       use_memory(sizeof values + values.emplace_back(scope_.parameters[i]).size());
   }
   int status = 0;
+  LoopRounds rounds(process_->files.get(), node.source, process_->session->is_held);
   ++loops_;
   for (const auto& value : values) {
-    if (!take_step()) break;
+    if (!take_step() || !rounds.begin_round()) break;
     const auto old = is_bash() ? scope_.variables.find(node.name) : scope_.variables.end();
     if (old != scope_.variables.end() && old->second.is_reference) {  // it refers to each of the words in turn
       old->second.value = value;
@@ -244,6 +250,7 @@ void Shell::play_for(const ShellNode& node) {
     if (leaves_loop()) break;
   }
   --loops_;
+  rounds.note_end();
   if (is_live()) status_ = status;
 }
 

@@ -160,9 +160,14 @@ ScriptParser::Node ScriptParser::block(std::string_view word) {
     return node;
   }
   if (take_reserved("if")) return conditions();
-  if (take_reserved("while")) return loop(false);
-  if (take_reserved("until")) return loop(true);
-  if (take_reserved("for")) return for_loop();
+  const auto placed = [this, from = at_](Node node) {
+    constexpr std::size_t kPlaceBytes = 60;
+    node->source = std::to_string(from).append(" ").append(text_.substr(from, kPlaceBytes));
+    return node;
+  };
+  if (take_reserved("while")) return placed(loop(false));
+  if (take_reserved("until")) return placed(loop(true));
+  if (take_reserved("for")) return placed(for_loop());
   if (take_reserved("case")) return cases();
   if (kind_ == ShellKind::kDash || !take_reserved("function")) return nullptr;
   skip_blanks();

@@ -74,7 +74,7 @@ struct ShellNode {
   Kind kind = Kind::kSimple;
   int line = 1;
   std::string name;
-  std::string source;          // for bash: the text of a simple command, or of the body of a function
+  std::string source;          // for bash: the text of a simple command or a function's body; of a loop: its place
   bool is_until = false;       // a loop that runs until its condition holds
   bool is_over_words = false;  // `for` has an `in`; else it takes the parameters
   std::vector<ShellWord> words;
