@@ -52,10 +52,10 @@ def comparable(text, namespace):
 
 def real_kubectl():
     if "KUBECTL" in os.environ:
-        return os.environ["KUBECTL"]
+        return pathlib.Path(shutil.which(os.environ["KUBECTL"])).resolve()
     # gcloud's kubectl first asks the server which of the versions beside it to run. Take the newest directly.
     kubectl = pathlib.Path(shutil.which("kubectl")).resolve()
-    return str(max(kubectl.parent.glob("kubectl.1.*"), default=kubectl))
+    return max(kubectl.parent.glob("kubectl.1.*"), default=kubectl)
 
 
 def lines_for_version(path, minor):
@@ -77,7 +77,8 @@ class KubectlWriting(unittest.TestCase):
         cls.addClassCleanup(cls.home.remove_clusters)
         cls.home.create_cluster(CLUSTER, "--nodes=2")
         cls.home.environment.update(GOGC="off", GOMAXPROCS="1")  # the real kubectl starts faster
-        cls.kubectl = real_kubectl()
+        cls.kubectl = cls.home.root / "kubectl"  # --record saves the name of the program
+        cls.kubectl.symlink_to(real_kubectl())
         version = json.loads(cls.home.run(cls.kubectl, "version", "--client", "-o", "json"))
         cls.minor = int(version["clientVersion"]["gitVersion"].split(".")[1])
         cls.home.run(cls.kubectl, "create", "serviceaccount", "twin")

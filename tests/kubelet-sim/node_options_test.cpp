@@ -47,7 +47,7 @@ TEST_CASE("journalctl and systemctl select what their options say") {
 TEST_CASE("processes are selected by options, and a refused option does not end the shell") {
   NodeShell node;
   CHECK(node.run("sleep 71 & sleep 72 & sleep 1; pgrep -na sleep | cut -d' ' -f2-; pkill -KILL -of ^sleep; "
-                 "wait %1; echo $?; pgrep -c -u nobody; pkill --signal HUP sleep; wait %2; echo $?") ==
+                 "wait %1; echo $?; pgrep -c -u nobody; pkill --signal HUP sleep; wait $!; echo $?") ==
         "sleep 72\n137\n0\n129\n");
   CHECK(node.run("{ cd -Z; kill -NOPE 1; ulimit -a; } 2>/dev/null; echo $?; ulimit -n") == "2\n1048576\n");
   CHECK(node.run("stat -fc %T /sys/fs/cgroup/; df -PT / | head -1 | xargs") ==

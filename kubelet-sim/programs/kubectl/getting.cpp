@@ -7,6 +7,7 @@
 #include "kubelet-sim/programs/kubectl/printing.hpp"
 #include "kubelet-sim/programs/kubectl/tables.hpp"
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "kubelet-sim/programs/kubectl/writing.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 

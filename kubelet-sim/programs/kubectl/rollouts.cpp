@@ -3,9 +3,10 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "kubelet-sim/programs/kubectl/tab_writer.hpp"
 #include "kubelet-sim/programs/kubectl/writing.hpp"
 #include "libs/api/codec/json_member.hpp"
-#include "libs/api/codec/yaml.hpp"
 #include "libs/api/rollout_status.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
@@ -60,9 +61,11 @@ Json template_of_revision(const Target& revision) {
   return pod;
 }
 
-// As YAML, where the real kubectl has the layout of `describe`.
+// The real kubectl does not align the tabs either.
 std::string described_revision(const Json& pod) {
-  return api::to_yaml(pod);
+  describe::Page page(WallTime(), nullptr);
+  describe::add_pod_template(page, pod);
+  return without_terminal_controls(page.text());
 }
 
 void print_history(Invocation& run, const Target& target) {

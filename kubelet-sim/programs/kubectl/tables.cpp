@@ -6,6 +6,7 @@
 
 #include "kubelet-sim/programs/kubectl/go_format.hpp"
 #include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "kubelet-sim/programs/kubectl/writing.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 #include "libs/os/shell/quoting.hpp"

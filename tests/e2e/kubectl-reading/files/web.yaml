@@ -1,1 +1,3 @@
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop}}
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: shop}
