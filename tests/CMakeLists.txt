@@ -170,7 +170,6 @@ foreach(suite import diff program whatif verdicts mutants devices)
            ${${suite}_cases})
   set_tests_properties(scheduling/${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 endforeach()
-set_tests_properties(scheduling/verdicts PROPERTIES COST 300 TIMEOUT 1200)
 add_custom_target(test_scheduling)
 add_dependencies(test_scheduling scheduler kubeloop)
 
@@ -211,7 +210,10 @@ add_test(NAME e2e/kubectl_reading COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE
 set_tests_properties(e2e/kubectl_reading PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 
 add_test(NAME diagnosis COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis/diagnosis_test.py)
-set_tests_properties(diagnosis PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+set_tests_properties(diagnosis PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+
+# These play hundreds of clusters, one after the other. Beside suites of many processes they get a fifth of a core.
+set_tests_properties(scheduling/verdicts scheduling/whatif diagnosis PROPERTIES COST 300 TIMEOUT 2400)
 
 add_test(NAME os/options COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/os/options_test.py)
 set_tests_properties(os/options PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")

@@ -39,29 +39,32 @@ Servers, database clients and the programs of test images ignore the flags that 
 
 
 class Option(typing.NamedTuple):
-    spellings: list
+    spellings: list[str]
     sign: str  # "=": it needs a value; "?": it may have one
-    choices: list
+    choices: list[str]
     has_effect: bool
 
-    def text(self):
+    def text(self) -> str:
         value = "\\|".join(self.choices).replace("PAIR", "NAME VALUE") or "VALUE"
         return "`" + ",".join(self.spellings) + {"": "", "=": f" {value}", "?": f"[={value}]"}[self.sign] + "`"
 
 
-def joined(literals):
+Row = tuple[list[str], list[Option]]
+
+
+def joined(literals: str) -> str:
     return "".join(re.findall(r'"([^"]*)"', literals))
 
 
-def option(word):
-    prefix, spellings, sign, choices = re.fullmatch(r"(~|\w:|)([^=?]+)([=?]?)(.*)", word).groups()
+def option(word: str) -> Option:
+    prefix, spellings, sign, choices = re.findall(r"^(~|\w:|)([^=?]+)([=?]?)(.*)$", word)[0]
     return Option(spellings.split(","), sign, choices.split("|") if choices else [], prefix != "~")
 
 
-def sections():
+def sections() -> dict[str, list[Row]]:
     """{heading: [(names, options)]} of option_table.hpp."""
     table = (ROOT / "libs/os/shell/option_table.hpp").read_text().partition("kProgramOptions")[2]
-    found = {}
+    found: dict[str, list[Row]] = {}
     for heading, names, text in re.findall(rf"^ *// ([^\n]*)|\{{({STRINGS}),\s*({STRINGS})\}}", table, re.MULTILINE):
         if heading:
             rows = found.setdefault(heading, [])
@@ -70,14 +73,14 @@ def sections():
     return found
 
 
-def program_names():
+def program_names() -> set[str]:
     """All that program_table.cpp names."""
     table = (ROOT / "kubelet-sim/programs/program_table.cpp").read_text()
     return {name for names in re.findall(rf"^ +\{{\w+,\s*({STRINGS})\}}", table, re.MULTILINE)
             for name in joined(names).split()}
 
 
-def page():
+def page() -> str:
     text, others = HEAD, program_names()
     for heading, rows in sections().items():
         text += f"\n## {heading}\n\n| program | options | accepted without effect |\n|---|---|---|\n"

@@ -15,6 +15,12 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
+// Applications have programs of that name too, such as Calico's /opt/cni/bin/install.
+int play_any_install(Shell& shell, const Words& line) {
+  const bool is_usual = line[0] == "install" || line[0] == "/usr/bin/install" || line[0] == "/bin/install";
+  return is_usual ? play_install_files(shell, line) : play_program(shell, line);
+}
+
 // Each command with its names.
 constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_cat, "cat less more"},
@@ -50,7 +56,7 @@ constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_rmdir, "rmdir"},
     {play_mkdir, "mkdir mkfifo"},
     {play_copy, "cp mv"},
-    {play_install_files, "install"},
+    {play_any_install, "install"},
     {play_ln, "ln"},
     {play_chmod, "chmod"},
     {play_chown, "chown chgrp"},
@@ -193,11 +199,19 @@ CommandFunction find_command(std::string_view name) {
   return name.ends_with("entrypoint.sh") ? play_wrapper : nullptr;
 }
 
+// Options are found by the program's name, also if its file was renamed.
+auto under_its_name(NodeProgram* run, std::string_view name, Machine& machine) {
+  return [run, name, &machine](Shell& shell, Words line) {
+    if (base_name(line[0]) != name) line[0] = name;
+    return run(machine, shell, line);
+  };
+}
+
 void add_node_tools(File& programs, Machine& machine) {
   for (const auto& [run, names] : kNodeTools) {
     for (auto name : split(names, ' ')) {
       const auto file = programs.add(name, File::Kind::kProgram, std::string(name));
-      if (run) file->run = std::bind_front(run, std::ref(machine));
+      if (run) file->run = under_its_name(run, name, machine);
     }
   }
 }
@@ -225,7 +239,7 @@ void add_node_programs(File& root, Machine& machine) {
     for (const auto& [run, names] : kNodePrograms) {
       for (auto name : split(names, ' ')) {
         const auto file = programs.add(name, File::Kind::kProgram);
-        if (run) file->run = std::bind_front(run, std::ref(machine));
+        if (run) file->run = under_its_name(run, name, machine);
       }
     }
     kubeadm::add_setup_programs(programs, machine);
