@@ -251,3 +251,5 @@ if(NOT user_cache)
 endif()
 set_tests_properties(${suites} PROPERTIES ENVIRONMENT_MODIFICATION
                      PATH=path_list_prepend:${user_cache}/kubeloop/tools/bin)
+# Each keeps a core busy for a minute in one command, which has a time limit.
+set_tests_properties(e2e/html_page e2e/kubectl_writing PROPERTIES RUN_SERIAL ON)

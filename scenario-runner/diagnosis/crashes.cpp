@@ -53,8 +53,8 @@ Part mounted_field(const PodCase& at, const Part& container, const std::string& 
     const std::string file =
         mount["subPath"] ? mount["subPath"].text() : std::string(trim(text_after(line, path, ": '\""), "/"));
     const Part item = volume["configMap"]["items"].find("path", file);
-    const Part entry = at.evidence.find("configmaps", container.space(),
-                                        volume["configMap"]["name"].text())["data"][item ? item["key"].text() : file];
+    Part entry = at.evidence.find("configmaps", container.space(),
+                                  volume["configMap"]["name"].text())["data"][item ? item["key"].text() : file];
     if (entry) return entry;
     return mount[mount["subPath"] && volume["configMap"] ? "subPath" : "mountPath"];
   }

@@ -27,7 +27,7 @@ bool set_profile_mode(Shell& shell, const std::string& name, std::string_view mo
 
 void load_profile(Shell& shell, const AppArmorProfile& profile, const std::string& policy, bool complains) {
   const std::string path = apparmor_policy_path(profile.name);
-  shell.make_folders(absolute_path(path, ".."));
+  [[maybe_unused]] auto made = shell.make_folders(absolute_path(path, ".."));
   shell.write_file(path, policy);
   set_profile_mode(shell, profile.name, complains ? "complain" : "enforce");
   if (profile.not_simulated.empty()) return;
@@ -74,7 +74,8 @@ int run_apparmor_parser(Machine& /*machine*/, Shell& shell, const Words& line) {
           load_profile(shell, profile, policy, profile.complains || options.has('C'));
           return 0;
         }
-        shell.remove_file(absolute_path(apparmor_policy_path(profile.name), ".."));
+        // Whether it was loaded is told by the list of profiles.
+        [[maybe_unused]] auto removed = shell.remove_file(absolute_path(apparmor_policy_path(profile.name), ".."));
         if (set_profile_mode(shell, profile.name, "")) return 0;
         return shell.fail(
             fmt::format("apparmor_parser: Unable to remove \"{}\".  Profile doesn't exist", profile.name));

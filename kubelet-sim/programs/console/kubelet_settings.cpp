@@ -69,7 +69,7 @@ std::string kubelet_flag(const KubeletFlags& flags, std::string_view name, const
 
 // A member that is null counts as missing.
 template <typename Value>
-Value kubelet_field(const nlohmann::json& config, const std::string& pointer, Value otherwise) {
+Value kubelet_field(const nlohmann::json& config, const std::string& pointer, const Value& otherwise) {
   const nlohmann::json::json_pointer path(pointer);
   return config.contains(path) && !config[path].is_null() ? config[path].get<Value>() : otherwise;
 }

@@ -130,7 +130,7 @@ class Diff {
     const auto file = shell_.find_file(text.path);
     text.modified = file ? file->modified : shell_.process().wall();
     return 0 == for_each_line(shell_, line_, {text.path}, [&](std::string&& row, bool has_end) {
-             shell_.use_memory(2 * (sizeof row + row.size()));
+             shell_.use_memory(2 * (sizeof(std::string) + row.size()));
              text.lines.push_back(row + (has_end ? "\n" : "\n\\ No newline at end of file\n"));
              text.keys.push_back(key_of_line(has_end ? row + "\n" : row));
            });

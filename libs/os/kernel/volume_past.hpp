@@ -26,7 +26,11 @@ struct VolumePast {
 class LoopRounds {
  public:
   LoopRounds(FileSystem* files, const std::string& place, bool is_catching_up);
-  bool begin_round() { return rounds_ != limit_ && ++rounds_ > 0; }
+  bool begin_round() {
+    if (rounds_ == limit_) return false;
+    ++rounds_;
+    return true;
+  }
   void note_end();
 
  private:

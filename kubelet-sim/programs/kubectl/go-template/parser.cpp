@@ -26,9 +26,10 @@ void take_escape(std::string_view& rest, std::string& out) {
   const bool is_hex = kHexDigits.contains(letter);
   rest.remove_prefix(is_hex ? 1 : 0);
   const std::size_t count = is_hex ? kHexDigits.at(letter) : 3;
-  const char* end = rest.data() + std::min(count, rest.size());
+  const char* start = rest.data();
+  const char* end = start + std::min(count, rest.size());
   std::uint32_t code = 0;
-  if (rest.size() < count || std::from_chars(rest.data(), end, code, is_hex ? 16 : 8).ptr != end)
+  if (rest.size() < count || std::from_chars(start, end, code, is_hex ? 16 : 8).ptr != end)
     give_up("invalid syntax");
   rest.remove_prefix(count);
   if (letter == 'u' || letter == 'U') return append_utf8(out, code);
