@@ -138,49 +138,53 @@ if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
   kubeloop_compile_optimised(fuzz_parsers base)
 endif()
 
+# kubeloop_script_test(suite [FILE file] [ARGS arguments...] [ENVIRONMENT variables...]): a suite in Python that runs the
+# programs. Its file is <suite>_test.py, unless another is named.
 set(python_tests Python3::Interpreter -B -W ignore)
-file(GLOB tool_tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tools/*_test.py)
-foreach(file IN LISTS tool_tests)
-  get_filename_component(suite ${file} NAME_WE)
-  string(REPLACE "_test" "" suite ${suite})
-  add_test(NAME tools/${suite} COMMAND ${python_tests} ${file})
+function(kubeloop_script_test suite)
+  cmake_parse_arguments(PARSE_ARGV 1 "" "" FILE "ARGS;ENVIRONMENT")
+  if(NOT _FILE)
+    set(_FILE ${suite}_test.py)
+  endif()
+  add_test(NAME ${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${_FILE} ${_ARGS})
+  list(APPEND _ENVIRONMENT KUBELOOP=$<TARGET_FILE:kubeloop> APISERVER=$<TARGET_FILE:apiserver>)
+  set_tests_properties(${suite} PROPERTIES LABELS e2e COST 100 ENVIRONMENT "${_ENVIRONMENT}")
+endfunction()
+
+# `./check GROUP` builds the target test_GROUP.
+foreach(group authentication diagnosis etcd_store labs persistence released scheduling stage tools)
+  add_custom_target(test_${group})
 endforeach()
-add_custom_target(test_tools)
+foreach(group authentication diagnosis etcd etcd_store labs os persistence released scheduling stage)
+  add_dependencies(test_${group} apiserver scheduler controller-manager kubelet-sim kubeloop)
+endforeach()
+
+file(GLOB suites CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tools/*_test.py)
+list(TRANSFORM suites REPLACE _test.py "")
+foreach(suite IN LISTS suites)
+  add_test(NAME ${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
+endforeach()
+
+file(GLOB suites CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} e2e/*_test.py etcd/*_test.py
+     etcd-store/*_test.py os/*_test.py released/*_test.py scheduling/*_test.py)
+list(TRANSFORM suites REPLACE _test.py "")
+list(REMOVE_ITEM suites scheduling/mutants)
+foreach(suite IN LISTS suites ITEMS persistence/restart)
+  kubeloop_script_test(${suite})
+endforeach()
+kubeloop_script_test(scheduling/mutants ARGS Configurations)
+kubeloop_script_test(diagnosis FILE diagnosis/diagnosis_test.py)
+# These play hundreds of clusters, one after the other. Beside suites of many processes they get a fifth of a core.
+set_tests_properties(scheduling/verdicts scheduling/whatif diagnosis PROPERTIES COST 300 TIMEOUT 2400)
 
 add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
 set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
                      "APISERVER=$<TARGET_FILE:apiserver>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication")
-add_custom_target(test_authentication)
-add_dependencies(test_authentication apiserver)
-
-foreach(suite hubs faults)
-  add_test(NAME etcd-store/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/etcd-store/${suite}_test.py)
-  set_tests_properties(etcd-store/${suite} PROPERTIES LABELS e2e ENVIRONMENT "APISERVER=$<TARGET_FILE:apiserver>")
-endforeach()
-add_custom_target(test_etcd_store)
-add_dependencies(test_etcd_store apiserver)
-
-add_test(NAME etcd/cluster COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/etcd/cluster_test.py)
-set_tests_properties(etcd/cluster PROPERTIES LABELS e2e COST 100 ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-add_dependencies(test_etcd apiserver scheduler controller-manager kubelet-sim kubeloop)
-
-set(mutants_cases Configurations)
-foreach(suite import diff program whatif verdicts mutants devices)
-  add_test(NAME scheduling/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/scheduling/${suite}_test.py
-           ${${suite}_cases})
-  set_tests_properties(scheduling/${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-endforeach()
-add_custom_target(test_scheduling)
-add_dependencies(test_scheduling scheduler kubeloop)
 
 add_test(NAME stage/model COMMAND node --test ${CMAKE_CURRENT_SOURCE_DIR}/stage/model_test.mjs)
-foreach(suite recording live)
-  add_test(NAME stage/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/stage/${suite}_test.py)
-  set_tests_properties(stage/${suite} PROPERTIES LABELS e2e COST 100 ENVIRONMENT
-                       "KUBELOOP=$<TARGET_FILE:kubeloop>;SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots")
+foreach(suite stage/recording stage/live)
+  kubeloop_script_test(${suite} ENVIRONMENT SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots)
 endforeach()
-add_custom_target(test_stage)
-add_dependencies(test_stage apiserver scheduler controller-manager kubelet-sim kubeloop)
 
 file(GLOB labs CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/labs/[a-z]*/lab.yaml)
 list(TRANSFORM labs REPLACE /lab.yaml "")
@@ -188,52 +192,19 @@ foreach(lab IN LISTS labs)
   add_test(NAME ${lab} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/lint_lab ${CMAKE_SOURCE_DIR}/${lab})
 endforeach()
 set_tests_properties(${labs} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-add_custom_target(test_labs)
-add_dependencies(test_labs apiserver scheduler controller-manager kubelet-sim kubeloop)
-
-file(GLOB released_tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/released/*_test.py)
-foreach(file IN LISTS released_tests)
-  string(REGEX REPLACE ".*/(.*)_test.py" "released/\\1" suite ${file})
-  add_test(NAME ${suite} COMMAND ${python_tests} ${file})
-  set_tests_properties(${suite} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-endforeach()
-add_custom_target(test_released)
-add_dependencies(test_released apiserver scheduler controller-manager kubelet-sim kubeloop)
-
-add_test(NAME e2e/kubectl_writing COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/kubectl_writing_test.py)
-set_tests_properties(e2e/kubectl_writing PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-
-add_test(NAME e2e/beside_kubectl COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/beside_kubectl_test.py)
-set_tests_properties(e2e/beside_kubectl PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-
-add_test(NAME e2e/kubectl_reading COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/kubectl_reading_test.py)
-set_tests_properties(e2e/kubectl_reading PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-
-add_test(NAME diagnosis COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis/diagnosis_test.py)
-set_tests_properties(diagnosis PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-
-# These play hundreds of clusters, one after the other. Beside suites of many processes they get a fifth of a core.
-set_tests_properties(scheduling/verdicts scheduling/whatif diagnosis PROPERTIES COST 300 TIMEOUT 2400)
-
-add_test(NAME os/options COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/os/options_test.py)
-set_tests_properties(os/options PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
 
 add_library(faulty_disk MODULE persistence/faulty_disk.cpp)
-function(kubeloop_persistence_test suite file)
-  add_test(NAME persistence/${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/persistence/${file} ${ARGN})
-  set_tests_properties(persistence/${suite} PROPERTIES LABELS e2e COST 100 ENVIRONMENT
-                       "KUBELOOP=$<TARGET_FILE:kubeloop>;FAULTY_DISK_LIBRARY=$<TARGET_FILE:faulty_disk>")
-endfunction()
-kubeloop_persistence_test(restart restart_test.py)
-kubeloop_persistence_test(crash_life crash_test.py Life)
-kubeloop_persistence_test(crash_snapshots crash_test.py Snapshots)
-kubeloop_persistence_test(crash_labs crash_test.py Labs)
-add_custom_target(test_persistence)
-add_dependencies(test_persistence faulty_disk apiserver scheduler controller-manager kubelet-sim kubeloop)
+add_dependencies(test_persistence faulty_disk)
+foreach(cases Life Snapshots Labs)
+  string(TOLOWER persistence/crash_${cases} suite)
+  kubeloop_script_test(${suite} FILE persistence/crash_test.py ARGS ${cases}
+                       ENVIRONMENT FAULTY_DISK_LIBRARY=$<TARGET_FILE:faulty_disk>)
+endforeach()
 
 # ./check leaves these to CI: the labs and the crash tests take long, and the others need what
 # `tools/install_packages --ci` installs.
 set_property(TEST ${labs} e2e/html_page stage/live stage/recording tools/benchmark tools/coverage tools/lint
+             e2e/beside_kubectl e2e/kubectl_reading e2e/kubectl_writing
              persistence/crash_life persistence/crash_snapshots persistence/crash_labs APPEND PROPERTY LABELS ci)
 
 # These start clusters on the default port, which another one could take while their API server restarts.

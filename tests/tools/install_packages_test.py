@@ -82,7 +82,7 @@ class InstallPackagesTest(unittest.TestCase):
 
     def test_each_option_adds_only_its_own_packages(self):
         steps = [([], {"cmake"}), (["--tests"], {"doctest-dev", "nodejs"}), (["--packaging"], {"patchelf"}),
-                 (["--ci"], {"clang-tidy-19", "shellcheck", "mypy", "llvm-19", "libclang-rt-19-dev", "maven"})]
+                 (["--ci"], {"clang-tidy-22", "shellcheck", "mypy", "llvm-19", "libclang-rt-19-dev", "maven"})]
         for arguments, packages in steps:
             self.assertFalse(packages & self.installed(), arguments)
             self.assertEqual(self.calls("npm", "python3"), [])

@@ -45,7 +45,7 @@ FAULTS = {
     "loose/loose.go": ("package loose\n\nfunc Same(n int) int {\n\tn = n\n\treturn n\n}\n", "self-assignment"),
 }
 FAULTY = {path: text for path, (text, _) in FAULTS.items()}
-LINTERS = ["clang-tidy-19", "clang-scan-deps-19", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"]
+LINTERS = ["clang-tidy-22", "clang-scan-deps-22", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"]
 
 
 class Repository:
@@ -209,7 +209,7 @@ class ChoiceOfFilesTest(RepositoryTest):
         nothing = str(repository.folder / "nothing")
         run = repository.lint(environment={**os.environ, "PATH": nothing, "XDG_CACHE_HOME": nothing})
         self.assertEqual(run.returncode, 1)
-        for name in ("clang-tidy-19", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"):
+        for name in ("clang-tidy-22", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"):
             self.assertIn(f"{name} is not installed", run.stdout)
 
     def test_every_listed_old_file_exists(self):

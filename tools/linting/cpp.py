@@ -16,8 +16,8 @@ import tempfile
 from linting.cpp_cache import CleanFiles, read_includes
 from linting.programs import CHECKOUT, CannotLint, Job, Result, breakdown, run
 
-CLANG_TIDY = "clang-tidy-19"
-MAX_UNIT = 40  # source files; such a unit needs about 2 GB of memory
+CLANG_TIDY = "clang-tidy-22"
+MAX_UNIT = 64  # source files; such a unit needs about 3 GB of memory
 MIN_UNIT = 10  # below this, a second unit costs more than a second core saves
 MAX_JOBS = 8
 DIAGNOSTIC = re.compile(r"^(\S[^:\n]*):\d+:\d+: (warning|error): ", re.M)

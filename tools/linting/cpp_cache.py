@@ -13,12 +13,12 @@ def read_includes(root: pathlib.Path, paths: list[str], flags: list[str], jobs: 
 
     A file that cannot be preprocessed is left out.
     """
-    commands = [{"directory": str(root), "file": path, "arguments": ["clang++-19", *flags, "-x", "c++", "-c", path]}
+    commands = [{"directory": str(root), "file": path, "arguments": ["clang++-22", *flags, "-x", "c++", "-c", path]}
                 for path in paths]
     with tempfile.NamedTemporaryFile("w", suffix=".json") as database:
         json.dump(commands, database)
         database.flush()
-        ended = run(["clang-scan-deps-19", f"--compilation-database={database.name}", "--format=experimental-full",
+        ended = run(["clang-scan-deps-22", f"--compilation-database={database.name}", "--format=experimental-full",
                      "-j", str(jobs)], root)
     try:
         units = json.loads(ended.stdout)["translation-units"]

@@ -6,11 +6,12 @@ import pathlib
 import re
 import subprocess
 
-from linting.programs import CHECKOUT, PINNED_PROGRAMS, Job, Result, breakdown, find_program, run
+from linting.programs import CACHE, CHECKOUT, PINNED_PROGRAMS, Job, Result, breakdown, find_program, run
 
 LAB_PLACEHOLDER = re.compile(r"\{\{[^{}\n]*\}\}")
 GO_CONSTRAINT = re.compile(r"^//go:build (.*)", re.M)
-GO_FINDING = re.compile(r"(vet: )?(\S[^:]*\.go)(:\d+:.*)")
+GO_FINDING = re.compile(r"(\S[^:]*\.go)(:\d+:.*)")
+GO_HAS_ONLY_FINDINGS = 3  # the exit code if all packages compile
 
 
 def findings_of(ended: subprocess.CompletedProcess[str]) -> list[str]:
@@ -91,21 +92,33 @@ def build_tags(files: list[pathlib.Path]) -> list[str]:
     return sorted(set(re.findall(r"(?<![!\w.])[\w.]+", " ".join(constraints))))
 
 
+def module_of(root: pathlib.Path, folder: pathlib.Path) -> pathlib.Path | None:
+    return next((above for above in [folder, *folder.parents] if (root / above / "go.mod").exists()), None)
+
+
 def go_vet(job: Job) -> Result:
     """Vets whole packages, and leaves out what it finds in their old files, unless they do not compile."""
-    findings = []
-    for folder, paths in by_folder(job.files).items():
-        is_in_module = any((job.root / above / "go.mod").exists() for above in [folder, *folder.parents])
-        targets = ["."] if is_in_module else sorted(file.name for file in (job.root / folder).glob("*.go"))
-        tags = ",".join(build_tags([job.root / path for path in paths]))
-        # vet compiles all dependencies for their types alone, which is quicker without optimisation.
-        ended = run(["go", "vet", "-gcflags=all=-N -l -dwarf=false", f"-tags={tags}", *targets], job.root / folder)
+    vet = CACHE / "vet"
+    built = run(["go", "build", "-buildvcs=false", "-o", str(vet), "."], CHECKOUT / "tools" / "linting" / "vet")
+    if built.returncode != 0:
+        raise breakdown(built)
+    # One run for each module, because each run reads all dependencies.
+    targets = collections.defaultdict(list)
+    for folder in by_folder(job.files):
+        if module := module_of(job.root, folder):
+            targets[module].append(f"./{folder.relative_to(module)}")
+        else:
+            targets[folder] = sorted(file.name for file in (job.root / folder).glob("*.go"))
+    environment = ["env", "CGO_ENABLED=0", f"PATH={os.path.dirname(find_program('go'))}",
+                   f"GOFLAGS=-tags={','.join(build_tags([job.root / path for path in job.files]))}"]
+    findings = set()
+    for folder, packages in targets.items():
+        ended = run([*environment, str(vet), *packages], job.root / folder)
         located = [match for line in ended.stderr.splitlines() if (match := GO_FINDING.match(line))]
         if ended.returncode != 0 and not located:
             raise breakdown(ended)
         for match in located:
-            path = os.path.relpath(job.root / folder / match.group(2), job.root)
-            is_own_package = pathlib.Path(path).parent == folder
-            if path in paths or match.group(1) or not is_own_package:
-                findings.append(path + match.group(3))
-    return Result(findings)
+            path = os.path.relpath(job.root / folder / match.group(1), job.root)
+            if path in job.files or ended.returncode != GO_HAS_ONLY_FINDINGS:
+                findings.add(path + match.group(2))
+    return Result(sorted(findings))

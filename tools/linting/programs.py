@@ -10,7 +10,7 @@ CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / "
 # tools/install_packages puts the linters there that Debian does not have.
 PINNED_PROGRAMS = CACHE / "linters" / "bin"
 UNPACKED_PROGRAMS = CACHE / "tools" / "bin"
-MAX_SECONDS = 1800  # for one run of a linter; the first `go vet` downloads and compiles Kubernetes' clients
+MAX_SECONDS = 1800  # for one run of a linter, which in CI gets only the time that the tests leave
 MAX_SHOWN_CHARACTERS = 3000  # of the output of a linter that broke down
 
 

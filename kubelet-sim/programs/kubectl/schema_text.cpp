@@ -102,6 +102,7 @@ class SchemaExplainer {
     if (depth > kMaxDepth) give_up("kubeloop: the schema is nested too deeply");
     const std::string reference = text_at(schema, "$ref");
     const Json& found = api::member_of(schemas_, std::string_view(reference).substr(reference.rfind('/') + 1));
+    // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): it is a part of the same document
     return found.is_null() ? schema : found;
   }
 

@@ -58,6 +58,7 @@ bool Substitutions::unify_all(std::span<const TypePtr> a, std::span<const TypePt
 }
 
 const TypePtr& Substitutions::more_general(const TypePtr& a, const TypePtr& b) {
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): both callers pass variables
   return is_at_most_as_specific(*a, *b) ? a : b;
 }
 

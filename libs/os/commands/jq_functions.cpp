@@ -317,6 +317,7 @@ bool Runner::run_generator(const Filter& call, const Item& input, const Binding*
     }
     return run(call.parts[1], input, scope, [&](const Item& end) {
       if (first.value.kind != Kind::kNumber || end.value.kind != Kind::kNumber) fail("Range bounds must be numeric");
+      // NOLINTNEXTLINE(bugprone-float-loop-counter): jq counts in doubles
       for (count = first.value.number; goes_on && count < end.value.number; ++count) {
         shell.scan(50);
         goes_on = emit({number(count)});
