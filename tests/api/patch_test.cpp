@@ -11,6 +11,7 @@
 
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/patch/apply_patch.hpp"
+#include "libs/api/patch/client_apply.hpp"
 #include "libs/base/rng.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
@@ -285,6 +286,18 @@ TEST_CASE("strategic merge: lists are merged as the built-in schema tables say")
                              "env": [{"name": "Y", "value": "2"}, {"name": "X", "value": "1"}]}],
              "tolerations": [{"key": "b"}], "volumes": [{"name": "v", "hostPath": {"path": "/x"}}]},
     "metadata": {"finalizers": ["b", "a"]}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}})"));
+}
+
+TEST_CASE("kubectl apply reorders finalizers only if those of the manifest are not sorted") {
+  const Type* type = Schema::builtin().find_kind("", "v1", "ConfigMap")->type;
+  const auto applied = [&](const json& before, const json& wanted) {
+    const json live = {{"metadata", {{"finalizers", before}}}};
+    const json patch = client_apply_patch(live, {{"metadata", {{"finalizers", wanted}}}}, live, type);
+    return apply_strategic_merge(live, patch, *type).value()["metadata"]["finalizers"];
+  };
+  const json sorted = {"a", "b", "c"}, unsorted = {"b", "a", "c"};
+  CHECK(applied(sorted, unsorted) == unsorted);
+  CHECK(applied(unsorted, sorted) == unsorted);
 }
 
 TEST_CASE("strategic merge: random patches do not crash it, and no directive ends up in the object") {

@@ -52,16 +52,16 @@ void add_keyed_list_patch(const json& last, const json& wanted, const json& live
 
 // For a list that is merged as a set, such as the finalizers.
 void add_set_patch(const json& last, const json& wanted, const json& live, const std::string& name, json& patch) {
-  const auto has_same_items = [&](const json& other) {
-    return std::is_permutation(wanted.begin(), wanted.end(), other.begin(), other.end());
-  };
-  if (has_same_items(live) && has_same_items(last)) return;  // kubectl leaves their order alone then
+  json gone = json::array(), sorted_live = live;
+  for (const json& item : last) {
+    if (std::find(wanted.begin(), wanted.end(), item) == wanted.end()) gone.push_back(item);
+  }
+  // kubectl sorts the live list before it compares. So a manifest with sorted items does not change their order.
+  std::sort(sorted_live.begin(), sorted_live.end());
+  if (gone.empty() && wanted == sorted_live) return;
   patch[name] = wanted;
   if (!wanted.empty()) patch["$setElementOrder/" + name] = wanted;
-  for (const json& item : last) {
-    if (std::find(wanted.begin(), wanted.end(), item) == wanted.end())
-      patch["$deleteFromPrimitiveList/" + name].push_back(item);
-  }
+  if (!gone.empty()) patch["$deleteFromPrimitiveList/" + name] = std::move(gone);
 }
 
 }  // namespace
