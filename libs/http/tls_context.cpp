@@ -36,7 +36,9 @@ Result<TlsContext> make_context() {
   SSL_CTX_set_max_send_fragment(native, 16000);
   // In Go's order, and so that of Kubernetes: the first is the fastest.
   SSL_CTX_set_ciphersuites(native, "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256");
-  SSL_CTX_set_mode(native, SSL_MODE_RELEASE_BUFFERS);
+  // Like Go, sends only the chain that it was given. Otherwise each handshake would verify our own certificate, and
+  // make the peer parse that of the CA.
+  SSL_CTX_set_mode(native, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_NO_AUTO_CHAIN);
   SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_options(native, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
   SSL_CTX_set_num_tickets(native, 0);
