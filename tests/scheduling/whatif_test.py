@@ -89,6 +89,13 @@ class Releases(Asking):
         pod_spec(self.web).update(nodeSelector={"kubernetes.io/hostname": "b"}, containers=pod("web", "2")["spec"]["containers"])
         self.assertTrue(self.apply(self.web, code=4)[0]["dependsOnChance"])
 
+    def test_a_rollout_may_wait_longer_than_an_hour_for_min_ready_seconds(self):
+        self.web = deployment("web", 1, "1")
+        self.objects[2:] = running(self.web, "a")
+        self.web["spec"]["minReadySeconds"] = 4500
+        pod_spec(self.web)["containers"][0]["image"] = "nginx:2"
+        self.apply(self.web, "--plays=1")
+
     def test_the_minimum_of_an_hpa(self):
         scaler = thing("autoscaling/v1", "HorizontalPodAutoscaler", "web", "default", spec={
             "minReplicas": 3, "maxReplicas": 5, "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}})

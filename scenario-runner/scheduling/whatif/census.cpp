@@ -17,7 +17,8 @@ namespace {
 
 using diagnosis::Part;
 
-constexpr std::int64_t kLongestTimerSeconds = 3600;  // a longer one counts as endless
+// Longer ones count as endless.
+constexpr std::int64_t kLongestTimerSeconds = 3600, kLongestMinReadySeconds = 86'400;
 
 std::string workload_name(std::string_view kind, std::string_view space, std::string_view name) {
   return fmt::format("{} {}/{}", kind, space, name);
@@ -202,7 +203,7 @@ void Census::note_preemption(const std::string& uid, const std::string& victim) 
 }
 
 Duration Census::longest_timer() const {
-  std::int64_t seconds = min_ready_seconds_;
+  std::int64_t seconds = 0;
   for (const Pod& pod : pods_) {
     const auto& spec = pod.view->spec;
     if (pod.counts || pod.is_deleted) continue;
@@ -213,7 +214,8 @@ Duration Census::longest_timer() const {
       seconds = std::max(seconds, toleration.tolerationSeconds.value_or(0));
   }
   for (const auto& [pod, tolerated] : pods_before_eviction()) seconds = std::max(seconds, tolerated);
-  return std::chrono::seconds(std::min(seconds, kLongestTimerSeconds));
+  return std::chrono::seconds(
+      std::max(std::min(seconds, kLongestTimerSeconds), std::min(min_ready_seconds_, kLongestMinReadySeconds)));
 }
 
 std::vector<std::pair<const Census::Pod*, std::int64_t>> Census::pods_before_eviction() const {
