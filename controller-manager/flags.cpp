@@ -16,8 +16,10 @@ OptionFlag time_flag(const char* name, Duration Options::* member, const char* h
   return {name, fmt::format("{} ({})", help, format_go_duration(Options().*member)),
           [=](Options& options, const std::string& text) -> std::string {
             const auto value = parse_go_duration(text);
-            if (!value || *value < shortest || *value > kLongestFlagTime)
-              return "\"" + text + "\" is not a duration like 50s";
+            if (!value) return "\"" + text + "\" is not a duration like 50s";
+            if (*value < shortest || *value > kLongestFlagTime)
+              return fmt::format("\"{}\" is not a duration from {} to {}", text, format_go_duration(shortest),
+                                 format_go_duration(kLongestFlagTime));
             options.*member = *value;
             return "";
           }};

@@ -144,7 +144,7 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodeTools[] = {
     {run_k, "k"},
     {run_yq, "yq"},
     {run_editor, "vi vim nano editor ex view"},
-    {run_pager, "less more"},
+    {run_pager, "less more pager"},
     {run_sudo, "sudo"},
     {run_su, "su"},
     {run_ssh, "ssh"},
@@ -181,7 +181,8 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
     {run_apparmor_status, "aa-status apparmor_status"},
     {run_service, "service"},
     {run_daemon_by_hand, "kubelet containerd"},
-    {nullptr, "pgrep pkill top watch curl wget nc nslookup ping"},  // as in containers
+    {nullptr, "pgrep pkill top watch curl wget nc nslookup ping"},                              // as in containers
+    {nullptr, "iptables iptables-save iptables-restore nft conntrack update-ca-certificates"},  // not simulated
 };
 
 auto commands_by_name(std::span<const std::pair<CommandFunction, std::string_view>> rows) {

@@ -51,7 +51,7 @@ constexpr GuardedProgram kGuardedPrograms[] = {
     {"su", Capability::kSetuid, "Operation not permitted"}};
 
 int run_busybox_httpd(Shell& shell, const Words& line) {
-  const CommandLine options(line, "phcu");
+  const CommandLine options(shell, line);
   Site site;
   site.root = shell.absolute(options.value('h', "."));
   if (!shell.has_folder(site.root))

@@ -11,6 +11,7 @@
 #include "libs/api/quantity.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/images/contents.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -243,14 +244,17 @@ bool is_too_long(const Words& line, const Variables& variables) {
   return bytes > kMaxArgumentBytes;
 }
 
-Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user) {
+Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user,
+                           const SpecExtras* extras) {
   static const api::SecurityContext kNone;
   const auto& of_pod = pod.spec.securityContext ? *pod.spec.securityContext : kNone;
   const auto& own = container.securityContext ? *container.securityContext : kNone;
   Credentials result;
   result.user = own.runAsUser.value_or(of_pod.runAsUser.value_or(image_user));
-  result.group = own.runAsGroup.value_or(of_pod.runAsGroup.value_or(0));
+  const ImageAccount account = account_in(find_known_image(container.image), result.user);
+  result.group = own.runAsGroup.value_or(of_pod.runAsGroup.value_or(account.group));
   std::set<std::int64_t> groups(of_pod.supplementalGroups.begin(), of_pod.supplementalGroups.end());
+  if (!extras || !extras->has_strict_groups) groups.insert(account.other_groups.begin(), account.other_groups.end());
   groups.insert({result.group, of_pod.fsGroup.value_or(result.group)});
   result.other_groups.assign(groups.begin(), groups.end());
   result.capabilities = own.privileged.value_or(false) ? kAllCapabilities : capabilities_of(own.capabilities);

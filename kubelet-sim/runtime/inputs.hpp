@@ -6,6 +6,7 @@
 #include <string>
 
 #include "kubelet-sim/runtime/references.hpp"
+#include "kubelet-sim/runtime/spec_extras.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/os/kernel/container.hpp"
 
@@ -35,7 +36,8 @@ Words command_of(const api::Container& container, const KnownImage* image, const
 bool is_too_long(const Words& line, const Variables& variables);
 
 // The container's settings come before the pod's, and these before the image's.
-Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user);
+Credentials credentials_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user,
+                           const SpecExtras* extras = nullptr);
 
 // In bytes: the sum of the limits of ephemeral-storage that the containers have; 0: none has one.
 std::int64_t scratch_limit_of(const api::Pod& pod);

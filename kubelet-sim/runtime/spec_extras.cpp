@@ -31,7 +31,6 @@ constexpr IdleFields kIdleFields[] = {
     {"securityContext", "seLinuxOptions seLinuxChangePolicy", "{}", "the nodes have no SELinux"},
     {"securityContext", "windowsOptions", "{}", "the nodes run Linux"},
     {"securityContext", "procMount", "\"Default\"", "/proc is the same in all containers"},
-    {"securityContext", "supplementalGroupsPolicy", "\"Strict\"", "the groups of the image are never added"},
     {"containers", "volumeDevices", "[]", "the container has no block device"},
     {"resources", "claims", "[]", "the devices are allocated, but do not appear in the container"},
     {"volumeMounts", "mountPropagation", "\"None\"", "no mount is passed between a container and its node"},
@@ -43,7 +42,7 @@ constexpr IdleFields kIdleFields[] = {
      "glusterfs image iscsi photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume",
      "", "the volume is an empty directory"}};
 
-constexpr std::string_view kReadFields = "fileKeyRef imagePullSecrets fsGroupChangePolicy";
+constexpr std::string_view kReadFields = "fileKeyRef imagePullSecrets fsGroupChangePolicy supplementalGroupsPolicy";
 
 // Looks only at the keys, which takes much less time than parsing.
 bool may_have_extras(std::string_view pod) {
@@ -118,8 +117,9 @@ std::shared_ptr<const SpecExtras> read_spec_extras(std::string_view pod) {
   }
   for (const auto& secret : api::member_of(spec, "imagePullSecrets"))
     extras.pull_secrets.push_back(api::text_at(secret, "name"));
-  extras.trusts_volume_root =
-      api::text_at(api::member_of(spec, "securityContext"), "fsGroupChangePolicy") == "OnRootMismatch";
+  const auto& security = api::member_of(spec, "securityContext");
+  extras.trusts_volume_root = api::text_at(security, "fsGroupChangePolicy") == "OnRootMismatch";
+  extras.has_strict_groups = api::text_at(security, "supplementalGroupsPolicy") == "Strict";
   return std::make_shared<const SpecExtras>(std::move(extras));
 }
 

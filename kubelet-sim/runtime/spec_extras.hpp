@@ -20,6 +20,7 @@ struct SpecExtras {
   std::map<std::pair<std::string, std::size_t>, FileKeyRef> file_keys;  // by container, and position in its `env`
   std::vector<std::string> pull_secrets;
   bool trusts_volume_root = false;  // fsGroupChangePolicy is OnRootMismatch
+  bool has_strict_groups = false;   // supplementalGroupsPolicy is Strict
 };
 
 // `pod` is compact JSON, as the API server sends it. Null if it has none of these fields, or is no JSON.

@@ -41,6 +41,7 @@ TEST_CASE("service ranges: parsing") {
     CAPTURE(text);
     CHECK(parse_network(text, ranges) != "");
   }
+  CHECK(parse_network("10.96.0.0/12,fd00::/108", ranges).contains("not simulated"));
   for (const char* text : {"30000", "0-5", "40000-30000", "1-70000", "a-b", "-", "1-2-3"}) {
     CAPTURE(text);
     CHECK(parse_ports(text, ranges) != "");

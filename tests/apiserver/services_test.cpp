@@ -387,6 +387,9 @@ TEST_CASE("services: a full range is reported, and other ranges can be configure
   for (int i = 0; i < 3; ++i) hub.create("c" + std::to_string(i));
   CHECK(hub.refusal(R"({"ports":[{"port":80}]})", 500) ==
         "Internal error occurred: failed to allocate a serviceIP: range is full");
+  const auto more = hub.post("/apis/networking.k8s.io/v1/servicecidrs",
+                             Json::parse(R"({"metadata":{"name":"more"},"spec":{"cidrs":["10.1.0.0/24"]}})"));
+  CHECK(more.header("Warning").contains("does not simulate ServiceCIDRs"));
 }
 
 }  // namespace

@@ -129,6 +129,20 @@ TEST_CASE("a stopped node sends nothing; when it starts again, it changes Ready 
   CHECK(world.sim->start_node("node-9").error().code == 404);
 }
 
+TEST_CASE("an extended resource is allocatable for as long as the node's capacity has it") {
+  KubeletWorld world;
+  world.run_for(2s);
+  const auto allocatable_after = [&](const nlohmann::json& amount) {
+    nlohmann::json patch;
+    patch["status"]["capacity"]["example.com/dongle"] = amount;
+    REQUIRE(world.hub.patch("/api/v1/nodes/node-1/status", patch).code == 200);
+    world.run_for(11s);
+    return world.node()["status"]["allocatable"];
+  };
+  CHECK(allocatable_after("4")["example.com/dongle"] == "4");
+  CHECK_FALSE(allocatable_after(nullptr).contains("example.com/dongle"));
+}
+
 TEST_CASE("a pulled image appears in the node's next status update") {
   KubeletWorld world;
   world.run_for(2s);

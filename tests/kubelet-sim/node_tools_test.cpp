@@ -39,6 +39,13 @@ TEST_CASE("a program that is not simulated fails on a node") {
   CHECK(NodeShell().run("chage -l root; echo $?") == "kubeloop: `chage -l root` is not simulated\n1\n");
 }
 
+TEST_CASE("a node has an identity, room for a swap file, and no simulated iptables") {
+  NodeShell node;
+  CHECK(node.run("grep -cE '^[0-9a-f]{32}$' /etc/machine-id") == "1\n");
+  CHECK(node.run("fallocate -l 4G /swapfile && echo x > /note && stat -c %s /swapfile") == "4294967296\n");
+  CHECK(node.run("iptables-save; echo $?") == "kubeloop: `iptables-save` is not simulated\n1\n");
+}
+
 TEST_CASE("users of a node have their own rights") {
   NodeShell node;
   CHECK(node.run("groupadd ops; useradd -m -s /bin/bash -G ops jane; id jane; stat -c %U /home/jane") ==

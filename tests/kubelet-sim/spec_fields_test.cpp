@@ -25,7 +25,7 @@ constexpr std::pair<std::string_view, std::string_view> kFieldsWithEffect[] = {
      "volumeMounts livenessProbe readinessProbe startupProbe lifecycle terminationMessagePath terminationMessagePolicy "
      "imagePullPolicy securityContext stdin stdinOnce tty"},
     {"EphemeralContainer", "targetContainerName"},
-    {"PodSecurityContext", "supplementalGroups fsGroup sysctls !fsGroupChangePolicy"},
+    {"PodSecurityContext", "supplementalGroups fsGroup sysctls !fsGroupChangePolicy !supplementalGroupsPolicy"},
     {"SecurityContext", "capabilities privileged readOnlyRootFilesystem allowPrivilegeEscalation"},
     {"PodSecurityContext SecurityContext", "runAsUser runAsGroup runAsNonRoot seccompProfile appArmorProfile"},
     {"SeccompProfile AppArmorProfile", "type localhostProfile"},
@@ -169,6 +169,28 @@ TEST_CASE("a field that is not simulated gets an event, unless it asks for nothi
   CHECK(world.events("agent").contains(
       "FailedToRetrieveImagePullSecret: Unable to retrieve some image pull secrets (key)"));
   CHECK_FALSE(world.events("plain").contains("NotSimulated"));
+}
+
+TEST_CASE("a user has its groups from the image, unless supplementalGroupsPolicy is Strict") {
+  WorkloadWorld world;
+  const std::string agnhost = "image: 'registry.k8s.io/e2e-test-images/agnhost:2.45', command: [id, -G]";
+  const std::string user = "securityContext: {runAsUser: 1000, runAsGroup: 3000, supplementalGroups: [4000]";
+  world.start("merge", agnhost, user + "}");
+  world.start("strict", agnhost, user + ", supplementalGroupsPolicy: Strict}");
+  world.start("root", "image: busybox, command: [id]");
+  world.start("nobody", "image: busybox, command: [id, -g]", "securityContext: {runAsUser: 65534}");
+  CHECK(world.log("merge") == "3000 4000 50000\n");
+  CHECK(world.log("strict") == "3000 4000\n");
+  CHECK(world.log("root") == "uid=0(root) gid=0(root) groups=0(root),10(wheel)\n");
+  CHECK(world.log("nobody") == "65534\n");
+}
+
+TEST_CASE("nginx and the httpd of busybox refuse an option that they do not declare") {
+  WorkloadWorld world;
+  world.start("nginx", "image: nginx, args: [nginx, --port=8080]");
+  world.start("httpd", "image: busybox, command: [httpd, -f, -r, realm]");
+  CHECK(world.log("nginx").contains("the option --port is unknown or not simulated"));
+  CHECK(world.log("httpd").contains("the option -r is unknown or not simulated"));
 }
 
 TEST_CASE("an environment file has values in single quotes") {

@@ -118,8 +118,8 @@ class BesideGnu(unittest.TestCase):
         self.compare([f"fresh; {line}; echo $?" for line in option_cases.LINES])
 
     def test_every_program_refuses_other_options_and_lists_its_own(self):
-        rows = [(name.replace("crictl-", "crictl "), options) for rows in SECTIONS.values()
-                for names, options in rows for name in names]
+        rows = [(name.replace("crictl-", "crictl "), options) for heading, rows in SECTIONS.items()
+                for names, options in rows for name in names if "web servers" not in heading]  # nodes have none
         names = " ".join(name for name, _ in rows if " " not in name)
         self.ours(f"apt-get update; apt-get install -y $(for p in {names}; do type -P $p >/dev/null || echo $p; done)")
         script = "".join(f"{{ command {name} --no-such-option; echo $?; command {name} --help; }} 2>&1; echo ====\n"

@@ -43,8 +43,9 @@ std::vector<api::VolumeMount> mounts_of(const api::Container& container) {
   return mounts;
 }
 
-api::ContainerUser user_of(const api::Pod& pod, const api::Container& container, std::int64_t image_user) {
-  Credentials own = credentials_of(pod, container, image_user);
+api::ContainerUser user_of(const Observation& observed, const api::Container& container) {
+  const std::int64_t image_user = observed.runtime->behaviour(*observed.pod, container).user;
+  Credentials own = credentials_of(*observed.pod, container, image_user, observed.pod_runtime->extras.get());
   api::ContainerUser result;
   result.linux_ = api::LinuxUser{own.user, own.group, std::move(own.other_groups)};
   return result;
@@ -80,7 +81,7 @@ void set_states(api::ContainerStatus& status, const PodState& state, const Obser
   bool was_reported = has_exited && ended != state.ended.end() && ended->second == record.id;
   const auto* before = observed.pod_runtime->previous(container.name);
   if (before && before != &record && !was_reported) status.lastState.terminated = terminated(*before);
-  status.user = user_of(*observed.pod, container, observed.runtime->behaviour(*observed.pod, container).user);
+  status.user = user_of(observed, container);
   status.resources = record.resources;
   auto granted = state.granted.find(container.name);
   status.allocatedResources = (granted == state.granted.end() ? record.resources : granted->second).requests;

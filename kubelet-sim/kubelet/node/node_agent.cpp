@@ -151,6 +151,7 @@ awaitable<void> NodeAgent::sync_status() {
   bool is_settled =
       was_ready_ && node_ && node_ == settled_node_ && images == settled_images_ && health == settled_health_;
   if (is_settled && clock.now() - reported_at_ < context_.timings.node_status_report) co_return;
+  co_await sync_allocatable();
   for (int attempt = 0; attempt < kStatusAttempts; ++attempt) {
     std::vector<api::Condition> before;
     if (node_) before = node_->status.conditions;
@@ -181,6 +182,19 @@ awaitable<void> NodeAgent::sync_status() {
       co_return;
     }
   }
+}
+
+awaitable<void> NodeAgent::sync_allocatable() {
+  if (!node_) co_return;
+  auto advertised = advertised_resources(context_.profile, *node_);
+  if (advertised == advertised_) co_return;
+  std::string body = allocatable_patch(advertised_, advertised);
+  const auto answer =
+      co_await context_.client.patch(api::kNodes, "", context_.profile.name, client::PatchType::kStrategicMerge,
+                                     std::move(body), client::Cause(), "status");
+  if (!answer) co_return;  // the next change of the node, or the next report, tries again
+  advertised_ = std::move(advertised);
+  update_node(*answer);
 }
 
 // Images are never removed, so their number identifies the set.

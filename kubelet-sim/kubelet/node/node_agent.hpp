@@ -58,6 +58,7 @@ class NodeAgent {
   awaitable<bool> try_register();
   awaitable<void> keep_status();
   awaitable<void> sync_status();
+  awaitable<void> sync_allocatable();
   awaitable<Result<void>> send_status(const std::vector<api::Condition>& conditions, const std::string& facts);
   awaitable<void> keep_lease();
   awaitable<void> ensure_lease();
@@ -86,7 +87,8 @@ class NodeAgent {
   NodeHealth settled_health_;
   std::string facts_;  // cached node_facts(), and the image count that it belongs to
   std::size_t facts_images_ = 0;
-  std::string lease_;  // the Lease at the API server as JSON; "" = unknown
+  api::StringMap advertised_;  // the extended resources that it has made allocatable
+  std::string lease_;          // the Lease at the API server as JSON; "" = unknown
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -185,6 +185,27 @@ std::vector<api::Condition> node_conditions(const std::vector<api::Condition>& p
   return conditions;
 }
 
+api::StringMap advertised_resources(const NodeProfile& profile, const api::Node& node) {
+  api::StringMap advertised;
+  for (const auto& [name, amount] : node.status.capacity) {
+    if (!profile.is_adopted && !profile.capacity.contains(name)) advertised[name] = amount;
+  }
+  return advertised;
+}
+
+std::string allocatable_patch(const api::StringMap& before, const api::StringMap& advertised) {
+  json patch = json::object();
+  json& allocatable = patch["status"]["allocatable"] = strings_json(advertised);
+  for (const auto& [name, amount] : before) {
+    if (!advertised.contains(name)) allocatable[name] = nullptr;
+  }
+  return api::json_text(patch);
+}
+
+std::string machine_id(const NodeProfile& profile) {
+  return node_info_json(profile)["machineID"];
+}
+
 bool have_conditions_changed(const std::vector<api::Condition>& before, const std::vector<api::Condition>& after) {
   return std::ranges::any_of(after, [&](const api::Condition& condition) {
     const auto* old = api::find_condition(before, condition.type);

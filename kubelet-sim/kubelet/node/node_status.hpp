@@ -35,9 +35,9 @@ struct NodeProfile {
   enum class Role { kPlain, kWorker, kControlPlane };  // the last two in a cluster as kubeadm makes it
   Role role = Role::kPlain;
   std::string kubelet_version = kKubeletVersion;
-  api::StringMap whole_capacity;  // if its kubelet reserves a part, which is then missing from `capacity`
-  std::string unsafe_sysctls;     // that its kubelet allows, with commas: "kernel.msg*,net.core.somaxconn"
-  api::StringMap eviction_hard;   // by signal: "200Mi" or "10%"; empty: the defaults
+  api::StringMap whole_capacity;     // if its kubelet reserves a part, which is then missing from `capacity`
+  std::string unsafe_sysctls;        // that its kubelet allows, with commas: "kernel.msg*,net.core.somaxconn"
+  api::StringMap eviction_hard;      // by signal: "200Mi" or "10%"; empty: the defaults
   std::string server_configuration;  // JSON for /configz; "": it has no machine yet
 };
 
@@ -68,6 +68,14 @@ std::string node_facts(const NodeProfile& profile, const std::map<std::string, C
 // = nothing was reported yet).
 std::string node_status_patch(const std::string& reported_facts, const std::string& facts,
                               const std::vector<api::Condition>& conditions);
+
+// What somebody else has added to the capacity of the Node: extended resources, which the kubelet makes allocatable.
+api::StringMap advertised_resources(const NodeProfile& profile, const api::Node& node);
+// The patch for nodes/NAME/status that does so, and withdraws those that only `before` has.
+std::string allocatable_patch(const api::StringMap& before, const api::StringMap& advertised);
+
+// Derived from the name, so that the node keeps its identity when the process restarts.
+std::string machine_id(const NodeProfile& profile);
 
 // Whether anything except the heartbeat times differs.
 bool have_conditions_changed(const std::vector<api::Condition>& before, const std::vector<api::Condition>& after);

@@ -1,4 +1,4 @@
-// Reads the options of network commands, connects for them, and fetches pages.
+// Connects for network commands, and fetches pages.
 #include "kubelet-sim/programs/clients/clients.hpp"
 
 #include <algorithm>
@@ -9,15 +9,6 @@
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// Its first name, and whether it takes a value.
-std::pair<std::string, bool> find_client_option(std::string_view known, const std::string& name) {
-  for (auto option : split(known, ' ')) {
-    const auto names = split(option.substr(0, option.find('=')), ',');
-    if (std::ranges::count(names, name) > 0) return {std::string(names[0]), option.ends_with('=')};
-  }
-  return {name, false};
-}
 
 // Keeps the first bytes of a response, because clients show its head as it came.
 class HeadRecorder final : public Stream {
@@ -41,44 +32,6 @@ class HeadRecorder final : public Stream {
 };
 
 }  // namespace
-
-ClientOptions::ClientOptions(const Words& line, std::string_view known) {
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    const std::string& word = line[i];
-    auto next = [&] { return ++i < line.size() ? line[i] : ""; };
-    if (word.size() < 2 || word[0] != '-') {
-      operands.push_back(word);
-    } else if (word[1] == '-') {
-      const auto equals = word.find('=');
-      const auto [name, has_value] = find_client_option(known, word.substr(0, equals).substr(2));
-      given_.emplace_back(name, equals != word.npos ? word.substr(equals + 1) : has_value ? next() : "");
-    } else {
-      constexpr std::size_t kMaxLetters = 32;
-      for (std::size_t at = 1; at < std::min(word.size(), kMaxLetters); ++at) {
-        const auto [name, has_value] = find_client_option(known, word.substr(at, 1));
-        given_.emplace_back(name, !has_value ? "" : at + 1 < word.size() ? word.substr(at + 1) : next());
-        if (has_value) break;
-      }
-    }
-  }
-}
-
-Words ClientOptions::all(std::string_view name) const {
-  Words values;
-  for (const auto& [option, value] : given_) {
-    if (option == name) values.push_back(value);
-  }
-  return values;
-}
-
-std::string ClientOptions::value(std::string_view name, std::string otherwise) const {
-  return has(name) ? all(name).back() : otherwise;
-}
-
-Duration ClientOptions::seconds(std::string_view name, Duration otherwise) const {
-  const auto time = sleep_length(value(name, "0"));
-  return time && *time > 0s ? *time : otherwise;
-}
 
 std::int64_t port_in_filter(Shell& shell, std::string_view program, const Words& filter) {
   constexpr std::string_view kOtherWords = " ( ) sport src = == eq tcp udp 4";

@@ -1,4 +1,4 @@
-// What the network commands of containers share: their options, and how they connect, fetch a URL and report a refusal.
+// What the network commands of containers share: how they connect, fetch a URL and report a refusal.
 // A client that prints its usual error adds one line with the rule that decided.
 #pragma once
 #include "kubelet-sim/traffic/cluster_network.hpp"
@@ -9,23 +9,6 @@ namespace kubeloop::kubelet_sim {
 
 // How long Linux tries to connect.
 inline constexpr Duration kTcpConnectTimeout = 130s;
-
-// A command line with long options. `known` lists them as "s,silent o,output= retry=": an option goes by its first
-// name, and "=" says that it takes a value. Others are taken as flags.
-class ClientOptions {
- public:
-  ClientOptions(const Words& line, std::string_view known);
-
-  bool has(std::string_view name) const { return !all(name).empty(); }
-  Words all(std::string_view name) const;
-  std::string value(std::string_view name, std::string otherwise = "") const;  // the last one
-  Duration seconds(std::string_view name, Duration otherwise) const;           // `otherwise` for 0, too
-
-  Words operands;
-
- private:
-  std::vector<std::pair<std::string, std::string>> given_;
-};
 
 // Of the filters of ss and lsof only the port is simulated: "sport = :6443", "TCP:6443". 0: there is none.
 // Ends the process for any other filter.

@@ -28,7 +28,8 @@ std::string asked_password(Shell& shell, std::string_view prompt) {
 }
 
 int refuse_statement(Shell& shell) {
-  if (!is_run_by_user(shell)) return not_simulated(shell);
+  // `kubectl run -it` attaches only after the command has started.
+  if (!is_run_by_user(shell) && !shell.container().input) return not_simulated(shell);
   return shell.fail(
       fmt::format("kubeloop: {} has connected, but statements are not simulated", shell.process().line[0]));
 }
@@ -83,12 +84,12 @@ class RedisClient {
                       !session.options.has("raw")) {}
 
   int run() {
-    const ClientOptions& options = session_.options;
+    const CommandLine& options = session_.options;
     login_ =
         session_.with_url({options.value("user", "default"), options.value("a", shell_.variable("REDISCLI_AUTH"))});
     if (!login_.password.empty() && !ask("").is_accepted()) shell_.fail(fmt::format("AUTH failed: {}", kWrongPassword));
     if (!options.operands.empty()) return answer(options.operands);
-    if (has_word(session_.line, "--cluster") || has_word(session_.line, "--scan")) return refuse_statement(shell_);
+    if (options.has("cluster") || options.has("scan")) return refuse_statement(shell_);
     int status = 0;
     while (shell_.take_step()) {
       if (shell_.input()->is_terminal) shell_.print(fmt::format("{}:{}> ", session_.ip, session_.port));
@@ -142,7 +143,7 @@ class RedisClient {
 
 int talk_mysql(const DatabaseSession& session) {
   Shell& shell = session.shell;
-  const ClientOptions& options = session.options;
+  const CommandLine& options = session.options;
   const bool is_admin = session.line[0].ends_with("admin");
   const std::string operand = options.operands.empty() ? "" : options.operands[0];
   const std::string statement = is_admin ? operand : options.value("e");

@@ -25,32 +25,22 @@ int talk_rabbitmq(const DatabaseSession& session) {
 struct DatabaseClient {
   std::string_view names;
   int port = 0;  // 0: whichever the server in the same pod has
-  std::string_view options = "host,h,H= port=";
   int (*talk)(const DatabaseSession&) = nullptr;
   // {0} is the host, {1} the port and {2} the error of the C library.
   std::string_view error = "Error: could not connect to {0}:{1}: {2}";
   int error_code = 1;
 };
 
-// A password follows -p without a space, so the rest of that word must not be read as options.
-constexpr std::string_view kMysqlOptions =
-    "host,h= port,P= timeout,connect-timeout= u,user= p,password= e,execute= D,database= S,socket= protocol= "
-    "N,skip-column-names";
 constexpr DatabaseClient kDatabaseClients[] = {
-    {"pg_isready", 5432, "host,h= port,p= timeout,t= U,username= d,dbname= q,quiet", nullptr, "{0}:{1} - no response",
-     2},
-    {"psql", 5432, "host,h= port,p= U,username= d,dbname= c,command= f,file= v,set= t,tuples-only A,no-align",
-     talk_psql, "psql: error: connection to server at \"{0}\", port {1} failed: {2}", 2},
-    {"redis-cli valkey-cli", 6379, "host,h= port,p= timeout,t= a,pass= user= u= n= s= r= i= cert= key= cacert=",
-     talk_redis, "Could not connect to Redis at {0}:{1}: {2}"},
-    {"mysqladmin mariadb-admin", 3306, kMysqlOptions, talk_mysql,
+    {"pg_isready", 5432, nullptr, "{0}:{1} - no response", 2},
+    {"psql", 5432, talk_psql, "psql: error: connection to server at \"{0}\", port {1} failed: {2}", 2},
+    {"redis-cli valkey-cli", 6379, talk_redis, "Could not connect to Redis at {0}:{1}: {2}"},
+    {"mysqladmin mariadb-admin", 3306, talk_mysql,
      "mysqladmin: connect to server at '{0}' failed\nerror: 'Can't connect to MySQL server on '{0}:{1}' ({2})'"},
-    {"mysql mariadb", 3306, kMysqlOptions, talk_mysql,
-     "ERROR 2003 (HY000): Can't connect to MySQL server on '{0}:{1}' ({2})"},
-    {"mongo mongosh", 27017, "host= port= u,username= p,password= eval= authenticationDatabase=", talk_mongo,
-     "MongoNetworkError: connect to {0}:{1}: {2}"},
-    {"rabbitmq-diagnostics rabbitmqctl", 0, "", talk_rabbitmq,
-     "Error: unable to perform an operation on node 'rabbit@{0}'", 69},
+    {"mysql mariadb", 3306, talk_mysql, "ERROR 2003 (HY000): Can't connect to MySQL server on '{0}:{1}' ({2})"},
+    {"mongo mongosh", 27017, talk_mongo, "MongoNetworkError: connect to {0}:{1}: {2}"},
+    {"rabbitmq-diagnostics rabbitmqctl", 0, talk_rabbitmq, "Error: unable to perform an operation on node 'rabbit@{0}'",
+     69},
 };
 
 DatabaseClient database_client_named(std::string_view name) {
@@ -60,23 +50,17 @@ DatabaseClient database_client_named(std::string_view name) {
   return {};
 }
 
-traffic::WebAddress named_server(const Shell& shell, const Words& line, const ClientOptions& options,
+traffic::WebAddress named_server(const Shell& shell, const Words& line, const CommandLine& options,
                                  const DatabaseClient& client) {
   const auto url = std::ranges::find_if(
       line, [](const std::string& word) { return word.contains("://") && !word.contains(' ') && word[0] != '-'; });
   const bool is_postgres = client.port == 5432;
-  std::string host = url != line.end() ? *url : options.value("host", is_postgres ? shell.variable("PGHOST") : "");
+  std::string host = url != line.end() ? *url : options.value('h', is_postgres ? shell.variable("PGHOST") : "");
   if (host.starts_with('/')) host.clear();  // the directory of a socket
   auto server = traffic::WebAddress::parse(host);
-  if (server.port.empty()) server.port = options.value("port", is_postgres ? shell.variable("PGPORT") : "");
+  if (server.port.empty()) server.port = options.value('P', is_postgres ? shell.variable("PGPORT") : "");
   if (server.port.empty() && client.port == 3306) server.port = shell.variable("MYSQL_TCP_PORT");
   return server;
-}
-
-// A bare -p of mysql asks for the password, and takes no value.
-Words without_password_prompt(Words line, const DatabaseClient& client) {
-  if (client.port == 3306) std::erase_if(line, [](const auto& word) { return word == "-p" || word == "--password"; });
-  return line;
 }
 
 // mysql finds its socket whatever the port of the server is.
@@ -110,14 +94,15 @@ DatabaseLogin DatabaseSession::with_url(DatabaseLogin login) const {
 }
 
 int play_database_client(Shell& shell, const Words& line) {
-  if (has_word(line, "--version") || has_word(line, "--help")) return unsimulated_program(shell);
   const auto client = database_client_named(base_name(line[0]));
-  const ClientOptions options(without_password_prompt(line, client), client.options);
+  if (has_word(line, "--version") || (client.port == 0 && has_word(line, "--help"))) return unsimulated_program(shell);
+  // Of the other clients, only the connection to the server in their own pod is simulated.
+  const CommandLine options(shell, client.port == 0 ? Words{line[0]} : line);
   const auto server = named_server(shell, line, options, client);
   const bool is_isready = client.names == "pg_isready";
   const int port = traffic::parse_port_number(server.port).value_or(usual_database_port(shell, client, server));
   const auto host = server.host.empty() ? "127.0.0.1" : server.host;
-  auto dialed = dial(shell, host, port, options.seconds("timeout", is_isready ? 3s : kTcpConnectTimeout));
+  auto dialed = dial(shell, host, port, options.seconds("T", is_isready ? 3s : kTcpConnectTimeout));
   const std::string shown = client.port == 5432 && server.host.empty() ? "/var/run/postgresql" : host;
   if (!dialed.connection) {
     if (is_isready && options.has("q")) return client.error_code;

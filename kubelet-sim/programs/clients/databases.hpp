@@ -15,7 +15,7 @@ int unsimulated_program(Shell& shell);
 struct DatabaseSession {
   Shell& shell;
   const Words& line;
-  const ClientOptions& options;
+  const CommandLine& options;
   traffic::WebAddress server;  // as given: without a host it uses the local socket
   std::string ip;
   int port = 0;

@@ -343,6 +343,8 @@ struct Crictl {
     for (const auto& running : node_processes(machine)) {
       if (running.process == record.inside->main()) whole["info"]["pid"] = running.id;
     }
+    if (record.inside->has_seccomp_filter)
+      whole["info"]["runtimeSpec"]["linux"]["seccomp"]["syscalls"] = "kubeloop does not simulate this list";
     auto& process = whole["info"]["runtimeSpec"]["process"];
     if (record.inside->main()) process["args"] = record.inside->main()->line;
     for (const auto& [name, value] : record.inside->variables.unpacked()) process["env"].push_back(name + "=" + value);

@@ -264,7 +264,7 @@ int signal_nginx(Shell& shell, std::string_view what) {
 
 int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
   Process& process = shell.process();
-  const CommandLine options(line, "cgsp");
+  const CommandLine options(shell, line);
   if (options.has('v') || options.has('V')) return shell.fail(server_text("nginx version: nginx/{tag}", process, 0), 0);
   const std::string path = shell.absolute(options.value('c', "/etc/nginx/nginx.conf"));
   std::expected<NginxConfig, std::string> read = default_nginx_config(image.ports[0].port);

@@ -20,9 +20,12 @@ void print_to_file(Shell& shell, const Words& line, const std::string& path, Pro
 
 // Returns false if the bytes must really be written.
 bool pad_measured_file(Shell& shell, const std::string& path, std::size_t bytes) {
-  constexpr std::size_t kLeastPadding = 1 << 20;
+  constexpr std::size_t kLeastPadding = 1 << 20, kMostOnNode = std::size_t{64} << 30;
   const auto file = bytes < kLeastPadding ? nullptr : shell.find_file(path);
-  if (!file || file->kind != File::Kind::kRegular || !file->disk() || !file->disk()->is_measured) return false;
+  if (!file || file->kind != File::Kind::kRegular || !file->disk()) return false;
+  const bool fits_real_node =
+      shell.container().is_machine && bytes >= kMaxDiskBytes && file->disk()->padding + bytes <= kMostOnNode;
+  if (!file->disk()->is_measured && !fits_real_node) return false;
   if (file->disk()->padding > kMaxByteCount) return false;
   file->pad(bytes);
   return true;

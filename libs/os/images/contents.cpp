@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "libs/base/text.hpp"
+
 namespace kubeloop::kubelet_sim {
 namespace {
 
@@ -12,6 +14,16 @@ constexpr ImageFile kImageFiles[] = {
      "root:x:0:0:root:/root:/bin/sh\ndaemon:x:1:1:daemon:/usr/sbin:/bin/false\nbin:x:2:2:bin:/bin:/bin/"
      "false\nwww-data:x:33:33:www-data:/var/www:/bin/false\nnobody:x:65534:65534:nobody:/home:/bin/false\n"},
     {"", "/etc/group", "root:x:0:\ndaemon:x:1:\nbin:x:2:\nwww-data:x:33:\nnobody:x:65534:\n"},
+    {"busybox", "/etc/group", "root:x:0:\ndaemon:x:1:\nbin:x:2:\nwheel:x:10:root\nwww-data:x:33:\nnobody:x:65534:\n"},
+    {"apk", "/etc/group",
+     "root:x:0:root\nbin:x:1:root\ndaemon:x:2:root\nsys:x:3:root\nadm:x:4:root\ndisk:x:6:root\nwheel:x:10:root\n"
+     "floppy:x:11:root\ndialout:x:20:root\ntape:x:26:root\nvideo:x:27:root\nwww-data:x:82:\nnobody:x:65534:\n"},
+    {"agnhost", "/etc/passwd",
+     "root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/sbin/nologin\n"
+     "user-defined-in-image:x:1000:1000::/home/user-defined-in-image:/bin/sh\n"},
+    {"agnhost", "/etc/group",
+     "root:x:0:root\nnobody:x:65534:\nuser-defined-in-image:x:1000:\n"
+     "group-defined-in-image:x:50000:user-defined-in-image\n"},
     {"busybox", "/var/www/"},
     {"apt", "/etc/os-release",
      "PRETTY_NAME=\"Debian GNU/Linux 12 (bookworm)\"\nNAME=\"Debian GNU/Linux\"\nVERSION_ID=\"12\"\nID=debian\n"},
@@ -61,6 +73,7 @@ http {
     {"agnhost", "/localhost.key", "kubeloop does not simulate this key\n"},
     {"registry.k8s.io/e2e-test-images/nautilus", "/data.json", "{\n  \"image\": \"nautilus.jpg\"\n}\n"},
     {"registry.k8s.io/e2e-test-images/kitten", "/data.json", "{\n  \"image\": \"kitten.jpg\"\n}\n"},
+    {"gcr.io/google-samples/kubernetes-bootcamp", "/server.js", "// kubeloop does not simulate this source\n"},
     {"redis", "/data/"},
     {"mongo", "/data/db/"},
     {"postgres", "/var/lib/postgresql/data/"},
@@ -98,6 +111,8 @@ constexpr ServerTexts kServerTexts[] = {
     {.name = "whoami",
      .greeting = "{date} Starting up on port {port}\n",
      .page = "Hostname: {host}\nIP: {ip}\nRemoteAddr: {client}\n{request}"},
+    {.name = "echoserver", .page = "Hostname: {host}\nclient_address={client}\n\n{request}"},
+    {.name = "node-hello", .page = "Hello Kubernetes!"},
     {.name = "echo", .page = "Hostname: {host}\n\n{request}"},
     {.name = "hostname", .page = "{host}"},
     {.name = "agnhost", .greeting = "{date} Started HTTP server on port {port}\n", .page = "{host}"},
@@ -139,11 +154,32 @@ std::vector<ImageFile> files_of(const KnownImage* image) {
   return files;
 }
 
+ImageAccount account_in(const KnownImage* image, std::int64_t user) {
+  // Lines of "name:x:id:" and the main group or the members.
+  const auto rows_of = [files = files_of(image)](std::string_view path) {
+    const auto last = std::ranges::find(files.rbegin(), files.rend(), path, &ImageFile::path);
+    std::vector<std::vector<std::string_view>> rows;
+    for (const auto line : split(trim(last->text), '\n')) rows.push_back(split(line, ':'));
+    return rows;
+  };
+  ImageAccount account;
+  for (const auto& own : rows_of("/etc/passwd")) {
+    if (parse_number<std::int64_t>(own.at(2)) != user) continue;
+    account.group = parse_number<std::int64_t>(own.at(3)).value_or(0);
+    for (const auto& group : rows_of("/etc/group")) {
+      if (group.back() == own[0]) account.other_groups.push_back(parse_number<std::int64_t>(group.at(2)).value_or(0));
+    }
+  }
+  return account;
+}
+
 bool may_contain(const KnownImage* image, std::string_view path) {
   auto begins_with = [&](std::initializer_list<std::string_view> folders) {
     return std::ranges::any_of(folders, [&](std::string_view folder) { return path.starts_with(folder); });
   };
   if (begins_with({"/proc/sys/", "/proc/self/", "/sys/", "/etc/ssl/", "/usr/share/zoneinfo/"})) return true;
+  if (begins_with({"/proc/1/maps", "/proc/1/smaps", "/proc/1/limits", "/proc/1/cgroup", "/proc/1/uid_map"}))
+    return true;
   if (image && image->name.starts_with("bitnami/") && path.starts_with("/opt/bitnami/")) return true;
   if (!image || image->has_every_program) return !begins_with({"/tmp/", "/dev/", "/proc/"});
   const bool is_described = (image->ports.empty() && !image->listens_as_declared) || image->name == "nginx";

@@ -22,6 +22,13 @@ inline constexpr std::string_view kUsualFolders =
 // Later files replace earlier ones. `image` may be null: an unknown image.
 std::vector<ImageFile> files_of(const KnownImage* image);
 
+// What the image's /etc/passwd and /etc/group say about a user.
+struct ImageAccount {
+  std::int64_t group = 0;
+  std::vector<std::int64_t> other_groups;
+};
+ImageAccount account_in(const KnownImage* image, std::int64_t user);
+
 // Whether the image may have that file although files_of() does not list it.
 bool may_contain(const KnownImage* image, std::string_view path);
 
@@ -30,7 +37,7 @@ bool may_contain(const KnownImage* image, std::string_view path);
 struct ServerTexts {
   std::string_view name;  // occurs in the name of the program or of the image
   std::string_view greeting;
-  std::string_view page = "{image} on {host}\n";
+  std::string_view page = "{image} on {host} (kubeloop does not simulate the pages of this application)\n";
   std::string_view access_line = "{date} {client} {method} {path} {code}\n";
   std::string_view farewell;  // after SIGTERM
   std::string_view root;      // it serves the files of this folder, not `page`

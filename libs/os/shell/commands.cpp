@@ -1,4 +1,4 @@
-// How commands read their options and files.
+// How commands read their files.
 #include "libs/os/shell/commands.hpp"
 
 #include <fmt/format.h>
@@ -6,34 +6,6 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
-
-CommandLine::CommandLine(const Words& line, std::string_view with_value) {
-  bool is_over = false;
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    const std::string& word = line[i];
-    if (is_over || word.size() < 2 || word[0] != '-') {
-      operands.push_back(word);
-    } else if (word == "--") {
-      is_over = true;
-    } else if (word[1] == '-') {
-      auto equals = word.find('=');
-      options.emplace_back(word.substr(2, 1), equals == std::string::npos ? "" : word.substr(equals + 1));
-    } else {
-      for (std::size_t at = 1; at < word.size(); ++at) {
-        if (!with_value.contains(word[at])) {
-          options.emplace_back(word.substr(at, 1), "");
-          continue;
-        }
-        bool is_next = at + 1 == word.size();
-        options.emplace_back(word.substr(at, 1), !is_next              ? word.substr(at + 1)
-                                                 : i + 1 < line.size() ? line[i + 1]
-                                                                       : "");
-        if (is_next) ++i;
-        break;
-      }
-    }
-  }
-}
 
 int report_missing(Shell& shell, const Words& line, const std::string& file) {
   std::string_view problem = shell.has_folder(file) ? kIsFolder : shell.find_file(file) ? kDenied : kNoSuchFile;
@@ -86,6 +58,8 @@ int for_each_input(Shell& shell, const Words& line, const Words& files, const st
   int status = 0;
   for (const auto& file : files.empty() ? Words{"-"} : files) {
     if (const auto stream = file == "-" ? shell.input() : shell.open(file).value_or(nullptr)) {
+      if (shell.process().session->is_attended && file != "-" && !shell.find_file(file))
+        shell.fail(fmt::format("kubeloop: the content of {} is not simulated", file));
       use(*stream);
     } else {
       status = report_missing(shell, line, file);

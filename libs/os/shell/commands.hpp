@@ -15,9 +15,6 @@ CommandFunction find_builtin(std::string_view name, ShellKind kind);
 struct CommandLine {
   // Ends the process for --help, and for an option that the program does not declare.
   CommandLine(Shell& shell, const Words& line);
-  // For servers that declare nothing: any option passes, and a long one counts as its first letter.
-  // `with_value` lists the letters that take a value.
-  CommandLine(const Words& line, std::string_view with_value);
 
   bool has(std::string_view name) const;
   Words values(std::string_view name) const;

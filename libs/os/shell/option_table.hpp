@@ -132,7 +132,7 @@ inline constexpr auto kProgramOptions = std::to_array<std::pair<std::string_view
     {"id groups", "-u,--user -g,--group -G,--groups -n,--name ~-r,--real"},
     {"kill", "+ -s,-n,--signal,-SIGNAL=SIGNAL -l,--list"},
     {"killall", "--signal,-s,-SIGNAL=SIGNAL ~-q,--quiet"},
-    {"less more", "-N -i ~-R ~-r ~-S ~-F ~-X ~-e"},
+    {"less more pager", "-N -i ~-R ~-r ~-S ~-F ~-X ~-e"},
     {"mount", "-t,--types= -o,--options= -B,--bind -R,--rbind -a,--all --make-shared,--make-rshared ~-l"},
     {"nice", "+ ~-n,--adjustment,-NUMBER=NUMBER"},
     {"nproc", "~--all"},
@@ -198,6 +198,28 @@ inline constexpr auto kProgramOptions = std::to_array<std::pair<std::string_view
      "--password,--http-password= --post-data,--body-data= --post-file,--body-file= --method= --ca-certificate= "
      "--no-check-certificate ~-v,--verbose ~-4,--inet4-only ~-Y,--proxy= ~--no-proxy ~--no-cache ~--no-hsts "
      "~--auth-no-challenge ~--show-progress ~--progress= ~--https-only ~--dns-timeout=NUMBER ~-w,--wait=NUMBER"},
+    // The web servers of busybox and nginx
+    {"httpd", "-f -v -p= -h= ~-c= ~-u="},
+    {"nginx nginx-debug", "-c= -g= -s=stop|quit|reopen|reload -t -T -v -V ~-q ~-e= ~-p="},
+    // Clients of databases
+    {"mongo mongosh",
+     "h:--host= P:--port= -u,--username= -p,--password= --eval= ~--authenticationDatabase= "
+     "~--authenticationMechanism= ~--quiet ~--norc ~--ipv6 ~--disableImplicitSessions ~--tls,--ssl "
+     "~--tlsCAFile,--sslCAFile= ~--tlsCertificateKeyFile,--sslPEMKeyFile= ~--tlsAllowInvalidCertificates "
+     "~--tlsAllowInvalidHostnames"},
+    {"mysql mariadb mysqladmin mariadb-admin",
+     "-h,--host= -P,--port= T:--connect-timeout,--connect_timeout=NUMBER -u,--user= -p,--password? -e,--execute= "
+     "-D,--database= -N,--skip-column-names ~-s,--silent ~-B,--batch ~-r,--raw ~-A,--no-auto-rehash ~-f,--force "
+     "~-v,--verbose ~-w,--wait? ~-S,--socket= ~--protocol= ~--no-defaults ~--defaults-file,--defaults-extra-file= "
+     "~--login-path= ~--default-character-set= ~--ssl,--skip-ssl ~--ssl-mode= ~--ssl-ca= ~--ssl-cert= ~--ssl-key="},
+    {"pg_isready", "-h,--host= P:-p,--port= T:-t,--timeout=NUMBER -q,--quiet ~-U,--username= ~-d,--dbname="},
+    {"psql",
+     "-h,--host= P:-p,--port= -U,--username= -d,--dbname= -c,--command= -f,--file= -l,--list -t,--tuples-only "
+     "-A,--no-align ~-v,--set,--variable= ~-w,--no-password ~-W,--password ~-q,--quiet ~-X,--no-psqlrc "
+     "~-1,--single-transaction ~-a,--echo-all ~-e,--echo-queries"},
+    {"redis-cli valkey-cli",
+     "+ -h= P:-p= T:-t=NUMBER -a,--pass= --user= -u= -e --raw --cluster= --scan --pattern= ~-n=NUMBER ~-s= ~-c ~-2,-3 "
+     "~--no-auth-warning ~--tls ~--insecure ~--sni= ~--cert= ~--key= ~--cacert="},
     // Packages
     {"apk",
      "-s,--simulate ~--no-cache ~-U,--update,--update-cache ~-u,--upgrade ~-q,--quiet ~--no-progress ~-t,--virtual= "

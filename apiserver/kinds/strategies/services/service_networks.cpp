@@ -66,6 +66,9 @@ const Strategy& service_cidr_strategy() {
   static const Strategy kStrategy{
       .resource = "servicecidrs.networking.k8s.io",
       .prepare_for_status_update = keep_metadata,
+      .warnings_on_create = [](const Json&) -> std::vector<std::string> {
+        return {"kubeloop does not simulate ServiceCIDRs: Services get addresses only from --service-cluster-ip-range"};
+      },
   };
   return kStrategy;
 }

@@ -43,6 +43,7 @@ std::string ServiceRanges::ports_text() const {
 }
 
 std::string parse_network(std::string_view text, ServiceRanges& ranges) {
+  if (text.contains(':')) return "IPv6 and dual-stack Services are not simulated";
   auto slash = text.find('/');
   if (slash == std::string_view::npos) return "an IPv4 network such as 10.96.0.0/12 is needed";
   auto address = parse_ipv4(text.substr(0, slash));
