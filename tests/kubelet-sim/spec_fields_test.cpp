@@ -177,11 +177,11 @@ TEST_CASE("a user has its groups from the image, unless supplementalGroupsPolicy
   const std::string user = "securityContext: {runAsUser: 1000, runAsGroup: 3000, supplementalGroups: [4000]";
   world.start("merge", agnhost, user + "}");
   world.start("strict", agnhost, user + ", supplementalGroupsPolicy: Strict}");
-  world.start("root", "image: busybox, command: [id]");
+  world.start("root", "image: alpine, command: [id, -G]");
   world.start("nobody", "image: busybox, command: [id, -g]", "securityContext: {runAsUser: 65534}");
   CHECK(world.log("merge") == "3000 4000 50000\n");
   CHECK(world.log("strict") == "3000 4000\n");
-  CHECK(world.log("root") == "uid=0(root) gid=0(root) groups=0(root),10(wheel)\n");
+  CHECK(world.log("root") == "0 1 2 3 4 6 10 11 20 26 27\n");
   CHECK(world.log("nobody") == "65534\n");
 }
 
