@@ -24,15 +24,15 @@ def cpu_seconds(*words):
         usage = resource.getrusage(resource.RUSAGE_CHILDREN)
         return usage.ru_utime + usage.ru_stime
     before = used()
-    subprocess.run(words, stdout=subprocess.DEVNULL, check=True)
+    subprocess.run(words, capture_output=True, check=True)
     return used() - before
 
 
 def seconds_until_up(program):
     began = time.monotonic()
-    subprocess.run([program, "up"], stdout=subprocess.DEVNULL, check=True)
+    subprocess.run([program, "up"], capture_output=True, check=True)
     took = time.monotonic() - began
-    subprocess.run([program, "down"], stdout=subprocess.DEVNULL, check=True)
+    subprocess.run([program, "down"], capture_output=True, check=True)
     return took
 
 
