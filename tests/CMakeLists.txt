@@ -169,7 +169,7 @@ file(GLOB suites CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} e2e/*_te
      etcd-store/*_test.py os/*_test.py released/*_test.py scheduling/*_test.py)
 list(TRANSFORM suites REPLACE _test.py "")
 list(REMOVE_ITEM suites scheduling/mutants)
-foreach(suite IN LISTS suites ITEMS persistence/restart)
+foreach(suite IN LISTS suites)
   kubeloop_script_test(${suite})
 endforeach()
 kubeloop_script_test(scheduling/mutants ARGS Configurations)
@@ -195,10 +195,11 @@ set_tests_properties(${labs} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGE
 
 add_library(faulty_disk MODULE persistence/faulty_disk.cpp)
 add_dependencies(test_persistence faulty_disk)
+set(faulty_disk FAULTY_DISK_LIBRARY=$<TARGET_FILE:faulty_disk>)
+kubeloop_script_test(persistence/restart ENVIRONMENT ${faulty_disk})
 foreach(cases Life Snapshots Labs)
   string(TOLOWER persistence/crash_${cases} suite)
-  kubeloop_script_test(${suite} FILE persistence/crash_test.py ARGS ${cases}
-                       ENVIRONMENT FAULTY_DISK_LIBRARY=$<TARGET_FILE:faulty_disk>)
+  kubeloop_script_test(${suite} FILE persistence/crash_test.py ARGS ${cases} ENVIRONMENT ${faulty_disk})
 endforeach()
 
 # ./check leaves these to CI: the labs and the crash tests take long, and the others need what

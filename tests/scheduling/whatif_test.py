@@ -92,7 +92,7 @@ class Releases(Asking):
     def test_a_rollout_may_wait_longer_than_an_hour_for_min_ready_seconds(self):
         self.web = deployment("web", 1, "1")
         self.objects[2:] = running(self.web, "a")
-        self.web["spec"]["minReadySeconds"] = 4500
+        self.web["spec"].update(minReadySeconds=4500, progressDeadlineSeconds=5000)
         pod_spec(self.web)["containers"][0]["image"] = "nginx:2"
         self.apply(self.web, "--plays=1")
 
