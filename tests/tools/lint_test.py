@@ -222,7 +222,7 @@ class ChoiceOfFilesTest(RepositoryTest):
         units = cpp.plan_units([*paths, "main.cpp"], {"main.cpp"}, jobs=2)
         self.assertEqual(units.pop(), ["main.cpp"])
         self.assertEqual([path for unit in units for path in unit], paths)
-        self.assertEqual({len(unit) for unit in units}, {37, 38})
+        self.assertEqual({len(unit) for unit in units}, {50})
 
 
 if __name__ == "__main__":
