@@ -28,6 +28,19 @@ TEST_CASE("MySQL knows the passwords and the database of its variables") {
   CHECK(second_root.run_for(10s).fate() == "exit 1 after 0s");
 }
 
+TEST_CASE("a client with stdin, as `kubectl run -i` starts it, does not pretend to run statements") {
+  PodBench bench(
+      pod_of("{image: mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: a}]}, "
+             "{image: mysql, stdin: true, command: [sh, -c, 'sleep 20; mysql -pa']}"));
+  CHECK(bench.run_for(30s).fate().starts_with("exit 1"));
+}
+
+TEST_CASE("a file that is only assumed says so when a user reads it") {
+  PodBench bench(pod_of("{image: redis}"));
+  CHECK(tried(bench.run_for(10s), "cat /etc/redis.conf") ==
+        "kubeloop: the content of /etc/redis.conf is not simulated\nexit 0\n");
+}
+
 TEST_CASE("an account that a script may have created is accepted") {
   PodBench bench(
       pod_of("{image: mysql, env: [{name: MYSQL_ROOT_PASSWORD, value: a}]}, {image: mysql, command: [sh, -c, "
