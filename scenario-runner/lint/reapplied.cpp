@@ -34,10 +34,10 @@ bool may_delete(const ListedStep& step, const CreatedObject& object) {
 void check_reapplied(Source& source, const Inventory& inventory) {
   if (find_in_spec(source, "applyMode")) return;
   std::map<std::tuple<std::string, std::string, std::string>, const CreatedObject*> last;
-  const nlohmann::json* written = find_in_spec(source, "steps");
   for (const CreatedObject& object : inventory.objects) {
     if (inventory.steps[object.step].name != "apply" || object.name.empty()) continue;
-    if (written->at(object.step).contains("refused")) continue;
+    const nlohmann::json::json_pointer written(inventory.steps[object.step].pointer);
+    if (source.document.value.contains(written.parent_pointer() / "refused")) continue;
     const auto* earlier = std::exchange(last[{object.kind->group_resource(), object.namespace_, object.name}], &object);
     if (!earlier) continue;
     const auto between = std::span(inventory.steps).subspan(earlier->step, object.step - earlier->step);
