@@ -1,7 +1,7 @@
 """Runs clang-tidy on C++ files, many of them at once, and only on those that are not known to be clean.
 
-clang-tidy walks through the headers of all libraries, which takes ten times as long as one of our files. So it gets
-units that include many files. A precompiled header does not help: it is walked through as well.
+Parsing the headers of all libraries takes much longer than one of our files. So clang-tidy gets units that include
+many files. A precompiled header saves little.
 """
 import concurrent.futures
 import dataclasses
@@ -17,7 +17,7 @@ from linting.cpp_cache import CleanFiles, read_includes
 from linting.programs import CHECKOUT, CannotLint, Job, Result, breakdown, run
 
 CLANG_TIDY = "clang-tidy-22"
-MAX_UNIT = 64  # source files; such a unit needs about 3 GB of memory
+MAX_UNIT = 64  # source files; the memory of clang-tidy grows with them
 MIN_UNIT = 10  # below this, a second unit costs more than a second core saves
 MAX_JOBS = 8
 DIAGNOSTIC = re.compile(r"^(\S[^:\n]*):\d+:\d+: (warning|error): ", re.M)
