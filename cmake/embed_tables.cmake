@@ -23,6 +23,7 @@ endfunction()
 
 embed_tables(kubeloop_api libs/api/schema/tables/*.schema libs/api/schema/table_parser.hpp kubeloop::api EmbeddedTable
              embedded_tables)
+embed_tables(kubeloop_api libs/api/flags/*.table libs/api/flags/feature_gates.hpp kubeloop::api GateTable embedded_gates)
 embed_tables(kubeloop_os libs/os/images/tables/*.images libs/os/images/catalogue.hpp
              kubeloop::kubelet_sim EmbeddedImages embedded_images)
 embed_tables(kubeloop_kubelet_sim kubelet-sim/programs/console/*.files kubelet-sim/programs/console/node_files.hpp

@@ -119,6 +119,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     auto& [name, entry] = *all_nodes.try_emplace(profile.name).first;
     if (profile.address.empty()) profile.address = entry ? entry->profile.address : node_address(all_nodes.size());
     profile.served_at = served_at;
+    profile.kubelet_version = env.release.build();
     runtime.add_node(profile.name, profile.address);
     if (!entry) entry = std::make_unique<Node>();
     node_index[name] = entry.get();

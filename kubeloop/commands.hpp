@@ -16,6 +16,7 @@ namespace kubeloop::cli {
 struct UpCommand {
   std::string name;
   std::optional<int> nodes;  // default 3
+  std::string kubernetes_version;
   std::string cluster_file;
   std::vector<std::string> without;  // components that are not started
   std::string data_dir;

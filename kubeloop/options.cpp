@@ -89,6 +89,9 @@ void define_up(CommandLine& line, UpCommand& up) {
                    .in_range(0, 5000);
   command.add("--config", up.cluster_file, "a cluster file, with the same fields as `cluster:` in a scenario")
       .excludes(nodes);
+  command.add("--kubernetes-version", up.kubernetes_version, "1.35 (default) or 1.36")
+      .checked(release_problem)
+      .named("VERSION");
   command.add("--kubeadm", up.is_kubeadm,
               "a kubeadm cluster: a control-plane node with static pods, and --nodes workers (default: 2)");
   command.add("--without", up.without, "do not start this component, so that you can run your own")

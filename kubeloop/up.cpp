@@ -53,6 +53,7 @@ Result<UpOptions> describe_cluster(const UpCommand& command) {
     options = up_options_of(*scenario);
     options.store = with_control_plane(command.store, scenario->control_plane);
   }
+  if (const auto release = parse_release(command.kubernetes_version)) options.release = *release;
   options.is_kubeadm |= command.is_kubeadm;
   options.apiserver_flags = command.apiserver_flags;
   for (const auto& name : command.without) options.components[name].is_off = true;

@@ -15,7 +15,6 @@
 namespace kubeloop::apiserver {
 namespace {
 
-constexpr const char* kGitVersion = "v1.35.0+kubeloop";
 
 }  // namespace
 
@@ -78,14 +77,16 @@ http::Response answer(const std::vector<HealthCheck>& checks, std::string_view r
 
 http::Response version(const RequestContext& ctx) {
   const NodeMode* node = node_mode();
-  const std::string shown = node && !node->version.empty() ? node->version : kGitVersion;
+  const KubernetesRelease release = ctx.schema->gates().release();
+  const std::string shown = node && !node->version.empty() ? node->version : release.build();
   const auto numbers = split(shown, '.');
   auto json =
-      fmt::format(R"({{"major":"1","minor":"{}","emulationMajor":"1","emulationMinor":"35",)"
-                  R"("minCompatibilityMajor":"1","minCompatibilityMinor":"34",)"
+      fmt::format(R"({{"major":"1","minor":"{}","emulationMajor":"1","emulationMinor":"{}",)"
+                  R"("minCompatibilityMajor":"1","minCompatibilityMinor":"{}",)"
                   R"("gitVersion":"{}","gitCommit":"","gitTreeState":"clean",)"
                   R"("buildDate":"2026-01-01T00:00:00Z","goVersion":"","compiler":"c++","platform":"linux/amd64"}})",
-                  numbers.size() > 2 ? numbers[1] : "35", shown);
+                  numbers.size() > 2 ? std::string(numbers[1]) : std::to_string(release.minor), release.minor,
+                  release.minor - 1, shown);
   return http::Response(200, "application/json", indent_json(json));
 }
 

@@ -3,7 +3,6 @@
 #include "apiserver/endpoints/endpoints.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/hub/metrics.hpp"
-#include "libs/api/flags/feature_gates.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -44,7 +43,7 @@ http::Response serve_metrics(HubState& hub) {
   now.series(hub_gauges::kLag).set(hub.metrics->loop_lag_seconds);
   now.series(hub_gauges::kPanics).set(hub.metrics->panics);
   hub.serving.flow_control->report(now);
-  std::string text = hub.metrics->registry.text() + now.text() + api::feature_gate_metrics(hub.options.feature_gates);
+  std::string text = hub.metrics->registry.text() + now.text() + hub.serving.schema->gates().metrics();
   if (hub.options.auditor) text += hub.options.auditor->metrics();
   if (hub.options.reports_process) text += metrics::process_text();
   return http::Response(200, metrics::kContentType, std::move(text));

@@ -14,26 +14,6 @@
 namespace kubeloop::apiserver {
 namespace {
 
-struct GatedField {
-  const char *gate, *type, *field;
-};
-
-// Only the gates whose behaviour exists.
-constexpr GatedField kGatedFields[] = {
-    {"MaxUnavailableStatefulSet", "apps/v1.RollingUpdateStatefulSetStrategy", "maxUnavailable"},
-};
-
-Result<void> open_feature_gates(api::Schema& schema, std::string_view settings) {
-  auto gates = api::parse_feature_gates(settings);
-  if (!gates) return failure(gates.error());
-  for (const auto& gated : kGatedFields) {
-    for (auto& field : schema.types().find(gated.type)->second->fields) {
-      if (field.name == gated.field) field.is_disabled = !(*gates)[gated.gate];
-    }
-  }
-  return {};
-}
-
 void forbid_privileged(std::vector<api::EmbeddedTable>& tables) {
   constexpr std::string_view kNextField = "  seLinuxOptions SELinuxOptions 3 ";
   for (auto& [name, text] : tables) {
@@ -112,10 +92,10 @@ Result<api::SchemaPtr> schema_with_flags(const SchemaFlags& flags) {
   auto tables = api::embedded_tables();
   if (!flags.has_metrics) std::erase_if(tables, [](const auto& table) { return table.first == "metrics.schema"; });
   if (!flags.allows_privileged) forbid_privileged(tables);
-  auto schema = api::Schema::parse(tables).value();
-  auto changed = open_feature_gates(*schema, flags.feature_gates);
-  if (changed) changed = switch_apis(*schema, flags.runtime_config);
-  if (!changed) return failure(changed.error());
+  const auto gates = api::FeatureGates::parse(flags.feature_gates, flags.release);
+  if (!gates) return failure(gates.error());
+  auto schema = api::Schema::parse(tables, *gates).value();
+  if (auto changed = switch_apis(*schema, flags.runtime_config); !changed) return failure(changed.error());
   return api::SchemaPtr(std::move(schema));
 }
 

@@ -12,6 +12,7 @@ struct SchemaFlags {
   std::string_view runtime_config;  // "batch/v1=false"
   bool has_metrics = true;          // false leaves out metrics.k8s.io, as in a cluster without metrics-server
   bool allows_privileged = true;
+  KubernetesRelease release;
 
   bool operator==(const SchemaFlags&) const = default;
 };

@@ -51,7 +51,6 @@ struct HubOptions {
   std::shared_ptr<const FairnessOptions> fairness;
   // Whether /metrics has process_* too: the hub has its process to itself.
   bool reports_process = false;
-  std::string feature_gates;  // as /metrics shows them; set_schema() gives them their effect
   // Keeps the audit log. Null: there is none.
   std::shared_ptr<Auditor> auditor;
   // Whether every new object records who has set its fields (metadata.managedFields), as in Kubernetes. False saves an

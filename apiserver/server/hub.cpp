@@ -33,7 +33,9 @@ awaitable<Result<void>> ensure_part(HubPtr hub, const SystemPart* part) {
 
 struct Hub::State {
   State(Env env, Store& store, HubOptions options)
-      : hub(std::make_shared<HubState>(std::move(env), store, std::move(options))) {}
+      : hub(std::make_shared<HubState>(std::move(env), store, std::move(options))) {
+    hub->serving.schema = api::Schema::of(hub->env.release);
+  }
   HubPtr hub;
 };
 

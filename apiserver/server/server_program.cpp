@@ -35,11 +35,6 @@
 namespace kubeloop::apiserver {
 namespace {
 
-std::string check_gates(const std::string& text) {
-  const auto gates = api::parse_feature_gates(text);
-  return gates ? "" : gates.error().message;
-}
-
 std::string check_pod_ports(const std::string& text) {
   const auto ports = parse_handed_ports(text);
   return ports ? "" : ports.error().message;
@@ -125,8 +120,9 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
            "the endpoint of the service kubernetes; a loopback address means the default")
       .checked(check_advertised)
       .shows_default();
+  add_release_flag(line, options.release);
   line.add("--feature-gates", options.feature_gates, "MaxUnavailableStatefulSet=true|false (false)")
-      .checked(check_gates);
+      .checked([&options](const std::string& text) { return api::feature_gates_problem(text, options.release); });
   line.add("--without-metrics-api", options.is_without_metrics_api, "behave like a cluster without metrics-server");
   line.add("--encryption-provider-config", options.encryption_file, "an EncryptionConfiguration for sqlite and etcd");
   options.audit.add_to(line);
@@ -178,7 +174,6 @@ ParsedOptions parse_server_options(int argc, char** argv) {
   out.options.fairness.takes_turns = true;
   out.options.hub.fairness = std::make_shared<FairnessOptions>(out.options.fairness);
   out.options.hub.reports_process = true;
-  out.options.hub.feature_gates = out.options.feature_gates;
   out.options.hub.store_name = out.options.store == "sqlite" ? "SQLite" : out.options.store;
   return out;
 }
@@ -341,7 +336,7 @@ int run_server(const ServerProgramOptions& options) {
   Log log("apiserver", make_spdlog_sink(options.log_file), level);
   std::uint64_t seed = options.seed ? *options.seed : random_seed();
   note_seed(seed);
-  Env env(context.get_executor(), clock, Rng(seed), log, faults);
+  Env env(context.get_executor(), clock, Rng(seed), log, faults, options.release);
 
   WorkerThread worker(context.get_executor());
   auto store = open_store(context, env, options, worker);

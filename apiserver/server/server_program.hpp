@@ -31,6 +31,7 @@ struct ServerProgramOptions {
   std::string admission_file;
   AuditFlags audit;
   FairnessOptions fairness;
+  KubernetesRelease release;
   std::string feature_gates;
   bool is_without_metrics_api = false;
   std::string tls_cert_file, tls_private_key_file;  // PEM

@@ -55,8 +55,8 @@ Result<HubOptions> open_hub_options(const ServerProgramOptions& options, const E
 
 void apply_schema_flags(const ServerProgramOptions& options, Hub& hub) {
   const SchemaFlags schema{options.feature_gates, options.drop_in.runtime_config, !options.is_without_metrics_api,
-                           options.drop_in.allows_privileged};
-  if (schema != SchemaFlags()) hub.set_schema(schema_with_flags(schema).value());
+                           options.drop_in.allows_privileged, options.release};
+  if (schema != SchemaFlags{.release = options.release}) hub.set_schema(schema_with_flags(schema).value());
 }
 
 Result<std::optional<http::ServerTls>> read_server_tls(const ServerProgramOptions& options, WallTime now) {

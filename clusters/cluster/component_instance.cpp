@@ -19,7 +19,7 @@ ComponentInstance::~ComponentInstance() = default;
 awaitable<void> ComponentInstance::create(const std::string& name, const Env& base,
                                           const VirtualClusterOptions& options, const std::vector<std::string>& added,
                                           const std::set<std::string>& silent) {
-  Env component_env(base.executor, base.clock, base.rng, base.log, faults);
+  Env component_env(base.executor, base.clock, base.rng, base.log, faults, base.release);
   http::Transport& hub = *links.transport;
   if (name == "scheduler") {
     scheduler::SchedulerOptions chosen;

@@ -155,6 +155,7 @@ void VirtualCluster::State::start_instance(const std::string& name) {
   }
   Env base = links.gate ? Env(links.gate->executor(), *links.gate, network.rng, network.log, network.faults)
                         : Env(network.executor, network.clock, network.rng, network.log, network.faults);
+  base.release = env.release;
   links.transport = connect(name, network);
   if (has_faults) {
     // A delayed request still comes from its original sender.
@@ -183,7 +184,7 @@ void VirtualCluster::State::start_instance(const std::string& name) {
   auto running = instance->create(name, base, options, added_nodes, stopped_by_scenario);
   if (instance->kubelet_sim) {
     // The sessions freeze with the component. Their timers do not: the hub's side of a connection uses them too.
-    Env port(base.executor, network.clock, network.rng, network.log, network.faults);
+    Env port(base.executor, network.clock, network.rng, network.log, network.faults, env.release);
     auto serve = kubelet_sim::node_control_handler(*instance->kubelet_sim);
     instance->kubelet_port = std::make_unique<http::WireTransport>(std::move(port), std::move(serve), http::Peer());
   }

@@ -33,7 +33,7 @@ FeatureSetting split_feature_setting(std::string_view text) {
 // This and the next return what is missing for a well-formed setting, or "".
 std::string missing_gate(std::string_view text) {
   if (!api::parse_go_bool(split_feature_setting(text).value)) return "";
-  const auto gates = api::parse_feature_gates(text);
+  const auto gates = api::FeatureGates::parse(text, {});
   return gates ? "" : gates.error().message + "; the setting is ignored";
 }
 

@@ -9,6 +9,7 @@
 
 #include "clusters/launcher/process.hpp"
 #include "clusters/spec/control_plane.hpp"
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/whole_files.hpp"
 
@@ -56,6 +57,10 @@ struct ClusterRecord {
   std::vector<std::string> previous_contexts;
   std::map<std::string, Daemon> daemons;  // see daemon_names() in cluster_up.hpp
 };
+
+inline KubernetesRelease release_of(const ClusterRecord& record) {
+  return nearest_release(record.version);
+}
 
 inline int all_nodes(const ClusterRecord& record) {
   return record.nodes + (record.is_kubeadm ? 1 : 0);

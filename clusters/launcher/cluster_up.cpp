@@ -20,7 +20,6 @@
 #include "clusters/launcher/several_hubs.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
-#include "libs/base/version.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -125,7 +124,7 @@ class ClusterStarter {
     has_found_data_ = path_exists(directory_.file("data"));
     if (is_new_) {
       record.name = directory_.name();
-      record.version = kKubernetesVersion;
+      record.version = options_.release.value_or(KubernetesRelease()).build();
       if (auto chosen = choose_store(options_.store, record); !chosen) return chosen;
       record.is_data_ours = options_.data_dir.empty();
       record.data_dir =
@@ -448,6 +447,7 @@ class ClusterStarter {
 
 UpOptions up_options_of(const ClusterSpec& spec) {
   UpOptions options;
+  options.release = spec.release;
   options.nodes = node_count(spec);
   if (has_own_machines(spec)) options.machines = kubelet_sim::config_text(machines_of(spec));
   options.is_kubeadm = spec.is_kubeadm;

@@ -20,6 +20,7 @@ namespace kubeloop::simulator {
 struct UpOptions {
   // Unset options mean 3 nodes, SQLite and HTTPS for a new cluster, and the recorded values for an existing one.
   std::optional<int> nodes;  // an existing cluster can only grow
+  std::optional<KubernetesRelease> release;
   std::string data_dir;  // "" = data/ in the cluster's directory
   StoreOptions store;
   int port = -1;  // -1: the recorded one, else the preferred one, else a free one

@@ -56,6 +56,7 @@ std::string complete_flag(std::string flag, const std::string& folder) {
 }
 
 void add_flags(std::vector<std::string>& argv, const ClusterRecord& record, const std::string& component) {
+  if (release_of(record) != KubernetesRelease()) argv.push_back("--kubernetes-version=" + release_of(record).text());
   auto own = record.flags.find(component);
   if (own != record.flags.end()) replace_flags(argv, own->second);
 }

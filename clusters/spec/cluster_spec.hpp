@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "clusters/spec/control_plane.hpp"
 #include "libs/api/views/meta.hpp"
 #include "libs/api/views/node.hpp"
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/time.hpp"
 #include "libs/os/images/image.hpp"
 
@@ -62,6 +64,7 @@ struct Timing {
 };
 
 struct ClusterSpec {
+  std::optional<KubernetesRelease> release;  // absent: that of `state`, or the default
   int nodes = 3;  // without those in pools; named node-1 to node-N
   std::vector<NodePool> node_pools;
   std::map<std::string, ComponentSetup> components;  // by name; components with default setup are missing

@@ -1,7 +1,7 @@
 // Env is everything that a component may know about the outside world, apart from its Transport: executor, clock,
-// random numbers, log and fault points. Programs pass the real ones, the simulator passes virtual ones. Coroutines
-// sleep and yield through it. Clock and Faults must outlive every Env. Everything is single-threaded: all calls run on
-// the component's executor.
+// random numbers, log, fault points, and its release of Kubernetes. Programs pass the real ones, the simulator passes
+// virtual ones. Coroutines sleep and yield through it. Clock and Faults must outlive every Env. Everything is
+// single-threaded: all calls run on the component's executor.
 #pragma once
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/awaitable.hpp>
@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/log.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/time.hpp"
@@ -59,13 +60,14 @@ struct Env {
   Rng rng;
   Log log;
   Faults& faults;
+  KubernetesRelease release;  // as which the component behaves
 
-  Env(asio::any_io_executor e, Clock& c, Rng r, Log l, Faults& f)
-      : executor(std::move(e)), clock(c), rng(r), log(std::move(l)), faults(f) {}
+  Env(asio::any_io_executor e, Clock& c, Rng r, Log l, Faults& f, KubernetesRelease k = {})
+      : executor(std::move(e)), clock(c), rng(r), log(std::move(l)), faults(f), release(k) {}
   Env(Env&&) = default;
   Env(const Env&) = delete;
 
-  Env child(std::string_view name) const { return Env(executor, clock, rng.fork(name), log.child(name), faults); }
+  Env child(std::string_view name) const { return {executor, clock, rng.fork(name), log.child(name), faults, release}; }
 };
 
 // Both throw boost::system::system_error(operation_aborted) when the coroutine is cancelled.

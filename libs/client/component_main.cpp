@@ -32,6 +32,7 @@ namespace kubeloop::client {
 
 void add_component_flags(CommandLine& line, ComponentOptions& options) {
   line.set_version(version_line());
+  add_release_flag(line, options.release);
   auto kubeconfig = line.add("--kubeconfig", options.kubeconfig,
                              "kubeconfig file with the address of the API server and the client certificate");
   if (!node_mode()) kubeconfig.required();  // there, the scheduler's configuration may name it
@@ -49,10 +50,7 @@ void add_component_flags(CommandLine& line, ComponentOptions& options) {
 void add_drop_in_flags(CommandLine& line, ComponentOptions& options) {
   options.serving.add_to(line);
   line.add("--master", options.master, "the URL of the API server, in place of the kubeconfig's");
-  const auto check = [](const std::string& text) {
-    const auto gates = api::parse_feature_gates(text);
-    return gates ? "" : gates.error().message;
-  };
+  const auto check = [&options](const std::string& text) { return api::feature_gates_problem(text, options.release); };
   line.add("--feature-gates", options.feature_gates, "are only checked: the API server's decide").checked(check);
 }
 
@@ -224,7 +222,7 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   RealClock clock(context);
   ProcessFaults faults;
   std::uint64_t seed = options.seed ? *options.seed : random_seed();
-  auto make_env = [&] { return Env(context.get_executor(), clock, Rng(seed), log, faults); };
+  auto make_env = [&] { return Env(context.get_executor(), clock, Rng(seed), log, faults, options.release); };
 
   const auto config = load_component_kubeconfig(options);
   if (!config) return fail(options, log, config.error());
@@ -238,7 +236,8 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   facts.is_stopping = [&program] { return program.is_stopping; };
   facts.metrics = [&program, &metered, &options] {
     const std::string own = program.component.metrics ? program.component.metrics() : "";
-    return own + metered.metrics() + api::feature_gate_metrics(options.feature_gates) + metrics::process_text();
+    const auto gates = api::FeatureGates::parse(options.feature_gates, options.release);
+    return own + metered.metrics() + gates.value().metrics() + metrics::process_text();
   };
   facts.faults = &faults;
   if (config->server.starts_with("https:") || options.serving.is_wanted() || node_mode())

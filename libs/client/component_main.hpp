@@ -29,6 +29,7 @@ struct ComponentOptions {
   bool rejoins_election = false;  // a component that has lost its lease is made anew, in the same process
   SecureServing serving;
   std::string master;  // replaces the server of the kubeconfig
+  KubernetesRelease release;
   std::string feature_gates;  // only for /metrics
 };
 
@@ -68,8 +69,8 @@ std::string new_identity();
 std::string process_identity();
 inline constexpr const char* kIdentityVariable = "KUBELOOP_IDENTITY";
 
-// Adds --version, --kubeconfig, --secure-port, --tls-cert-file, --tls-private-key-file, --log-file, --seed and -v, as
-// Kubernetes' components have them. The values in `options` are the defaults.
+// Adds --version, --kubernetes-version, --kubeconfig, --secure-port, --tls-cert-file, --tls-private-key-file,
+// --log-file, --seed and -v. The values in `options` are the defaults.
 void add_component_flags(CommandLine& line, ComponentOptions& options);
 
 // Adds the flags that kube-scheduler and kube-controller-manager have besides: --master, --feature-gates, and those of

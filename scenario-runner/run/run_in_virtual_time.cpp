@@ -131,7 +131,7 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
   NoFaults no_faults;
   note_seed(options.seed);
   Rng rng(options.seed);
-  Env env(loop.executor(), loop, rng, Log(), no_faults);
+  Env env(loop.executor(), loop, rng, Log(), no_faults, scenario.release.value_or(KubernetesRelease()));
   report.began = loop.wall();
   Checkers checkers(loop.wall(), scenario.control_plane.has_etcd);
   Recording recording;

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "apiserver/hub/feature_gates.hpp"
 #include "tests/apiserver/hub_fixture.hpp"
 
 using namespace kubeloop;
@@ -78,9 +79,9 @@ TEST_CASE("the built-in APIService of the metrics gives way to that of metrics-s
 }
 
 TEST_CASE("the metrics have each feature gate with its stage and its value") {
-  auto options = HubFixture::default_options();
-  options.feature_gates = "MaxUnavailableStatefulSet=true";
-  const std::string page = HubFixture(1, options).get("/metrics").body;
+  HubFixture hub;
+  hub.hub->set_schema(schema_with_gates("MaxUnavailableStatefulSet=true").value());
+  const std::string page = hub.get("/metrics").body;
   for (const char* series : {R"({name="SidecarContainers",stage=""} 1)", R"({name="GangScheduling",stage="ALPHA"} 0)",
                              R"({name="MaxUnavailableStatefulSet",stage="BETA"} 1)"}) {
     CHECK_MESSAGE(page.contains(std::string("\nkubernetes_feature_enabled") + series + "\n"), series);

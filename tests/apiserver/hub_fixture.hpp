@@ -40,6 +40,14 @@ class HubFixture {
         client_tasks_(std::make_unique<TaskGroup>(env)) {
     start();
   }
+  explicit HubFixture(KubernetesRelease release, HubOptions options = default_options())
+      : options_(std::move(options)),
+        loop(std::nullopt),
+        env(loop.executor(), loop, Rng(1), Log(), faults, release),
+        store(env),
+        client_tasks_(std::make_unique<TaskGroup>(env)) {
+    start();
+  }
   ~HubFixture() { stop(); }
 
   static HubOptions default_options() {

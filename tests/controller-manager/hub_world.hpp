@@ -100,9 +100,10 @@ struct HubWorld {
   std::unique_ptr<Life> life;
   int lives = 0;
 
-  explicit HubWorld(std::uint64_t seed = 1, std::optional<std::uint64_t> shuffle = std::nullopt)
+  explicit HubWorld(std::uint64_t seed = 1, std::optional<std::uint64_t> shuffle = std::nullopt,
+                    KubernetesRelease release = {})
       : loop(shuffle),
-        env(loop.executor(), loop, Rng(seed), Log(), faults),
+        env(loop.executor(), loop, Rng(seed), Log(), faults, release),
         store(env.child("store")),
         hub(env.child("hub"), store, hub_options()),
         direct(

@@ -169,6 +169,7 @@ void check_metadata_change(const Json& object, const Json& old, FieldErrors& err
 
 api::Findings validate_built_in(const ObjectWrite& write) {
   api::Findings findings;
+  findings.gates = write.kind.gates;
   auto& errors = findings.errors;
   const auto& strategy = write.strategy;
   if (write.old != nullptr) {

@@ -30,7 +30,7 @@ class ComponentProcess final : public MemoryProcess {
     if (!link) co_return fail(link.error());
     link_ = std::move(*link);
     for (int term = 1;; ++term) {
-      Env env(env_.executor, env_.clock, env_.rng.fork(std::to_string(term)), env_.log, env_.faults);
+      Env env(env_.executor, env_.clock, env_.rng.fork(std::to_string(term)), env_.log, env_.faults, env_.release);
       component_ = program->make(std::move(env), *link_);
       env_.log.info("starting, hub {}", config->server);
       try {

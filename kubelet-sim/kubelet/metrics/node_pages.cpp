@@ -76,9 +76,9 @@ std::string kubelet_gate_metrics(const KubeletSim& sim, const NodeProfile& node)
   std::string settings;
   for (const auto& gate : gates.items()) {
     const std::string setting = gate.key() + "=" + gate.value().dump();
-    if (api::parse_feature_gates(setting)) settings += setting + ",";
+    if (api::FeatureGates::parse(setting, {})) settings += setting + ",";
   }
-  return api::feature_gate_metrics(settings);
+  return api::FeatureGates::parse(settings, {}).value().metrics();
 }
 
 std::string kubelet_page(const KubeletSim& sim, const NodeProfile& node, const NodeSample& sample) {

@@ -15,7 +15,6 @@
 
 namespace kubeloop::kubelet_sim {
 
-inline constexpr const char* kKubeletVersion = "v1.35.0+kubeloop";
 inline constexpr const char* kContainerdVersion = "2.1.4";
 
 // The machine of a node.
@@ -34,7 +33,7 @@ struct NodeProfile {
   std::vector<std::string> missing_facts;
   enum class Role { kPlain, kWorker, kControlPlane };  // the last two in a cluster as kubeadm makes it
   Role role = Role::kPlain;
-  std::string kubelet_version = kKubeletVersion;
+  std::string kubelet_version = KubernetesRelease().build();
   api::StringMap whole_capacity;     // if its kubelet reserves a part, which is then missing from `capacity`
   std::string unsafe_sysctls;        // that its kubelet allows, with commas: "kernel.msg*,net.core.somaxconn"
   api::StringMap eviction_hard;      // by signal: "200Mi" or "10%"; empty: the defaults

@@ -228,7 +228,7 @@ json overridden_by_flags(json config, const KubeletFlags& flags) {
 std::string kubelet_gates_error(const json& config, Words& notes) {
   const json gates = config.value("featureGates", json::object());
   for (const auto& gate : gates.items()) {
-    const auto parsed = api::parse_feature_gates(gate.key() + "=" + gate.value().dump());
+    const auto parsed = api::FeatureGates::parse(gate.key() + "=" + gate.value().dump(), {});
     if (parsed) continue;
     const std::string& problem = parsed.error().message;
     if (!problem.ends_with("not simulated"))

@@ -27,7 +27,8 @@ int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
     return shell.fail(fmt::format("kubeloop: {0} runs only as a service: systemctl start {0}", name));
   }
   const std::string package = kubeadm::installed_version(*machine.system->files, "kubelet");
-  const std::string version = package.empty() ? kKubeletVersion : "v" + package.substr(0, package.find('-'));
+  const std::string version =
+      package.empty() ? KubernetesRelease().build() : "v" + package.substr(0, package.find('-'));
   shell.print(name == "kubelet" ? fmt::format("Kubernetes {}\n", version)
                                 : fmt::format("containerd v{}\n", kContainerdVersion));
   return 0;

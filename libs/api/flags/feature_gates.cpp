@@ -1,152 +1,180 @@
-// The feature gates of Kubernetes v1.35 with their stages and defaults. Source: pkg/features/kube_features.go.
+// Reads feature_gates.table, checks settings against it, and selects the lines of other tables by their gates.
 #include "libs/api/flags/feature_gates.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <cctype>
 
 #include "libs/api/flags/given_flags.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/base/metrics.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 namespace {
 
-// These may have either value: they only tune, or concern real nodes. MaxUnavailableStatefulSet is simulated.
-constexpr std::string_view kFreeGates =
-    "APIResponseCompression APIServerTracing APIServingWithRoutine BtreeWatchCache ClientsAllowCBOR ClientsPreferCBOR "
-    "ConcurrentWatchObjectDecode ConsistentListFromCache ContextualLogging DeclarativeValidation "
-    "DetectCacheInconsistency EventedPLEG InOrderInformers InOrderInformersBatchProcess InformerResourceVersion "
-    "KubeletInUserNamespace ListFromCacheSnapshot LoggingAlphaOptions LoggingBetaOptions MaxUnavailableStatefulSet "
-    "OpportunisticBatching ResilientWatchCacheInitialization RotateKubeletServerCertificate SchedulerAsyncAPICalls "
-    "SeparateCacheWatchRPC SizeBasedListCostEstimate StorageNamespaceIndex StreamingCollectionEncodingToJSON "
-    "StreamingCollectionEncodingToProtobuf UnauthenticatedHTTP2DOSMitigation WatchCacheInitializationPostStartHook "
-    "WatchListClient";
-
-struct GateGroup {
-  std::string_view stage;  // as the metric has it: "" is GA
+struct GateInRelease {
+  std::string_view stage;  // "": the release has no such gate
   bool is_on = false;
-  std::string_view names;
+
+  bool is_public() const { return !stage.empty() && stage != "change"; }
 };
 
-constexpr GateGroup kGateGroups[] = {
-    {"ALPHA", false,
-     "APIServingWithRoutine AllAlpha AllowUnsafeMalformedObjectDeletion CBORServingAndStorage "
-     "CPUManagerPolicyAlphaOptions CSIVolumeHealth ClientsAllowCBOR ClientsPreferCBOR "
-     "CloudControllerManagerWatchBasedRoutesReconciliation CloudControllerManagerWebhook ComponentFlagz "
-     "ComponentStatusz ConstrainedImpersonation ContainerStopSignals CrossNamespaceVolumeDataSource "
-     "CustomCPUCFSQuotaPeriod DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaintRules DRADeviceTaints "
-     "DRAExtendedResource DRAPartitionableDevices EventedPLEG GangScheduling GenericWorkload HPAScaleToZero "
-     "InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingExclusiveCPUs "
-     "InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister KubeletInUserNamespace "
-     "LoggingAlphaOptions MemoryQoS MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs "
-     "MutableSchedulingDirectivesForSuspendedJobs NodeDeclaredFeatures PodAndContainerStatsFromCRI "
-     "PodLogsQuerySplitStreams QOSReserved ReduceDefaultCrashLoopBackOffDecay RelaxedServiceNameValidation "
-     "ResourceHealthStatus RestartAllContainersOnContainerExits RuntimeClassInImageCriApi StorageCapacityScoring "
-     "StorageVersionAPI StrictIPCIDRValidation TaintTolerationComparisonOperators TopologyManagerPolicyAlphaOptions "
-     "UnknownVersionInteroperabilityProxy UserNamespacesHostNetworkSupport VolumeLimitScaling "
-     "WindowsCPUAndMemoryAffinity"},
-    {"BETA", true,
-     "APIResponseCompression APIServerIdentity AllowParsingUserUIDFromCertAuth "
-     "AuthorizePodWebsocketUpgradeCreatePermission CPUManagerPolicyBetaOptions CSIServiceAccountTokenSecrets "
-     "ClearingNominatedNodeNameAfterBinding ContainerCheckpoint ContainerRestartRules ContextualLogging "
-     "DRAAdminAccess DRAPrioritizedList DRAResourceClaimDeviceStatus DRASchedulerFilterTimeout DeclarativeValidation "
-     "DeploymentReplicaSetTerminatingReplicas DetectCacheInconsistency DisableCPUQuotaWithExclusiveCPUs EnvFiles "
-     "ExternalServiceAccountTokenSigner GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority "
-     "HPAConfigurableTolerance HostnameOverride ImageVolume InOrderInformers InOrderInformersBatchProcess "
-     "KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages KubeletFineGrainedAuthz KubeletPSI "
-     "KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletSeparateDiskGC "
-     "KubeletServiceAccountTokenForCredentialProviders ListFromCacheSnapshot LoggingBetaOptions "
-     "MatchLabelKeysInPodTopologySpread MatchLabelKeysInPodTopologySpreadSelectorMerge "
-     "MutableCSINodeAllocatableCount NodeLogQuery NominatedNodeNameForExpectation OpenAPIEnums OpportunisticBatching "
-     "PodDeletionCost PodLevelResources PodReadyToStartContainersCondition PodTopologyLabelsAdmission "
-     "PortForwardWebsockets PreventStaticPodAPIReferences ProcMountType ReloadKubeletServerCertificateFile "
-     "RemoteRequestHeaderUID RotateKubeletServerCertificate SELinuxChangePolicy SELinuxMountReadWriteOncePod "
-     "SchedulerAsyncPreemption SchedulerPopFromBackoffQ ServiceAccountNodeAudienceRestriction "
-     "SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison StorageVersionHash "
-     "StructuredAuthenticationConfigurationEgressSelector StructuredAuthenticationConfigurationJWKSMetrics "
-     "TokenRequestServiceAccountUIDValidation TopologyManagerPolicyBetaOptions TranslateStreamCloseWebsocketRequests "
-     "UnauthenticatedHTTP2DOSMitigation UserNamespacesSupport WatchList WatchListClient WindowsGracefulNodeShutdown"},
-    {"BETA", false,
-     "AllBeta CRDObservedGenerationTracking ClusterTrustBundle ClusterTrustBundleProjection "
-     "ConcurrentWatchObjectDecode CoordinatedLeaderElection DeclarativeValidationTakeover "
-     "LocalStorageCapacityIsolationFSQuotaMonitoring MaxUnavailableStatefulSet MutatingAdmissionPolicy "
-     "PodCertificateRequest SELinuxMount SchedulerAsyncAPICalls StorageVersionMigrator "
-     "WatchCacheInitializationPostStartHook"},
-    {"", true,
-     "APIServerTracing AnonymousAuthConfigurableEndpoints AnyVolumeDataSource AuthorizeNodeWithSelectors "
-     "AuthorizeWithSelectors BtreeWatchCache CPUManagerPolicyOptions CRDValidationRatcheting CSIMigrationPortworx "
-     "ConsistentListFromCache CustomResourceFieldSelectors DisableAllocatorDualWrite DynamicResourceAllocation "
-     "ExecProbeTimeout HonorPVReclaimPolicy ImageMaximumGCAge InPlacePodVerticalScaling InformerResourceVersion "
-     "JobBackoffLimitPerIndex JobManagedBy JobPodReplacementPolicy JobSuccessPolicy KubeletCgroupDriverFromCRI "
-     "KubeletTracing LogarithmicScaleDown MatchLabelKeysInPodAffinity MemoryManager MultiCIDRServiceAllocator "
-     "NFTablesProxyMode NodeInclusionPolicyInPodTopologySpread NodeSwap OrderedNamespaceDeletion "
-     "PodLifecycleSleepAction PodLifecycleSleepActionAllowZero PodObservedGenerationTracking PodSchedulingReadiness "
-     "PreferSameTrafficDistribution RecoverVolumeExpansionFailure RecursiveReadOnlyMounts RelaxedDNSSearchValidation "
-     "RelaxedEnvironmentVariableValidation ResilientWatchCacheInitialization RetryGenerateName "
-     "SchedulerQueueingHints SeparateTaintEvictionController ServiceAccountTokenJTI ServiceAccountTokenNodeBinding "
-     "ServiceAccountTokenNodeBindingValidation ServiceAccountTokenPodNodeInfo ServiceTrafficDistribution "
-     "SidecarContainers StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf "
-     "StructuredAuthenticationConfiguration StructuredAuthorizationConfiguration SupplementalGroupsPolicy "
-     "SystemdWatchdog TopologyAwareHints TopologyManagerPolicyOptions VolumeAttributesClass WinDSR WinOverlay"},
-    {"DEPRECATED", true,
-     "AggregatedDiscoveryRemoveBetaType DisableNodeKubeProxyVersion KubeletPodResourcesListUseActivePods "
-     "StorageNamespaceIndex"},
-    {"DEPRECATED", false,
-     "AllowDNSOnlyNodeCSR AllowInsecureKubeletCertificateSigningRequests AllowOverwriteTerminationGracePeriodSeconds "
-     "ChangeContainerStatusOnKubeletRestart GitRepoVolumeDriver InPlacePodVerticalScalingAllocatedStatus KMSv1 "
-     "KubeletRegistrationGetOnExistsOnly SeparateCacheWatchRPC WatchFromStorageWithoutResourceVersion "
-     "WindowsHostNetwork"},
+struct GateLine {
+  std::string_view name;
+  std::array<GateInRelease, std::size(kReleases)> releases;
+  bool takes_either_value = false;
 };
+
+GateLine parse_gate_line(std::string_view line) {
+  auto words = split(line.substr(0, line.find('#')), ' ');
+  std::erase(words, "");
+  GateLine gate;
+  must_hold(words.size() > gate.releases.size(), "a feature gate has a column for each release");
+  gate.name = words[0];
+  for (std::size_t index = 0; index < gate.releases.size(); ++index) {
+    const std::string_view cell = words[index + 1];
+    if (cell != "-") gate.releases[index] = {cell.substr(0, cell.find('/')), cell.ends_with("/on")};
+  }
+  gate.takes_either_value = words.back() == "switch" || words.back() == "free";
+  return gate;
+}
+
+const std::vector<GateLine>& gate_lines() {
+  static const std::vector<GateLine> lines = [] {
+    std::vector<GateLine> read;
+    for (const auto line : split(embedded_gates().front().second, '\n')) {
+      if (!line.empty() && !line.starts_with('#')) read.push_back(parse_gate_line(line));
+    }
+    std::ranges::sort(read, {}, &GateLine::name);
+    must_hold(read.size() <= FeatureGates::kMaxGates, "FeatureGates has a bit for each gate");
+    return read;
+  }();
+  return lines;
+}
+
+std::optional<std::size_t> find_gate_line(std::string_view name) {
+  const auto& lines = gate_lines();
+  const auto found = std::ranges::lower_bound(lines, name, {}, &GateLine::name);
+  if (found == lines.end() || found->name != name) return std::nullopt;
+  return static_cast<std::size_t>(found - lines.begin());
+}
+
+std::size_t line_of_gate(std::string_view name) {
+  const auto line = find_gate_line(name);
+  must_hold(line.has_value(), "feature_gates.table has every gate that code or a table names");
+  return line.value_or(0);
+}
+
+// Why the gate cannot have this value, or "".
+std::string check_feature_gate(std::string_view name, std::optional<bool> value, KubernetesRelease release) {
+  const auto line = find_gate_line(name);
+  const GateLine gate = line ? gate_lines()[*line] : GateLine();
+  const GateInRelease usual = gate.releases[release_index(release)];
+  if (!usual.is_public()) return fmt::format("unrecognized feature gate: {}", name);
+  if (!value) return fmt::format("missing bool value for {}", name);
+  // AllBeta sets every beta gate, so each of its values changes some default.
+  if (gate.takes_either_value || (*value == usual.is_on && name != "AllBeta")) return "";
+  return fmt::format("{}={} is not simulated", name, *value);
+}
+
+// The line without its indentation and its gates; nothing if it does not exist with these gates.
+std::optional<std::string> gated_line(std::string_view line, const FeatureGates& gates) {
+  while (line.starts_with('@')) {
+    const auto end = std::min(line.find(' '), line.size() - 1);
+    const bool is_negated = line.starts_with("@!");
+    const auto gate = line.substr(0, end).substr(is_negated ? 2 : 1);
+    if (gates.is_on(gate) == is_negated) return std::nullopt;
+    line.remove_prefix(end + 1);
+  }
+  constexpr std::string_view kFlag = " gate=";
+  std::string kept(line);
+  const auto flag = line.find(kFlag);
+  if (flag == std::string_view::npos) return kept;
+  const auto end = std::min(line.find(' ', flag + 1), line.size());
+  const auto gate = line.substr(0, end).substr(flag + kFlag.size());
+  if (!gates.exists(gate)) return std::nullopt;
+  return kept.replace(flag, end - flag, gates.is_on(gate) ? "" : " disabled");
+}
 
 constexpr metrics::Definition kFeatureEnabled{metrics::Type::kGauge, "kubernetes_feature_enabled", "name,stage",
                                               "1 if the feature gate is on, otherwise 0."};
 
-bool lists_gate(std::string_view gates, std::string_view name) {
-  return std::ranges::count(split(gates, ' '), name) > 0;
-}
-
-// Why the gate cannot have this value, or "".
-std::string check_feature_gate(std::string_view name, std::optional<bool> value) {
-  const auto* group =
-      std::ranges::find_if(kGateGroups, [name](const GateGroup& one) { return lists_gate(one.names, name); });
-  if (group == std::end(kGateGroups)) return fmt::format("unrecognized feature gate: {}", name);
-  if (!value) return fmt::format("missing bool value for {}", name);
-  // AllBeta sets every beta gate, so each of its values changes some default.
-  if (lists_gate(kFreeGates, name) || (*value == group->is_on && name != "AllBeta")) return "";
-  return fmt::format("{}={} is not simulated", name, *value);
-}
-
 }  // namespace
 
-Result<std::map<std::string, bool>> parse_feature_gates(std::string_view settings) {
+FeatureGates::FeatureGates(KubernetesRelease release) : release_(release) {
+  static const auto defaults = [] {
+    std::array<std::bitset<kMaxGates>, std::size(kReleases)> all;
+    for (std::size_t line = 0; line < gate_lines().size(); ++line) {
+      for (std::size_t column = 0; column < all.size(); ++column) {
+        all[column][line] = gate_lines()[line].releases[column].is_on;
+      }
+    }
+    return all;
+  }();
+  on_ = defaults[release_index(release)];
+}
+
+Result<FeatureGates> FeatureGates::parse(std::string_view settings, KubernetesRelease release) {
   constexpr std::string_view kComponent = "kube:";
   std::string text(settings);
   std::erase_if(text, is_space);
-  std::map<std::string, bool> gates;
+  FeatureGates gates(release);
   for (auto setting : split(text, ',')) {
     if (setting.starts_with(kComponent)) setting.remove_prefix(kComponent.size());
     if (setting.empty()) continue;
     const auto parts = split(setting, '=');
     const auto value = parts.size() == 2 ? parse_go_bool(parts[1]) : std::nullopt;
-    if (auto problem = check_feature_gate(parts[0], value); !problem.empty()) {
+    if (auto problem = check_feature_gate(parts[0], value, release); !problem.empty()) {
       return failure(400, "BadRequest", std::move(problem));
     }
-    gates[std::string(parts[0])] = value.value_or(false);
+    gates.on_[line_of_gate(parts[0])] = value.value_or(false);
   }
   return gates;
 }
 
-std::string feature_gate_metrics(std::string_view settings) {
-  const auto given = parse_feature_gates(settings).value_or(std::map<std::string, bool>());
+bool FeatureGates::is_on(std::string_view gate) const {
+  return on_[line_of_gate(gate)];
+}
+
+bool FeatureGates::exists(std::string_view gate) const {
+  return !gate_lines()[line_of_gate(gate)].releases[release_index(release_)].stage.empty();
+}
+
+std::string FeatureGates::metrics() const {
   metrics::Registry out;
-  for (const auto& group : kGateGroups) {
-    for (const auto name : split(group.names, ' ')) {
-      const auto set = given.find(std::string(name));
-      out.series(kFeatureEnabled, {name, group.stage}).set(set == given.end() ? group.is_on : set->second);
-    }
+  for (const auto& gate : gate_lines()) {
+    const GateInRelease& usual = gate.releases[release_index(release_)];
+    if (!usual.is_public()) continue;
+    std::string stage(usual.stage == "ga" ? "" : usual.stage);
+    for (char& letter : stage) letter = static_cast<char>(std::toupper(letter));
+    out.series(kFeatureEnabled, {gate.name, stage}).set(is_on(gate.name) ? 1 : 0);
   }
   return out.text();
+}
+
+std::string feature_gates_problem(std::string_view settings, KubernetesRelease release) {
+  const auto gates = FeatureGates::parse(settings, release);
+  return gates ? "" : gates.error().message;
+}
+
+std::string apply_gates(std::string_view table, const FeatureGates& gates) {
+  constexpr auto kNone = std::string_view::npos;
+  std::string kept;
+  kept.reserve(table.size());
+  std::size_t dropped_below = kNone;  // the indentation of the line that was dropped last
+  for (const auto line : split(table, '\n')) {
+    const auto indentation = line.find_first_not_of(' ');
+    if (indentation != kNone && line[indentation] != '#' && indentation <= dropped_below) {
+      const auto text = gated_line(line.substr(indentation), gates);
+      dropped_below = text ? kNone : indentation;
+      if (text) kept.append(indentation, ' ').append(*text);
+    }
+    kept += '\n';
+  }
+  return kept;
 }
 
 }  // namespace kubeloop::api

@@ -47,6 +47,7 @@ struct FieldValue {
 struct Findings {
   std::vector<StatusCause> errors;
   std::vector<std::string> warnings;
+  FeatureGates gates;  // for rule functions
   // For rule functions that look for items of a long list by name: the position of each name's first item.
   std::map<const nlohmann::json*, std::unordered_map<std::string_view, std::size_t>> positions;
 };

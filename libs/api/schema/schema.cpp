@@ -2,12 +2,15 @@
 #include "libs/api/schema/schema.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <cstdlib>
+#include <mutex>
 #include <tuple>
 #include <unordered_map>
 
 #include "libs/api/schema/table_parser.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::api {
 
@@ -17,6 +20,19 @@ using KindPlace = std::tuple<std::string_view, std::string_view, std::string_vie
 
 KindPlace place_of(const KindPtr& kind) {
   return {kind->group, kind->plural, kind->version};
+}
+
+// Also those of lines that a gate removes, so that a function has the same index in every release.
+std::vector<std::string> called_functions(const std::vector<EmbeddedTable>& tables) {
+  std::vector<std::string> functions;
+  for (const auto& [name, text] : tables) {
+    for (const auto line : split(text, '\n')) {
+      const auto mark = line.find(" ! ");
+      if (mark == std::string_view::npos || !(line.contains("call ") || line.contains("guard "))) continue;
+      std::ignore = parse_rule(line.substr(mark + 2), functions);  // parse_tables() reports what is wrong
+    }
+  }
+  return functions;
 }
 
 }  // namespace
@@ -46,16 +62,18 @@ const Field* Type::find(std::string_view json_name) const {
 Schema::Schema() : tables_(std::make_shared<Tables>()) {}
 Schema::~Schema() = default;
 
-const SchemaPtr& Schema::builtin_snapshot() {
-  static const SchemaPtr schema = [] {
-    auto parsed = parse(embedded_tables());
+const SchemaPtr& Schema::of(KubernetesRelease release) {
+  static std::array<std::pair<std::once_flag, SchemaPtr>, std::size(kReleases)> schemas;
+  auto& known = schemas[release_index(release)];
+  std::call_once(known.first, [&] {
+    auto parsed = parse(embedded_tables(), FeatureGates(release));
     if (!parsed) {
       std::fprintf(stderr, "built-in schema: %s\n", parsed.error().message.c_str());
       std::abort();
     }
-    return SchemaPtr(std::move(*parsed));
-  }();
-  return schema;
+    known.second = std::move(*parsed);
+  });
+  return known.second;
 }
 
 SchemaPtr Schema::with_custom_kinds(std::string_view group_resource, const std::vector<KindPtr>& kinds) const {
@@ -67,13 +85,19 @@ SchemaPtr Schema::with_custom_kinds(std::string_view group_resource, const std::
   return next;
 }
 
-Result<std::unique_ptr<Schema>> Schema::parse(const std::vector<std::pair<std::string, std::string>>& named_texts) {
-  auto parsed = parse_tables(named_texts);
+Result<std::unique_ptr<Schema>> Schema::parse(const std::vector<std::pair<std::string, std::string>>& named_texts,
+                                              const FeatureGates& gates) {
+  std::vector<EmbeddedTable> chosen;
+  chosen.reserve(named_texts.size());
+  for (const auto& [name, text] : named_texts) chosen.emplace_back(name, apply_gates(text, gates));
+  auto parsed = parse_tables(chosen, called_functions(named_texts));
   if (!parsed) return std::unexpected(std::move(parsed.error()));
   for (auto& kind : parsed->kinds) {
     kind->full_name = kind->group.empty() ? kind->plural : kind->plural + "." + kind->group;
+    kind->gates = gates;
   }
   std::unique_ptr<Schema> schema(new Schema());
+  schema->gates_ = gates;
   Tables& tables = *schema->tables_;
   static_cast<ParsedTables&>(tables) = std::move(*parsed);
   order_message_fields(tables.types);

@@ -13,6 +13,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/schema/rule.hpp"
 #include "libs/base/result.hpp"
 
@@ -146,6 +147,7 @@ struct KindInfo {
   const CustomKindBase* custom = nullptr;  // null: built in
   // The group's position in discovery, lowest first; 0 is core.
   int rank = 0;
+  FeatureGates gates;  // of the schema that has it
 
   std::string api_version() const { return group.empty() ? version : group + "/" + version; }
   // "pods" or "leases.coordination.k8s.io", as errors name it.
@@ -166,12 +168,17 @@ using KindPtr = std::shared_ptr<const KindInfo>;
 
 class Schema {
  public:
-  // The built-in tables, which live as long as the process. Aborts if they are malformed, which would be a bug in the
-  // tables.
+  // The built-in tables with the default gates of a release. They live as long as the process. Aborts if they are
+  // malformed, which would be a bug in the tables.
+  static const SchemaPtr& of(KubernetesRelease release);
+  // Of the default release: for kinds and fields that are the same in all.
   static const Schema& builtin() { return *builtin_snapshot(); }
-  static const SchemaPtr& builtin_snapshot();
+  static const SchemaPtr& builtin_snapshot() { return of({}); }
+  // For code that may meet objects of any release, and must lose nothing of them.
+  static const Schema& newest() { return *of(kNewestRelease); }
   // Parses one or more tables; the error names file and line.
-  static Result<std::unique_ptr<Schema>> parse(const std::vector<std::pair<std::string, std::string>>& named_texts);
+  static Result<std::unique_ptr<Schema>> parse(const std::vector<std::pair<std::string, std::string>>& named_texts,
+                                               const FeatureGates& gates = FeatureGates());
   ~Schema();
 
   // The next snapshot, in which `kinds` replace the custom kinds of `group_resource`. It shares all else with this one.
@@ -179,6 +186,8 @@ class Schema {
 
   // 1 for the built-in tables; higher for each later snapshot that a hub uses.
   std::uint64_t version() const { return version_; }
+
+  const FeatureGates& gates() const { return gates_; }
 
   const Type* find_type(std::string_view name) const;
   // By plural name, as in a URL path. These functions return null for what does not exist.
@@ -189,7 +198,7 @@ class Schema {
   // The custom kinds that are served, one for each version, sorted by group, plural and version.
   const std::vector<KindPtr>& custom_kinds() const { return custom_kinds_; }
   const std::map<std::string, std::unique_ptr<Type>, std::less<>>& types() const;
-  // The functions that rules call, by name, in the order of their first use.
+  // The functions that rules call, by name, in the order of their first use. The gates do not change it.
   const std::vector<std::string>& rule_functions() const;
 
  private:
@@ -197,6 +206,7 @@ class Schema {
   struct Tables;
   std::shared_ptr<Tables> tables_;
   std::vector<KindPtr> custom_kinds_;
+  FeatureGates gates_;
   std::uint64_t version_ = 1;
 };
 

@@ -104,6 +104,8 @@ std::string after_slash(std::string_view package) {
 
 class TableParser {
  public:
+  explicit TableParser(std::vector<std::string> functions) { tables_.rule_functions = std::move(functions); }
+
   Result<void> read(const std::string& file, std::string_view text) {
     location_ = SourceLocation{file, 0};
     package_.clear();
@@ -483,8 +485,9 @@ class TableParser {
 
 }  // namespace
 
-Result<ParsedTables> parse_tables(const std::vector<std::pair<std::string, std::string>>& named_texts) {
-  TableParser parser;
+Result<ParsedTables> parse_tables(const std::vector<std::pair<std::string, std::string>>& named_texts,
+                                  std::vector<std::string> functions) {
+  TableParser parser(std::move(functions));
   for (const auto& [name, text] : named_texts) {
     if (auto done = parser.read(name, text); !done) return std::unexpected(done.error());
   }

@@ -22,7 +22,8 @@ struct ParsedTables {
 };
 
 // Parses all tables and resolves the references between them. `named_texts`: file name and text of each. The message of
-// an error begins with "FILE:LINE: ". Pure.
-Result<ParsedTables> parse_tables(const std::vector<std::pair<std::string, std::string>>& named_texts);
+// an error begins with "FILE:LINE: ". ParsedTables::rule_functions begins with `functions`. Pure.
+Result<ParsedTables> parse_tables(const std::vector<std::pair<std::string, std::string>>& named_texts,
+                                  std::vector<std::string> functions);
 
 }  // namespace kubeloop::api

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "libs/api/resource.hpp"
+#include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
 
 namespace kubeloop::api {
@@ -26,18 +27,59 @@ struct DeviceAttribute {
 };
 BOOST_DESCRIBE_STRUCT(DeviceAttribute, (), (int_, bool_, string, version))
 
+// Quantities as written; "" is absent.
+struct CapacityRange {
+  std::string min, max, step;
+};
+BOOST_DESCRIBE_STRUCT(CapacityRange, (), (min, max, step))
+
+struct CapacityRequestPolicy {
+  std::string default_;
+  std::vector<std::string> validValues;
+  std::optional<CapacityRange> validRange;
+};
+BOOST_DESCRIBE_STRUCT(CapacityRequestPolicy, (), (default_, validValues, validRange))
+
 struct DeviceCapacity {
   std::string value;
+  Boxed<CapacityRequestPolicy> requestPolicy;
 };
-BOOST_DESCRIBE_STRUCT(DeviceCapacity, (), (value))
+BOOST_DESCRIBE_STRUCT(DeviceCapacity, (), (value, requestPolicy))
+
+struct DeviceCounter {
+  std::string value;
+};
+BOOST_DESCRIBE_STRUCT(DeviceCounter, (), (value))
+
+struct CounterSet {
+  std::string name;
+  std::map<std::string, DeviceCounter> counters;
+};
+BOOST_DESCRIBE_STRUCT(CounterSet, (), (name, counters))
+
+struct CounterConsumption {
+  std::string counterSet;
+  std::map<std::string, DeviceCounter> counters;
+};
+BOOST_DESCRIBE_STRUCT(CounterConsumption, (), (counterSet, counters))
 
 // A name in the maps is "DOMAIN/NAME", or only NAME in the domain of the driver.
 struct Device {
   std::string name;
   std::map<std::string, DeviceAttribute> attributes;
   std::map<std::string, DeviceCapacity> capacity;
+  std::vector<CounterConsumption> consumesCounters;
+  // Only in a slice with perDeviceNodeSelection.
+  std::string nodeName;
+  std::optional<NodeSelector> nodeSelector;
+  bool allNodes = false;
+  std::vector<Taint> taints;
+  bool bindsToNode = false, allowMultipleAllocations = false;
+  std::vector<std::string> bindingConditions, bindingFailureConditions;
 };
-BOOST_DESCRIBE_STRUCT(Device, (), (name, attributes, capacity))
+BOOST_DESCRIBE_STRUCT(Device, (),
+                      (name, attributes, capacity, consumesCounters, nodeName, nodeSelector, allNodes, taints,
+                       bindsToNode, allowMultipleAllocations, bindingConditions, bindingFailureConditions))
 
 struct ResourcePool {
   std::string name;
@@ -51,8 +93,11 @@ struct ResourceSliceSpec {
   bool allNodes = false;
   std::optional<NodeSelector> nodeSelector;
   std::vector<Device> devices;
+  bool perDeviceNodeSelection = false;
+  std::vector<CounterSet> sharedCounters;
 };
-BOOST_DESCRIBE_STRUCT(ResourceSliceSpec, (), (driver, nodeName, pool, allNodes, nodeSelector, devices))
+BOOST_DESCRIBE_STRUCT(ResourceSliceSpec, (),
+                      (driver, nodeName, pool, allNodes, nodeSelector, devices, perDeviceNodeSelection, sharedCounters))
 
 struct ResourceSlice {
   ObjectMeta metadata;
@@ -80,8 +125,9 @@ BOOST_DESCRIBE_STRUCT(DeviceConfiguration, (), (requests, opaque))
 struct DeviceClassSpec {
   std::vector<DeviceSelector> selectors;
   std::vector<DeviceConfiguration> config;
+  std::string extendedResourceName;
 };
-BOOST_DESCRIBE_STRUCT(DeviceClassSpec, (), (selectors, config))
+BOOST_DESCRIBE_STRUCT(DeviceClassSpec, (), (selectors, config, extendedResourceName))
 
 struct DeviceClass {
   ObjectMeta metadata;
@@ -89,16 +135,24 @@ struct DeviceClass {
 };
 BOOST_DESCRIBE_STRUCT(DeviceClass, (), (metadata, spec))
 
+struct CapacityRequirements {
+  StringMap requests;
+};
+BOOST_DESCRIBE_STRUCT(CapacityRequirements, (), (requests))
+
 // What `exactly` asks for, or one entry of `firstAvailable`. Only the latter has a name.
 struct DeviceChoice {
   std::string name, deviceClassName, allocationMode;
   std::int64_t count = 1;
   bool adminAccess = false;
   std::vector<DeviceSelector> selectors;
+  std::vector<Toleration> tolerations;
+  std::optional<CapacityRequirements> capacity;
 
   bool wants_all() const { return allocationMode == "All"; }
 };
-BOOST_DESCRIBE_STRUCT(DeviceChoice, (), (name, deviceClassName, allocationMode, count, adminAccess, selectors))
+BOOST_DESCRIBE_STRUCT(DeviceChoice, (),
+                      (name, deviceClassName, allocationMode, count, adminAccess, selectors, tolerations, capacity))
 
 struct DeviceRequest {
   std::string name;
@@ -109,9 +163,9 @@ BOOST_DESCRIBE_STRUCT(DeviceRequest, (), (name, exactly, firstAvailable))
 
 struct DeviceConstraint {
   std::vector<std::string> requests;  // empty: all
-  std::string matchAttribute;
+  std::string matchAttribute, distinctAttribute;
 };
-BOOST_DESCRIBE_STRUCT(DeviceConstraint, (), (requests, matchAttribute))
+BOOST_DESCRIBE_STRUCT(DeviceConstraint, (), (requests, matchAttribute, distinctAttribute))
 
 struct DeviceClaim {
   std::vector<DeviceRequest> requests;
@@ -128,10 +182,16 @@ BOOST_DESCRIBE_STRUCT(ResourceClaimSpec, (), (devices))
 struct AllocatedDevice {
   std::string request, driver, pool, device;
   bool adminAccess = false;
+  std::vector<Toleration> tolerations;
+  std::vector<std::string> bindingConditions, bindingFailureConditions;
+  std::string shareID;  // set if the device allows multiple allocations
+  StringMap consumedCapacity;
 
   std::string id() const { return driver + "/" + pool + "/" + device; }
 };
-BOOST_DESCRIBE_STRUCT(AllocatedDevice, (), (request, driver, pool, device, adminAccess))
+BOOST_DESCRIBE_STRUCT(AllocatedDevice, (),
+                      (request, driver, pool, device, adminAccess, tolerations, bindingConditions,
+                       bindingFailureConditions, shareID, consumedCapacity))
 
 struct AllocatedDevices {
   std::vector<AllocatedDevice> results;
@@ -141,8 +201,9 @@ BOOST_DESCRIBE_STRUCT(AllocatedDevices, (), (results))
 struct DeviceAllocation {
   AllocatedDevices devices;
   std::optional<NodeSelector> nodeSelector;  // absent: every node reaches the devices
+  std::string allocationTimestamp;
 };
-BOOST_DESCRIBE_STRUCT(DeviceAllocation, (), (devices, nodeSelector))
+BOOST_DESCRIBE_STRUCT(DeviceAllocation, (), (devices, nodeSelector, allocationTimestamp))
 
 struct ClaimConsumer {
   std::string apiGroup, resource, name, uid;
@@ -151,11 +212,19 @@ struct ClaimConsumer {
 };
 BOOST_DESCRIBE_STRUCT(ClaimConsumer, (), (apiGroup, resource, name, uid))
 
+// What the driver reports about a device of the claim.
+struct AllocatedDeviceStatus {
+  std::string driver, pool, device, shareID;
+  std::vector<Condition> conditions;
+};
+BOOST_DESCRIBE_STRUCT(AllocatedDeviceStatus, (), (driver, pool, device, shareID, conditions))
+
 struct ResourceClaimStatus {
   std::optional<DeviceAllocation> allocation;
   std::vector<ClaimConsumer> reservedFor;
+  std::vector<AllocatedDeviceStatus> devices;
 };
-BOOST_DESCRIBE_STRUCT(ResourceClaimStatus, (), (allocation, reservedFor))
+BOOST_DESCRIBE_STRUCT(ResourceClaimStatus, (), (allocation, reservedFor, devices))
 
 struct ResourceClaim {
   ObjectMeta metadata;

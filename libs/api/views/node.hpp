@@ -36,8 +36,9 @@ struct NodeStatus {
   std::vector<Condition> conditions;
   std::vector<NodeAddress> addresses;
   std::vector<ContainerImage> images;
+  std::vector<std::string> declaredFeatures;
 };
-BOOST_DESCRIBE_STRUCT(NodeStatus, (), (capacity, allocatable, conditions, addresses, images))
+BOOST_DESCRIBE_STRUCT(NodeStatus, (), (capacity, allocatable, conditions, addresses, images, declaredFeatures))
 
 struct Node {
   ObjectMeta metadata;

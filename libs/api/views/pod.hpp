@@ -163,6 +163,10 @@ struct EphemeralVolume {
   RawJson volumeClaimTemplate;
 };
 BOOST_DESCRIBE_STRUCT(EphemeralVolume, (), (volumeClaimTemplate))
+struct ImageVolume {
+  std::string reference, pullPolicy;
+};
+BOOST_DESCRIBE_STRUCT(ImageVolume, (), (reference, pullPolicy))
 struct Volume {
   std::string name;
   Boxed<ConfigMapVolume> configMap;
@@ -174,13 +178,14 @@ struct Volume {
   Boxed<EphemeralVolume> ephemeral;
   Boxed<EmptyDirVolume> emptyDir;
   Boxed<NfsVolume> nfs;
+  Boxed<ImageVolume> image;
   // Disks that the pod names directly. They are rare, so they stay text until the scheduler reads them.
   RawJson gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi, rbd;
 };
 BOOST_DESCRIBE_STRUCT(Volume, (),
                       (name, configMap, secret, persistentVolumeClaim, projected, hostPath, downwardAPI, ephemeral,
-                       emptyDir, nfs, gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume, iscsi,
-                       rbd))
+                       emptyDir, nfs, image, gcePersistentDisk, awsElasticBlockStore, azureDisk, cinder, portworxVolume,
+                       iscsi, rbd))
 template <>
 inline constexpr std::string_view kDetails<Volume> = "configMap secret projected downwardAPI emptyDir ";
 
@@ -298,6 +303,17 @@ struct PodIP {
 };
 BOOST_DESCRIBE_STRUCT(PodIP, (), (ip))
 
+// The claim that the scheduler has made for the extended resources that DRA devices provide.
+struct ExtendedResourceRequest {
+  std::string containerName, resourceName, requestName;
+};
+BOOST_DESCRIBE_STRUCT(ExtendedResourceRequest, (), (containerName, resourceName, requestName))
+struct ExtendedResourceClaimStatus {
+  std::vector<ExtendedResourceRequest> requestMappings;
+  std::string resourceClaimName;
+};
+BOOST_DESCRIBE_STRUCT(ExtendedResourceClaimStatus, (), (requestMappings, resourceClaimName))
+
 struct PodStatus {
   std::string phase;
   SharedText reason, message, hostIP;
@@ -308,11 +324,16 @@ struct PodStatus {
   std::vector<Condition> conditions;
   std::vector<ContainerStatus> containerStatuses, initContainerStatuses, ephemeralContainerStatuses;
   std::vector<PodResourceClaim> resourceClaimStatuses;
+  Boxed<ExtendedResourceClaimStatus> extendedResourceClaimStatus;
+  // Of the pod as a whole.
+  StringMap allocatedResources;
+  Boxed<ResourceRequirements> resources;
 };
 BOOST_DESCRIBE_STRUCT(PodStatus, (),
                       (phase, reason, message, hostIP, podIP, startTime, nominatedNodeName, qosClass,
                        observedGeneration, hostIPs, podIPs, conditions, containerStatuses, initContainerStatuses,
-                       ephemeralContainerStatuses, resourceClaimStatuses))
+                       ephemeralContainerStatuses, resourceClaimStatuses, extendedResourceClaimStatus,
+                       allocatedResources, resources))
 
 struct Pod {
   ObjectMeta metadata;

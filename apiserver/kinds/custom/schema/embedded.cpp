@@ -96,8 +96,8 @@ std::string type_meta_fault(std::string_view name, const Json& value) {
 // Those of a new object of a kind without rules of its own, which needs neither a name nor a namespace.
 FieldErrors embedded_metadata_errors(const Json& resource) {
   static const api::Type kNoFields;
-  static const api::KindInfo kNamespaced{.is_namespaced = true, .type = &kNoFields};
-  static const api::KindInfo kClusterWide{.is_namespaced = false, .type = &kNoFields};
+  static const api::KindInfo kNamespaced{.is_namespaced = true, .type = &kNoFields, .gates = api::FeatureGates()};
+  static const api::KindInfo kClusterWide{.is_namespaced = false, .type = &kNoFields, .gates = api::FeatureGates()};
   static const Strategy kAnyName{.check_name = nullptr};
   const Json& metadata = member(resource, "metadata");
   const api::KindInfo& kind = text_at(metadata, "namespace").empty() ? kClusterWide : kNamespaced;
