@@ -18,6 +18,7 @@ nav:
   - guides/alternatives.md
   - guides/clusters.md
   - guides/persistence.md
+  - guides/versions.md
   - guides/troubleshooting.md
   - guides/manifests.md
   - guides/explain.md

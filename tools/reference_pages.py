@@ -18,6 +18,12 @@ IMAGE_TABLES = {
     "courses": "Tutorials and courses",
     "official": "Other official images",
 }
+GATE_USES = {
+    "": "",
+    "switch": "either value is simulated",
+    "free": "either value is accepted, without effect",
+    "inert": "cannot matter in a simulation",
+}
 COMPONENTS = {
     "kAll": "all",
     "kServer": "API server",
@@ -104,19 +110,18 @@ def images() -> str:
 
 
 def feature_gates() -> str:
-    code = source("libs/api/flags/feature_gates.cpp")
-    text = page("Feature gates", "`--feature-gates` accepts the gates of Kubernetes v1.35. Most can only be set to "
-                "their default. Any other value makes the daemon exit with `is not simulated`, except "
-                "[under envtest](../guides/envtest.md#flags-of-the-suite).")
-    text += "\n## Either value\n" + paragraph(
-        "`MaxUnavailableStatefulSet` is simulated, and is off by default. The others have no effect.")
-    text += paragraph(quoted(constant(code, "kFreeGates").split()))
-    groups = rows(code, "kGateGroups", rf'\{{"\w*", (true|false),\s*({STRINGS})\}}')
-    for value in ["true", "false"]:
-        gates = {gate for default, names in groups if default == value for gate in joined(names).split()}
-        gates -= {"AllBeta", *constant(code, "kFreeGates").split()}  # no value of AllBeta is accepted
-        text += f"\n## Only {value}\n" + paragraph(quoted(sorted(gates)))
-    return text
+    lines = source("libs/api/flags/feature_gates.table").splitlines()
+    releases = next(line.split()[2:] for line in lines if line.startswith("# gate "))
+    gates = []
+    for words in filter(None, (line.partition("#")[0].split() for line in lines)):
+        cells, use = words[1:len(releases) + 1], "".join(words[len(releases) + 1:])
+        if not any(cell.startswith("change") for cell in cells):
+            gates.append([f"`{words[0]}`", *(cell.partition("/")[2] for cell in cells), GATE_USES[use]])
+    text = page("Feature gates", "These are the gates of each [Kubernetes version](../guides/versions.md), with their "
+                "defaults. `--feature-gates` accepts only the default, unless the note says otherwise. Any other "
+                "value makes the daemon exit with `is not simulated`, except "
+                "[under envtest](../guides/envtest.md#flags-of-the-suite). No value of `AllBeta` is accepted.")
+    return text + table(["gate", *releases, "note"], gates)
 
 
 def ignored_flags() -> str:

@@ -15,7 +15,8 @@ namespace kubeloop::api {
 class FeatureGates {
  public:
   // The defaults of the release.
-  explicit FeatureGates(KubernetesRelease release = {});
+  FeatureGates() : FeatureGates(KubernetesRelease()) {}
+  explicit FeatureGates(KubernetesRelease release);
   // Takes "A=true,kube:B=false". 400 for an unknown gate, and for a setting that would change answers in a way that is
   // not simulated.
   static Result<FeatureGates> parse(std::string_view settings, KubernetesRelease release);
