@@ -9,13 +9,13 @@ namespace kubeloop::apiserver {
 namespace {
 
 // Objects with the resource name of a built-in kind would be taken for such, by the authorizer for example.
-bool can_be_served(const Outline& outline) {
+bool can_be_served(const Outline& outline, const api::Schema& schema) {
   const auto is_same_resource = [&](const auto& kind) { return kind->full_name == outline.metadata.name; };
   const DefinedNames& names = outline.status.acceptedNames;
   return (outline.status.is_true("NamesAccepted") || outline.status.is_true("Established")) &&
          names.plural == outline.spec.names.plural && !names.kind.empty() &&
          std::ranges::any_of(outline.spec.versions, &DefinedVersion::storage) &&
-         std::ranges::none_of(api::Schema::builtin().kinds(), is_same_resource);
+         std::ranges::none_of(schema.kinds(), is_same_resource);
 }
 
 bool has_same_spec(const Outline& a, const Outline& b) {
@@ -52,14 +52,15 @@ void Definitions::apply(HubState& hub, const Change& change) {
 
 void Definitions::serve(HubState& hub, const std::string& name, Entry& entry, std::shared_ptr<const Outline> outline) {
   entry.outline = std::move(outline);
-  const bool is_served = entry.outline && can_be_served(*entry.outline);
+  const api::SchemaPtr schema = hub.serving.schema;
+  const bool is_served = entry.outline && can_be_served(*entry.outline, *schema);
   const auto before = entry.served;
   if (!before && !is_served) return;
   const bool is_same = before && is_served && has_same_spec(before->outline(), *entry.outline);
   if (is_same && before->outline().is_terminating() == entry.outline->is_terminating()) return;
-  entry.served = is_served ? std::make_shared<const ServedDefinition>(entry.outline) : nullptr;
+  entry.served = is_served ? std::make_shared<const ServedDefinition>(entry.outline, schema->gates()) : nullptr;
   const auto kinds = is_served ? served_kinds(entry.served) : std::vector<api::KindPtr>();
-  hub.serving.schema = hub.serving.schema->with_custom_kinds(name, kinds);
+  hub.serving.schema = schema->with_custom_kinds(name, kinds);
   if (is_same) return;
   // Clients watch again, and then get the objects as the new schema has them.
   if (before) hub.watches.end("/registry/" + before->storage().info().storage_prefix + "/");

@@ -60,7 +60,7 @@ void check_no_metadata(const api::KindInfo& kind, const api::FieldManager& manag
     return (kind.is_namespaced && one.key() == "namespace") || one.key() == "managedFields" || one.value().is_null();
   });
   if (is_empty) return;
-  api::record_creation(kind, manager, review);  // Kubernetes shows the managers too
+  api::record_creation(kind, manager, review);                       // Kubernetes shows the managers too
   const Json shown = api::parse_document(api::json_text(metadata));  // they were recorded as text
   errors.push_back(field::invalid_text("metadata", api::shown_value(kind.type->find("metadata"), shown),
                                        kind.is_namespaced ? "must be empty except for namespace" : "must be empty"));
@@ -68,6 +68,7 @@ void check_no_metadata(const api::KindInfo& kind, const api::FieldManager& manag
 
 Result<void> check_access_review(const api::KindInfo& kind, const api::FieldManager& manager, Json& review) {
   api::Findings findings;
+  findings.gates = kind.gates;
   api::validate_object(*kind.type, review, nullptr, api::ObjectPart::kAllButStatus, rule_functions(), findings);
   // A review may come from a newer server, which knows more operators.
   std::erase_if(findings.errors,

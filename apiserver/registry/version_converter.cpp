@@ -10,12 +10,16 @@
 namespace kubeloop::apiserver {
 namespace {
 
+const api::Schema& release_schema(const Endpoint& known) {
+  return *api::Schema::of(known.kind->gates.release());
+}
+
 // Nothing unless `api_version` serves the same objects as `known`.
 std::optional<Endpoint> endpoint_in_version(const Endpoint& known, std::string_view api_version) {
   const auto slash = api_version.find('/');
   const auto group = slash == std::string_view::npos ? "" : api_version.substr(0, slash);
   const auto version = slash == std::string_view::npos ? api_version : api_version.substr(slash + 1);
-  const auto found = find_endpoint(api::Schema::builtin(), group, version, known.kind->plural);
+  const auto found = find_endpoint(release_schema(known), group, version, known.kind->plural);
   return found && found->stored->storage_prefix == known.stored->storage_prefix ? found : std::nullopt;
 }
 
@@ -24,7 +28,7 @@ Result<api::VersionedObject> convert_built_in(const Endpoint& known, Json object
   const auto to = endpoint_in_version(known, api_version);
   if (!from || !to) return api::VersionedObject();
   auto decoded =
-      api::decode_document(api::Schema::builtin(), *from->kind, std::move(object), api::Wording::kStrategicMerge);
+      api::decode_document(release_schema(known), *from->kind, std::move(object), api::Wording::kStrategicMerge);
   if (!decoded) return failure(api::plain_error(decoded.error().message));
   Json& converted = decoded->object;
   api::add_zero_values(*from->kind->type, converted);

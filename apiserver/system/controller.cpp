@@ -31,8 +31,7 @@ RequestPtr request_of_definitions(const char* verb, const Endpoint& endpoint, co
 // Does nothing if the definition has changed since `outline`: it is due again then. `is_emptied` removes its finalizer.
 awaitable<bool> write_definition(HubPtr hub, OutlinePtr outline, std::shared_ptr<const DefinitionStatus> status,
                                  bool is_emptied) {
-  const auto endpoint =
-      *find_endpoint(api::Schema::builtin(), "apiextensions.k8s.io", "v1", "customresourcedefinitions");
+  const auto endpoint = *find_endpoint(*hub->serving.schema, "apiextensions.k8s.io", "v1", "customresourcedefinitions");
   const auto current = hub->objects.get(endpoint.key("", outline->metadata.name));
   if (!current || hub->definitions->find(outline->metadata.name) != outline) co_return true;
   const bool is_removal = is_emptied && outline->metadata.finalizers.size() == 1;

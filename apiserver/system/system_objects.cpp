@@ -120,7 +120,7 @@ awaitable<void> write_new_object(HubPtr hub, RequestPtr ctx, Write write, std::s
 }
 
 Result<void> start_write(const HubPtr& hub, SystemObject one, const std::shared_ptr<Writes>& writes) {
-  auto endpoint = find_endpoint(api::Schema::builtin(), one.group, "v1", one.plural);
+  auto endpoint = find_endpoint(*hub->serving.schema, one.group, "v1", one.plural);
   if (!endpoint) return failure(api::internal_error(std::string("the schema has no ") + one.plural));
   const auto namespace_ = text_at(one.object["metadata"], "namespace");
   auto key = endpoint->key(namespace_, text_at(one.object["metadata"], "name"));

@@ -57,12 +57,14 @@ std::string deprecation_of(const DefinitionSpec& spec, const DefinedVersion& ver
 
 }  // namespace
 
-CustomKind::CustomKind(const ServedDefinition& definition, const DefinedVersion& version)
+CustomKind::CustomKind(const ServedDefinition& definition, const DefinedVersion& version,
+                       const api::FeatureGates& gates)
     : definition_(definition),
       version_(version),
       info_(describe_version(definition.outline(), version)),
       deprecation_(deprecation_of(definition.outline().spec, version)) {
   info_.custom = this;
+  info_.gates = gates;
   info_.type = &type_;
 }
 
@@ -104,16 +106,17 @@ const CustomColumns& CustomKind::columns() const {
 const Structural& CustomKind::structural() const {
   std::call_once(compile_once_, [this] {
     const nlohmann::json schema = read_schema();
-    structural_ = std::make_unique<const Structural>(schema);
+    structural_ = std::make_unique<const Structural>(schema, info_.gates);
     merge_types_ = std::make_unique<const MergeTypes>(schema, type_);
     is_compiled_ = true;
   });
   return *structural_;
 }
 
-ServedDefinition::ServedDefinition(std::shared_ptr<const Outline> outline) : outline_(std::move(outline)) {
+ServedDefinition::ServedDefinition(std::shared_ptr<const Outline> outline, const api::FeatureGates& gates)
+    : outline_(std::move(outline)) {
   for (const auto& version : outline_->spec.versions) {
-    versions_.push_back(std::make_unique<const CustomKind>(*this, version));
+    versions_.push_back(std::make_unique<const CustomKind>(*this, version, gates));
     if (version.storage) storage_ = versions_.back().get();
   }
 }

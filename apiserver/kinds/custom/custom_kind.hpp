@@ -20,7 +20,7 @@ class Structural;  // schema/structural.hpp
 
 class CustomKind final : public api::CustomKindBase {
  public:
-  CustomKind(const ServedDefinition& definition, const DefinedVersion& version);
+  CustomKind(const ServedDefinition& definition, const DefinedVersion& version, const api::FeatureGates& gates);
   ~CustomKind() override;
 
   const api::KindInfo& info() const { return info_; }
@@ -61,7 +61,7 @@ class CustomKind final : public api::CustomKindBase {
 class ServedDefinition {
  public:
   // The outline must have accepted names and a storage version.
-  explicit ServedDefinition(std::shared_ptr<const Outline> outline);
+  ServedDefinition(std::shared_ptr<const Outline> outline, const api::FeatureGates& gates);
 
   const Outline& outline() const { return *outline_; }
   // All versions, also those that are not served.

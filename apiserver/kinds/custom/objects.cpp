@@ -127,6 +127,7 @@ const Strategy& custom_strategy(const CustomKind& kind) {
 api::Findings validate_custom_object(const ObjectWrite& write) {
   const CustomKind& kind = custom_kind(write.kind);
   api::Findings findings;
+  findings.gates = write.kind.gates;
   FieldErrors& errors = findings.errors;
   for (const auto& [name, wanted] : {std::pair("kind", write.kind.kind), {"apiVersion", write.kind.api_version()}}) {
     const auto& given = text_at(write.object, name);

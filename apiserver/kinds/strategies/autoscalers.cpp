@@ -65,6 +65,13 @@ void check_scale_target(const api::FieldValue& target, api::Findings& findings) 
   }
 }
 
+void check_most_replicas(const api::FieldValue& most, api::Findings& findings) {
+  const auto count = number_at(*most.up->value, "maxReplicas");
+  if (count == 0) findings.errors.push_back(api::field::required(most.path(), "must be set and greater than 0"));
+  if (count < 0)
+    findings.errors.push_back(api::field::invalid(most.path(), count, "must be greater than or equal to 1"));
+}
+
 void check_replica_limits(const api::FieldValue& most, api::Findings& findings) {
   if (number_at(*most.up->value, "maxReplicas") >= number_at(*most.up->value, "minReplicas")) return;
   findings.errors.push_back(

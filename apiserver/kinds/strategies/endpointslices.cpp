@@ -5,6 +5,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
+#include "apiserver/kinds/strategies/strict_addresses.hpp"
 #include "apiserver/kinds/strategies/warnings.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/rules/ip_forms.hpp"
@@ -55,16 +56,24 @@ void check_slice_domain(const api::FieldValue& at, FieldErrors& errors) {
   }
 }
 
+bool is_unchanged_list(const api::FieldValue& list) {
+  return list.old != nullptr && *list.old == *list.value;
+}
+
 void check_slice_ip(const api::FieldValue& at, const std::string& family, api::Findings& findings) {
   const auto& text = at.value->get_ref<const std::string&>();
   const auto plain = api::without_leading_zeros(text);
+  const auto ambiguity = api::check_unambiguous_ip(text);
+  if (!ambiguity.empty() && findings.gates.is_on("StrictIPCIDRValidation") && !is_unchanged_list(*at.up->up->up)) {
+    return add_errors(findings.errors, at.path(), text, ambiguity);
+  }
   const auto messages = family == "IPv6" ? api::check_canonical_ip(text) : api::check_ip(plain);
   if (!messages.empty()) return add_errors(findings.errors, at.path(), text, messages);
   if (const auto ip = api::parse_ip(plain); ip && ip->family() != family) {
     findings.errors.push_back(field::invalid(at.up->path(), text, "must be an " + family + " address"));
   }
   add_errors(findings.errors, at.path(), text, api::check_endpoint_ip(plain));
-  if (plain != text) add_field_warnings(at.path(), api::warn_of_ip(text), findings.warnings);
+  if (plain != text) add_field_warnings(at.path(), ip_warner(findings.gates)(text), findings.warnings);
 }
 
 }  // namespace
@@ -74,7 +83,7 @@ void check_slice_addresses(const api::FieldValue& addresses, api::Findings& find
   const api::FieldValue& endpoints = *addresses.up->up;
   if (endpoints.old != nullptr &&
       text_at(*endpoints.up->old, "addressType") != text_at(*endpoints.up->value, "addressType") &&
-      *endpoints.old == *endpoints.value) {
+      is_unchanged_list(endpoints)) {
     return;
   }
   const auto& type = text_at(addresses.object(), "addressType");

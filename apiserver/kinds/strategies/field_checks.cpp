@@ -16,11 +16,17 @@ bool is_empty(const Json& value) {
   return value.is_null() || (value.is_structured() && value.empty());
 }
 
+// Errors show a struct with the fields of the default release, if that has the type.
+const api::Type* shown_type(std::string_view name) {
+  const api::Type* type = api::Schema::builtin().find_type(name);
+  return type != nullptr ? type : api::Schema::newest().find_type(name);
+}
+
 }  // namespace
 
 StatusCause invalid_struct(const std::string& path, std::string_view type, const Json& value, std::string_view detail) {
   api::Field field;
-  field.type = api::Schema::builtin().find_type(type);
+  field.type = shown_type(type);
   return api::field::invalid_text(path, api::shown_value(&field, value.is_null() ? Json::object() : value), detail);
 }
 
@@ -33,11 +39,13 @@ StatusCause duplicate_struct(const std::string& path, std::string_view type, con
 }
 
 std::string shown_field(std::string_view type, std::string_view name, const Json& value) {
-  return api::shown_value(api::Schema::builtin().find_type(type)->find(name), value);
+  const api::Field* field = shown_type(type)->find(name);
+  if (field == nullptr) field = api::Schema::newest().find_type(type)->find(name);
+  return api::shown_value(field, value);
 }
 
 std::string struct_diff(std::string_view type, const Json& before, const Json& after) {
-  const auto* known = api::Schema::builtin().find_type(type);
+  const auto* known = shown_type(type);
   return unified_diff(api::internal_form(*known, before).dump(1), api::internal_form(*known, after).dump(1));
 }
 

@@ -18,6 +18,10 @@ void set_policy_types(Json& policy) {
   if (!member(spec, "egress").empty()) spec["policyTypes"].push_back("Egress");
 }
 
+void adapt_network_policy_strategy(Strategy& strategy, const api::FeatureGates& gates) {
+  if (gates.is_on("RevisedValidationErrors")) strategy.rechecks_metadata = strategy.rechecks_fields = false;
+}
+
 }  // namespace
 
 void check_end_port(const api::FieldValue& end, api::Findings& findings) {
@@ -50,6 +54,7 @@ void check_excepted_networks(const api::FieldValue& excepted, api::Findings& fin
     const api::FieldValue at(excepted, i);
     if (!at.value->is_string()) continue;
     const auto& text = at.value->get_ref<const std::string&>();
+    check_block_network(at, findings);
     const auto part = api::parse_network(api::without_leading_zeros(text));
     if (!part) {
       add_errors(findings.errors, at.path(), text, api::check_cidr(text));
@@ -66,6 +71,7 @@ const Strategy& network_policy_strategy() {
       .rechecks_fields = true,
       .set_defaults = set_policy_types,
       .has_generation = true,
+      .adapt = adapt_network_policy_strategy,
   };
   return kStrategy;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <set>
 
 #include "apiserver/kinds/strategies/annotation_lists.hpp"
@@ -11,6 +12,7 @@
 #include "apiserver/kinds/strategies/resource_list_validation.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/rules/ip_forms.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -79,6 +81,39 @@ void validate_pod_cidrs(const Json& cidrs, FieldErrors& errors) {
   errors.push_back(api::field::invalid("spec.podCIDRs", cidrs, "may specify no more than one CIDR for each IP family"));
 }
 
+// "Feature" or "Feature/subFeature".
+bool is_feature_name(std::string_view name) {
+  const auto is_part = [](std::string_view part) {
+    return !part.empty() && !is_digit(part.front()) &&
+           std::ranges::all_of(part, [](unsigned char letter) { return std::isalnum(letter) != 0; });
+  };
+  return !name.empty() && name.front() >= 'A' && name.front() <= 'Z' && std::ranges::all_of(split(name, '/'), is_part);
+}
+
+void validate_declared_features(const Json& node, FieldErrors& errors) {
+  constexpr std::size_t kLongestName = 253;
+  const Json& features = member(member(node, "status"), "declaredFeatures");
+  for (std::size_t i = 0; i < features.size() && errors.size() < api::field::kEnoughErrors; ++i) {
+    const auto& name = features[i].get_ref<const std::string&>();
+    const auto path = indexed("status.declaredFeatures", i);
+    if (i > 0 && features[i - 1] == features[i]) errors.push_back(api::field::duplicate(path, name));
+    if (i > 0 && features[i] < features[i - 1]) {
+      errors.push_back(api::field::invalid(path, name, "list must be sorted alphabetically"));
+    }
+    const auto refuse = [&](std::string_view why) {
+      const auto detail = fmt::format("invalid feature name {}: {}", api::go_quoted(name), why);
+      errors.push_back(api::field::invalid(path, name, detail));
+    };
+    if (name.size() > kLongestName) {
+      refuse(fmt::format("must be no more than {} characters", kLongestName));
+    } else if (!is_feature_name(name)) {
+      refuse(
+          "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or "
+          "MyFeature/mySubFeature), and contain only alphanumeric characters and slashes");
+    }
+  }
+}
+
 void validate_node(const Json& node, FieldErrors& errors) {
   const std::string key = "scheduler.alpha.kubernetes.io/taints";
   const Json annotated = list_in_annotation(annotations_of(node), key, "Taint", "metadata.annotations", errors);
@@ -90,11 +125,13 @@ void validate_node(const Json& node, FieldErrors& errors) {
     errors.push_back(
         api::field::invalid("metadata.nodeSwapStatus.capacity", swap["capacity"], "must be greater than zero"));
   }
+  validate_declared_features(node, errors);
   validate_pod_cidrs(member(member(node, "spec"), "podCIDRs"), errors);
 }
 
 void validate_node_status(const Json& node, const Json&, FieldErrors& errors) {
   validate_node_amounts(node, errors);
+  validate_declared_features(node, errors);
   const Json& addresses = member(member(node, "status"), "addresses");
   std::set<std::pair<std::string_view, std::string_view>> seen;
   for (std::size_t i = 0; i < addresses.size(); ++i) {

@@ -16,6 +16,7 @@ std::span<const api::RuleFunction> rule_functions();
   X(access_modes) X(account_namespace) X(affinity_namespaces) X(allocated_names) X(allowed_topologies)                 \
   X(api_service_name) X(api_versions) X(attachment_source) X(attribute_names) X(attribute_value)                       \
   X(attributes_need_csi) X(audit_key) X(azure_disk_uri) X(backend_port) X(budget_bounds) X(certificate_request)        \
+  X(added_ips) X(block_network) X(most_replicas) X(service_warnings) X(subset_ip)                                      \
   X(chap_secret) X(cidr_form) X(claim_source) X(claim_sources) X(claim_template_metadata) X(class_parameters)          \
   X(cluster_ips) X(container_name) X(container_resources) X(daemon_set_pace) X(daemon_set_update)                      \
   X(deployment_deadline) X(device_data) X(device_request) X(distinguisher_method) X(domain_path) X(end_port)           \

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <array>
+#include <list>
+#include <mutex>
 #include <ranges>
 
 #include "apiserver/kinds/strategies/kinds.hpp"
@@ -34,6 +36,20 @@ void keep_all_but_status(Json& object, const Json& old) {
   for (const auto& [name, value] : old.items()) {
     if (name != "status" && name != "metadata") object[name] = value;
   }
+}
+
+// Made once for each set of gates, and never freed.
+const Strategy& adapted_strategy(const Strategy& strategy, const api::FeatureGates& gates) {
+  if (strategy.adapt == nullptr) return strategy;
+  static std::mutex mutex;
+  static std::list<std::pair<api::FeatureGates, Strategy>> known;
+  const std::lock_guard lock(mutex);
+  for (const auto& [its_gates, adapted] : known) {
+    if (adapted.resource == strategy.resource && its_gates == gates) return adapted;
+  }
+  Strategy& adapted = known.emplace_back(gates, strategy).second;
+  strategy.adapt(adapted, gates);
+  return adapted;
 }
 
 }  // namespace
@@ -102,7 +118,7 @@ const Strategy& built_in_strategy(const api::KindInfo& kind) {
   };
   static const Strategy kPlain, kWithStatus{.has_generation = true};
   auto it = std::ranges::find(kAll, kind.group_resource(), &Strategy::resource);
-  if (it != kAll.end()) return **it;
+  if (it != kAll.end()) return adapted_strategy(**it, kind.gates);
   return has_status(kind) ? kWithStatus : kPlain;
 }
 

@@ -20,6 +20,7 @@
 namespace kubeloop::apiserver {
 
 class AddressReservation;
+struct ObjectWrite;
 struct User;
 
 using Json = nlohmann::json;
@@ -56,6 +57,8 @@ struct Strategy {
   // Additional validation for kinds with several versions. `is_other`: the request does not use the stored version.
   void (*validate_version)(bool is_other, const Json& object, const Json* old, FieldErrors& errors) = nullptr;
   void (*validate_status_update)(const Json& object, const Json& old, FieldErrors& errors) = nullptr;
+  // In place of validate_update and validate_status_update, for checks that depend on feature gates.
+  void (*validate_change)(const ObjectWrite& write, FieldErrors& errors) = nullptr;
   // Warnings about a new object that is valid but probably mistaken, sent as Warning headers.
   std::vector<std::string> (*warnings_on_create)(const Json& object) = nullptr;
   // The same for an update of the main resource that has incremented the generation.
@@ -76,6 +79,9 @@ struct Strategy {
   bool expires = false;                 // events: removed after the hub's event_ttl
   // Heartbeats and events are too many to record who has set their fields.
   bool has_managers = true;
+
+  // Changes those of the members above that feature gates decide. built_in_strategy() calls it on a copy.
+  void (*adapt)(Strategy& strategy, const api::FeatureGates& gates) = nullptr;
 };
 
 // Whether a write to the subresource changes the status, and nothing else but some metadata: `status` and `approval`.

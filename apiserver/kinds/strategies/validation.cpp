@@ -118,6 +118,7 @@ void validate_fields(const ObjectWrite& write, api::Findings& findings) {
   };
   check_rules();
   if (is_status) {
+    if (strategy.validate_change) strategy.validate_change(write, findings.errors);
     if (strategy.validate_status_update) strategy.validate_status_update(write.object, *write.old, findings.errors);
     return;
   }
@@ -125,7 +126,9 @@ void validate_fields(const ObjectWrite& write, api::Findings& findings) {
     if (has_new_metadata(write)) check_metadata_change_again(write, findings.errors);
     if (!findings.errors.empty()) check_rules();
   }
-  if (is_change && strategy.validate_update) {
+  if (is_change && strategy.validate_change) {
+    strategy.validate_change(write, findings.errors);
+  } else if (is_change && strategy.validate_update) {
     strategy.validate_update(write.object, *write.old, findings.errors);
   } else if (strategy.validate) {
     strategy.validate(write.object, findings.errors);

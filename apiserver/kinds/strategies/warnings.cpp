@@ -8,7 +8,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/resource_list_validation.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
-#include "libs/api/rules/ip_forms.hpp"
+#include "apiserver/kinds/strategies/strict_addresses.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -99,7 +99,7 @@ void warn_of_each(const Json& texts, const std::string& path, api::Messages (*wa
 
 void check_ip_form(const api::FieldValue& ip, api::Findings& findings) {
   if (!ip.value->is_string()) return;
-  const auto messages = api::warn_of_ip(ip.value->get_ref<const std::string&>());
+  const auto messages = ip_warner(findings.gates)(ip.value->get_ref<const std::string&>());
   // For the address of a load balancer, Kubernetes names the item of the list.
   if (messages.empty()) return;
   add_field_warnings(ip.up->up->name == "ingress" ? ip.up->path() : ip.path(), messages, findings.warnings);
@@ -107,9 +107,10 @@ void check_ip_form(const api::FieldValue& ip, api::Findings& findings) {
 
 // For one network, or a list of them.
 void check_cidr_form(const api::FieldValue& cidr, api::Findings& findings) {
-  if (cidr.value->is_array()) warn_of_each(*cidr.value, cidr.path(), api::warn_of_cidr, findings.warnings);
+  const AddressCheck warn = cidr_warner(findings.gates);
+  if (cidr.value->is_array()) warn_of_each(*cidr.value, cidr.path(), warn, findings.warnings);
   if (!cidr.value->is_string()) return;
-  add_field_warnings(cidr.path(), api::warn_of_cidr(cidr.value->get_ref<const std::string&>()), findings.warnings);
+  add_field_warnings(cidr.path(), warn(cidr.value->get_ref<const std::string&>()), findings.warnings);
 }
 
 }  // namespace kubeloop::apiserver

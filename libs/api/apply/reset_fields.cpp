@@ -34,7 +34,23 @@ struct ResetRule {
         only(fields_at_paths(only_paths)) {}
 };
 
+// The rule that a feature gate puts in place of the usual one; null if there is none.
+const ResetRule* find_gated_reset_rule(const KindInfo& kind, std::string_view subresource) {
+  static const std::vector<std::pair<std::string_view, ResetRule>> kRules{
+      {"CRDStatusResetFields", {"", "status", "spec metadata"}},  // all custom kinds
+      {"CRDStatusResetFields", {"customresourcedefinitions.apiextensions.k8s.io", "status", "spec"}},
+      {"ServiceCIDRStatusFieldWiping", {"servicecidrs.networking.k8s.io", "", "status"}},
+      {"ServiceCIDRStatusFieldWiping", {"servicecidrs.networking.k8s.io", "status", "spec metadata"}},
+  };
+  const std::string_view resource = kind.custom != nullptr ? std::string_view() : kind.group_resource();
+  for (const auto& [gate, rule] : kRules) {
+    if (rule.resource == resource && rule.subresource == subresource && kind.gates.is_on(gate)) return &rule;
+  }
+  return nullptr;
+}
+
 const ResetRule& find_reset_rule(const KindInfo& kind, std::string_view subresource) {
+  if (const ResetRule* gated = find_gated_reset_rule(kind, subresource)) return *gated;
   static const std::vector<ResetRule> kRules{
       {"apiservices.apiregistration.k8s.io", "status", "spec metadata"},
       {"certificatesigningrequests.certificates.k8s.io", "", "spec status"},

@@ -80,6 +80,19 @@ std::string check_feature_gate(std::string_view name, std::optional<bool> value,
   return fmt::format("{}={} is not simulated", name, *value);
 }
 
+// Turns the word "required@GATE" or "required@!GATE" into "required", or removes it.
+std::string with_gated_requirement(std::string_view line, const FeatureGates& gates) {
+  constexpr std::string_view kFlag = " required@";
+  std::string kept(line);
+  const auto flag = line.find(kFlag);
+  if (flag == std::string_view::npos) return kept;
+  const auto end = std::min(line.find(' ', flag + 1), line.size());
+  const auto condition = line.substr(0, end).substr(flag + kFlag.size());
+  const bool is_negated = condition.starts_with('!');
+  const bool is_required = gates.is_on(condition.substr(is_negated ? 1 : 0)) != is_negated;
+  return kept.replace(flag, end - flag, is_required ? " required" : "");
+}
+
 // The line without its indentation and its gates; nothing if it does not exist with these gates.
 std::optional<std::string> gated_line(std::string_view line, const FeatureGates& gates) {
   while (line.starts_with('@')) {
@@ -90,11 +103,11 @@ std::optional<std::string> gated_line(std::string_view line, const FeatureGates&
     line.remove_prefix(end + 1);
   }
   constexpr std::string_view kFlag = " gate=";
-  std::string kept(line);
-  const auto flag = line.find(kFlag);
+  std::string kept = with_gated_requirement(line, gates);
+  const auto flag = kept.find(kFlag);
   if (flag == std::string_view::npos) return kept;
-  const auto end = std::min(line.find(' ', flag + 1), line.size());
-  const auto gate = line.substr(0, end).substr(flag + kFlag.size());
+  const auto end = std::min(kept.find(' ', flag + 1), kept.size());
+  const auto gate = kept.substr(0, end).substr(flag + kFlag.size());
   if (!gates.exists(gate)) return std::nullopt;
   return kept.replace(flag, end - flag, gates.is_on(gate) ? "" : " disabled");
 }

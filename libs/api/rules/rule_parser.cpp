@@ -35,7 +35,7 @@ Messages check_name_prefix(std::string_view name) {
   return name.empty() ? Messages() : check_dns1123_subdomain(mask_trailing_dash(name));
 }
 
-constexpr std::array<std::pair<std::string_view, Messages (*)(std::string_view)>, 25> kFormats{{
+constexpr std::array<std::pair<std::string_view, Messages (*)(std::string_view)>, 27> kFormats{{
     {"name-prefix", check_name_prefix},
     {"dns-label", check_dns1123_label},
     {"dns-subdomain", check_dns1123_subdomain},
@@ -51,6 +51,8 @@ constexpr std::array<std::pair<std::string_view, Messages (*)(std::string_view)>
     {"reachable-ip", allowing_zeros<check_reachable_ip>},
     {"sysctl-name", check_sysctl_name},
     {"cidr", allowing_zeros<check_cidr>},
+    {"unambiguous-ip", check_unambiguous_ip},
+    {"unambiguous-cidr", check_unambiguous_cidr},
     {"env-name", check_env_name},
     {"host-pattern", check_host_pattern},
     {"http-header", check_http_header},

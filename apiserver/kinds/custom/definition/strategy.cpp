@@ -47,11 +47,19 @@ bool is_known_string_format(std::string format) {
   return std::ranges::find(kFormats, format) != kFormats.end();
 }
 
-std::vector<std::string> unknown_format_warnings(const Json& spec) {
+bool is_unknown_format(const std::string& type, const std::string& format, bool has_number_formats) {
+  if (!has_number_formats) return type == "string" && !is_known_string_format(format);
+  if (type == "integer") return format != "int32" && format != "int64";
+  if (type == "number") return format != "float" && format != "double";
+  return (!type.empty() && type != "string") || !is_known_string_format(format);
+}
+
+std::vector<std::string> unknown_format_warnings(const Json& spec, const api::FeatureGates& gates) {
+  const bool has_number_formats = gates.is_on("CRDNumberFormats");
   std::vector<std::string> warnings;
-  auto check = [&warnings](const Json& schema) {
+  auto check = [&](const Json& schema) {
     const auto& format = text_at(schema, "format");
-    if (format.empty() || text_at(schema, "type") != "string" || is_known_string_format(format)) return;
+    if (format.empty() || !is_unknown_format(text_at(schema, "type"), format, has_number_formats)) return;
     auto warning = "unrecognized format " + api::go_quoted(format);
     if (warnings.size() >= api::kMaxWarnings || std::ranges::find(warnings, warning) != warnings.end()) return;
     warnings.push_back(std::move(warning));
@@ -79,9 +87,10 @@ void validate_definition_status(const Json& definition, const Json&, FieldErrors
 
 // An update is warned only of the unknown formats that it adds.
 void check_definition_formats(const api::FieldValue& spec, api::Findings& findings) {
-  if (spec.old == nullptr || *spec.old == *spec.value) return;
-  const auto known = unknown_format_warnings(*spec.old);
-  for (auto& warning : unknown_format_warnings(*spec.value)) {
+  if (spec.old != nullptr && *spec.old == *spec.value) return;
+  std::vector<std::string> known;
+  if (spec.old != nullptr) known = unknown_format_warnings(*spec.old, findings.gates);
+  for (auto& warning : unknown_format_warnings(*spec.value, findings.gates)) {
     if (std::ranges::find(known, warning) == known.end()) findings.warnings.push_back(std::move(warning));
   }
 }
@@ -96,7 +105,6 @@ const Strategy& definition_strategy() {
       .validate = validate_new_definition,
       .validate_update = validate_changed_definition,
       .validate_status_update = validate_definition_status,
-      .warnings_on_create = [](const Json& definition) { return unknown_format_warnings(member(definition, "spec")); },
       .has_generation = true,
       .needs_revision = true,
       .is_slow_to_validate = true,

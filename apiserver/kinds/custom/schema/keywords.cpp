@@ -148,8 +148,16 @@ class ValueChecker {
     if (type == ValueType::kObject) check_object(node, old, visit);
   }
 
+  // Whether the format has a part in comparing types.
+  bool counts_format(const Node& node) const {
+    if (check_.is_default) return !node.format.empty();
+    const bool may_be_string = node.type == ValueType::kAny || node.type == ValueType::kString;
+    if (check_.has_number_formats && !may_be_string) return !number_format(node).empty();
+    return node.format_check != nullptr;
+  }
+
   void check_type(const Node& node, ValueType type, Visit& visit) {
-    const bool has_format = node.format_check != nullptr || (check_.is_default && !node.format.empty());
+    const bool has_format = counts_format(node);
     if (!has_format && node.type == ValueType::kAny && !is_int_or_string(node)) return;
     ++visit.outcome.matches;
     bool fits = allows(node, type);
@@ -265,27 +273,51 @@ class ValueChecker {
     if (!node.format_check(text)) wrong_type(visit, node.format, text);
   }
 
+  // Returns whether it is in range. `role` says what the number is to the schema.
+  bool check_range(const Node& node, const Json& number, std::string_view role, Visit& visit) {
+    if (!check_.has_number_formats || is_in_range(node, number)) return true;
+    if (!fail(visit)) return false;
+    const std::string_view format = number_format(node);
+    const auto which = format.empty() ? std::string("(default format)") : fmt::format("with format {}", format);
+    const auto detail =
+        fmt::format("{} value must be of type {} {} in {}", role, type_name_of(node.type), which, visit.place.dotted());
+    report(visit, api::field::invalid_text(field_of(""), "\"\"", detail));
+    return false;
+  }
+
+  // The visited number as it is compared with a limit: as a float, if the limit is out of range.
+  Json number_for_limit(const Node& node, double limit, std::string_view role, Visit& visit) {
+    return check_range(node, limit, role, visit) ? visit.value : Json(visit.value.get<double>());
+  }
+
+  void should_be(const Json& number, std::string_view relation, double limit, Visit& visit) {
+    report(visit, invalid(visit, shown(number), fmt::format("should be {} {}", relation, limit_text(number, limit))));
+  }
+
+  void check_factor(const Json& number, double factor, Visit& visit) {
+    if (is_multiple(number, factor) || !fail(visit)) return;
+    if (is_usable_factor(number, factor)) return should_be(number, "a multiple of", factor, visit);
+    const std::string text = limit_text(number, factor);
+    const auto detail =
+        fmt::format("factor MultipleOf declared for {} must be positive: {}", visit.place.dotted(), text);
+    report(visit, api::field::invalid_text(field_of(visit), text, detail));
+  }
+
   void check_number(const Node& node, Visit& visit) {
-    const Json& number = visit.value;
     visit.outcome.matches += 2;
-    auto should_be = [&](std::string_view relation, double limit) {
-      report(visit, invalid(visit, shown(number), fmt::format("should be {} {}", relation, limit_text(number, limit))));
-    };
-    if (node.multiple_of && !is_multiple(number, *node.multiple_of) && fail(visit)) {
-      if (is_usable_factor(number, *node.multiple_of)) {
-        should_be("a multiple of", *node.multiple_of);
-      } else {
-        const std::string factor = limit_text(number, *node.multiple_of);
-        const std::string detail =
-            fmt::format("factor MultipleOf declared for {} must be positive: {}", visit.place.dotted(), factor);
-        report(visit, api::field::invalid_text(field_of(visit), factor, detail));
-      }
+    check_range(node, visit.value, "Checked", visit);
+    if (const auto& factor = node.multiple_of) {
+      check_factor(number_for_limit(node, *factor, "MultipleOf", visit), *factor, visit);
     }
-    if (node.minimum && is_below(number, *node.minimum) && fail(visit)) {
-      should_be(node.minimum->is_exclusive ? "greater than" : "greater than or equal to", node.minimum->value);
+    if (const auto& least = node.minimum) {
+      const Json number = number_for_limit(node, least->value, "Minimum boundary", visit);
+      const char* relation = least->is_exclusive ? "greater than" : "greater than or equal to";
+      if (is_below(number, *least) && fail(visit)) should_be(number, relation, least->value, visit);
     }
-    if (node.maximum && is_above(number, *node.maximum) && fail(visit)) {
-      should_be(node.maximum->is_exclusive ? "less than" : "less than or equal to", node.maximum->value);
+    if (const auto& most = node.maximum) {
+      const Json number = number_for_limit(node, most->value, "Maximum boundary", visit);
+      const char* relation = most->is_exclusive ? "less than" : "less than or equal to";
+      if (is_above(number, *most) && fail(visit)) should_be(number, relation, most->value, visit);
     }
   }
 

@@ -13,6 +13,8 @@ struct KeywordCheck {
   const Json* old = nullptr;
   // For a default, x-kubernetes-int-or-string allows any type, and an unknown format counts when types are compared.
   bool is_default = false;
+  // Numbers, and the bounds and factors for them, must be in the range of their type and format.
+  bool has_number_formats = false;
 };
 
 // Subtracts its steps from `steps_left` (see kMaxKeywordSteps). If they run out, that is the only error.

@@ -39,6 +39,26 @@ bool is_json_integer(double number) {
   return whole > 0 && (number - whole) / (number + whole) < kRelativeError;
 }
 
+std::string_view number_format(const Node& node) {
+  if (node.is_int_or_string) return "";
+  const std::string_view format = node.format;
+  const bool is_of_integer = node.type == ValueType::kInteger && (format == "int32" || format == "int64");
+  const bool is_of_number = node.type == ValueType::kNumber && (format == "float" || format == "double");
+  return is_of_integer || is_of_number ? format : "";
+}
+
+bool is_in_range(const Node& node, const Json& number) {
+  constexpr double kFirstTooLargeForFloat = 0x1.ffffffp127;
+  constexpr double kFirstTooLargeForInt32 = 0x1p31, kFirstTooLargeForInt64 = 0x1p63;
+  const double value = number.get<double>();
+  const std::string_view format = number_format(node);
+  if (format == "float") return std::abs(value) < kFirstTooLargeForFloat;
+  if (node.type != ValueType::kInteger || node.is_int_or_string) return true;
+  if (value != std::trunc(value)) return false;
+  if (format == "int32") return value >= -kFirstTooLargeForInt32 && value < kFirstTooLargeForInt32;
+  return is_int64(number) || std::abs(value) < kFirstTooLargeForInt64;
+}
+
 bool is_above(const Json& number, const Bound& maximum) {
   const auto order = compare_with_limit(number, maximum.value);
   return maximum.is_exclusive ? std::is_gteq(order) : std::is_gt(order);

@@ -8,6 +8,11 @@ namespace kubeloop::apiserver::structural {
 // Whether a float counts as an integer: it is one, within a relative error of 1e-9, and not beyond 2^53.
 bool is_json_integer(double number);
 
+// The format of a number if it goes with its type, such as int32 with integer; otherwise "".
+std::string_view number_format(const Node& node);
+// Whether the node's type and format can hold the number.
+bool is_in_range(const Node& node, const Json& number);
+
 // Each takes a number.
 bool is_above(const Json& number, const Bound& maximum);
 bool is_below(const Json& number, const Bound& minimum);

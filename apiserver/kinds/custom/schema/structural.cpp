@@ -32,12 +32,13 @@ std::size_t count_alternatives(const Node& node) {
   return here + below;
 }
 
-void check_status_keywords(const Node& root, const Json& object, const Json* old, std::vector<StatusCause>& errors) {
+void check_status_keywords(const Node& root, const Json& object, KeywordCheck check, std::vector<StatusCause>& errors) {
   const Node* node = root.property("status");
   const Json* status = find_member(object, "status");
   if (node == nullptr || status == nullptr) return;
   std::int64_t steps_left = kMaxKeywordSteps;
-  const KeywordCheck check{.path = "status", .old = old == nullptr ? nullptr : find_member(*old, "status")};
+  check.path = "status";
+  if (check.old != nullptr) check.old = find_member(*check.old, "status");
   check_keywords(*node, *status, check, steps_left, errors);
 }
 
@@ -66,6 +67,7 @@ bool blocks_rules(const StatusCause& error) {
 struct Structural::Compiled {
   structural::Node root;
   bool has_many_alternatives = false;
+  bool has_number_formats = false;
   // Patterns and rules are compiled for the first object that is validated. Reading objects needs neither.
   std::once_flag once;
   std::atomic<bool> is_prepared = false;
@@ -80,8 +82,10 @@ struct Structural::Compiled {
   }
 };
 
-Structural::Structural(const nlohmann::json& schema) : compiled_(std::make_unique<Compiled>()) {
+Structural::Structural(const nlohmann::json& schema, const api::FeatureGates& gates)
+    : compiled_(std::make_unique<Compiled>()) {
   compiled_->root = structural::read_schema(schema);
+  compiled_->has_number_formats = gates.is_on("CRDNumberFormats");
   structural::decode_embedded_defaults(compiled_->root);
   compiled_->has_many_alternatives = structural::count_alternatives(compiled_->root) > structural::kFewAlternatives;
 }
@@ -109,11 +113,12 @@ void Structural::validate(const nlohmann::json& object, const nlohmann::json* ol
                           std::vector<StatusCause>& errors, std::vector<std::string>& warnings) const {
   compiled_->prepare();
   const structural::Node& root = compiled_->root;
+  const structural::KeywordCheck check{.old = old, .has_number_formats = compiled_->has_number_formats};
   if (part == Part::kStatus) {
-    structural::check_status_keywords(root, object, old, errors);
+    structural::check_status_keywords(root, object, check, errors);
   } else {
     std::int64_t steps_left = structural::kMaxKeywordSteps;
-    structural::check_keywords(root, object, {.old = old}, steps_left, errors);
+    structural::check_keywords(root, object, check, steps_left, errors);
     structural::Findings findings(errors);
     structural::check_embedded(root, object, {}, findings);
   }

@@ -7,6 +7,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::apiserver {
@@ -14,7 +15,7 @@ namespace kubeloop::apiserver {
 class Structural {
  public:
   // Takes any JSON. What a valid definition cannot contain is ignored; a rule that does not compile fails when it runs.
-  explicit Structural(const nlohmann::json& schema);
+  explicit Structural(const nlohmann::json& schema, const api::FeatureGates& gates = api::FeatureGates());
   ~Structural();
 
   // Drops the members of a whole object that the schema does not know, and the nulls that it does not allow and has no

@@ -30,7 +30,7 @@ void check_not_decreased(const Json& status, const Json& old, const char* name, 
                                        std::string("cannot decrease the ") + name + " counter"));
 }
 
-void validate_times(const Json& job, const Json& old_job, FieldErrors& errors) {
+void validate_times(const Json& job, const Json& old_job, const api::FeatureGates& gates, FieldErrors& errors) {
   const auto& status = member(job, "status");
   const auto& old = member(old_job, "status");
   const auto& start = member(status, "startTime");
@@ -43,7 +43,10 @@ void validate_times(const Json& job, const Json& old_job, FieldErrors& errors) {
   bool is_suspended = member(member(job, "spec"), "suspend") == true;
   const bool is_resuming =
       has_true_condition(old_job, "Suspended") && text_at(find_condition(status, "Suspended"), "status") == "False";
-  if (is_start_changed && !member(old, "startTime").is_null() && !is_suspended && !is_resuming) {
+  if (!is_start_changed || member(old, "startTime").is_null() || is_suspended || is_resuming) return;
+  if (gates.is_on("RevisedValidationErrors")) {
+    errors.push_back(api::field::invalid("status.startTime", start, "field is immutable for unsuspended job once set"));
+  } else {
     errors.push_back(api::field::required("status.startTime", "startTime cannot be removed for unsuspended job"));
   }
 }
@@ -87,7 +90,7 @@ void validate_status_indexes(const Json& job, const Json& old_job, FieldErrors& 
   }
 }
 
-void validate_job_status_update(const Json& job, const Json& old, FieldErrors& errors) {
+void validate_job_status_update(const Json& job, const Json& old, const api::FeatureGates& gates, FieldErrors& errors) {
   const auto& spec = member(job, "spec");
   const auto& status = member(job, "status");
   const auto& old_status = member(old, "status");
@@ -98,7 +101,7 @@ void validate_job_status_update(const Json& job, const Json& old, FieldErrors& e
   // decrease.
   bool can_shrink = is_indexed_job(spec) && member(spec, "completions") == member(spec, "parallelism");
   if (!can_shrink) check_not_decreased(status, old_status, "succeeded", errors);
-  validate_times(job, old, errors);
+  validate_times(job, old, gates, errors);
 }
 
 }  // namespace kubeloop::apiserver

@@ -1,5 +1,6 @@
 // Validates an update of a Job. Most fields of its spec are immutable. The labels, annotations and scheduling fields of
-// the pod template may change while the job is suspended and has no startTime.
+// the pod template may change while the job is suspended, and with a feature gate the resources of its containers.
+#include "apiserver/kinds/strategies/conditions.hpp"
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/jobs/jobs.hpp"
 #include "libs/api/rules/internal_form.hpp"
@@ -32,20 +33,51 @@ Json with_mutable_parts(const Json& old_template, const Json& new_template) {
   return out;
 }
 
-// Kubernetes shows the value in its internal form.
-void check_immutable_field(const Json& spec, const Json& old, const char* name, FieldErrors& errors) {
-  if (member(spec, name) == member(old, name)) return;
-  const auto* field = api::Schema::builtin().find_type("batch/v1.JobSpec")->find(name);
-  errors.push_back(api::field::invalid_text(std::string("spec.") + name, api::shown_value(field, member(spec, name)),
-                                            "field is immutable"));
+// The same for the resources of the containers that have kept their place and name.
+void take_container_resources(Json& spec, const Json& from) {
+  for (const char* list : {"containers", "initContainers"}) {
+    const Json& wanted = member(from, list);
+    if (wanted.size() != member(spec, list).size()) continue;
+    for (std::size_t i = 0; i < wanted.size(); ++i) {
+      Json& container = spec[list][i];
+      if (text_at(container, "name") == text_at(wanted[i], "name")) take_member(container, wanted[i], "resources");
+    }
+  }
 }
 
-void validate_template_update(const Json& spec, const Json& old, bool is_unstarted, FieldErrors& errors) {
-  const auto& wanted = member(spec, "template");
-  const auto& before = member(old, "template");
+// Kubernetes shows the value in its internal form.
+StatusCause immutable_job_field(const std::string& path, std::string_view type, std::string_view name,
+                                const Json& value, const api::FeatureGates& gates) {
+  const auto* field = api::Schema::of(gates.release())->find_type(type)->find(name);
+  return api::field::invalid_text(path, api::shown_value(field, value), "field is immutable");
+}
+
+void check_immutable_field(const Json& spec, const Json& old, const char* name, const api::FeatureGates& gates,
+                           FieldErrors& errors) {
+  if (member(spec, name) == member(old, name)) return;
+  errors.push_back(
+      immutable_job_field(std::string("spec.") + name, "batch/v1.JobSpec", name, member(spec, name), gates));
+}
+
+void validate_template_update(const Json& spec, const Json& old_job, const api::FeatureGates& gates,
+                              FieldErrors& errors) {
+  const Json &old = member(old_job, "spec"), &status = member(old_job, "status");
+  const Json &wanted = member(spec, "template"), &before = member(old, "template");
   if (wanted == before) return;
-  if (is_unstarted && wanted == with_mutable_parts(before, wanted)) return;
-  check_immutable_field(spec, old, "template", errors);
+  const bool is_suspended = member(old, "suspend") == true;
+  const bool is_unstarted = is_suspended && member(status, "startTime").is_null();
+  const bool has_stopped = is_suspended && has_true_condition(old_job, "Suspended");
+  const bool is_idle = (is_unstarted || has_stopped) && number_at(status, "active") == 0;
+  const bool may_move = gates.is_on("MutableSchedulingDirectivesForSuspendedJobs") ? is_idle : is_unstarted;
+  Json allowed = may_move ? with_mutable_parts(before, wanted) : before;
+  if (!is_idle || !gates.is_on("MutablePodResourcesForSuspendedJobs")) {
+    if (wanted != allowed) check_immutable_field(spec, old, "template", gates, errors);
+    return;
+  }
+  const Json& pod = member(wanted, "spec");
+  take_container_resources(allowed["spec"], pod);
+  if (pod == allowed["spec"]) return;
+  errors.push_back(immutable_job_field("spec.template.spec", "core/v1.PodTemplateSpec", "spec", pod, gates));
 }
 
 // completions of an Indexed job may change together with its parallelism.
@@ -60,16 +92,15 @@ void validate_completions_update(const Json& spec, const Json& old, FieldErrors&
 
 }  // namespace
 
-void validate_job_update(const Json& job, const Json& old_job, FieldErrors& errors) {
+void validate_job_update(const Json& job, const Json& old_job, const api::FeatureGates& gates, FieldErrors& errors) {
   const auto& spec = member(job, "spec");
   const auto& old = member(old_job, "spec");
   validate_completions_update(spec, old, errors);
-  check_immutable_field(spec, old, "selector", errors);
-  bool is_unstarted = member(old, "suspend") == true && member(member(old_job, "status"), "startTime").is_null();
-  validate_template_update(spec, old, is_unstarted, errors);
+  check_immutable_field(spec, old, "selector", gates, errors);
+  validate_template_update(spec, old_job, gates, errors);
   for (const char* name :
        {"completionMode", "podFailurePolicy", "backoffLimitPerIndex", "managedBy", "successPolicy"}) {
-    check_immutable_field(spec, old, name, errors);
+    check_immutable_field(spec, old, name, gates, errors);
   }
 }
 

@@ -5,6 +5,7 @@
 #include "apiserver/kinds/strategies/jobs/jobs.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -70,6 +71,11 @@ void prepare_job_for_update(Json& object, const Json&) {
   take_template_labels(object);
 }
 
+void validate_job_change(const ObjectWrite& write, FieldErrors& errors) {
+  const auto validate = is_status_write(write.subresource) ? validate_job_status_update : validate_job_update;
+  validate(write.object, *write.old, write.kind.gates, errors);
+}
+
 Warnings warn_of_changed_job(const Json& job) {
   return warn_of_job_spec(member(job, "spec"), "spec");
 }
@@ -108,8 +114,7 @@ const Strategy& job_strategy() {
       .set_defaults = set_job_defaults,
       .prepare_for_create = prepare_job_for_create,
       .prepare_for_update = prepare_job_for_update,
-      .validate_update = validate_job_update,
-      .validate_status_update = validate_job_status_update,
+      .validate_change = validate_job_change,
       .warnings_on_create = warn_of_job,
       .warnings_on_update = warn_of_changed_job,
       .has_generation = true,

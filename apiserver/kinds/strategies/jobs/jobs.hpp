@@ -15,11 +15,11 @@ namespace kubeloop::apiserver {
 // A job without labels gets the labels of its template.
 void take_template_labels(Json& object);
 
-// Most of the spec is immutable. The scheduling fields of the template may change while the job has not started.
-void validate_job_update(const Json& job, const Json& old, FieldErrors& errors);
+// Most of the spec is immutable. Parts of the template may change while the job is suspended.
+void validate_job_update(const Json& job, const Json& old, const api::FeatureGates& gates, FieldErrors& errors);
 // Counters never decrease, and final conditions are never removed. A rule is checked only when one of its fields has
 // changed.
-void validate_job_status_update(const Json& job, const Json& old, FieldErrors& errors);
+void validate_job_status_update(const Json& job, const Json& old, const api::FeatureGates& gates, FieldErrors& errors);
 
 // Parts of validate_job_status_update().
 void validate_job_conditions(const Json& job, const Json& old, FieldErrors& errors);

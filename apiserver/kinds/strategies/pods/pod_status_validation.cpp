@@ -6,6 +6,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
+#include "apiserver/kinds/strategies/strict_addresses.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/rules/ip_forms.hpp"
 
@@ -90,7 +91,9 @@ void check_status_ips(const FieldValue& list, Findings& findings) {
     const auto ip = api::parse_ip(api::without_leading_zeros(text));
     if (ip) families.insert(ip->is_v4);
     if (!ip) add_errors(errors, indexed(list.path(), i), text, api::check_ip(text));
-    add_field_warnings(indexed(list.path(), i) + ".ip", api::warn_of_ip(text), findings.warnings);
+    const FieldValue item(list, i);
+    check_added_address(FieldValue(item, "ip"), item.path(), api::check_unambiguous_ip, findings);
+    add_field_warnings(item.path("ip"), ip_warner(findings.gates)(text), findings.warnings);
   }
   if (ips.size() == 1 || families.size() == ips.size()) return;
   errors.push_back(field::invalid_text(list.path(), shown_field("core/v1.PodStatus", list.name, ips),

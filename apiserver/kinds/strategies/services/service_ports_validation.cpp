@@ -5,6 +5,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
 #include "apiserver/kinds/strategies/services/services.hpp"
+#include "apiserver/kinds/strategies/strict_addresses.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/rules/ip_forms.hpp"
 #include "libs/base/text.hpp"
@@ -63,10 +64,18 @@ void check_source_ranges(const api::FieldValue& at, api::Findings& findings) {
   if (const auto listed = trim(text_at(annotations, kAnnotation)); !is_field && !listed.empty()) {
     for (const auto range : split(listed, ',')) ranges.emplace_back(range);
   }
+  const Json* old = at.up->up->old;
+  const bool is_kept = old != nullptr && member(annotations_of(*old), kAnnotation) == member(annotations, kAnnotation);
+  const bool is_strict_annotation = !is_kept && findings.gates.is_on("StrictIPCIDRValidation");
   for (std::size_t i = 0; i < ranges.size() && findings.errors.size() < field::kEnoughErrors; ++i) {
     const std::string range(trim(ranges[i]));
     add_errors(findings.errors, is_field ? indexed(path, i) : path, range,
                api::check_cidr(api::without_leading_zeros(range)));
+    if (is_field) {
+      check_added_address(api::FieldValue(at, i), indexed(path, i), api::check_unambiguous_cidr, findings);
+    } else if (is_strict_annotation) {
+      add_errors(findings.errors, path, range, api::check_unambiguous_cidr(range));
+    }
   }
 }
 

@@ -9,8 +9,11 @@
 
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
+#include "apiserver/kinds/strategies/rule_functions.hpp"
+#include "apiserver/kinds/strategies/strict_addresses.hpp"
 #include "apiserver/kinds/strategies/warnings.hpp"
 #include "libs/api/rules/ip_forms.hpp"
+#include "libs/api/status.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -115,9 +118,30 @@ void prepare_service_for_update(Json& object, const Json& old) {
   if (form::type(spec) != "LoadBalancer") object["status"]["loadBalancer"] = Json::object();
 }
 
+// Refuses an ambiguous cluster IP with its own error, before the allocation finds it unreadable.
+Result<void> allocate_unambiguous_addresses(Json& object, const Json* old, AddressReservation& reservation) {
+  const Json& spec = member(object, "spec");
+  auto ips = form::texts(member(spec, "clusterIPs"));
+  if (ips.empty()) ips.push_back(text_at(spec, "clusterIP"));
+  FieldErrors errors;
+  for (std::size_t i = 0; i < ips.size() && errors.size() < api::field::kEnoughErrors; ++i) {
+    add_errors(errors, indexed("spec.clusterIPs", i), ips[i], api::check_unambiguous_ip(ips[i]));
+  }
+  if (errors.empty() || form::type(spec) == "ExternalName") return allocate_service_addresses(object, old, reservation);
+  return failure(api::invalid("Service", text_at(member(object, "metadata"), "name"), std::move(errors)));
+}
+
+void adapt_service_strategy(Strategy& strategy, const api::FeatureGates& gates) {
+  if (gates.is_on("RelaxedServiceNameValidation")) strategy.check_name = api::check_dns1123_label;
+  if (gates.is_on("StrictIPCIDRValidation")) strategy.allocate = allocate_unambiguous_addresses;
+}
+
+}  // namespace
+
 // Warns about fields that have no effect for this type or for headless services. Source: GetWarningsForService.
-Warnings warn_of_service(const Json& service) {
-  Warnings out;
+void check_service_warnings(const api::FieldValue& at, api::Findings& findings) {
+  const Json& service = *at.value;
+  Warnings& out = findings.warnings;
   const auto& spec = member(service, "spec");
   if (annotations_of(service).contains(kTopologyHints)) {
     out.push_back(fmt::format("annotation {} is deprecated, please use {} instead", kTopologyHints, kTopologyMode));
@@ -126,11 +150,18 @@ Warnings warn_of_service(const Json& service) {
   if (form::is_headless(spec)) {
     if (spec.contains("loadBalancerIP")) out.emplace_back("spec.loadBalancerIP is ignored for headless services");
     if (!external.empty()) out.emplace_back("spec.externalIPs is ignored for headless services");
-    if (spec["sessionAffinity"] != "None") out.emplace_back("spec.SessionAffinity is ignored for headless services");
+    if (member(spec, "sessionAffinity") != "None")
+      out.emplace_back("spec.SessionAffinity is ignored for headless services");
   }
-  warn_of_each(external, "spec.externalIPs", api::warn_of_ip, out);
-  add_field_warnings("spec.loadBalancerIP", api::warn_of_ip(text_at(spec, "loadBalancerIP")), out);
-  warn_of_each(member(spec, "loadBalancerSourceRanges"), "spec.loadBalancerSourceRanges", api::warn_of_cidr, out);
+  const AddressCheck warn_of_ip = ip_warner(findings.gates);
+  warn_of_each(external, "spec.externalIPs", warn_of_ip, out);
+  const bool uses_external = !external.empty() && !form::is_headless(spec) && form::type(spec) != "ExternalName";
+  if (uses_external && findings.gates.is_on("ExternalIPsWarning")) {
+    out.emplace_back("spec.externalIPs is deprecated and may no longer be implemented in some clusters");
+  }
+  add_field_warnings("spec.loadBalancerIP", warn_of_ip(text_at(spec, "loadBalancerIP")), out);
+  warn_of_each(member(spec, "loadBalancerSourceRanges"), "spec.loadBalancerSourceRanges", cidr_warner(findings.gates),
+               out);
   if (form::type(spec) == "ExternalName") {
     if (!external.empty()) out.emplace_back(R"(spec.externalIPs is ignored when spec.type is "ExternalName")");
   } else if (spec.contains("externalName")) {
@@ -139,10 +170,7 @@ Warnings warn_of_service(const Json& service) {
   if (text_at(spec, "trafficDistribution") == "PreferClose") {
     out.emplace_back(R"(spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone")");
   }
-  return out;
 }
-
-}  // namespace
 
 const Strategy& service_strategy() {
   static const Strategy kStrategy{
@@ -151,10 +179,9 @@ const Strategy& service_strategy() {
       .set_defaults = set_service_defaults,
       .allocate = allocate_service_addresses,
       .prepare_for_update = prepare_service_for_update,
-      .warnings_on_create = warn_of_service,
-      .warnings_on_update = warn_of_service,
       .creates_on_update = true,
       .returns_deleted_object = true,
+      .adapt = adapt_service_strategy,
   };
   return kStrategy;
 }
