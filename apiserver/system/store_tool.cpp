@@ -107,6 +107,13 @@ Result<std::string> restore_rows(const ToolStore& store, std::string_view above,
   return "";
 }
 
+// A store does not say of which release it is, so a kind that `codec` lacks is tried with the newest.
+Result<std::string> etcd_value(const etcd_driver::Codec& codec, const Change& row) {
+  const api::StoredText& text = *row.object->stored();
+  if (auto value = codec.encode(row.key, text)) return value;
+  return etcd_driver::Codec("/registry", EncryptionConfiguration(), kNewestRelease).encode(row.key, text);
+}
+
 // Keys and values are those that kube-apiserver would have in etcd. `arguments` begins with the verb.
 std::string listed_rows(const SqliteState& state, const std::vector<std::string>& arguments) {
   const etcd_driver::Codec codec("/registry", EncryptionConfiguration());
@@ -122,7 +129,7 @@ std::string listed_rows(const SqliteState& state, const std::vector<std::string>
   for (const auto& [key, row] : found) {
     const api::StoredText& text = *row->object->stored();
     std::string value = arguments[0] == "get" ? text.json : "";
-    if (!value.empty() && !value.starts_with(kEncryptedPrefix)) value = codec.encode(row->key, text).value_or(value);
+    if (!value.empty() && !value.starts_with(kEncryptedPrefix)) value = etcd_value(codec, *row).value_or(value);
     pack(out, key);
     pack(out, row->create_revision);
     pack(out, row->revision);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <mutex>
 
 #include "apiserver/kinds/conversions.hpp"
 #include "apiserver/storage/etcd/values.hpp"
@@ -76,18 +77,20 @@ Result<Content> decode_plain(const KeyParts& place, std::string_view value, Revi
 }  // namespace
 
 struct Codec::Kinds {
-  Kinds() {
-    for (const auto& kind : api::Schema::builtin().kinds()) {
+  explicit Kinds(const api::Schema& schema) {
+    for (const auto& kind : schema.kinds()) {
       // Only stored kinds can be watched.
       const bool is_stored = std::ranges::count(kind->verbs, "watch") > 0 && find_conversion(*kind) == nullptr;
       if (is_stored) by_prefix.emplace(kind->storage_prefix, kind.get());
     }
-    by_prefix.emplace(kServerLeases, api::Schema::builtin().find_kind("", "v1", "Endpoints"));
+    by_prefix.emplace(kServerLeases, schema.find_kind("", "v1", "Endpoints"));
   }
 
-  static const Kinds& get() {
-    static const Kinds kKinds;
-    return kKinds;
+  static const Kinds& of(KubernetesRelease release) {
+    static std::mutex mutex;
+    static std::map<KubernetesRelease, Kinds> known;
+    const std::lock_guard lock(mutex);
+    return known.try_emplace(release, *api::Schema::of(release)).first->second;
   }
 
   std::optional<KeyParts> find(std::string_view key) const {
@@ -123,8 +126,8 @@ struct Codec::Kinds {
   std::map<std::string, const api::KindInfo*, std::less<>> by_prefix;
 };
 
-Codec::Codec(std::string_view prefix, EncryptionConfiguration encryption)
-    : root_(root_of(prefix)), encryption_(std::move(encryption)), kinds_(Kinds::get()) {}
+Codec::Codec(std::string_view prefix, EncryptionConfiguration encryption, KubernetesRelease release)
+    : root_(root_of(prefix)), encryption_(std::move(encryption)), kinds_(Kinds::of(release)) {}
 
 Codec::~Codec() = default;
 

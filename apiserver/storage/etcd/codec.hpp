@@ -9,6 +9,7 @@
 
 #include "apiserver/storage/encryption.hpp"
 #include "apiserver/storage/store.hpp"
+#include "libs/base/kubernetes_release.hpp"
 
 namespace kubeloop::apiserver::etcd_driver {
 
@@ -21,8 +22,8 @@ struct Content {
 
 class Codec {
  public:
-  // `prefix` is that of --etcd-prefix, with or without slashes around it.
-  Codec(std::string_view prefix, EncryptionConfiguration encryption);
+  // `prefix` is that of --etcd-prefix, with or without slashes around it. It knows the kinds of `release`.
+  Codec(std::string_view prefix, EncryptionConfiguration encryption, KubernetesRelease release = {});
   ~Codec();
 
   // All our keys in etcd begin with it: "/registry/".

@@ -46,7 +46,7 @@ struct DriverState {
   DriverState(Env e, std::shared_ptr<etcd::Client> c, EtcdStoreOptions options)
       : env(std::move(e)),
         client(std::move(c)),
-        codec(options.prefix, std::move(options.encryption)),
+        codec(options.prefix, std::move(options.encryption), env.release),
         worker(options.worker),
         tasks(env) {}
 

@@ -63,6 +63,16 @@ std::string close_envelope(const Envelope& envelope) {
   return out;
 }
 
+const api::Schema& schema_of_kind(const api::KindInfo& kind) {
+  return *api::Schema::of(kind.gates.release());
+}
+
+// Kubernetes goes on storing the previous version of a kind for a while, so that the release before can read it.
+bool is_stored_as_beta(const api::KindInfo& kind) {
+  if (kind.kind == "VolumeAttributesClass") return !kind.gates.is_on("VolumeAttributesClassStoredAsV1");
+  return kind.kind == "MutatingAdmissionPolicy" || kind.kind == "MutatingAdmissionPolicyBinding";
+}
+
 // Made at the first use of each kind.
 const ProtobufText& protobuf_text_of(const api::KindInfo& kind) {
   static std::mutex mutex;
@@ -77,7 +87,7 @@ Result<const api::KindInfo*> kind_of_value(const api::KindInfo& stored, std::str
   if (kind == stored.kind) {
     if (api_version == stored.api_version()) return &stored;
     if (is_equivalent_version(api_version, kind)) return &stored;
-    for (const auto& other : api::Schema::builtin().kinds()) {
+    for (const auto& other : schema_of_kind(stored).kinds()) {
       if (other->kind == kind && other->api_version() == api_version && find_conversion(*other)) return other.get();
     }
   }
@@ -120,7 +130,7 @@ Value value_in_version(const api::KindInfo& stored, const api::KindInfo& given, 
 // Checks the types of an object of the kind `given`, and adds its defaults.
 Result<Value> value_of_unchecked(const api::KindInfo& stored, const api::KindInfo& given, Json object) {
   object["apiVersion"] = given.api_version();
-  auto decoded = api::decode_document(api::Schema::builtin(), given, std::move(object));
+  auto decoded = api::decode_document(schema_of_kind(given), given, std::move(object));
   if (!decoded) return unreadable(decoded.error().message);
   api::apply_defaults(*given.type, decoded->object);
   return value_in_version(stored, given, std::move(decoded->object));
@@ -174,12 +184,12 @@ Result<std::string> encode_built_in(const api::KindInfo& kind, const api::Stored
     return encode_json(std::move(definition));
   }
   if (kind.group == "apiregistration.k8s.io") return encode_json(document_without_revision(text));
-  auto value = api::encode_protobuf(api::Schema::builtin(), text.json);
+  auto value = api::encode_protobuf(schema_of_kind(kind), text.json);
   if (!value) return unreadable("an object of " + kind.full_name + " has no form in protobuf");
-  if (kind.kind != "VolumeAttributesClass") return std::move(*value);
-  // Kubernetes v1.35 still stores the previous version.
+  if (!is_stored_as_beta(kind)) return std::move(*value);
+  const std::string beta_version = kind.group + "/v1beta1";
   Envelope envelope = open_envelope(*value).value_or(Envelope());
-  envelope.api_version = "storage.k8s.io/v1beta1";
+  envelope.api_version = beta_version;
   return close_envelope(envelope);
 }
 

@@ -6,7 +6,7 @@
 namespace kubeloop::simulator {
 
 ObservedEtcd::ObservedEtcd(const Env& env, std::size_t members, bool has_long_lags, Observer* observer)
-    : cluster(env, members, has_long_lags), env_(env), observer_(observer), codec_("/registry", {}) {
+    : cluster(env, members, has_long_lags), env_(env), observer_(observer), codec_("/registry", {}, env.release) {
   mirror_.finish_loading(cluster.data().revision());
   cluster.on_revision = [this](const std::vector<etcd::Event>& events) { take(events); };
 }
