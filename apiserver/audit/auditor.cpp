@@ -244,6 +244,11 @@ void AuditedRequest::record(const RequestContext& ctx, AuditStage stage, bool is
   const bool is_other = std::tie(user.name, user.groups, user.uid, user.extra) !=
                         std::tie(sender.name, sender.groups, sender.uid, sender.extra);
   if (is_other && !sender.name.empty()) put_user(event_.append(R"("impersonatedUser":)"), user);
+  if (!ctx.impersonation_constraint.empty()) {
+    event_ += R"("authenticationMetadata":{)";
+    put_field(event_, R"("impersonationConstraint":)", ctx.impersonation_constraint);
+    close_with(event_, '}');
+  }
   if (ctx.info.is_resource) put_object_reference(ctx.info);
   put_json(event_, R"("responseStatus":)", failure_);
   if (failure_.empty() && code_ != 0) {

@@ -72,6 +72,8 @@ class Authorizer {
 
 // What the verb and the path of a request ask for. It points into `ctx`.
 Access access_of(const RequestContext& ctx);
+// The same, where a list or watch that selects one name counts as a request for that name. `selected_name` keeps it.
+Access access_with_selector(const RequestContext& ctx, std::string& selected_name);
 // Notes the decision in the request's context. Returns the response if it is a refusal (filters/authorization.cpp).
 std::optional<http::Response> enforce(Decision decision, const Access& access, RequestContext& ctx);
 // For requests that create something although their verb is another one: the refusal if the user may not `create`.

@@ -8,7 +8,15 @@
 namespace kubeloop::apiserver {
 namespace {
 
-// A list or watch that selects one name counts as a request for that name. `selected_name` keeps its text.
+awaitable<filters::Refusal> authorize_later(Authorizer& authorizer, RequestContext& ctx) {
+  std::string name;
+  const Access access = access_with_selector(ctx, name);
+  Decision decision = co_await authorizer.decide(access);
+  co_return enforce(std::move(decision), access, ctx);
+}
+
+}  // namespace
+
 Access access_with_selector(const RequestContext& ctx, std::string& selected_name) {
   Access access = access_of(ctx);
   const bool is_list = access.verb == "list" || access.verb == "watch";
@@ -19,15 +27,6 @@ Access access_with_selector(const RequestContext& ctx, std::string& selected_nam
   if (selector) access.name = selected_name = selector->required_value("metadata.name").value_or("");
   return access;
 }
-
-awaitable<filters::Refusal> authorize_later(Authorizer& authorizer, RequestContext& ctx) {
-  std::string name;
-  const Access access = access_with_selector(ctx, name);
-  Decision decision = co_await authorizer.decide(access);
-  co_return enforce(std::move(decision), access, ctx);
-}
-
-}  // namespace
 
 filters::Refusal enforce(Decision decision, const Access& access, RequestContext& ctx) {
   // Most requests of a simulation are heartbeats, which no story shows.

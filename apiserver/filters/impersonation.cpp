@@ -1,11 +1,15 @@
-// The filter that lets a user act as another one (`kubectl --as`). The sender needs the verb `impersonate` on each part
-// of the other identity: name, groups, uid and extras. Source: WithImpersonation in k8s.io/apiserver.
+// The filter that lets a user act as another one (`kubectl --as`). authorization/impersonation.hpp says which
+// permissions the sender needs. Source: the filters for impersonation in k8s.io/apiserver.
 #include <fmt/format.h>
 #include <strings.h>
 
+#include <algorithm>
+
 #include "apiserver/authorization/authorizer.hpp"
+#include "apiserver/authorization/impersonation.hpp"
 #include "apiserver/hub/filters.hpp"
 #include "apiserver/request/responses.hpp"
+#include "libs/api/field_error.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
 
@@ -28,16 +32,31 @@ User requested_user(const http::Headers& headers) {
   return user;
 }
 
-filters::Refusal refuse_parts_without_name(const User& user, const RequestContext& ctx) {
+std::string missing_name_of_parts(const User& user) {
   std::vector<std::string> parts;
   for (const auto& group : user.groups) parts.push_back("{Group  " + group + "    }");
   for (const auto& [key, values] : user.extra) {
     parts.push_back("{UserExtra  " + values[0] + "  authentication.k8s.io/v1  " + key + "}");
   }
   if (!user.uid.empty()) parts.push_back("{UID  " + user.uid + "  authentication.k8s.io/v1  }");
-  if (parts.empty()) return std::nullopt;
-  const auto message = fmt::format("requested [{}] without impersonating a user", fmt::join(parts, " "));
-  return status_response(ctx, api::bad_request(message));
+  return fmt::format("requested [{}] without impersonating a user", fmt::join(parts, " "));
+}
+
+// As Go's %#v shows the items of a list.
+std::string go_items(const std::vector<std::string>& items) {
+  std::vector<std::string> quoted;
+  std::ranges::transform(items, std::back_inserter(quoted), [](const auto& item) { return api::go_quoted(item); });
+  return quoted.empty() ? "(nil)" : fmt::format("{{{}}}", fmt::join(quoted, ", "));
+}
+
+std::string missing_name_of_struct(const User& user) {
+  std::vector<std::string> extras;
+  for (const auto& [key, values] : user.extra) extras.push_back(api::go_quoted(key) + ":[]string" + go_items(values));
+  return fmt::format(
+      R"(requested &user.DefaultInfo{{Name:"", UID:{}, Groups:[]string{}, Extra:map[string][]string{}}} )"
+      "without impersonating a user name",
+      api::go_quoted(user.uid), go_items(user.groups),
+      extras.empty() ? "(nil)" : fmt::format("{{{}}}", fmt::join(extras, ", ")));
 }
 
 // Two of our processes stand for many users. kubelet-sim may be any node, which no role can say. The controller manager
@@ -49,56 +68,45 @@ bool is_own_identity(const User& sender, const User& user) {
          user.name.starts_with("system:serviceaccount:kube-system:");
 }
 
-std::vector<Access> rights_to_impersonate(const User& sender, const User& user, const std::optional<Subject>& account) {
-  constexpr std::string_view kGroup = "authentication.k8s.io";
-  std::vector<Access> rights;
-  auto add = [&](std::string_view group, std::string_view resource, std::string_view name) -> Access& {
-    return rights.emplace_back(
-        Access{.user = &sender, .verb = "impersonate", .group = group, .resource = resource, .name = name});
-  };
-  if (account) {
-    add("", "serviceaccounts", account->name).namespace_ = account->namespace_;
-  } else {
-    add("", "users", user.name);
-  }
-  for (const auto& group : user.groups) add("", "groups", group);
-  for (const auto& [key, values] : user.extra) {
-    for (const auto& value : values) add(kGroup, "userextras", value).subresource = key;
-  }
-  if (!user.uid.empty()) add(kGroup, "uids", user.uid);
-  return rights;
-}
-
 filters::Refusal continue_as(User user, RequestContext& ctx) {
   add_implied_groups(user);
   ctx.user = std::move(user);
   return std::nullopt;
 }
 
-awaitable<filters::Refusal> impersonate_later(Authorizer& authorizer, RequestContext& ctx) {
-  User user = requested_user(ctx.request.headers);
-  const auto account = service_account_of(user.name);
-  const auto rights = rights_to_impersonate(ctx.user, user, account);
-  for (const auto& right : rights) {
-    Decision decision = co_await authorizer.decide(right);
-    if (!decision.is_allowed) co_return enforce(std::move(decision), right, ctx);
+filters::Refusal conclude(const Impersonation& impersonation, RequestContext& ctx) {
+  if (const auto* refusal = impersonation.refusal()) return enforce(refusal->decision, refusal->access, ctx);
+  ctx.impersonation_constraint = impersonation.constraint();
+  return continue_as(impersonation.user(), ctx);
+}
+
+awaitable<filters::Refusal> impersonate_later(Authorizer& authorizer, std::unique_ptr<Impersonation> impersonation,
+                                              RequestContext& ctx) {
+  while (const Access* question = impersonation->question()) {
+    Decision decision = co_await authorizer.decide(*question);
+    impersonation->answer(std::move(decision));
   }
-  co_return continue_as(std::move(user), ctx);
+  co_return conclude(*impersonation, ctx);
 }
 
 }  // namespace
 
 filters::Verdict filters::impersonate(ServingState& serving, RequestContext& ctx) {
   User user = requested_user(ctx.request.headers);
-  if (user.name.empty()) return refuse_parts_without_name(user, ctx);
+  if (user.name.empty() && user.groups.empty() && user.uid.empty() && user.extra.empty()) return std::nullopt;
   if (is_own_identity(ctx.user, user)) return continue_as(std::move(user), ctx);
-  const auto account = service_account_of(user.name);
-  for (const auto& right : rights_to_impersonate(ctx.user, user, account)) {
-    auto decision = serving.authorizer->decide_now(right);
-    if (!decision) return impersonate_later(*serving.authorizer, ctx);
-    if (!decision->is_allowed) return enforce(std::move(*decision), right, ctx);
+  const bool is_constrained = serving.schema->gates().is_on("ConstrainedImpersonation");
+  if (user.name.empty()) {
+    const auto message = is_constrained ? missing_name_of_struct(user) : missing_name_of_parts(user);
+    return status_response(ctx, api::bad_request(message));
   }
-  return continue_as(std::move(user), ctx);
+  auto impersonation = std::make_unique<Impersonation>(ctx, std::move(user), is_constrained);
+  while (const Access* question = impersonation->question()) {
+    auto decision = serving.authorizer->decide_now(*question);
+    if (!decision) return impersonate_later(*serving.authorizer, std::move(impersonation), ctx);
+    impersonation->answer(std::move(*decision));
+  }
+  return conclude(*impersonation, ctx);
 }
 
 }  // namespace kubeloop::apiserver

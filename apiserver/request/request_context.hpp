@@ -51,6 +51,7 @@ struct RequestContext {
   RequestInfo info;
   User user;  // after impersonation
   User authenticated_user;
+  std::string impersonation_constraint;  // the verb that allowed a constrained impersonation
   // Whether `user` may send this request. Null if it was refused before an authorizer was asked.
   std::shared_ptr<const Decision> decision;
   std::string rule;  // the same in words, for the flow log
