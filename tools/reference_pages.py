@@ -127,10 +127,13 @@ def ignored_flags() -> str:
     fixed = [[COMPONENTS[component], quoted(joined(names).split(), "--"), quoted(joined(values).split()) or "empty"]
              for component, values, names in rows(code, "kFixed", rf"\{{(k\w+), ({STRINGS}),\s*({STRINGS})\}}")]
     values = re.findall(rf'\{{"([a-z-]+)", Treatment::kNotSimulated, ({STRINGS})\}}', code)
-    text = page("Ignored and unsupported flags", "These [component flags](flags.md) are not implemented.")
+    text = page("Ignored and unsupported flags", "These [component flags](flags.md) are not implemented. "
+                "`--concurrent-resourceclaim-syncs` and `--tls-curve-preferences` are unknown before 1.36.")
     text += "\n## Ignored\n" + paragraph("These flags accept any value, and have no effect.")
     text += table(["component", "flags"], [[name, quoted(sorted(flags), "--")] for name, flags in ignored.items()])
-    text += "\n## Not simulated\n" + paragraph("With any value other than the accepted one, the daemon exits.")
+    text += "\n## Not simulated\n" + paragraph(
+        "With any value other than the accepted one, the daemon exits. `RELEASE` stands for its release, such as 1.35, "
+        "and `PREVIOUS` for the one before.")
     text += table(["component", "flags", "accepted value"], fixed)
     text += paragraph("These values of implemented flags are not simulated either:")
     text += table(["flag", "values"], [[f"`--{flag}`", quoted(joined(items).split())] for flag, items in values])

@@ -1,8 +1,11 @@
 // The flags --audit-* of the program apiserver, and the Auditor that they describe.
 #pragma once
+#include <limits>
+
 #include "apiserver/audit/auditor.hpp"
 #include "apiserver/audit/memory_log.hpp"
 #include "apiserver/request/outside_server.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/command_line.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/base/worker_thread.hpp"
@@ -16,8 +19,10 @@ class AuditFlags {
     line.add("--audit-policy-file", policy_file_, "an audit.k8s.io/v1 Policy: which requests are recorded");
     line.add("--audit-log-path", log_.path, "the file for audit events; - is standard output");
     line.add("--audit-log-maxsize", log_.max_megabytes, "megabytes at which it is rotated").at_least(0).shows_default();
-    line.add("--audit-log-maxbackup", log_.max_backups, "how many rotated files are kept (all)").at_least(0);
-    line.add("--audit-log-maxage", log_.max_days, "for how many days they are kept (for ever)").at_least(0);
+    line.add("--audit-log-maxbackup", log_.max_backups, "how many rotated files are kept (1.35: all, 1.36: 100)")
+        .at_least(0);
+    line.add("--audit-log-maxage", log_.max_days, "for how many days they are kept (1.35: for ever, 1.36: 366)")
+        .at_least(0);
     line.add("--audit-log-mode", log_.mode, "blocking-strict refuses requests that cannot be recorded")
         .one_of({"batch", "blocking", "blocking-strict"})
         .shows_default();
@@ -56,7 +61,7 @@ class AuditFlags {
       auditor->backends.push_back(std::make_unique<MemoryAuditLog>(*node_memory(), log_.path));
     } else if (!log_.path.empty()) {
       const auto thread = std::make_shared<WorkerThread>(env.executor);
-      auto log = open_audit_log(env.child("log"), log_,
+      auto log = open_audit_log(env.child("log"), log_options(api::FeatureGates(env.release)),
                                 [thread](Task work, Task done) { thread->run(std::move(work), std::move(done)); });
       if (!log) return failure(log.error());
       auditor->backends.push_back(std::move(*log));
@@ -75,8 +80,20 @@ class AuditFlags {
   }
 
  private:
+  static constexpr int kNotGiven = -1;
+
+  AuditLogOptions log_options(const api::FeatureGates& gates) const {
+    constexpr int kUsualBackups = 100, kUsualDays = 366;
+    const bool has_limits = gates.is_on("AuditLogRetentionDefaults");
+    AuditLogOptions options = log_;
+    if (options.max_backups == kNotGiven) options.max_backups = has_limits ? kUsualBackups : 0;
+    if (options.max_days == kNotGiven) options.max_days = has_limits ? kUsualDays : 0;
+    if (has_limits && options.max_megabytes == 0) options.max_megabytes = std::numeric_limits<int>::max();
+    return options;
+  }
+
   std::string policy_file_, webhook_file_, webhook_mode_ = "batch";
-  AuditLogOptions log_;
+  AuditLogOptions log_{.path = "", .max_backups = kNotGiven, .max_days = kNotGiven};
   AuditWebhookOptions webhook_;
 };
 

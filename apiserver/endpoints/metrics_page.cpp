@@ -45,7 +45,7 @@ http::Response serve_metrics(HubState& hub) {
   hub.serving.flow_control->report(now);
   std::string text = hub.metrics->registry.text() + now.text() + hub.serving.schema->gates().metrics();
   if (hub.options.auditor) text += hub.options.auditor->metrics();
-  if (hub.options.reports_process) text += metrics::process_text();
+  if (hub.options.reports_process) text += metrics::process_text(hub.env.release);
   return http::Response(200, metrics::kContentType, std::move(text));
 }
 

@@ -151,8 +151,8 @@ awaitable<const openapi::SwaggerForms*> swagger_forms(const OpenApiSource& sourc
   }
   const std::function join = [&] {
     openapi::SwaggerForms forms;
-    forms.json = api::joined_openapi_v2(pieces);
-    forms.protobuf = api::joined_openapi_v2_protobuf(pieces);
+    forms.json = api::joined_openapi_v2(pieces, source.schema->gates().release());
+    forms.protobuf = api::joined_openapi_v2_protobuf(pieces, source.schema->gates().release());
     forms.hash = crypto::sha256_hex(forms.json);
     return forms;
   };
@@ -164,7 +164,7 @@ awaitable<std::string> custom_v3_document(const OpenApiSource& source, const Cus
   const auto* first = co_await source.documents->first_v3.get(source.worker, make_first);
   OpenApiPieces pieces{first};
   co_await add_pieces(source, group, &openapi::KindPieces::v3, api::custom_openapi_v3_piece, pieces);
-  auto join = [&] { return api::joined_openapi_v3(pieces); };
+  auto join = [&] { return api::joined_openapi_v3(pieces, source.schema->gates().release()); };
   co_return co_await run_aside(source.worker, kLongWork + 1, join);
 }
 

@@ -58,7 +58,9 @@ Json partial_metadata(const Json& object, const std::string& transform_version) 
 Json table_of(const api::KindInfo& kind, const std::vector<Json>& objects, WallTime now, const TableMetadata& metadata,
               const TableOptions& options) {
   if (kind.custom) return custom_kind(kind).columns().table(objects, now, metadata, options);
-  return make_table(kind.group_resource(), objects, now, metadata, options);
+  TableOptions gated = options;
+  gated.gates = kind.gates;
+  return make_table(kind.group_resource(), objects, now, metadata, gated);
 }
 
 http::Response object_tree_response(const RequestContext& ctx, const Output& output, int code,
@@ -69,6 +71,7 @@ http::Response object_tree_response(const RequestContext& ctx, const Output& out
     TableMetadata metadata;
     metadata.resource_version = text_at(member(tree, "metadata"), "resourceVersion");
     TableOptions options;
+    options.gates = ctx.schema->gates();
     options.include_object = output.include_object;
     options.api_version = "meta.k8s.io/" + output.format.transform_version;
     std::vector<Json> rows;

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::metrics {
@@ -81,6 +82,6 @@ class Registry {
 };
 
 // The metrics process_* of this process (from /proc) and kubernetes_build_info, as text.
-std::string process_text();
+std::string process_text(KubernetesRelease release);
 
 }  // namespace kubeloop::metrics

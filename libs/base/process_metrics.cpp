@@ -8,7 +8,6 @@
 #include <sstream>
 
 #include "libs/base/metrics.hpp"
-#include "libs/base/version.hpp"
 
 namespace kubeloop::metrics {
 namespace {
@@ -67,13 +66,13 @@ void add_files(Registry& out) {
 
 }  // namespace
 
-std::string process_text() {
+std::string process_text(KubernetesRelease release) {
   Registry out;
   add_status(out);
   add_files(out);
   // The same as the API server's /version says.
-  out.series(kBuild, {"2026-01-01T00:00:00Z", "c++", "", "clean", kKubernetesVersion, "", "1", "35", "linux/amd64"})
-      .set(1);
+  const std::string version = release.build(), minor = std::to_string(release.minor);
+  out.series(kBuild, {"2026-01-01T00:00:00Z", "c++", "", "clean", version, "", "1", minor, "linux/amd64"}).set(1);
   return out.text();
 }
 

@@ -23,7 +23,8 @@ constexpr std::string_view kMetadataType =
     "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
 
 std::string user_agent(std::string_view actor) {
-  return fmt::format("{}/v1.35.0 (linux/amd64) kubernetes/kubeloop", actor.substr(0, actor.find('/')));
+  return fmt::format("{}/{} (linux/amd64) kubernetes/kubeloop", actor.substr(0, actor.find('/')),
+                     KubernetesRelease().version());
 }
 
 std::string_view patch_content_type(PatchType type) {

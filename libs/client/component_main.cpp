@@ -95,6 +95,25 @@ constexpr int kAddressInUse = 7;
 constexpr Duration kStopLimit = std::chrono::seconds(10);
 constexpr Duration kReadyPoll = std::chrono::milliseconds(20);
 
+// Puts the program's release into the User-Agent of its requests, where ApiClient has the default one.
+class ReleaseTransport final : public http::Transport {
+ public:
+  ReleaseTransport(http::Transport& hub, KubernetesRelease release) : hub_(hub), version_(release.version()) {}
+
+  awaitable<Result<http::Response>> send(http::Request request) override {
+    if (version_ == usual_) return hub_.send(std::move(request));
+    std::string agent(request.headers.get("User-Agent"));
+    if (const auto at = agent.find(usual_); at != std::string::npos) {
+      request.headers.set("User-Agent", agent.replace(at, usual_.size(), version_));
+    }
+    return hub_.send(std::move(request));
+  }
+
+ private:
+  http::Transport& hub_;
+  std::string version_, usual_ = KubernetesRelease().version();
+};
+
 // Shared by the program's own coroutines. Lives in run_once and outlives them.
 struct Program {
   Program(Env e, http::Transport* h, const ComponentOptions& options)
@@ -229,7 +248,8 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   auto hub = api::connect_hub(context, make_env().child("http"), *config);
   if (!hub) return fail(options, log, hub.error());
 
-  MeteredTransport metered(**hub, clock, config->server);
+  ReleaseTransport labelled(**hub, options.release);
+  MeteredTransport metered(labelled, clock, config->server);
   Program program(make_env(), hub->get(), options);
   HealthFacts facts;
   facts.is_ready = [&program] { return program.component.is_ready(); };
@@ -237,7 +257,7 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   facts.metrics = [&program, &metered, &options] {
     const std::string own = program.component.metrics ? program.component.metrics() : "";
     const auto gates = api::FeatureGates::parse(options.feature_gates, options.release);
-    return own + metered.metrics() + gates.value().metrics() + metrics::process_text();
+    return own + metered.metrics() + gates.value().metrics() + metrics::process_text(options.release);
   };
   facts.faults = &faults;
   if (config->server.starts_with("https:") || options.serving.is_wanted() || node_mode())

@@ -84,6 +84,14 @@ TableRow print_ingress_class(const json& object, WallTime now) {
   return {std::move(row), nullptr};
 }
 
+TableRow print_marked_ingress_class(const json& object, WallTime now) {
+  TableRow row = print_ingress_class(object, now);
+  if (cells::text(object, {"metadata", "annotations", "ingressclass.kubernetes.io/is-default-class"}) == "true") {
+    row.cells[0].get_ref<std::string&>() += " (default)";
+  }
+  return row;
+}
+
 TableRow print_network_policy(const json& object, WallTime now) {
   json selected = json::object();
   selected["spec"]["selector"] = cells::at(object, {"spec", "podSelector"});
@@ -118,6 +126,7 @@ TableRow print_service_cidr(const json& object, WallTime now) {
 
 const TablePrinter kIngressPrinter{kIngressColumns, &print_ingress};
 const TablePrinter kIngressClassPrinter{kIngressClassColumns, &print_ingress_class};
+const TablePrinter kIngressClassMarkerPrinter{kIngressClassColumns, &print_marked_ingress_class};
 const TablePrinter kNetworkPolicyPrinter{kNetworkPolicyColumns, &print_network_policy};
 const TablePrinter kIpAddressPrinter{kIpAddressColumns, &print_ip_address};
 const TablePrinter kServiceCidrPrinter{kServiceCidrColumns, &print_service_cidr};

@@ -74,8 +74,17 @@ TableRow print_node(const json& node, WallTime now) {
   return {std::move(row), nullptr};
 }
 
+TableRow print_node_with_architecture(const json& node, WallTime now) {
+  constexpr std::size_t kKernelCell = 8;
+  TableRow row = print_node(node, now);
+  const std::string architecture = cells::text(node, {"status", "nodeInfo", "architecture"});
+  if (!architecture.empty()) row.cells[kKernelCell].get_ref<std::string&>() += " (" + architecture + ")";
+  return row;
+}
+
 }  // namespace
 
 const TablePrinter kNodePrinter{kNodeColumns, &print_node};
+const TablePrinter kNodeArchitecturePrinter{kNodeColumns, &print_node_with_architecture};
 
 }  // namespace kubeloop::apiserver

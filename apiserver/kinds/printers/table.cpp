@@ -101,6 +101,15 @@ const TablePrinter& find_printer(std::string_view resource) {
 
 namespace {
 
+// A feature gate may put another printer in place of the usual one.
+const TablePrinter& find_gated_printer(std::string_view resource, const api::FeatureGates& gates) {
+  if (resource == "nodes" && gates.is_on("NodeArchitectureCell")) return kNodeArchitecturePrinter;
+  if (resource == "ingressclasses.networking.k8s.io" && gates.is_on("DefaultIngressClassMarker")) {
+    return kIngressClassMarkerPrinter;
+  }
+  return find_printer(resource);
+}
+
 // The built-in kind if the table shows the fields that its schema table names; otherwise null.
 const api::KindInfo* find_kind_with_columns(std::string_view resource) {
   if (&find_printer(resource) != &kDefaultPrinter) return nullptr;
@@ -200,7 +209,7 @@ Result<IncludeObject> parse_include_object(std::string_view text) {
 
 json make_table(std::string_view resource, const std::vector<json>& objects, WallTime now,
                 const TableMetadata& metadata, const TableOptions& options) {
-  const TablePrinter& printer = find_printer(resource);
+  const TablePrinter& printer = find_gated_printer(resource, options.gates);
   const api::KindInfo* kind = find_kind_with_columns(resource);
   json table = json::object();
   table["kind"] = "Table";

@@ -12,6 +12,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
 
@@ -58,6 +59,7 @@ struct TableOptions {
   // False for all but the first event of a watch, where columnDefinitions is null.
   bool has_columns = true;
   std::string api_version = "meta.k8s.io/v1";
+  api::FeatureGates gates = api::FeatureGates();
 };
 
 // One row for every object, in order. Ages are relative to `now`.
@@ -83,6 +85,7 @@ extern const TablePrinter kEndpointSlicePrinter;
 extern const TablePrinter kEndpointsPrinter;
 extern const TablePrinter kEventPrinter;
 extern const TablePrinter kIngressClassPrinter;
+extern const TablePrinter kIngressClassMarkerPrinter;
 extern const TablePrinter kIngressPrinter;
 extern const TablePrinter kIpAddressPrinter;
 extern const TablePrinter kFlowSchemaPrinter;
@@ -91,6 +94,7 @@ extern const TablePrinter kLeasePrinter;
 extern const TablePrinter kNamespacePrinter;
 extern const TablePrinter kNetworkPolicyPrinter;
 extern const TablePrinter kNodePrinter;
+extern const TablePrinter kNodeArchitecturePrinter;
 extern const TablePrinter kPersistentVolumeClaimPrinter;
 extern const TablePrinter kPersistentVolumePrinter;
 extern const TablePrinter kPodPrinter;

@@ -89,7 +89,7 @@ std::string kubelet_page(const KubeletSim& sim, const NodeProfile& node, const N
   out.series(node_metrics::kPods).set(running.size());
   out.series(node_metrics::kContainers, {"running"}).set(sample.containers.size());
   out.series(node_metrics::kActivePods, {""}).set(sim.runtime().pods_on(node.name).size());
-  return out.text() + kubelet_gate_metrics(sim, node) + metrics::process_text();
+  return out.text() + kubelet_gate_metrics(sim, node) + metrics::process_text(sim.env().release);
 }
 
 std::string resource_page(const KubeletSim& sim, const NodeProfile&, const NodeSample& sample) {

@@ -60,8 +60,9 @@ inline constexpr TuningFlags kTuning[] = {
 
     {kManager, kSwitch, "configure-cloud-routes disable-attach-detach-reconcile-sync"},
     {kManager, kNumber,
-     "concurrent-validating-admission-policy-status-syncs pv-recycler-increment-timeout-nfs "
-     "pv-recycler-minimum-timeout-hostpath pv-recycler-minimum-timeout-nfs pv-recycler-timeout-increment-hostpath"},
+     "concurrent-resourceclaim-syncs concurrent-validating-admission-policy-status-syncs "
+     "pv-recycler-increment-timeout-nfs pv-recycler-minimum-timeout-hostpath pv-recycler-minimum-timeout-nfs "
+     "pv-recycler-timeout-increment-hostpath"},
     {kManager, kDuration,
      "controller-start-interval route-reconciliation-period mirroring-endpointslice-updates-batch-period"},
     {kManager, kText, "cluster-name flex-volume-plugin-dir"},
@@ -73,12 +74,12 @@ struct FixedFlags {
   std::string_view names;
 };
 
-// Any other value is not simulated.
+// Any other value is not simulated. RELEASE stands for the program's release, and PREVIOUS for the one before it.
 inline constexpr FixedFlags kFixed[] = {
-    {kAll, "", "tls-sni-cert-key"},
+    {kAll, "", "tls-curve-preferences tls-sni-cert-key"},
     {kAll, "false", "permit-port-sharing"},
-    {kAll, "1.35 kube=1.35", "emulated-version"},
-    {kAll, "1.34 kube=1.34", "min-compatibility-version"},
+    {kAll, "RELEASE kube=RELEASE", "emulated-version"},
+    {kAll, "PREVIOUS kube=PREVIOUS", "min-compatibility-version"},
 
     {kServer, "",
      "admission-control authorization-config authorization-policy-file cors-allowed-origins "
@@ -106,6 +107,16 @@ inline constexpr FixedFlags kFixed[] = {
     {kManager, "1000", "mirroring-max-endpoints-per-subset"},
     {kManager, "8760h 8760h0m0s", "legacy-service-account-token-clean-up-period"},
     {kManager, "RangeAllocator", "cidr-allocator-type"},
+};
+
+struct GatedFlag {
+  std::string_view name, gate;
+};
+
+// These flags of the tables above are unknown without their gate.
+inline constexpr GatedFlag kGatedFlags[] = {
+    {"concurrent-resourceclaim-syncs", "ResourceClaimSyncsFlag"},
+    {"tls-curve-preferences", "TLSCurvePreferencesFlag"},
 };
 
 // Plugins that are on by default in Kubernetes or change nothing, and that the hub lacks.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/flags/real_flag_table.hpp"
 #include "libs/base/node_mode.hpp"
 #include "libs/base/text.hpp"
@@ -36,17 +37,34 @@ std::string_view missed_type(real_flag_table::ValueType type, const GivenFlag& f
   return error == std::errc() && *end == 0 ? "" : "a number";
 }
 
-Result<void> check_fixed_flag(const real_flag_table::FixedFlags& row, const GivenFlag& flag) {
+// What add_release_flag() will make of the flags. It reports a value that is wrong.
+KubernetesRelease release_of_flags(const GivenFlags& given) {
+  const KubernetesRelease usual = node_mode() ? nearest_release(node_mode()->version) : KubernetesRelease();
+  return parse_release(last_value(given, "kubernetes-version")).value_or(usual);
+}
+
+std::string values_in_release(std::string_view values, KubernetesRelease release) {
+  if (values.starts_with("RELEASE")) return fmt::format("{0} kube={0}", release.text());
+  if (values.starts_with("PREVIOUS")) return fmt::format("{0} kube={0}", KubernetesRelease{release.minor - 1}.text());
+  return std::string(values);
+}
+
+Result<void> check_fixed_flag(const real_flag_table::FixedFlags& row, const GivenFlag& flag,
+                              KubernetesRelease release) {
+  const std::string values = values_in_release(row.values, release);
   const std::string value = flag.value.value_or("true");
-  const auto fixed_switch = row.values == "0" ? std::nullopt : parse_go_bool(row.values);
-  if (is_listed_in(row.values, value) || (fixed_switch && parse_go_bool(value) == fixed_switch)) return {};
-  if (row.values.empty()) return refused_flag(fmt::format("--{} is not simulated", flag.name));
+  const auto fixed_switch = values == "0" ? std::nullopt : parse_go_bool(values);
+  if (is_listed_in(values, value) || (fixed_switch && parse_go_bool(value) == fixed_switch)) return {};
+  if (values.empty()) return refused_flag(fmt::format("--{} is not simulated", flag.name));
   return refused_flag(fmt::format("--{}={} is not simulated; kubeloop behaves as with {}", flag.name, value,
-                                  split(row.values, ' ').front()));
+                                  split(values, ' ').front()));
 }
 
 // True if the table has the flag, and accepts it.
-Result<bool> is_accepted_by_table(RealProgram program, const GivenFlag& flag) {
+Result<bool> is_accepted_by_table(RealProgram program, const GivenFlag& flag, KubernetesRelease release) {
+  for (const auto& [name, gate] : real_flag_table::kGatedFlags) {
+    if (name == flag.name && !FeatureGates(release).is_on(gate)) return false;
+  }
   const auto has_flag = [&](const auto& row) { return (row.programs & program) && is_listed_in(row.names, flag.name); };
   const auto* tuning = std::ranges::find_if(real_flag_table::kTuning, has_flag);
   const auto* fixed = std::ranges::find_if(real_flag_table::kFixed, has_flag);
@@ -58,7 +76,7 @@ Result<bool> is_accepted_by_table(RealProgram program, const GivenFlag& flag) {
     if (missed.empty()) return true;
     return refused_flag(fmt::format("--{} needs {}", flag.name, missed));
   }
-  if (auto same = check_fixed_flag(*fixed, flag); !same) return failure(same.error());
+  if (auto same = check_fixed_flag(*fixed, flag, release); !same) return failure(same.error());
   return true;
 }
 
@@ -112,10 +130,11 @@ Result<void> check_idle_files(const GivenFlags& given) {
 }  // namespace
 
 Result<GivenFlags> own_flags(RealProgram program, const CommandHelp& own, const GivenFlags& given) {
+  const KubernetesRelease release = release_of_flags(given);
   GivenFlags kept, unknown;
   for (GivenFlag flag : given) {
     if (!is_declared_in(own, flag)) {
-      const auto is_accepted = is_accepted_by_table(program, flag);
+      const auto is_accepted = is_accepted_by_table(program, flag, release);
       if (!is_accepted) return failure(is_accepted.error());
       if (!*is_accepted) unknown.push_back(std::move(flag));
       continue;
@@ -138,12 +157,13 @@ Result<GivenFlags> own_flags_on_node(RealProgram program, const CommandHelp& own
     const bool is_known = program == kRealApiserver || flag.name == "tls-min-version";
     return is_known && is_listed_in(real_flag_table::kIdleOnNodes, flag_words({flag}).front());
   });
+  const KubernetesRelease release = release_of_flags(given);
   for (const auto& flag : given) {
     if (flag.name.empty())
       return refused_flag(fmt::format("this command does not take any arguments, got \"{}\"", flag.value.value_or("")));
     const bool is_real = is_declared_in(own, flag)
                              ? !is_listed_in(real_flag_table::kOwnOnly, flag.name)
-                             : flag.name == "help" || is_accepted_by_table(program, flag).value_or(true);
+                             : flag.name == "help" || is_accepted_by_table(program, flag, release).value_or(true);
     if (!is_real) return refused_flag("unknown flag: --" + flag.name);
   }
   return own_flags(program, own, given);

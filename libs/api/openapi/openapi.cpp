@@ -18,7 +18,7 @@ json document_of(const Schema& schema, const OpenApiPart& part) {
   add_openapi_part(part, components, paths);
   json document;
   document["openapi"] = "3.0.0";
-  document["info"] = openapi_info();
+  document["info"] = openapi_info(schema.gates().release());
   document["paths"] = std::move(paths);
   document["components"]["schemas"] = components.take();
   return document;
@@ -26,8 +26,8 @@ json document_of(const Schema& schema, const OpenApiPart& part) {
 
 }  // namespace
 
-json openapi_info() {
-  return {{"title", "Kubernetes"}, {"version", "v1.35.0"}};
+json openapi_info(KubernetesRelease release) {
+  return {{"title", "Kubernetes"}, {"version", release.version()}};
 }
 
 std::vector<OpenApiDocument> openapi_documents(const Schema& schema) {

@@ -90,21 +90,21 @@ OpenApiPiece first_openapi_v2_piece(const Schema& schema) {
   return piece_of(document["paths"], document["definitions"], OpenApiVersion::kV2);
 }
 
-std::string joined_openapi_v3(Pieces pieces) {
-  return concatenated({R"({"openapi":"3.0.0","info":)", json_text(openapi_info()), R"(,"paths":{)",
+std::string joined_openapi_v3(Pieces pieces, KubernetesRelease release) {
+  return concatenated({R"({"openapi":"3.0.0","info":)", json_text(openapi_info(release)), R"(,"paths":{)",
                        joined_parts(pieces, &OpenApiPiece::paths, ","), R"(},"components":{"schemas":{)",
                        joined_parts(pieces, &OpenApiPiece::schemas, ","), "}}}"});
 }
 
-std::string joined_openapi_v2(Pieces pieces) {
-  return concatenated({R"({"swagger":"2.0","info":)", json_text(openapi_info()), R"(,"paths":{)",
+std::string joined_openapi_v2(Pieces pieces, KubernetesRelease release) {
+  return concatenated({R"({"swagger":"2.0","info":)", json_text(openapi_info(release)), R"(,"paths":{)",
                        joined_parts(pieces, &OpenApiPiece::paths, ","), R"(},"definitions":{)",
                        joined_parts(pieces, &OpenApiPiece::schemas, ","), "}}"});
 }
 
-std::string joined_openapi_v2_protobuf(Pieces pieces) {
+std::string joined_openapi_v2_protobuf(Pieces pieces, KubernetesRelease release) {
   constexpr int kPaths = 8, kDefinitions = 9;  // fields of the message Document
-  std::string message = openapi_v2_protobuf({{"swagger", "2.0"}, {"info", openapi_info()}});
+  std::string message = openapi_v2_protobuf({{"swagger", "2.0"}, {"info", openapi_info(release)}});
   append_bytes(message, kPaths, joined_parts(pieces, &OpenApiPiece::protobuf_paths, ""));
   append_bytes(message, kDefinitions, joined_parts(pieces, &OpenApiPiece::protobuf_schemas, ""));
   return message;

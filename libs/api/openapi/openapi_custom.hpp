@@ -26,8 +26,8 @@ OpenApiPiece first_openapi_v3_piece(const Schema& schema);
 OpenApiPiece first_openapi_v2_piece(const Schema& schema);
 
 // Whole documents. A piece is left out if one before it has a schema of the same name.
-std::string joined_openapi_v3(std::span<const OpenApiPiece* const> pieces);
-std::string joined_openapi_v2(std::span<const OpenApiPiece* const> pieces);
-std::string joined_openapi_v2_protobuf(std::span<const OpenApiPiece* const> pieces);
+std::string joined_openapi_v3(std::span<const OpenApiPiece* const> pieces, KubernetesRelease release = {});
+std::string joined_openapi_v2(std::span<const OpenApiPiece* const> pieces, KubernetesRelease release = {});
+std::string joined_openapi_v2_protobuf(std::span<const OpenApiPiece* const> pieces, KubernetesRelease release = {});
 
 }  // namespace kubeloop::api

@@ -76,7 +76,7 @@ std::string capitalized(std::string_view word);
 // An operation without parameters; `answer` is the schema of its 200.
 nlohmann::json openapi_operation(const std::string& id, const std::string& tag, nlohmann::json answer);
 
-nlohmann::json openapi_info();
+nlohmann::json openapi_info(KubernetesRelease release);
 // {"group": ..., "version": ..., "kind": ...}
 nlohmann::json openapi_kind(std::string_view group, std::string_view version, std::string_view kind);
 

@@ -82,7 +82,7 @@ json openapi_v2(const Schema& schema) {
   rewrite_paths_as_v2(paths);
   json document;
   document["swagger"] = "2.0";
-  document["info"] = openapi_info();
+  document["info"] = openapi_info(schema.gates().release());
   document["paths"] = std::move(paths);
   document["definitions"] = components.take();
   for (json& definition : document["definitions"]) rewrite_schema_as_v2(definition);
