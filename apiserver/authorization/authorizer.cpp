@@ -11,8 +11,8 @@ bool AuthorizationOptions::has(AuthorizationMode mode) const {
   return std::ranges::count(modes, mode) > 0;
 }
 
-Authorizer::Authorizer(const HubOptions& options, const ObjectMap& objects, const Clock& clock)
-    : objects_(objects), clock_(clock), policy_(default_policy()) {
+Authorizer::Authorizer(const HubOptions& options, const ObjectMap& objects, const Env& env)
+    : objects_(objects), clock_(env.clock), policy_(default_policy(env.release)) {
   if (options.authorization) options_ = *options.authorization;
   if (options.is_insecure) options_.modes = {AuthorizationMode::kAlwaysAllow};
 }

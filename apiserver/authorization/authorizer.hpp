@@ -39,8 +39,8 @@ struct NeededRight {
 
 class Authorizer {
  public:
-  // `objects` and `clock` must outlive it.
-  Authorizer(const HubOptions& options, const ObjectMap& objects, const Clock& clock);
+  // `objects` and the clock of `env` must outlive it.
+  Authorizer(const HubOptions& options, const ObjectMap& objects, const Env& env);
 
   // Call it for every change of the store, in order.
   void apply(const Change& change);

@@ -1,9 +1,12 @@
 // Reads the tables of default roles (tables/README.md has their format), and makes objects of them.
 #include "apiserver/authorization/default_policy.hpp"
 
+#include <array>
+#include <mutex>
 #include <span>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
@@ -63,6 +66,26 @@ void read_role_table(std::string_view text, std::vector<DefaultRole>& roles) {
   }
 }
 
+struct ReleaseDefaults {
+  std::once_flag is_read;
+  std::vector<DefaultRole> roles;
+  Policy policy;
+};
+
+const ReleaseDefaults& defaults_of_release(KubernetesRelease release) {
+  static std::array<ReleaseDefaults, std::size(kReleases)> all;
+  ReleaseDefaults& defaults = all[release_index(release)];
+  std::call_once(defaults.is_read, [&] {
+    const api::FeatureGates gates(release);
+    for (const auto& table : embedded_roles()) read_role_table(api::apply_gates(table.text, gates), defaults.roles);
+    for (const auto& role : defaults.roles) {
+      defaults.policy.put_role(role.namespace_, role.name, role.rules);
+      if (role.binding) defaults.policy.put_binding(*role.binding);
+    }
+  });
+  return defaults;
+}
+
 Json default_document(std::string_view kind, const std::string& namespace_, const std::string& name) {
   Json object{{"apiVersion", "rbac.authorization.k8s.io/v1"}, {"kind", kind}};
   Json& metadata = object["metadata"];
@@ -103,25 +126,12 @@ Json DefaultRole::binding_document() const {
   return object;
 }
 
-const std::vector<DefaultRole>& default_roles() {
-  static const auto kRoles = [] {
-    std::vector<DefaultRole> roles;
-    for (const auto& table : embedded_roles()) read_role_table(table.text, roles);
-    return roles;
-  }();
-  return kRoles;
+const std::vector<DefaultRole>& default_roles(KubernetesRelease release) {
+  return defaults_of_release(release).roles;
 }
 
-const Policy& default_policy() {
-  static const auto kPolicy = [] {
-    Policy policy;
-    for (const auto& role : default_roles()) {
-      policy.put_role(role.namespace_, role.name, role.rules);
-      if (role.binding) policy.put_binding(*role.binding);
-    }
-    return policy;
-  }();
-  return kPolicy;
+const Policy& default_policy(KubernetesRelease release) {
+  return defaults_of_release(release).policy;
 }
 
 Json reconciled(Json stored, const Json& wanted) {

@@ -3,6 +3,7 @@
 // Pure.
 #pragma once
 #include "apiserver/authorization/policy.hpp"
+#include "libs/base/kubernetes_release.hpp"
 
 namespace kubeloop::apiserver {
 
@@ -26,10 +27,11 @@ struct DefaultRole {
   nlohmann::json binding_document() const;
 };
 
-// In the order of the tables.
-const std::vector<DefaultRole>& default_roles();
+// With the default gates of the release, in the order of the tables. Leave the release out only for roles that are the
+// same in all.
+const std::vector<DefaultRole>& default_roles(KubernetesRelease release = {});
 // Copy it before use: deciding fills its caches.
-const Policy& default_policy();
+const Policy& default_policy(KubernetesRelease release = {});
 
 // A stored role or binding with what it lacks of the default one: rules, subjects, labels. Nothing is taken away, and
 // nothing changes if its annotation rbac.authorization.kubernetes.io/autoupdate is "false". Source: Kubernetes'

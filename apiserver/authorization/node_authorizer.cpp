@@ -31,6 +31,7 @@ constexpr PodReference kPodReferences[] = {
     {"persistentvolumeclaims", "persistentVolumeClaim", "claimName"},
     {"resourceclaims", "resourceClaims", "resourceClaimName"},
     {"resourceclaims", "resourceClaimStatuses", "resourceClaimName"},
+    {"resourceclaims", "extendedResourceClaimStatus", "resourceClaimName"},
 };
 
 void collect_references(const Json& value, std::string_view parent, std::string_view resource,

@@ -29,7 +29,7 @@ HubState::HubState(Env e, Store& s, HubOptions o)
       tasks(env, TaskGroup::OnException::kEnd) {
   addresses.counts_claims = store.shared() != nullptr;
   serving.flow_control = std::make_shared<FlowControl>(env, options, objects, metrics->registry);
-  serving.authorizer = std::make_shared<Authorizer>(options, objects, env.clock);
+  serving.authorizer = std::make_shared<Authorizer>(options, objects, env);
   serving.authentication =
       std::make_shared<Authentication>(env.child("authentication"), options.authentication.get(), objects);
 }

@@ -21,7 +21,7 @@ void add_aggregated_roles(std::vector<SystemObject>& all) {
 
 awaitable<Result<void>> store_default_roles(HubPtr hub) {
   std::vector<SystemObject> all;
-  for (const auto& role : default_roles()) {
+  for (const auto& role : default_roles(hub->env.release)) {
     all.push_back(system_role(role));
     const char* bindings = role.namespace_.empty() ? "clusterrolebindings" : "rolebindings";
     if (role.binding) all.push_back({kRolesGroup, bindings, role.binding_document(), reconciled});
@@ -41,7 +41,7 @@ bool needs_default_roles(const HubState& hub, const RequestContext& ctx) {
   if (ctx.info.group != kRolesGroup || hub.serving.authorizer->has_stored_default_roles) return false;
   // The controllers watch all kinds, but need only the aggregated roles.
   if (ctx.actor.starts_with("controller-manager") && !ctx.info.is_write()) return false;
-  return std::ranges::count(default_roles(), ctx.info.namespace_, &DefaultRole::namespace_) > 0;
+  return std::ranges::count(default_roles(hub.env.release), ctx.info.namespace_, &DefaultRole::namespace_) > 0;
 }
 
 }  // namespace kubeloop::apiserver
