@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "apiserver/admission/admin_access.hpp"
+#include "apiserver/admission/claim_status_access.hpp"
 #include "apiserver/admission/flow_notes.hpp"
 #include "apiserver/admission/metrics.hpp"
 #include "apiserver/admission/webhooks/webhooks.hpp"
@@ -165,6 +166,9 @@ awaitable<Result<void>> run_validating_admission(HubPtr hub, RequestPtr ctx, con
   const bool is_transient = is_transient_request(*attributes);
   auto outcome = check_admin_access(*attributes, hub->objects);
   const CountedStep step{*hub, "validate", attributes->operation, outcome, hub->env.clock.now()};
+  if (outcome && needs_claim_status_access(*attributes)) {
+    outcome = co_await check_claim_status_access(*hub->serving.authorizer, *attributes);
+  }
   if (!outcome) co_return outcome;
   check_escalation(*attributes, hub->serving.authorizer->policy(), needed);
   for (const auto& plugin : admission_plugins()) {

@@ -77,7 +77,9 @@ struct KubeletWrite {
     if (a.subresource != "status") return this_node("can only create and delete mirror pods");
     if (!is_own) return only_own("update pod status for");
     if (changes("metadata", "labels")) return this_node("cannot update labels through pod status");
-    return changes("status", "resourceClaimStatuses") ? this_node("cannot update resource claim statuses") : "";
+    if (changes("status", "resourceClaimStatuses")) return this_node("cannot update resource claim statuses");
+    if (!changes("status", "extendedResourceClaimStatus")) return "";
+    return this_node("cannot update extended resource claim status");
   }
 
   std::string of_new_pod(bool is_own) const {

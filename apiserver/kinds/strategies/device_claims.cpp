@@ -1,5 +1,5 @@
 // The strategies of the kinds of resource.k8s.io, and the rules for what drivers report in status.devices of a claim;
-// device_rules.cpp has the other functions that their rules call. Source: pkg/registry/resource, and defaults.go and
+// the other device_*.cpp have the functions that their rules call. Source: pkg/registry/resource, and defaults.go and
 // validation.go in pkg/apis/resource of Kubernetes.
 #include <fmt/format.h>
 
@@ -10,6 +10,7 @@
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
 #include "libs/api/ip_address.hpp"
+#include "libs/api/time.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -39,8 +40,8 @@ void complete_template(Json& object) {
 // What identifies a device, in the form in which errors show it.
 std::string device_id(const Json& device) {
   auto quoted = [&](const char* name) { return api::go_quoted(text_at(device, name)); };
-  return fmt::format(R"({{"Driver":{},"Pool":{},"Device":{},"ShareID":""}})", quoted("driver"), quoted("pool"),
-                     quoted("device"));
+  return fmt::format(R"({{"Driver":{},"Pool":{},"Device":{},"ShareID":{}}})", quoted("driver"), quoted("pool"),
+                     quoted("device"), quoted("shareID"));
 }
 
 std::set<std::string> allocated_devices(const Json& claim) {
@@ -59,6 +60,17 @@ void prepare_claim_status(Json& claim, const Json& old) {
   std::erase_if(devices,
                 [&](const Json& one) { return before.contains(device_id(one)) && !now.contains(device_id(one)); });
   if (devices.empty()) claim["status"].erase("devices");
+}
+
+// Also in an update: a driver that leaves the time out starts the tolerations anew.
+void note_taint_times(Json& slice, const Json* /*old*/, const User& /*writer*/, WallTime now) {
+  if (member(member(slice, "spec"), "devices").empty()) return;
+  for (Json& device : slice["spec"]["devices"]) {
+    if (member(device, "taints").empty()) continue;
+    for (Json& taint : device["taints"]) {
+      if (text_at(taint, "timeAdded").empty()) taint["timeAdded"] = api::format_time(now);
+    }
+  }
 }
 
 }  // namespace
@@ -128,8 +140,10 @@ const Strategy& resource_claim_template_strategy() {
 }
 
 const Strategy& resource_slice_strategy() {
-  static const Strategy kStrategy{
-      .resource = "resourceslices.resource.k8s.io", .has_generation = true, .returns_deleted_object = true};
+  static const Strategy kStrategy{.resource = "resourceslices.resource.k8s.io",
+                                  .note_writer = note_taint_times,
+                                  .has_generation = true,
+                                  .returns_deleted_object = true};
   return kStrategy;
 }
 

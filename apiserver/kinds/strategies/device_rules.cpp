@@ -1,5 +1,5 @@
 // Functions that the schema's rules call (see rule_functions.hpp) for the kinds of resource.k8s.io: the names of
-// requests, pools and attributes, and where the devices of a slice are. Source: pkg/apis/resource/validation.
+// requests, pools and attributes, and the reservations of a claim. Source: pkg/apis/resource/validation.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -94,8 +94,15 @@ void check_request_references(const FieldValue& references, Findings& findings) 
     check_request_reference(FieldValue(references, i), findings);
 }
 
-void check_matched_attribute(const FieldValue& attribute, Findings& findings) {
-  if (attribute.value->is_null()) return findings.errors.push_back(field::required(attribute.path()));
+void check_matched_attribute(const FieldValue& matched, Findings& findings) {
+  const FieldValue attribute = matched.value->is_null() ? FieldValue(*matched.up, "distinctAttribute") : matched;
+  if (attribute.value->is_null()) {
+    if (!findings.gates.is_on("DRAConsumableCapacity"))
+      return findings.errors.push_back(field::required(matched.path()));
+    return findings.errors.push_back(field::required(
+        matched.up->path(),
+        R"(exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set)"));
+  }
   const auto& name = attribute.value->get_ref<const std::string&>();
   check_attribute_name(name, attribute.path(), findings.errors);
   if (name.contains('/')) return;
@@ -104,9 +111,12 @@ void check_matched_attribute(const FieldValue& attribute, Findings& findings) {
 }
 
 void check_attribute_names(const FieldValue& attributes, Findings& findings) {
+  if (attributes.value->empty()) return;
+  const bool names_map = findings.gates.is_on("DRAValidationUpdates");
+  const std::string map = attributes.path();
   for (const auto& entry : attributes.value->items()) {
     if (findings.errors.size() >= field::kEnoughErrors) return;
-    check_attribute_name(entry.key(), fmt::format("{}[{}]", attributes.path(), entry.key()), findings.errors);
+    check_attribute_name(entry.key(), names_map ? map : fmt::format("{}[{}]", map, entry.key()), findings.errors);
   }
 }
 
@@ -133,21 +143,6 @@ void check_pool_name(const FieldValue& pool, Findings& findings) {
   for (const auto part : split(text_at(*pool.up->value, pool.name), '/')) {
     add_errors(findings.errors, pool.path(), std::string(part), api::check_dns1123_subdomain(part));
   }
-}
-
-// Called for a field of the spec.
-void check_slice_nodes(const FieldValue& at, Findings& findings) {
-  const FieldValue& spec = *at.up;
-  const Json& value = *spec.value;
-  std::vector<std::string> set;
-  if (!text_at(value, "nodeName").empty()) set.emplace_back("`nodeName`");
-  if (value.contains("nodeSelector")) set.emplace_back("`nodeSelector`");
-  if (member(value, "allNodes") == true) set.emplace_back("`allNodes`");
-  const std::string why = "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
-  if (set.empty()) findings.errors.push_back(field::required(spec.path(), why));
-  if (set.size() < 2) return;
-  findings.errors.push_back(
-      field::invalid(spec.path(), fmt::format("{{{}}}", fmt::join(set, ", ")), why + ", but multiple fields are set"));
 }
 
 void check_one_node_term(const FieldValue& selector, Findings& findings) {

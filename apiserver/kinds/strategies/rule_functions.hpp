@@ -15,6 +15,8 @@ std::span<const api::RuleFunction> rule_functions();
 #define KUBELOOP_RULE_FUNCTIONS(X) \
   X(access_modes) X(account_namespace) X(affinity_namespaces) X(allocated_names) X(allowed_topologies)                 \
   X(api_service_name) X(api_versions) X(attachment_source) X(attribute_names) X(attribute_value)                       \
+  X(attribute_count) X(binding_conditions) X(counter_names) X(device_count) X(device_nodes) X(extended_claim_status)   \
+  X(driver_capitals) X(extended_resource_name) X(per_device_selection) X(request_policy) X(share_id) X(unique_items)   \
   X(attributes_need_csi) X(audit_key) X(azure_disk_uri) X(backend_port) X(budget_bounds) X(certificate_request)        \
   X(chap_secret) X(cidr_form) X(claim_source) X(claim_sources) X(claim_template_metadata) X(class_parameters)          \
   X(cluster_ips) X(container_name) X(container_resources) X(daemon_set_pace) X(daemon_set_update)                      \
