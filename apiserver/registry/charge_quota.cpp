@@ -12,6 +12,7 @@
 #include "apiserver/registry/commit.hpp"
 #include "apiserver/registry/update.hpp"
 #include "libs/api/codec/view.hpp"
+#include "libs/api/quota/device_quota.hpp"
 #include "libs/api/status.hpp"
 
 namespace kubeloop::apiserver {
@@ -75,13 +76,39 @@ bool can_change_usage(const AdmissionAttributes& a) {
   return a.is_for("pods", "resize") || a.is_for("services") || a.is_for("persistentvolumeclaims");
 }
 
-api::QuotaItem item_of(const std::string& resource, const Json& object, WallTime now) {
+template <class T>
+std::shared_ptr<const T> view_if_stored(const StoredObjectPtr& stored) {
+  return stored ? stored->object->view<T>().value_or(nullptr) : nullptr;
+}
+
+api::ClaimSurroundings stored_surroundings(const ObjectMap& objects, const std::string& namespace_) {
+  api::ClaimSurroundings around;
+  around.find_class = [&objects](const std::string& name) {
+    return view_if_stored<api::DeviceClass>(objects.get("/registry/deviceclasses/" + name));
+  };
+  around.find_pod = [&objects, namespace_](const std::string& name) {
+    return view_if_stored<api::Pod>(objects.get("/registry/pods/" + namespace_ + "/" + name));
+  };
+  around.has_claim = [&objects, prefix = "/registry/resourceclaims/" + namespace_ + "/"](const auto& matches) {
+    return std::ranges::any_of(objects.list(prefix, prefix), [&](const StoredObjectPtr& stored) {
+      const auto claim = view_if_stored<api::ResourceClaim>(stored);
+      return claim && matches(claim->metadata);
+    });
+  };
+  return around;
+}
+
+api::QuotaItem item_of(const ObjectMap& objects, const AdmissionAttributes& a, const Json& object, WallTime now) {
+  const std::string& resource = a.kind->group_resource();
   if (resource == "pods") {
-    return api::quota_item_of_pod(std::make_shared<const api::Pod>(api::view_of<api::Pod>(object)), now);
+    auto item = api::quota_item_of_pod(std::make_shared<const api::Pod>(api::view_of<api::Pod>(object)), now);
+    if (a.kind->gates.is_on("DRAExtendedResource")) api::add_implicit_resources(item);
+    return item;
   }
   if (resource == "services") return api::quota_item_of_service(api::view_of<api::Service>(object));
   if (resource == api::kDeviceClaimsResource) {
-    return api::quota_item_of_device_claim(api::view_of<api::ResourceClaim>(object).spec);
+    const auto claim = api::view_of<api::ResourceClaim>(object);
+    return api::quota_item_of_device_claim(claim.metadata, claim.spec, stored_surroundings(objects, a.namespace_), now);
   }
   if (resource != "persistentvolumeclaims") return api::quota_item_of_object(resource);
   return api::quota_item_of_claim(api::view_of<api::PersistentVolumeClaim>(object));
@@ -98,14 +125,16 @@ api::Amounts added_usage(const api::ResourceQuota& quota, const QuotaCharge& cha
 
 }  // namespace
 
-std::optional<QuotaCharge> quota_charge_of(const AdmissionAttributes& attributes, WallTime now) {
+std::optional<QuotaCharge> quota_charge_of(const ObjectMap& objects, const AdmissionAttributes& attributes,
+                                           WallTime now) {
   if (!can_change_usage(attributes)) return std::nullopt;
   QuotaCharge charge;
   charge.namespace_ = attributes.namespace_;
   charge.resource = attributes.kind->group_resource();
   charge.name = attributes.shown_name();
-  charge.item = item_of(charge.resource, *attributes.object, now);
-  if (attributes.operation == Operation::kUpdate) charge.before = item_of(charge.resource, *attributes.old_object, now);
+  charge.item = item_of(objects, attributes, *attributes.object, now);
+  if (attributes.operation == Operation::kUpdate)
+    charge.before = item_of(objects, attributes, *attributes.old_object, now);
   return charge;
 }
 
@@ -203,7 +232,7 @@ std::shared_ptr<const QuotaCharge> find_quota_charge(const ObjectMap& objects, c
   auto prefix = prefix_of(attributes.namespace_);
   auto quotas = objects.list(prefix, prefix);
   if (quotas.empty()) return nullptr;
-  auto found = quota_charge_of(attributes, now);
+  auto found = quota_charge_of(objects, attributes, now);
   if (!found) return nullptr;
   auto charge = std::make_shared<const QuotaCharge>(std::move(*found));
   for (const auto& stored : quotas) {

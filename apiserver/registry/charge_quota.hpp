@@ -22,7 +22,8 @@ struct QuotaCharge {
 
 // What the write uses of quotas; nothing when no quota can apply to it. Updates count for services, claims, and pods
 // that are resized or get a deadline. Pure.
-std::optional<QuotaCharge> quota_charge_of(const AdmissionAttributes& attributes, WallTime now);
+std::optional<QuotaCharge> quota_charge_of(const ObjectMap& objects, const AdmissionAttributes& attributes,
+                                           WallTime now);
 
 // What the charge adds to status.used of one quota; empty when the quota does not apply to it. The error is the text of
 // the denial. Pure. Source: CheckRequest.

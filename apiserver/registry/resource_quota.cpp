@@ -18,7 +18,7 @@ class ResourceQuota final : public AdmissionPlugin {
     auto quotas = context.objects.list(prefix, prefix);
     if (quotas.empty()) return {};
     // The time matters only for pods whose grace period may be over; these count like others here.
-    const auto charge = quota_charge_of(a, WallTime());
+    const auto charge = quota_charge_of(context.objects, a, WallTime());
     if (!charge) return {};
     for (const auto& stored : quotas) {
       auto quota = stored->object->view<api::ResourceQuota>();

@@ -6,10 +6,32 @@
 
 #include "clusters/observe/checker.hpp"
 #include "clusters/observe/rest_state.hpp"
-#include "libs/api/quota/quota_item.hpp"
+#include "libs/api/quota/device_quota.hpp"
 
 namespace kubeloop::simulator {
 namespace {
+
+api::ClaimSurroundings surroundings_at_rest(const RestState& state, const std::string& namespace_) {
+  api::ClaimSurroundings around;
+  around.find_class = [&state](const std::string& name) -> std::shared_ptr<const api::DeviceClass> {
+    for (const auto& one : state.device_classes) {
+      if (one.metadata.name == name) return std::make_shared<api::DeviceClass>(one);
+    }
+    return nullptr;
+  };
+  around.find_pod = [&state, namespace_](const std::string& name) -> std::shared_ptr<const api::Pod> {
+    for (const auto& pod : state.pods) {
+      if (pod->metadata.namespace_ == namespace_ && pod->metadata.name == name) return pod;
+    }
+    return nullptr;
+  };
+  around.has_claim = [&state, namespace_](const auto& matches) {
+    return std::ranges::any_of(state.device_claims, [&](const api::ResourceClaim& claim) {
+      return claim.metadata.namespace_ == namespace_ && matches(claim.metadata);
+    });
+  };
+  return around;
+}
 
 api::Amounts used_in(const RestState& state, const api::ResourceQuota& quota) {
   api::Amounts out;
@@ -26,8 +48,10 @@ api::Amounts used_in(const RestState& state, const api::ResourceQuota& quota) {
   for (const auto& claim : state.claims) {
     if (claim.metadata.namespace_ == namespace_) charge(api::quota_item_of_claim(claim));
   }
+  const auto around = surroundings_at_rest(state, namespace_);
   for (const auto& claim : state.device_claims) {
-    if (claim.metadata.namespace_ == namespace_) charge(api::quota_item_of_device_claim(claim.spec));
+    if (claim.metadata.namespace_ != namespace_) continue;
+    charge(api::quota_item_of_device_claim(claim.metadata, claim.spec, around, state.wall));
   }
   constexpr std::array<std::string_view, 4> kDone{"pods", "services", "persistentvolumeclaims",
                                                   api::kDeviceClaimsResource};
@@ -71,6 +95,8 @@ void RestQuotas::check_quota(const RestState& state, const api::ResourceQuota& q
     auto it = reported.find(name);
     // Resources that nothing counts have no entry.
     if (it == reported.end()) continue;
+    // Whether pods count towards these depends on the release, which a checker does not know.
+    if (name.starts_with(api::kImplicitQuotaPrefix)) continue;
     auto counted = used.contains(name) ? used[name] : api::Quantity();
     if (it->second == counted) continue;
     report_violation(

@@ -36,6 +36,7 @@ void add_typed(RestState& state, std::string_view resource, const api::Object& o
   if (resource == "endpointslices.discovery.k8s.io") add_to(state.slices, object);
   if (resource == "persistentvolumeclaims") add_to(state.claims, object);
   if (resource == "resourceclaims.resource.k8s.io") add_to(state.device_claims, object);
+  if (resource == "deviceclasses.resource.k8s.io") add_to(state.device_classes, object);
   if (resource == "persistentvolumes") add_to(state.volumes, object);
   if (resource == "resourcequotas") add_to(state.quotas, object);
   if (resource == "poddisruptionbudgets.policy") add_to(state.budgets, object);

@@ -44,6 +44,7 @@ struct RestState {
   std::vector<api::EndpointSlice> slices;
   std::vector<api::PersistentVolumeClaim> claims;
   std::vector<api::ResourceClaim> device_claims;
+  std::vector<api::DeviceClass> device_classes;
   std::vector<api::PersistentVolume> volumes;
   std::vector<api::ResourceQuota> quotas;
   std::vector<api::PodDisruptionBudget> budgets;

@@ -1,6 +1,6 @@
 // Watches the kinds that quotas count, and writes the status of each ResourceQuota whose usage or spec has changed.
-#include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/resourcequota/reconciler.hpp"
+#include "controller-manager/controllers/factories.hpp"
 
 #include <algorithm>
 
@@ -33,18 +33,6 @@ bool is_claim(const std::string& resource) {
   return resource == api::kPersistentVolumeClaims.plural || resource == api::kDeviceClaimsResource;
 }
 
-api::QuotaItem item_of(const std::string& resource, const CountedObject& object) {
-  if (!is_claim(resource)) return api::quota_item_of_object(resource);
-  const auto read = []<class T>(const api::RawJson& part, T empty) {
-    return api::decode_view<T>(part.text).value_or(empty);
-  };
-  if (resource == api::kDeviceClaimsResource) {
-    return api::quota_item_of_device_claim(read(object.spec, api::ResourceClaimSpec()));
-  }
-  return api::quota_item_of_claim({object.metadata, read(object.spec, api::PersistentVolumeClaimSpec()),
-                                   read(object.status, api::PersistentVolumeClaimStatus())});
-}
-
 }  // namespace
 
 ResourceQuotas::ResourceQuotas(const ControllerContext& context)
@@ -56,9 +44,10 @@ ResourceQuotas::ResourceQuotas(const ControllerContext& context)
   });
   read(informers_.pods).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
     const auto& metadata = (after ? after : before)->metadata;
-    auto item = [&] { return api::quota_item_of_pod(after, context_.env.clock.wall()); };
-    if (on_object_change("pods", metadata, after ? ItemMaker(item) : nullptr))
-      enqueue_quotas(metadata.namespace_, revision);
+    auto item = [&] { return item_of_pod(after); };
+    if (!on_object_change("pods", metadata, after ? ItemMaker(item) : nullptr)) return;
+    recount_extended_claim(after ? *after : *before);
+    enqueue_quotas(metadata.namespace_, revision);
   });
   read(informers_.services).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
     const auto& metadata = (after ? after : before)->metadata;
@@ -66,6 +55,65 @@ ResourceQuotas::ResourceQuotas(const ControllerContext& context)
     if (on_object_change("services", metadata, after ? ItemMaker(item) : nullptr))
       enqueue_quotas(metadata.namespace_, revision);
   });
+  if (!api::FeatureGates(context.env.release).is_on("DRAExtendedResource")) return;
+  device_classes_ = &read(informers_.of<api::DeviceClass>(api::kDeviceClasses));
+  device_classes_->add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
+    const auto resource_of = [](const auto& one) { return one ? one->spec.extendedResourceName : ""; };
+    if (resource_of(before) != resource_of(after)) queue_.add(kRecountKey, revision);
+  });
+}
+
+api::QuotaItem ResourceQuotas::item_of_pod(const std::shared_ptr<const api::Pod>& pod) const {
+  auto item = api::quota_item_of_pod(pod, wall());
+  if (device_classes_ != nullptr) api::add_implicit_resources(item);
+  return item;
+}
+
+api::QuotaItem ResourceQuotas::item_of(const std::string& resource, const CountedObject& object) const {
+  if (!is_claim(resource)) return api::quota_item_of_object(resource);
+  const auto decoded = []<class T>(const api::RawJson& part, T empty) {
+    return api::decode_view<T>(part.text).value_or(empty);
+  };
+  if (resource == api::kDeviceClaimsResource) {
+    return api::quota_item_of_device_claim(object.metadata, decoded(object.spec, api::ResourceClaimSpec()),
+                                           surroundings(object.metadata.namespace_), wall());
+  }
+  return api::quota_item_of_claim({object.metadata, decoded(object.spec, api::PersistentVolumeClaimSpec()),
+                                   decoded(object.status, api::PersistentVolumeClaimStatus())});
+}
+
+api::ClaimSurroundings ResourceQuotas::surroundings(const std::string& namespace_) const {
+  api::ClaimSurroundings around;
+  around.find_class = [this](const std::string& name) {
+    return device_classes_ != nullptr ? device_classes_->find(name) : nullptr;
+  };
+  around.find_pod = [this, namespace_](const std::string& name) {
+    return informers_.pods.find(namespace_ + "/" + name);
+  };
+  around.has_claim = [this, namespace_](const auto& matches) {
+    const auto& claims = kinds_.at(std::string(api::kDeviceClaimsResource))->objects();
+    return std::ranges::any_of(in_namespace(claims, namespace_),
+                               [&](const auto& entry) { return matches(entry.second->metadata); });
+  };
+  return around;
+}
+
+void ResourceQuotas::recount_extended_claim(const api::Pod& pod) {
+  const auto& named = pod.status.extendedResourceClaimStatus;
+  if (!named) return;
+  const auto kind = kinds_.find(std::string(api::kDeviceClaimsResource));
+  if (kind == kinds_.end()) return;
+  if (const auto claim = kind->second->find(pod.metadata.namespace_ + "/" + named->resourceClaimName)) {
+    on_object_change(kind->first, claim->metadata, [&] { return item_of(kind->first, *claim); });
+  }
+}
+
+std::set<std::string> ResourceQuotas::kinds_counted_by(const api::ResourceQuota& quota) const {
+  auto kinds = counted_kinds(quota.spec);
+  if (device_classes_ != nullptr && api::limits_extended_resources(quota.spec)) {
+    kinds.emplace(api::kDeviceClaimsResource);
+  }
+  return kinds;
 }
 
 void ResourceQuotas::enqueue_quotas(const std::string& namespace_, client::Cause cause) {
@@ -106,14 +154,13 @@ bool ResourceQuotas::on_object_change(const std::string& resource, const api::Ob
 void ResourceQuotas::count(const std::string& key, const api::ResourceQuota& quota) {
   const auto& namespace_ = quota.metadata.namespace_;
   ledger_.open(key, quota.spec);
-  auto now = context_.env.clock.wall();
   for (const auto& [pod_key, pod] : in_namespace(informers_.pods.objects(), namespace_)) {
-    ledger_.put_for(key, "pods/" + pod->metadata.name, api::quota_item_of_pod(pod, now));
+    ledger_.put_for(key, "pods/" + pod->metadata.name, item_of_pod(pod));
   }
   for (const auto& [service_key, service] : in_namespace(informers_.services.objects(), namespace_)) {
     ledger_.put_for(key, "services/" + service->metadata.name, api::quota_item_of_service(*service));
   }
-  for (const auto& resource : counted_kinds(quota.spec)) {
+  for (const auto& resource : kinds_counted_by(quota)) {
     watch_kind(resource);
     if (const auto kind = kinds_.find(resource); kind != kinds_.end()) {
       for (const auto& [object_key, object] : in_namespace(kind->second->objects(), namespace_)) {
@@ -189,7 +236,7 @@ void ResourceQuotas::watch_custom_kind(const ServedKind& kind) {
 }
 
 bool ResourceQuotas::is_watching(const api::ResourceQuota& quota) const {
-  for (const auto& resource : counted_kinds(quota.spec)) {
+  for (const auto& resource : kinds_counted_by(quota)) {
     if (const auto kind = kinds_.find(resource); kind != kinds_.end()) {
       if (!kind->second->is_synced()) return false;
       continue;

@@ -11,6 +11,7 @@
 #include "controller-manager/controllers/resourcequota/plan.hpp"
 #include "controller-manager/framework/kind_follower.hpp"
 #include "controller-manager/framework/plan_controller.hpp"
+#include "libs/api/quota/device_quota.hpp"
 #include "libs/api/views/storage.hpp"
 
 namespace kubeloop::controller_manager {
@@ -45,6 +46,13 @@ class ResourceQuotas final : public PlanController {
   // quotas.
   bool on_object_change(const std::string& resource, const api::ObjectMeta& metadata, const ItemMaker& make_item);
   void on_quota_change(const QuotaPtr& before, const QuotaPtr& after, client::Cause cause);
+  api::QuotaItem item_of_pod(const std::shared_ptr<const api::Pod>& pod) const;
+  api::QuotaItem item_of(const std::string& resource, const CountedObject& object) const;
+  api::ClaimSurroundings surroundings(const std::string& namespace_) const;
+  // What the claim for a pod's extended resources uses depends on that pod.
+  void recount_extended_claim(const api::Pod& pod);
+  // counted_kinds(), and ResourceClaims if the quota limits an extended resource that devices may provide.
+  std::set<std::string> kinds_counted_by(const api::ResourceQuota& quota) const;
   // Recounts a quota from scratch, and watches the kinds that it limits.
   void count(const std::string& key, const api::ResourceQuota& quota);
   void watch_kind(const std::string& resource);
@@ -56,6 +64,7 @@ class ResourceQuotas final : public PlanController {
   void enqueue_quotas(const std::string& namespace_, client::Cause cause);
 
   Informer<api::ResourceQuota>& quotas_ = informers_.of<api::ResourceQuota>(api::kResourceQuotas);
+  Informer<api::DeviceClass>* device_classes_ = nullptr;  // null without the gate DRAExtendedResource
   QuotaLedger ledger_;
   std::map<std::string, std::shared_ptr<Objects>> kinds_;  // built-in ones, by "deployments.apps"
   // All others that a quota has named, by "widgets.example.com"; null while the kind is not served.

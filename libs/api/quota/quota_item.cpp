@@ -174,7 +174,7 @@ QuotaItem quota_item_of_object(std::string resource) {
 }
 
 bool concerns(const QuotaItem& item, std::string_view name) {
-  return item.pod ? is_pod_quota_name(name) : item.usage.contains(std::string(name));
+  return (item.pod && is_pod_quota_name(name)) || item.usage.contains(std::string(name));
 }
 
 bool is_covered(const QuotaItem& item, const ResourceQuotaSpec& quota) {
