@@ -7,6 +7,7 @@
 #include <set>
 
 #include "controller-manager/framework/controller.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"
@@ -32,7 +33,9 @@ struct ControllerManager::State {
         client(fence, identity(std::string(kActor))),
         tasks(env, TaskGroup::OnException::kEnd),
         informers(env, client) {
+    const api::FeatureGates gates(env.release);
     for (const auto& registration : registrations()) {
+      if (!registration.gate.empty() && !gates.is_on(registration.gate)) continue;
       if (!is_enabled(registration.name, options.controllers)) continue;
       envs.push_back(std::make_unique<Env>(env.child(registration.actor)));
       auto who = identity(fmt::format("{}/{}", kActor, registration.actor));

@@ -24,6 +24,8 @@ constexpr Registration kRegistrations[] = {
     {"cronjob-controller", "cronjob", "cronjob", "cronjob-controller", &make_cron_jobs},
     {"daemonset-controller", "daemonset", "daemonset", "daemon-set-controller", &make_daemon_sets},
     {"deployment-controller", "deployment", "deployment", "deployment-controller", &make_deployments},
+    {"device-taint-eviction-controller", "", "device-taint-eviction", "device-taint-eviction-controller",
+     &make_device_taint_eviction, "DRADeviceTaints"},
     {"disruption-controller", "disruption", "disruption", "disruption-controller", &make_disruption_budgets},
     {"endpoints-controller", "endpoint", "endpoints", "endpoint-controller", &make_endpoints},
     {"endpointslice-controller", "endpointslice", "endpointslice", "endpointslice-controller", &make_endpoint_slices},

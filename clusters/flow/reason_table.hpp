@@ -102,6 +102,11 @@ inline constexpr std::pair<std::string_view, std::string_view> kReasonSentences[
     {"volume-unused", "no pod on {node} uses the PV {volume} any more"},
     {"ephemeral-volume", "the pod {pod} has the ephemeral volume {volume}"},
     {"claim-template", "the pod {pod} names the ResourceClaimTemplate {template}"},
+    {"device-tainted",
+     "its ResourceClaim {claim} does not tolerate the taint {deviceTaint}:NoExecute of the device {device}"},
+    {"device-toleration-ended",
+     "its ResourceClaim {claim} tolerates the taint {deviceTaint} of the device {device} for only {seconds}s, which "
+     "have passed"},
     {"devices-unused", "its pod {pod} needs no devices any more"},
     // Services, and what a cluster always has
     {"service-has-selector", "the Service of that name has a selector"},

@@ -15,6 +15,7 @@ ControllerFactory make_role_aggregation;          // clusterrole-aggregation/
 ControllerFactory make_cron_jobs;                 // cronjob/
 ControllerFactory make_daemon_sets;               // daemonset/
 ControllerFactory make_deployments;               // deployment/
+ControllerFactory make_device_taint_eviction;     // device-taint-eviction/
 ControllerFactory make_disruption_budgets;        // disruption/
 ControllerFactory make_endpoints;                 // endpoints/
 ControllerFactory make_endpoint_slices;           // endpointslice/

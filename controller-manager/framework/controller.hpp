@@ -41,6 +41,7 @@ struct Registration {
   std::string_view actor;    // the part of the actor name after "controller-manager/"
   std::string_view account;  // its service account in kube-system; "" = it acts as the controller manager itself
   std::unique_ptr<Controller> (*make)(const ControllerContext& context);
+  std::string_view gate{};  // it runs only while this feature gate is on; "" = always
 };
 
 std::span<const Registration> registrations();

@@ -44,6 +44,7 @@ class Hearing {
       check_autoscaler();
       check_nodes();
       check_volumes();
+      check_device_taints();
       check_owners();
     } else {
       check_kubelet();
@@ -259,6 +260,23 @@ class Hearing {
       for (const char* name : {"template", "pod"})
         hold(name, object_.name() == reason_["template"].text() + "-" + reason_["pod"].text());
     }
+  }
+
+  void check_device_taints() {
+    if (!reason_["deviceTaint"]) return;
+    const Part status = named("resourceclaims", "claim")["status"];
+    const Part result = status["allocation"]["devices"]["results"].find("device", reason_["device"].text());
+    const std::string& taint = reason_["deviceTaint"].text();
+    hold("claim", static_cast<bool>(status["reservedFor"].find("uid", object_.uid())));
+    hold("device", static_cast<bool>(result));
+    const auto has_taint = [&](const Part& slice) {
+      return static_cast<bool>(
+          slice["spec"]["devices"].find("name", result["device"].text())["taints"].find("key", taint));
+    };
+    hold("deviceTaint", std::ranges::any_of(record_.history(), [&](const auto& one) {
+           return one.first.starts_with("resourceslices/") && was_ever(one.first, has_taint);
+         }));
+    expect("seconds", *result["tolerations"].find("key", taint)["tolerationSeconds"]);
   }
 
   void check_owners() {

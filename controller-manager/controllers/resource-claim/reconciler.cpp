@@ -30,6 +30,9 @@ class ResourceClaims final : public PlanController {
         templates_(informers_.of<api::ResourceClaimTemplate>(api::kResourceClaimTemplates)) {
     informers_.pods.add_handler([this](const auto& before, const auto& after, auto) { users_.apply(before, after); });
     follow(informers_.pods, [this](const api::Pod& pod, client::Cause cause) {
+      if (const auto& extended = pod.status.extendedResourceClaimStatus) {
+        queue_.add(std::string(kClaimKeyPrefix) + pod.metadata.namespace_ + "/" + extended->resourceClaimName, cause);
+      }
       if (pod.spec.resourceClaims.empty()) return;
       queue_.add(std::string(kPodKeyPrefix) + client::key_of(pod), cause);
       for (const auto& key : api::device_claim_keys(pod)) queue_.add(std::string(kClaimKeyPrefix) + key, cause);
