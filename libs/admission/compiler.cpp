@@ -4,6 +4,7 @@
 #include <array>
 
 #include "libs/admission/authorizer.hpp"
+#include "libs/cel/library/patch_types.hpp"
 
 namespace kubeloop::admission {
 namespace {
@@ -66,9 +67,18 @@ std::string result_problem(const cel::Type& type, Purpose purpose) {
   if (purpose == Purpose::kAnnotation && type.kind != Kind::kString && type.kind != Kind::kNull) {
     wanted = "one of [string null_type]";
   }
+  if (purpose == Purpose::kApplyConfiguration && type.text() != "Object") wanted = "Object";
+  if (purpose == Purpose::kJsonPatch && type.text() != "list(JSONPatch)") wanted = "list(JSONPatch)";
   if (wanted == nullptr) return "";
   return std::string("must evaluate to ") + wanted + " but got " +
          (type.kind == Kind::kNull ? "null_type" : type.text());
+}
+
+const cel::Environment& functions_for(Purpose purpose) {
+  static const auto kFunctions = cel::Environment::standard().with_overloads(authorizer_overloads());
+  if (purpose != Purpose::kApplyConfiguration && purpose != Purpose::kJsonPatch) return kFunctions;
+  static const auto kOfMutations = kFunctions.with_overloads(cel::patch_overloads());
+  return kOfMutations;
 }
 
 }  // namespace
@@ -87,8 +97,8 @@ std::string describe(const cel::CompileError& error) {
 
 Compiler::Compiler(TypePtr params, TypePtr object) : params_(std::move(params)), object_(std::move(object)) {}
 
-cel::Environment Compiler::environment(bool has_authorizer) const {
-  static const auto kFunctions = cel::Environment::standard().with_overloads(authorizer_overloads());
+cel::Environment Compiler::environment(Purpose purpose) const {
+  const bool has_authorizer = purpose != Purpose::kMessage;
   static const auto kRequestType = make_request_type();
   static const auto kNamespaceType = make_namespace_type();
   static const auto kAuthorizerValue = cel::opaque_type(std::string(kAuthorizerType));
@@ -103,7 +113,7 @@ cel::Environment Compiler::environment(bool has_authorizer) const {
       {"authorizer", has_authorizer ? kAuthorizerValue : nullptr},
       {"authorizer.requestResource", has_authorizer ? kResourceValue : nullptr},
   }};
-  cel::Environment result = kFunctions;
+  cel::Environment result = functions_for(purpose);
   for (const auto& [name, type] : slots) {
     // One that is missing keeps its place, under a name that cannot be written.
     result = type ? result.with_variable(name, type) : result.with_variable("-" + name, cel::dyn_type());
@@ -112,7 +122,7 @@ cel::Environment Compiler::environment(bool has_authorizer) const {
 }
 
 Expression Compiler::compile(std::string_view text, Purpose purpose) const {
-  auto program = environment(purpose != Purpose::kMessage).compile(text);
+  auto program = environment(purpose).compile(text);
   auto problem = program ? result_problem(*program->result_type(), purpose) : describe(program.error());
   if (!problem.empty()) return {std::string(text), std::unexpected(std::move(problem))};
   return {std::string(text), std::move(*program)};
@@ -129,7 +139,7 @@ Expression Compiler::add_variable(const std::string& name, std::string_view text
 }
 
 std::string Compiler::type_errors(std::string_view text) const {
-  const auto program = environment(true).compile(text);
+  const auto program = environment(Purpose::kCondition).compile(text);
   if (program || program.error().stage == cel::CompileError::Stage::kInstantiation) return "";
   return program.error().text;
 }

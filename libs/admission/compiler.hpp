@@ -28,6 +28,9 @@ enum class Purpose : std::uint8_t {
   kMessage,     // a string; without the authorizer
   kAnnotation,  // a string or null
   kVariable,    // anything
+  // Only these two have the types Object and JSONPatch.
+  kApplyConfiguration,  // an Object
+  kJsonPatch,           // a list of JSONPatch
 };
 
 struct Expression {
@@ -59,7 +62,7 @@ class Compiler {
   std::string type_errors(std::string_view text) const;
 
  private:
-  cel::Environment environment(bool has_authorizer) const;
+  cel::Environment environment(Purpose purpose) const;
 
   cel::TypePtr params_, object_;
   cel::TypePtr variables_;  // null if there are none

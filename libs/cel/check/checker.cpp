@@ -5,6 +5,7 @@
 
 #include "libs/cel/check/substitutions.hpp"
 #include "libs/cel/library/messages.hpp"
+#include "libs/cel/library/patch_types.hpp"
 #include "libs/cel/syntax/lexer.hpp"
 
 namespace kubeloop::cel {
@@ -153,6 +154,9 @@ class Checker {
     if (owner->kind == Kind::kMap) return owner->element;
     if (owner->kind == Kind::kObject) {
       if (const ObjectField* field = find_selected_field(*owner, selection.name)) return field->type;
+      if (TypePtr type = has_patch_type(owner->name) ? patch_field_type(owner->name, selection.name) : nullptr) {
+        return type;
+      }
       return refuse(selection, fmt::format("undefined field '{}'", selection.name));
     }
     // Kubernetes declares its own opaque types as messages that nobody knows.
@@ -248,21 +252,33 @@ class Checker {
     return is_map ? map_type(key, element) : list_type(element);
   }
 
+  bool has_patch_type(std::string_view name) const {
+    return is_patch_type(name) && !functions_.find(kEscapeKeyFunction).empty();
+  }
+
+  // Null if there is no such field. `known` is null for a type of mutations.
+  static TypePtr message_field_type(const MessageType* known, std::string_view type, std::string_view field) {
+    if (!known) return patch_field_type(type, field);
+    return known->has_field(field) ? known->field_type : nullptr;
+  }
+
   TypePtr check_message(Expression& message) {
-    const MessageType* known = find_message_type(without_leading_dot(message.name));
-    if (!known) return undeclared(message);
-    message.name = known->name;
+    const std::string name(without_leading_dot(message.name));
+    const MessageType* known = find_message_type(name);
+    if (!known && !has_patch_type(name)) return undeclared(message);
+    message.name = name;
     for (std::size_t i = 0; i < message.operands.size(); ++i) {
       Expression& operand = message.operands[i];
       const TypePtr type = check_item(operand);
-      if (!known->has_field(message.fields[i])) {
+      const TypePtr expected = message_field_type(known, name, message.fields[i]);
+      if (!expected) {
         refuse(operand, fmt::format("undefined field '{}'", message.fields[i]));
-      } else if (!types_.unify(known->field_type, type)) {
+      } else if (!types_.unify(expected, type)) {
         refuse(operand, fmt::format("expected type of field '{}' is '{}' but provided type is '{}'", message.fields[i],
-                                    known->field_type->text(), type->text()));
+                                    expected->text(), type->text()));
       }
     }
-    return known->type;
+    return known ? known->type : object_type(name, {});
   }
 
   TypePtr check_comprehension(Expression& loop) {

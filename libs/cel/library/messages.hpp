@@ -1,5 +1,5 @@
-// The messages of protobuf that stand for plain values, such as google.protobuf.Duration{seconds: 1}. An expression can
-// build no others.
+// The messages of protobuf that stand for plain values, such as google.protobuf.Duration{seconds: 1}. Only a mutation
+// can build others (patch_types.hpp).
 #pragma once
 #include <span>
 #include <string_view>

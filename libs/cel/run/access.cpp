@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "libs/cel/library/patch_types.hpp"
 #include "libs/cel/run/node.hpp"
 #include "libs/cel/values/printing.hpp"
 #include "libs/cel/values/representation.hpp"
@@ -71,7 +72,9 @@ class AccessNode final : public Node {
       if (!found && is_optional) return absent();
       frame.meter.charge(1);
       if (qualifier.is_test) return found && found->is_error() ? *found : Value::boolean(found.has_value());
-      if (!found) return missing(current, qualifier.text ? *qualifier.key->constant() : key);
+      if (!found && qualifier.text) key = *qualifier.key->constant();
+      if (!found) found = unset_patch_field(current, key);
+      if (!found) return missing(current, key);
       current = std::move(*found);
       count_parsing(current, frame.meter);
     }

@@ -3,6 +3,7 @@
 
 #include "libs/cel/library/costs.hpp"
 #include "libs/cel/library/messages.hpp"
+#include "libs/cel/library/patch_types.hpp"
 #include "libs/cel/run/node.hpp"
 #include "libs/cel/values/comparison.hpp"
 #include "libs/cel/values/printing.hpp"
@@ -71,8 +72,8 @@ class MapNode final : public Node {
 
 class MessageNode final : public Node {
  public:
-  MessageNode(const MessageType& type, std::vector<std::string> fields, std::vector<Item> items)
-      : type_(type), fields_(std::move(fields)), items_(std::move(items)) {}
+  MessageNode(std::string_view name, std::vector<std::string> fields, std::vector<Item> items)
+      : name_(name), type_(find_message_type(name)), fields_(std::move(fields)), items_(std::move(items)) {}
 
   Value evaluate(Frame& frame) const override {
     frame.meter.charge(kMessageCost);
@@ -84,11 +85,12 @@ class MessageNode final : public Node {
       if (value && value->is_error()) return std::move(*value);
       if (value) values.push_back({fields_[i], std::move(*value)});
     }
-    return type_.make(values);
+    return type_ ? type_->make(values) : make_patch_value(name_, values, frame.meter);
   }
 
  private:
-  const MessageType& type_;
+  std::string name_;
+  const MessageType* type_;  // null for a type of mutations
   std::vector<std::string> fields_;
   std::vector<Item> items_;
 };
@@ -162,7 +164,7 @@ NodePtr make_map(std::vector<Item> items, std::uint64_t cost) {
 }
 
 NodePtr make_message(std::string_view name, std::vector<std::string> fields, std::vector<Item> items) {
-  return std::make_unique<MessageNode>(*find_message_type(name), std::move(fields), std::move(items));
+  return std::make_unique<MessageNode>(name, std::move(fields), std::move(items));
 }
 
 NodePtr make_append(std::size_t slot, NodePtr item) {

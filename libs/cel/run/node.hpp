@@ -87,7 +87,7 @@ struct Item {
 NodePtr make_list(std::vector<Item> items, std::uint64_t cost);
 // Keys and values take turns.
 NodePtr make_map(std::vector<Item> items, std::uint64_t cost);
-// Expects a name that find_message_type() knows.
+// Expects a name that find_message_type() or is_patch_type() knows.
 NodePtr make_message(std::string_view name, std::vector<std::string> fields, std::vector<Item> items);
 // The steps of the macros that build a list or a map. They change the accumulator in place. `operands` are a key and a
 // value, or one map with the entries.

@@ -105,8 +105,9 @@ class Planner {
     items.reserve(collection.operands.size());
     for (const Expression& operand : collection.operands) items.push_back({plan(operand), operand.is_optional});
     if (collection.form == Form::kMessage) {
-      if (find_message_type(collection.name)) return make_message(collection.name, collection.fields, std::move(items));
-      return fail("unknown type: " + collection.name);
+      const bool is_known = find_message_type(collection.name) || collection.type->kind == Kind::kObject;
+      if (!is_known) return fail("unknown type: " + collection.name);
+      return make_message(collection.name, collection.fields, std::move(items));
     }
     const bool is_constant = std::ranges::all_of(items, [](const Item& item) { return item.node->constant(); });
     NodePtr node =

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "libs/cel/library/patch_types.hpp"
 #include "libs/cel/values/representation.hpp"
 
 namespace kubeloop::cel {
@@ -113,7 +114,7 @@ Value equal_typed_maps(const Value& left, const Value& right, Meter& meter) {
 
 Value equal_maps(const Value& left, const Value& right, Meter& meter) {
   if (const auto* lazy = Representation::lazy(left)) return Value::boolean(lazy == Representation::lazy(right));
-  if (left.size() != right.size()) return Value::boolean(false);
+  if (left.size() != right.size() || patch_type_of(left) != patch_type_of(right)) return Value::boolean(false);
   if (Representation::declared_type(left)) return equal_typed_maps(left, right, meter);
   for (const auto& [key, mine] : entries_of(left, meter)) {
     const auto theirs = find_entry(right, key, meter);

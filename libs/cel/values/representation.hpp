@@ -21,6 +21,7 @@ struct ComputedMap : Shared {
   std::unordered_multimap<std::size_t, std::size_t> index;  // from a key's hash to its entry; empty in a small map
   std::uint32_t depth = 1;
   bool has_empty_default = false;  // indexing with a missing key gives an empty map
+  std::string_view patch_type;     // of an Object or a JSONPatch (library/patch_types.hpp)
 
   // The position of the entry, or the number of entries.
   std::size_t position_of(const Value& key, Meter& meter) const;

@@ -1,6 +1,7 @@
 // Makes values, and reads those that are not collections.
 #include "libs/cel/value.hpp"
 
+#include "libs/cel/library/patch_types.hpp"
 #include "libs/cel/values/representation.hpp"
 
 namespace kubeloop::cel {
@@ -109,6 +110,7 @@ std::string_view Value::type_name() const {
                                          "error"};
   if (const auto* opaque = as<Opaque>()) return opaque->type_name();
   if (const auto* lazy = Representation::lazy(*this)) return lazy->type_name;
+  if (const auto patch_type = patch_type_of(*this); !patch_type.empty()) return patch_type;
   return kNames[static_cast<std::size_t>(kind())];
 }
 
