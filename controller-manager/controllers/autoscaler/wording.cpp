@@ -3,6 +3,7 @@
 
 #include "controller-manager/controllers/autoscaler/plan.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/selector_printing.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::controller_manager::autoscaler {
@@ -12,16 +13,7 @@ using nlohmann::json;
 
 std::string printed_selector(const api::MetricIdentifier& metric) {
   const auto selector = api::decode_view<api::SelectorSpec>(metric.selector.text);
-  if (!selector) return "nil";
-  std::string labels, expressions;
-  for (const auto& [key, value] : selector->matchLabels) labels += fmt::format("{}: {},", key, value);
-  for (const auto& [key, operator_, values] : selector->matchExpressions) {
-    expressions += fmt::format("LabelSelectorRequirement{{Key:{},Operator:{},Values:[{}],}},", key, operator_,
-                               fmt::join(values, " "));
-  }
-  return fmt::format(
-      "&LabelSelector{{MatchLabels:map[string]string{{{}}},MatchExpressions:[]LabelSelectorRequirement{{{}}},}}",
-      labels, expressions);
+  return selector ? api::go_printed_selector(*selector) : "nil";
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "controller-manager/framework/field_values.hpp"
 #include "controller-manager/framework/owned_pods.hpp"
+#include "libs/api/selector_printing.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::controller_manager {
@@ -149,16 +150,7 @@ nlohmann::json stale_reset_patch(const api::Pod& pod, WallTime now) {
 }
 
 std::string go_selector_text(const std::optional<api::SelectorSpec>& selector) {
-  if (!selector) return "nil";
-  std::string labels, expressions;
-  for (const auto& [key, value] : selector->matchLabels) labels += fmt::format("{}: {},", key, value);
-  for (const auto& one : selector->matchExpressions) {
-    expressions += fmt::format("LabelSelectorRequirement{{Key:{},Operator:{},Values:[{}],}},", one.key, one.operator_,
-                               fmt::join(one.values, " "));
-  }
-  return fmt::format(
-      "&LabelSelector{{MatchLabels:map[string]string{{{}}},MatchExpressions:[]LabelSelectorRequirement{{{}}},}}",
-      labels, expressions);
+  return selector ? api::go_printed_selector(*selector) : "nil";
 }
 
 }  // namespace kubeloop::controller_manager

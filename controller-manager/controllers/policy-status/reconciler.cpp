@@ -5,6 +5,7 @@
 #include "controller-manager/framework/plan_controller.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -47,8 +48,10 @@ class PolicyStatus final : public PlanController {
     if (param_kind.is_object() && !kinds.empty()) {
       of_params = served->find(param_kind.value("apiVersion", ""), param_kind.value("kind", ""));
     }
-    const auto params = co_await fetch_type(of_params, cause);
+    auto params = co_await fetch_type(of_params, cause);
     if (!params) co_return failure(params.error());
+    const api::FeatureGates gates(context_.env.release);
+    if (!*params && param_kind.is_object() && gates.is_on("TypeCheckUnknownParams")) *params = cel::dyn_type();
     co_return Effects().patch(kAdmissionPolicies, policy->metadata,
                               {{"status.observedGeneration", policy->metadata.generation},
                                {"status.typeChecking.expressionWarnings", expression_warnings(spec, kinds, *params)}},
