@@ -6,7 +6,8 @@
 #include "apiserver/admission/admin_access.hpp"
 #include "apiserver/admission/flow_notes.hpp"
 #include "apiserver/admission/metrics.hpp"
-#include "apiserver/admission/webhooks/webhooks.hpp"
+#include "apiserver/admission/mutating_rounds.hpp"
+#include "apiserver/admission/policies/mutating_policies.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/hub/hub_state.hpp"
 #include "apiserver/kinds/endpoint.hpp"
@@ -43,6 +44,7 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_default_ingress_class());
     out.push_back(make_deny_service_external_ips());
     out.push_back(make_pod_topology_labels());
+    out.push_back(make_mutating_admission_policy());
     out.push_back(make_mutating_webhooks());
     out.push_back(make_validating_admission_policy());
     out.push_back(make_validating_webhooks());
@@ -144,10 +146,9 @@ awaitable<Result<void>> run_mutating_admission(HubPtr hub, RequestPtr ctx, Admis
   const Instant began = hub->env.clock.now();
   auto outcome = run_mutating_plugins(hub, ctx, *attributes);
   const CountedStep step{*hub, "admit", attributes->operation, outcome, began};
-  if (outcome && has_mutating_webhook(*hub, *attributes)) {
-    StageTimer timer(hub->flow, *ctx, "mutating-admission/MutatingAdmissionWebhook");
+  if (outcome && has_mutating_rounds(*hub, *attributes)) {
     std::function<Result<void>()> run_plugins = [&] { return run_mutating_plugins(hub, ctx, *attributes); };
-    outcome = co_await run_mutating_webhooks(hub, attributes, run_plugins);
+    outcome = co_await run_mutating_rounds(hub, attributes, run_plugins);
   }
   if (!attributes->object) co_return outcome;
   for (std::size_t i = 0; outcome && i < hub->options.waiting_admission.size(); ++i) {

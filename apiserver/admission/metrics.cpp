@@ -32,6 +32,13 @@ constexpr metrics::Definition kPolicyChecks{metrics::Type::kCounter,
 constexpr metrics::Definition kPolicyDuration{metrics::Type::kHistogram,
                                               "apiserver_validating_admission_policy_check_duration_seconds",
                                               kPolicyLabels, "Time for those validations.", kPolicyBounds};
+constexpr std::string_view kMutationLabels = "error_type,policy,policy_binding";
+constexpr metrics::Definition kMutationChecks{metrics::Type::kCounter,
+                                              "apiserver_mutating_admission_policy_check_total", kMutationLabels,
+                                              "Mutations of policies."};
+constexpr metrics::Definition kMutationDuration{metrics::Type::kHistogram,
+                                                "apiserver_mutating_admission_policy_check_duration_seconds",
+                                                kMutationLabels, "Time for those mutations.", kPolicyBounds};
 
 }  // namespace
 
@@ -58,6 +65,12 @@ void count_policy_check(Metrics& hub, std::string_view policy, std::string_view 
                         std::string_view error_type, Duration took) {
   hub.registry.series(kPolicyChecks, {action, error_type, policy, binding}).add();
   hub.registry.series(kPolicyDuration, {action, error_type, policy, binding}).observe(took);
+}
+
+void count_policy_mutation(Metrics& hub, std::string_view policy, std::string_view binding, std::string_view error_type,
+                           Duration took) {
+  hub.registry.series(kMutationChecks, {error_type, policy, binding}).add();
+  hub.registry.series(kMutationDuration, {error_type, policy, binding}).observe(took);
 }
 
 }  // namespace kubeloop::apiserver

@@ -27,5 +27,8 @@ void count_webhook_call(Metrics& hub, const CountedWebhookCall& call);
 // `error_type`: "no_error", "compile_error", "invalid_error" or "out_of_budget".
 void count_policy_check(Metrics& hub, std::string_view policy, std::string_view binding, std::string_view action,
                         std::string_view error_type, Duration took);
+// A mutation of a MutatingAdmissionPolicy, whether or not it has failed.
+void count_policy_mutation(Metrics& hub, std::string_view policy, std::string_view binding, std::string_view error_type,
+                           Duration took);
 
 }  // namespace kubeloop::apiserver

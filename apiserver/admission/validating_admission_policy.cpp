@@ -1,10 +1,7 @@
 // ValidatingAdmissionPolicy: evaluates every policy (policies/) that matches a request, once for each of its matching
 // bindings and each of their params. Source: k8s.io/apiserver/pkg/admission/plugin/policy/validating.
-#include "apiserver/admission/conversion.hpp"
 #include "apiserver/admission/policies/consequences.hpp"
-#include "apiserver/admission/policies/params.hpp"
-#include "apiserver/admission/policies/policies.hpp"
-#include "apiserver/admission/review.hpp"
+#include "apiserver/admission/policies/inputs.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -13,10 +10,10 @@ namespace {
 class PolicyDispatch {
  public:
   PolicyDispatch(const HubPtr& hub, const AdmissionAttributes& attributes)
-      : hub_(hub), attributes_(attributes), evaluator_(hub, *attributes.user), consequences_(*hub, attributes) {}
+      : hub_(hub), attributes_(attributes), inputs_(hub, attributes), consequences_(*hub, attributes) {}
 
   awaitable<Result<void>> run() {
-    const auto policies = co_await AdmissionPolicies::in_force(hub_);
+    const auto policies = co_await AdmissionPolicies::in_force(hub_, kValidatingPolicyKeys);
     for (const auto& [name, bound] : *policies) {
       const auto version = bound.policy->matcher.match(attributes_, hub_->objects);
       if (!version) {
@@ -31,92 +28,43 @@ class PolicyDispatch {
  private:
   awaitable<void> apply(const BoundPolicy& bound, const api::KindInfo* version) {
     const CompiledPolicy& policy = *bound.policy;
-    Result<Endpoint> endpoint;
-    if (!policy.param_kind.is_null()) endpoint = find_param_endpoint(*attributes_.request->schema, policy.param_kind);
+    const auto endpoint = inputs_.param_endpoint(policy);
     if (!endpoint) {
       consequences_.add_mistake(policy, nullptr, endpoint.error().message);
       co_return;
     }
     for (const auto& binding : bound.bindings) {
-      auto params = params_of(binding, *endpoint);
-      if (params && binding.has_params && endpoint->kind != nullptr) {
-        const auto served = co_await convert_to_served(hub_, endpoint->kind, *params);
-        if (!served) params = failure(served.error());
-      }
+      const auto params = co_await inputs_.params_of(&binding, &*endpoint);
       if (!params) {
         consequences_.add_mistake(policy, &binding, params.error().message);
         continue;
       }
       if (params->empty()) continue;
-      if (version != version_) {
-        objects_ = co_await objects_in_version(hub_, &attributes_, version);
-        version_ = version;
-        request_ = nullptr;
-      }
-      if (!objects_) {
-        consequences_.add_mistake(policy, &binding, "failed to convert object version: " + objects_.error().message);
+      const auto converted = co_await inputs_.use_version(version);
+      if (!converted) {
+        consequences_.add_mistake(policy, &binding, "failed to convert object version: " + converted.error().message);
         continue;
       }
-      const ExpressionInput input = input_for(policy);
-      const auto namespace_object = policy.reads_namespace ? read_namespace() : nullptr;
+      const ExpressionInput input = inputs_.input_for(policy);
+      const auto namespace_object = inputs_.read_namespace(policy);
+      Evaluator& evaluator = inputs_.evaluator();
       for (const auto& stored : *params) {
-        const auto param = stored ? read_param(*stored, *endpoint) : nullptr;
+        const auto param = inputs_.read_param(stored, *endpoint);
         const PolicyInput more{param.get(), namespace_object.get(), policy.variables};
         const Instant began = hub_->env.clock.now();
         PolicyJudgement judgement;
-        auto judge = [&] { judgement = judge_by_policy(policy, evaluator_, input, more); };
+        auto judge = [&] { judgement = judge_by_policy(policy, evaluator, input, more); };
         const std::function<void()> work = std::ref(judge);
-        if (!evaluator_.try_in_place(work)) co_await evaluator_.finish(work);
+        if (!evaluator.try_in_place(work)) co_await evaluator.finish(work);
         consequences_.add(policy, binding, judgement, hub_->env.clock.now() - began);
       }
     }
   }
 
-  // None if the binding does not match; one that is null if it has none.
-  Result<std::vector<StoredObjectPtr>> params_of(const PolicyBinding& binding, const Endpoint& endpoint) const {
-    const auto matched = binding.matcher.match(attributes_, hub_->objects);
-    if (!matched) return failure(matched.error());
-    if (*matched == nullptr) return {};
-    if (endpoint.kind == nullptr || !binding.has_params) return std::vector<StoredObjectPtr>(1);
-    return find_params(endpoint, binding, request_namespace(attributes_), hub_->objects);
-  }
-
-  ExpressionInput input_for(const CompiledPolicy& policy) {
-    if (policy.reads_request && request_.is_null()) request_ = admission_request(attributes_, *version_);
-    return {objects_->object, objects_->old_object, &request_, attributes_.user};
-  }
-
-  std::shared_ptr<const Json> read_document(const StoredObject& stored) {
-    constexpr std::size_t kBytesPerCost = 8;
-    if (stored.object->has_document()) return stored.object->shared_document();
-    evaluator_.spend(stored.object->weight() / kBytesPerCost);
-    auto document = stored.object->shared_document();
-    hub_->decoded.keep(stored.object, stored.header->resource);
-    return document;
-  }
-
-  std::shared_ptr<const Json> read_param(const StoredObject& stored, const Endpoint& endpoint) {
-    auto document = read_document(stored);
-    if (!endpoint.is_converted()) return document;
-    auto converted = std::make_shared<Json>(*document);
-    endpoint.from_stored(*converted);
-    return converted;
-  }
-
-  std::shared_ptr<const Json> read_namespace() {
-    if (!attributes_.kind->is_namespaced) return nullptr;
-    const auto stored = hub_->objects.get("/registry/namespaces/" + attributes_.namespace_);
-    return stored ? read_document(*stored) : nullptr;
-  }
-
   HubPtr hub_;
   const AdmissionAttributes& attributes_;
-  Evaluator evaluator_;
+  PolicyInputs inputs_;
   PolicyConsequences consequences_;
-  // The request in the version that the last policy has matched.
-  const api::KindInfo* version_ = nullptr;
-  Result<VersionedObjects> objects_;
-  Json request_;  // null until a policy reads it
 };
 
 class ValidatingAdmissionPolicy final : public AdmissionPlugin {
@@ -125,12 +73,12 @@ class ValidatingAdmissionPolicy final : public AdmissionPlugin {
   bool may_mutate() const override { return false; }
 
   Result<void> validate(const AdmissionAttributes& attributes, const AdmissionContext& context) const override {
-    require_reading_params(attributes, context);
+    require_reading_params(attributes, context, kValidatingPolicyKeys);
     return {};
   }
 
   bool needs_to_wait(const AdmissionAttributes& attributes, const AdmissionContext& context) const override {
-    return !context.objects.list(kPolicyBindingsPrefix, "", 1).empty() && !is_exempt_from_policies(attributes);
+    return !context.objects.list(kValidatingPolicyKeys.bindings, "", 1).empty() && !is_exempt_from_policies(attributes);
   }
 
   awaitable<Result<void>> validate_waiting(HubPtr hub, const AdmissionAttributes* attributes) const override {

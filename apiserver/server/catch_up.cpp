@@ -17,9 +17,10 @@ constexpr Duration kLongestBarrier = std::chrono::seconds(8);
 constexpr Duration kLongestOptionalBarrier = std::chrono::seconds(2);
 
 // Without one of these, admission could allow what it should refuse.
-constexpr std::array<std::string_view, 4> kAdmissionPrefixes{
+constexpr std::array<std::string_view, 6> kAdmissionPrefixes{
     "/registry/mutatingwebhookconfigurations/", "/registry/validatingwebhookconfigurations/",
-    "/registry/validatingadmissionpolicies/", "/registry/validatingadmissionpolicybindings/"};
+    "/registry/mutatingadmissionpolicies/",     "/registry/mutatingadmissionpolicybindings/",
+    "/registry/validatingadmissionpolicies/",   "/registry/validatingadmissionpolicybindings/"};
 
 enum class Freshness { kUnneeded, kWanted, kRequired };
 

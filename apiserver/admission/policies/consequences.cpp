@@ -14,11 +14,6 @@
 namespace kubeloop::apiserver {
 namespace {
 
-std::string policy_rule_name(const CompiledPolicy& policy, const PolicyBinding* binding) {
-  if (binding == nullptr) return fmt::format(R"(policy "{}")", policy.name);
-  return fmt::format(R"(policy "{}", binding "{}")", policy.name, binding->name);
-}
-
 std::string policy_title(const CompiledPolicy& policy, const PolicyBinding* binding) {
   if (binding == nullptr) return fmt::format("ValidatingAdmissionPolicy '{}'", policy.name);
   return fmt::format("ValidatingAdmissionPolicy '{}' with binding '{}'", policy.name, binding->name);
@@ -31,9 +26,7 @@ std::string audited_finding(const PolicyBinding& binding, const PolicyFinding& f
 }
 
 std::string_view error_type_of(const PolicyFinding& finding) {
-  if (!finding.reason.empty()) return "no_error";
-  if (finding.message.starts_with("compilation")) return "compile_error";
-  return finding.message == ExpressionRun::kOutOfBudget ? "out_of_budget" : "invalid_error";
+  return finding.reason.empty() ? policy_error_type(finding.message) : "no_error";
 }
 
 int code_of_policy_reason(std::string_view reason) {
@@ -42,6 +35,11 @@ int code_of_policy_reason(std::string_view reason) {
 }
 
 }  // namespace
+
+std::string_view policy_error_type(std::string_view message) {
+  if (message.starts_with("compilation")) return "compile_error";
+  return message == ExpressionRun::kOutOfBudget ? "out_of_budget" : "invalid_error";
+}
 
 bool PolicyConsequences::is_ignored(const CompiledPolicy& policy, const PolicyBinding* binding,
                                     const std::string& message) {

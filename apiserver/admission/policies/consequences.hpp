@@ -8,6 +8,9 @@ namespace kubeloop::apiserver {
 
 inline constexpr std::string_view kPolicyPlugin = "ValidatingAdmissionPolicy";
 
+// The label error_type of the metrics, for an expression that has failed with this message.
+std::string_view policy_error_type(std::string_view message);
+
 class PolicyConsequences {
  public:
   // Both must outlive it.

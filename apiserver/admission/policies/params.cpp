@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "apiserver/admission/policies/policies.hpp"
 #include "apiserver/authorization/authorizer.hpp"
 #include "libs/api/status.hpp"
 
@@ -45,15 +44,18 @@ void require_reading_kind(const AdmissionAttributes& a, const AdmissionContext& 
                   printed_user(*a.user), named.kind, text_at(param_kind, "apiVersion")));
 }
 
-void require_reading_reference(const AdmissionAttributes& a, const AdmissionContext& context) {
+void require_reading_reference(const AdmissionAttributes& a, const AdmissionContext& context, PolicyKeys keys) {
   const Json& spec = member(*a.object, "spec");
   const Json& reference = member(spec, "paramRef");
   if (reference.is_null() || !(changes_spec_member(a, "paramRef") || changes_spec_member(a, "policyName"))) return;
   Access access{a.user, "get", "*", "*", "*", "", text_at(reference, "namespace"), text_at(reference, "name")};
   if (access.name.empty()) access.verb = "list";
   const auto lack = fmt::format(R"(user {} does not have "{}" permission)", printed_user(*a.user), access.verb);
+  // For a mutating policy, Kubernetes' message has the two in each other's place.
+  const auto swapped = fmt::format(R"(user {} does not have "{}" permission)", access.verb, printed_user(*a.user));
+  const auto& lack_on_object = keys.policies == kMutatingPolicyKeys.policies ? swapped : lack;
   std::string unknown;
-  if (const auto policy = context.objects.get(concatenated({kPoliciesPrefix, text_at(spec, "policyName")}))) {
+  if (const auto policy = context.objects.get(concatenated({keys.policies, text_at(spec, "policyName")}))) {
     const Json& param_kind = member(member(policy->object->document(), "spec"), "paramKind");
     if (const auto endpoint = find_param_endpoint(*a.request->schema, param_kind)) {
       access.group = endpoint->kind->group;
@@ -66,7 +68,7 @@ void require_reading_reference(const AdmissionAttributes& a, const AdmissionCont
   } else {
     unknown = "get policy " + text_at(spec, "policyName");
   }
-  const auto why = unknown.empty() ? lack + " on the object referenced by paramRef"
+  const auto why = unknown.empty() ? lack_on_object + " on the object referenced by paramRef"
                                    : fmt::format(
                                          "unable to {} to determine minimum required permissions and {} for "
                                          "all groups, versions and resources",
@@ -112,13 +114,12 @@ Result<std::vector<StoredObjectPtr>> find_params(const Endpoint& endpoint, const
   return params;
 }
 
-void require_reading_params(const AdmissionAttributes& attributes, const AdmissionContext& context) {
-  if (attributes.object == nullptr) return;
-  if (attributes.is_for("validatingadmissionpolicies.admissionregistration.k8s.io")) {
-    require_reading_kind(attributes, context);
-  } else if (attributes.is_for("validatingadmissionpolicybindings.admissionregistration.k8s.io")) {
-    require_reading_reference(attributes, context);
-  }
+void require_reading_params(const AdmissionAttributes& attributes, const AdmissionContext& context, PolicyKeys keys) {
+  if (attributes.object == nullptr || attributes.kind->group != "admissionregistration.k8s.io") return;
+  if (!attributes.subresource.empty()) return;
+  const auto prefix = concatenated({"/registry/", attributes.kind->storage_prefix, "/"});
+  if (prefix == keys.policies) require_reading_kind(attributes, context);
+  if (prefix == keys.bindings) require_reading_reference(attributes, context, keys);
 }
 
 }  // namespace kubeloop::apiserver

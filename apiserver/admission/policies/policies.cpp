@@ -43,13 +43,14 @@ BoundPolicies bind_policies(const PolicySources& policies, const PolicySources& 
 
 }  // namespace
 
-awaitable<std::shared_ptr<const BoundPolicies>> AdmissionPolicies::in_force(HubPtr hub) {
+awaitable<std::shared_ptr<const BoundPolicies>> AdmissionPolicies::in_force(HubPtr hub, PolicyKeys keys) {
   if (!hub->policies) hub->policies = std::make_shared<AdmissionPolicies>();
   AdmissionPolicies& self = *hub->policies;
   while (self.is_compiling_) co_await self.compiled_.wait();
-  auto policies = hub->objects.list(kPoliciesPrefix, "");
-  auto bindings = hub->objects.list(kPolicyBindingsPrefix, "");
-  if (policies == self.policies_ && bindings == self.bindings_) co_return self.bound_;
+  OfKind& known = self.kinds_[keys.policies];
+  auto policies = hub->objects.list(keys.policies, "");
+  auto bindings = hub->objects.list(keys.bindings, "");
+  if (policies == known.policies && bindings == known.bindings) co_return known.bound;
 
   auto end_compiling = [](AdmissionPolicies* owner) {
     owner->is_compiling_ = false;
@@ -59,12 +60,12 @@ awaitable<std::shared_ptr<const BoundPolicies>> AdmissionPolicies::in_force(HubP
   const std::unique_ptr<AdmissionPolicies, decltype(end_compiling)> also_if_cancelled(&self, end_compiling);
   const auto policy_texts = policy_sources(policies);
   const auto binding_texts = policy_sources(bindings);
-  auto compile = [&] { return bind_policies(policy_texts, binding_texts, *self.bound_); };
+  auto compile = [&] { return bind_policies(policy_texts, binding_texts, *known.bound); };
   auto bound = co_await run_aside(hub->options.worker, kLongWork + 1, compile);
-  self.bound_ = std::make_shared<const BoundPolicies>(std::move(bound));
-  self.policies_ = std::move(policies);
-  self.bindings_ = std::move(bindings);
-  co_return self.bound_;
+  known.bound = std::make_shared<const BoundPolicies>(std::move(bound));
+  known.policies = std::move(policies);
+  known.bindings = std::move(bindings);
+  co_return known.bound;
 }
 
 }  // namespace kubeloop::apiserver

@@ -6,8 +6,14 @@
 
 namespace kubeloop::apiserver {
 
-inline constexpr std::string_view kPoliciesPrefix = "/registry/validatingadmissionpolicies/";
-inline constexpr std::string_view kPolicyBindingsPrefix = "/registry/validatingadmissionpolicybindings/";
+// Where the policies of one kind and their bindings are stored.
+struct PolicyKeys {
+  std::string_view policies, bindings;
+};
+inline constexpr PolicyKeys kValidatingPolicyKeys{"/registry/validatingadmissionpolicies/",
+                                                  "/registry/validatingadmissionpolicybindings/"};
+inline constexpr PolicyKeys kMutatingPolicyKeys{"/registry/mutatingadmissionpolicies/",
+                                                "/registry/mutatingadmissionpolicybindings/"};
 
 struct BoundPolicy {
   Revision revision = 0;
@@ -19,11 +25,15 @@ using BoundPolicies = std::map<std::string, BoundPolicy>;  // by name
 class AdmissionPolicies {
  public:
   // As they were at some moment during the call.
-  static awaitable<std::shared_ptr<const BoundPolicies>> in_force(HubPtr hub);
+  static awaitable<std::shared_ptr<const BoundPolicies>> in_force(HubPtr hub, PolicyKeys keys);
 
  private:
-  std::vector<StoredObjectPtr> policies_, bindings_;  // from which bound_ was made
-  std::shared_ptr<const BoundPolicies> bound_ = std::make_shared<BoundPolicies>();
+  struct OfKind {
+    std::vector<StoredObjectPtr> policies, bindings;  // from which `bound` was made
+    std::shared_ptr<const BoundPolicies> bound = std::make_shared<BoundPolicies>();
+  };
+
+  std::map<std::string_view, OfKind> kinds_;  // by PolicyKeys::policies
   bool is_compiling_ = false;
   Signal compiled_;
 };

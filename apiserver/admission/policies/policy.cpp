@@ -12,9 +12,6 @@ namespace {
 
 using admission::Purpose;
 
-// For all validations and their messages together, and again for the audit annotations.
-constexpr std::uint64_t kPolicyBudget = 10'000'000;
-
 PolicyJudgement failed_judgement(std::string message) {
   PolicyJudgement judgement;
   judgement.findings.push_back({.message = std::move(message)});
@@ -116,6 +113,13 @@ CompiledPolicy::CompiledPolicy(const Json& policy) : name(text_at(member(policy,
     annotations.push_back(
         {text_at(given, "key"), noted(compiler.compile(text_at(given, "valueExpression"), Purpose::kAnnotation))});
   }
+  for (const auto& given : member(spec, "mutations")) {
+    const bool is_patch = text_at(given, "patchType") == "JSONPatch";
+    const auto& text = text_at(member(given, is_patch ? "jsonPatch" : "applyConfiguration"), "expression");
+    const Purpose purpose = is_patch ? Purpose::kJsonPatch : Purpose::kApplyConfiguration;
+    mutations.push_back({is_patch, noted(compiler.compile(text, purpose))});
+  }
+  is_reinvoked = text_at(spec, "reinvocationPolicy") == "IfNeeded";
 }
 
 PolicyBinding::PolicyBinding(const Json& binding) : name(text_at(member(binding, "metadata"), "name")) {
@@ -131,6 +135,11 @@ PolicyBinding::PolicyBinding(const Json& binding) : name(text_at(member(binding,
   param_name = text_at(reference, "name");
   param_selector = api::to_label_selector(read_selector_spec(member(reference, "selector")));
   needs_params = text_at(reference, "parameterNotFoundAction") == "Deny";
+}
+
+std::string policy_rule_name(const CompiledPolicy& policy, const PolicyBinding* binding) {
+  if (binding == nullptr) return fmt::format(R"(policy "{}")", policy.name);
+  return fmt::format(R"(policy "{}", binding "{}")", policy.name, binding->name);
 }
 
 PolicyJudgement judge_by_policy(const CompiledPolicy& policy, Evaluator& evaluator, const ExpressionInput& input,

@@ -1,5 +1,5 @@
-// A ValidatingAdmissionPolicy and its bindings in compiled form, and what a policy says about one request. Immutable.
-// Source: k8s.io/apiserver/pkg/admission/plugin/policy/validating.
+// An admission policy and its bindings in compiled form, and what a validating one says about one request. Immutable.
+// Source: k8s.io/apiserver/pkg/admission/plugin/policy/{validating,mutating}.
 #pragma once
 #include <optional>
 
@@ -7,6 +7,9 @@
 #include "apiserver/admission/matching.hpp"
 
 namespace kubeloop::apiserver {
+
+// For all validations and their messages together, again for the audit annotations, and for each mutation.
+inline constexpr std::uint64_t kPolicyBudget = 10'000'000;
 
 struct ParamKind {
   std::string_view group, version, kind;
@@ -22,6 +25,11 @@ struct CompiledPolicy {
     std::string reason;
   };
 
+  struct Mutation {
+    bool is_json_patch = false;
+    admission::Expression expression;
+  };
+
   explicit CompiledPolicy(const nlohmann::json& policy);
 
   std::string name;
@@ -30,6 +38,8 @@ struct CompiledPolicy {
   nlohmann::json param_kind;  // null: it has no params
   std::vector<admission::NamedExpression> variables, conditions, annotations;
   std::vector<Validation> validations;
+  std::vector<Mutation> mutations;
+  bool is_reinvoked = false;
   // Most policies read only `object`; the rest of the input is made only for those that need it.
   bool reads_request = false;
   bool reads_namespace = false;
@@ -46,6 +56,9 @@ struct PolicyBinding {
   Result<api::LabelSelector> param_selector;  // if there is no name
   bool needs_params = false;
 };
+
+// For the flow log: `policy "a", binding "b"`. `binding` may be null.
+std::string policy_rule_name(const CompiledPolicy& policy, const PolicyBinding* binding);
 
 struct PolicyFinding {
   std::size_t index = 0;  // of the validation

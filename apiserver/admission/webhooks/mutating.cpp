@@ -90,10 +90,7 @@ class MutatingRounds {
           invocation->webhook->name)));
     }
     const ObjectKind kind = object_kind(attributes_, *invocation->version);
-    // A few copies can make megabytes.
-    const bool copies =
-        std::ranges::any_of(outcome->patch, [](const Json& one) { return member(one, "op") == "copy"; });
-    const std::size_t size = rough_size(before) + outcome->patch_bytes + (copies ? kLongWork : 0);
+    const std::size_t size = rough_size(before) + outcome->patch_bytes + work_of_copies(outcome->patch);
     auto apply = [&] { return apply_webhook_patch(*attributes_.request->schema, kind, *before, outcome->patch); };
     auto patched = co_await run_aside(hub_->options.worker, size, apply);
     if (!patched) co_return std::unexpected(patched.error());
@@ -143,13 +140,13 @@ bool has_mutating_webhook(HubState& hub, const AdmissionAttributes& attributes) 
   return hub.webhooks->mutating.may_call(attributes, hub.objects);
 }
 
-awaitable<Result<void>> run_mutating_webhooks(HubPtr hub, AdmissionAttributes* attributes,
-                                              std::function<Result<void>()> run_plugins) {
+awaitable<Result<void>> run_mutating_webhooks(HubPtr hub, AdmissionAttributes* attributes, bool is_mutated,
+                                              const EarlierMutations* run_earlier) {
   MutatingRounds rounds(hub, *attributes);
   auto outcome = co_await rounds.run(0);
-  if (outcome && rounds.has_changed()) {
+  if (outcome && (is_mutated || rounds.has_changed())) {
     const Json before_plugins = rounds.has_any_to_reinvoke() ? *attributes->object : Json();
-    outcome = run_plugins();
+    outcome = co_await (*run_earlier)();
     if (rounds.has_any_to_reinvoke() && before_plugins != *attributes->object) rounds.mark_changed();
     if (outcome) outcome = co_await rounds.run(1);
   }

@@ -9,17 +9,19 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/patch/json_operations.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/worker_thread.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
-Result<Json> decode_patched(const api::Schema& schema, const api::KindInfo& kind, Json patched) {
+Result<api::Decoded> decode_patched(const api::Schema& schema, const api::KindInfo& kind, Json patched) {
   if (text_at(patched, "apiVersion").empty()) patched["apiVersion"] = kind.api_version();
   if (text_at(patched, "kind").empty()) patched["kind"] = kind.kind;
   if (kind.custom) {  // validation refuses another kind
     auto decoded = decode_custom_object(custom_kind(kind), std::move(patched), /*is_applied=*/true);
     if (!decoded) return failure(api::internal_error(decoded.error().message));
-    return std::move(decoded->object);
+    decoded->warnings.clear();
+    return decoded;
   }
   const auto& api_version = text_at(patched, "apiVersion");
   const auto& name = text_at(patched, "kind");
@@ -35,7 +37,7 @@ Result<Json> decode_patched(const api::Schema& schema, const api::KindInfo& kind
   }
   auto decoded = api::decode_document(schema, kind, std::move(patched), api::Wording::kPatchedDocument);
   if (!decoded) return failure(api::internal_error(decoded.error().message));
-  return std::move(decoded->object);
+  return decoded;
 }
 
 // "" if they are valid.
@@ -79,18 +81,20 @@ void keep_kubelet_address(const Json& before, Json& node) {
 
 }  // namespace
 
-Result<PatchedObject> apply_webhook_patch(const api::Schema& schema, const ObjectKind& kind, const Json& object,
-                                          const Json& operations) {
-  const Json sent = Json::parse(api::json_text(object), nullptr, false);  // with its managers as JSON, not as text
-  auto changed = api::apply_json_operations(sent, operations);
-  if (!changed) return failure(api::internal_error(changed.error()));
-  Result<Json> applied = std::move(*changed);
-  if (!applied->is_object()) return failure(api::internal_error("the patched object is no JSON object"));
+Json patchable_form(const Json& object) {
+  return Json::parse(api::json_text(object), nullptr, false);
+}
+
+Result<PatchedObject> settle_patched_object(const api::Schema& schema, const ObjectKind& kind, const Json& object,
+                                            const Json& sent, Json changed) {
+  if (!changed.is_object()) return failure(api::internal_error("the patched object is no JSON object"));
+  Result<api::Decoded> applied = api::Decoded{.object = std::move(changed)};
   const api::KindInfo* known = schema.find_kind(kind.group, kind.version, kind.kind);  // null: options of a CONNECT
-  if (known) applied = decode_patched(schema, *known, std::move(*applied));
+  if (known) applied = decode_patched(schema, *known, std::move(applied->object));
   if (!applied) return std::unexpected(applied.error());
   PatchedObject patched;
-  patched.object = std::move(*applied);
+  patched.object = std::move(applied->object);
+  patched.unknown_fields = std::move(applied->warnings);
   if (known) api::apply_defaults(*known->type, patched.object);
   patched.is_changed = patched.object != sent;
   if (!known) return patched;
@@ -98,6 +102,19 @@ Result<PatchedObject> apply_webhook_patch(const api::Schema& schema, const Objec
   settle_managers(object, sent, patched);
   if (known->group_resource() == "nodes") keep_kubelet_address(sent, patched.object);
   return patched;
+}
+
+Result<PatchedObject> apply_webhook_patch(const api::Schema& schema, const ObjectKind& kind, const Json& object,
+                                          const Json& operations) {
+  const Json sent = patchable_form(object);
+  auto changed = api::apply_json_operations(sent, operations);
+  if (!changed) return failure(api::internal_error(changed.error()));
+  return settle_patched_object(schema, kind, object, sent, std::move(*changed));
+}
+
+std::size_t work_of_copies(const Json& operations) {
+  const auto is_copy = [](const Json& operation) { return member(operation, "op") == "copy"; };
+  return std::ranges::any_of(operations, is_copy) ? kLongWork : 0;
 }
 
 Result<void> check_patched_metadata(const AdmissionAttributes& attributes) {

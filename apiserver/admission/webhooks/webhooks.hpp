@@ -16,9 +16,11 @@ void note_webhook_change(HubState& hub, const Change& change);
 
 // Whether the rules and selectors of a mutating webhook match the request.
 bool has_mutating_webhook(HubState& hub, const AdmissionAttributes& attributes);
-// Calls them one after the other. If one changes the object, runs `run_plugins` and then calls those again that ask for
-// it. A refusal is noted in the flow log.
-awaitable<Result<void>> run_mutating_webhooks(HubPtr hub, AdmissionAttributes* attributes,
-                                              std::function<Result<void>()> run_plugins);
+// Runs the plugins and the policies a second time.
+using EarlierMutations = std::function<awaitable<Result<void>>()>;
+// Calls them one after the other. If one changes the object, or a policy has (`is_mutated`), runs `run_earlier` and
+// then calls those again that ask for it. A refusal is noted in the flow log.
+awaitable<Result<void>> run_mutating_webhooks(HubPtr hub, AdmissionAttributes* attributes, bool is_mutated,
+                                              const EarlierMutations* run_earlier);
 
 }  // namespace kubeloop::apiserver

@@ -4,6 +4,8 @@
 
 #include "apiserver/kinds/printers/cells.hpp"
 #include "apiserver/kinds/printers/table.hpp"
+#include "apiserver/kinds/strategies/pods/pods.hpp"
+#include "libs/api/selector_printing.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -23,6 +25,13 @@ constexpr std::array<TableColumn, 4> kPolicyColumns{{
     cells::kAgeColumn,
 }};
 
+constexpr std::array<TableColumn, 4> kMutatingPolicyColumns{{
+    cells::kNameColumn,
+    {"Mutations", "integer", "", "The number of changes.", 0},
+    kPolicyColumns[2],
+    cells::kAgeColumn,
+}};
+
 constexpr std::array<TableColumn, 4> kBindingColumns{{
     cells::kNameColumn,
     {"PolicyName", "string", "", "The policy that is applied.", 0},
@@ -38,8 +47,8 @@ TableRow print_policy(const json& object, WallTime now) {
   const json& kind = cells::at(object, {"spec", "paramKind"});
   std::string shown = "<unset>";
   if (!kind.is_null()) shown = cells::text(kind, {"apiVersion"}) + "/" + cells::text(kind, {"kind"});
-  json row = json::array({cells::name(object), cells::size(object, {"spec", "validations"}), std::move(shown)});
-  row.push_back(cells::age(object, now));
+  const auto count = cells::size(object, {"spec", "validations"}) + cells::size(object, {"spec", "mutations"});
+  json row = json::array({cells::name(object), count, std::move(shown), cells::age(object, now)});
   return {std::move(row), nullptr};
 }
 
@@ -56,10 +65,24 @@ TableRow print_binding(const json& object, WallTime now) {
   return {std::move(row), nullptr};
 }
 
+TableRow print_mutating_binding(const json& object, WallTime now) {
+  constexpr std::size_t kParamRefCell = 2;
+  TableRow row = print_binding(object, now);
+  const json& reference = cells::at(object, {"spec", "paramRef"});
+  if (const json& selector = cells::at(reference, {"selector"}); !selector.is_null()) {
+    row.cells[kParamRefCell] = api::go_printed_selector(read_selector_spec(selector));
+  } else if (!reference.is_null()) {
+    row.cells[kParamRefCell] = cells::text_or(reference, {"namespace"}, "*") + "/" + cells::text(reference, {"name"});
+  }
+  return row;
+}
+
 }  // namespace
 
 const TablePrinter kWebhookConfigurationPrinter{kWebhookColumns, &print_webhooks};
 const TablePrinter kAdmissionPolicyPrinter{kPolicyColumns, &print_policy};
 const TablePrinter kPolicyBindingPrinter{kBindingColumns, &print_binding};
+const TablePrinter kMutatingPolicyPrinter{kMutatingPolicyColumns, &print_policy};
+const TablePrinter kMutatingBindingPrinter{kBindingColumns, &print_mutating_binding};
 
 }  // namespace kubeloop::apiserver

@@ -87,6 +87,8 @@ constexpr Entry kEntries[] = {
     {"prioritylevelconfigurations.flowcontrol.apiserver.k8s.io", &kPriorityLevelPrinter},
     {"validatingadmissionpolicies.admissionregistration.k8s.io", &kAdmissionPolicyPrinter},
     {"validatingadmissionpolicybindings.admissionregistration.k8s.io", &kPolicyBindingPrinter},
+    {"mutatingadmissionpolicies.admissionregistration.k8s.io", &kMutatingPolicyPrinter},
+    {"mutatingadmissionpolicybindings.admissionregistration.k8s.io", &kMutatingBindingPrinter},
     {"validatingwebhookconfigurations.admissionregistration.k8s.io", &kWebhookConfigurationPrinter},
 };
 

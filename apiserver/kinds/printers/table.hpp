@@ -89,6 +89,8 @@ extern const TablePrinter kFlowSchemaPrinter;
 extern const TablePrinter kJobPrinter;
 extern const TablePrinter kLeasePrinter;
 extern const TablePrinter kNamespacePrinter;
+extern const TablePrinter kMutatingBindingPrinter;
+extern const TablePrinter kMutatingPolicyPrinter;
 extern const TablePrinter kNetworkPolicyPrinter;
 extern const TablePrinter kNodePrinter;
 extern const TablePrinter kPersistentVolumeClaimPrinter;

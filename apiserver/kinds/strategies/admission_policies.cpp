@@ -56,7 +56,32 @@ constexpr Strategy webhooks(std::string_view resource) {
   };
 }
 
+constexpr Strategy strategy_of_policies(std::string_view resource) {
+  Strategy strategy = webhooks(resource);
+  strategy.prepare_for_update = nullptr;
+  strategy.validate = validate_policy_expressions;
+  strategy.validate_update = validate_changed_policy_expressions;
+  return strategy;
+}
+
+constexpr Strategy strategy_of_bindings(std::string_view resource, decltype(Strategy::validate) validate) {
+  return {
+      .resource = resource,
+      .has_core_finalizers = false,
+      .validate = validate,
+      .has_generation = true,
+      .needs_revision = true,
+  };
+}
+
 }  // namespace
+
+void check_static_name(const api::FieldValue& object, api::Findings& findings) {
+  if (!text_at(member(*object.value, "metadata"), "name").ends_with(".static.k8s.io")) return;
+  findings.warnings.emplace_back(
+      R"(metadata.name: names ending with ".static.k8s.io" are reserved for static manifest-based configurations and )"
+      "cannot be managed via the API");
+}
 
 void check_param_version(const api::FieldValue& version, api::Findings& findings) {
   const auto& text = version.value->get_ref<const std::string&>();
@@ -137,25 +162,24 @@ const Strategy& mutating_webhook_strategy() {
 }
 
 const Strategy& admission_policy_strategy() {
-  static const Strategy kStrategy{
-      .resource = "validatingadmissionpolicies.admissionregistration.k8s.io",
-      .has_core_finalizers = false,
-      .validate = validate_policy_expressions,
-      .validate_update = validate_changed_policy_expressions,
-      .has_generation = true,
-      .needs_revision = true,
-      .is_slow_to_validate = true,
-  };
+  static const Strategy kStrategy = strategy_of_policies("validatingadmissionpolicies.admissionregistration.k8s.io");
   return kStrategy;
 }
 
 const Strategy& policy_binding_strategy() {
-  static const Strategy kStrategy{
-      .resource = "validatingadmissionpolicybindings.admissionregistration.k8s.io",
-      .has_core_finalizers = false,
-      .has_generation = true,
-      .needs_revision = true,
-  };
+  static const Strategy kStrategy =
+      strategy_of_bindings("validatingadmissionpolicybindings.admissionregistration.k8s.io", nullptr);
+  return kStrategy;
+}
+
+const Strategy& mutating_policy_strategy() {
+  static const Strategy kStrategy = strategy_of_policies("mutatingadmissionpolicies.admissionregistration.k8s.io");
+  return kStrategy;
+}
+
+const Strategy& mutating_binding_strategy() {
+  static const Strategy kStrategy =
+      strategy_of_bindings("mutatingadmissionpolicybindings.admissionregistration.k8s.io", validate_mutating_binding);
   return kStrategy;
 }
 

@@ -64,6 +64,41 @@ void check_annotation_value(const admission::Compiler& compiler, const std::stri
   }
 }
 
+void check_policy_mutation(const admission::Compiler& compiler, const Json& mutation, const std::string& path,
+                           FieldErrors& errors) {
+  const auto& type = text_at(mutation, "patchType");
+  const bool is_patch = type == "JSONPatch";
+  if (!is_patch && type != "ApplyConfiguration") return;
+  const std::string own = is_patch ? "jsonPatch" : "applyConfiguration";
+  const std::string other = is_patch ? "applyConfiguration" : "jsonPatch";
+  const std::string when = "be specified when patchType is " + type;
+  const auto own_path = concatenated({path, ".", own});
+  const auto text = trim(text_at(member(mutation, own), "expression"), kGoSpaces);
+  if (member(mutation, own).is_null()) {
+    errors.push_back(api::field::required(own_path, "must " + when));
+  } else if (text.empty()) {
+    errors.push_back(api::field::required(own_path + ".expression"));
+  } else {
+    const auto expression = compiler.compile(text, is_patch ? Purpose::kJsonPatch : Purpose::kApplyConfiguration);
+    add_compile_error(expression, expression.text, own_path + ".expression", errors);
+  }
+  if (member(mutation, other).is_null()) return;
+  errors.push_back(api::field::invalid(concatenated({path, ".", other}), "{" + other + "}", "must not " + when));
+}
+
+// A DELETE has no object to change. `field` of the spec has the rules.
+void check_mutating_operations(const Json& spec, const char* field, FieldErrors& errors) {
+  const std::vector<std::string> supported{"*", "CONNECT", "CREATE", "UPDATE"};
+  const auto path = fmt::format("spec.{}.resourceRules.operations", field);
+  for (const Json& rule : member(member(spec, field), "resourceRules")) {
+    for (const Json& operation : member(rule, "operations")) {
+      const auto is_this = [&operation](const std::string& name) { return operation == name; };
+      if (errors.size() >= api::field::kEnoughErrors || std::ranges::any_of(supported, is_this)) continue;
+      errors.push_back(api::field::not_supported(path, operation, supported));
+    }
+  }
+}
+
 // Moves the errors about expressions to where Kubernetes has them among the others: by list, item and field.
 void sort_into_lists(FieldErrors& errors, std::initializer_list<std::string_view> lists) {
   auto place = [&lists](const StatusCause& error) {
@@ -78,10 +113,12 @@ void sort_into_lists(FieldErrors& errors, std::initializer_list<std::string_view
   std::ranges::stable_sort(errors, {}, place);
 }
 
-void check_policy_expressions(const Json& spec, bool checks_conditions, FieldErrors& errors) {
+void check_policy_expressions(const Json& policy, bool checks_conditions, FieldErrors& errors) {
   // The type of `variables` is made anew for each.
   constexpr std::size_t kMaxVariables = 1000;
   const std::size_t known_errors = errors.size();
+  const Json& spec = member(policy, "spec");
+  if (text_at(policy, "kind") == "MutatingAdmissionPolicy") check_mutating_operations(spec, "matchConstraints", errors);
   admission::Compiler compiler(member(spec, "paramKind").is_null() ? nullptr : cel::dyn_type());
   if (checks_conditions) check_match_conditions(compiler, spec, "spec", errors);
   const Json& variables = member(spec, "variables");
@@ -104,8 +141,13 @@ void check_policy_expressions(const Json& spec, bool checks_conditions, FieldErr
     const auto path = fmt::format("spec.auditAnnotations[{}].valueExpression", i);
     check_annotation_value(compiler, text_at(annotations[i], "valueExpression"), path, errors);
   }
+  const Json& mutations = member(spec, "mutations");
+  for (std::size_t i = 0; i < mutations.size() && errors.size() < api::field::kEnoughErrors; ++i) {
+    check_policy_mutation(compiler, mutations[i], fmt::format("spec.mutations[{}]", i), errors);
+  }
   if (errors.size() == known_errors) return;
-  sort_into_lists(errors, {"spec.matchConditions", "spec.variables", "spec.validations", "spec.auditAnnotations"});
+  sort_into_lists(errors, {"spec.matchConditions", "spec.variables", "spec.validations", "spec.auditAnnotations",
+                           "spec.mutations", "spec.reinvocationPolicy"});
 }
 
 }  // namespace
@@ -116,13 +158,17 @@ StatusCause expression_error(const std::string& path, const std::string& express
 }
 
 void validate_policy_expressions(const Json& policy, FieldErrors& errors) {
-  check_policy_expressions(member(policy, "spec"), true, errors);
+  check_policy_expressions(policy, true, errors);
 }
 
 void validate_changed_policy_expressions(const Json& policy, const Json& old, FieldErrors& errors) {
   const Json &spec = member(policy, "spec"), &before = member(old, "spec");
   auto has_changed = [&](const char* name) { return member(spec, name) != member(before, name); };
-  check_policy_expressions(spec, has_changed("paramKind") || has_changed("matchConditions"), errors);
+  check_policy_expressions(policy, has_changed("paramKind") || has_changed("matchConditions"), errors);
+}
+
+void validate_mutating_binding(const Json& binding, FieldErrors& errors) {
+  check_mutating_operations(member(binding, "spec"), "matchResources", errors);
 }
 
 void validate_webhook_expressions(const Json& configuration, FieldErrors& errors) {

@@ -9,6 +9,8 @@ namespace kubeloop::apiserver {
 // it leaves as they were.
 void validate_policy_expressions(const Json& policy, FieldErrors& errors);
 void validate_changed_policy_expressions(const Json& policy, const Json& old, FieldErrors& errors);
+// It has no expressions, but shares a rule with its policy.
+void validate_mutating_binding(const Json& binding, FieldErrors& errors);
 void validate_webhook_expressions(const Json& configuration, FieldErrors& errors);
 void validate_changed_webhook_expressions(const Json& configuration, const Json& old, FieldErrors& errors);
 // For a DeviceClass, a ResourceClaim or its template (device_expressions.cpp).

@@ -65,6 +65,8 @@ const Strategy& api_service_strategy();
 const Strategy& flow_schema_strategy();
 const Strategy& mutating_webhook_strategy();
 const Strategy& policy_binding_strategy();
+const Strategy& mutating_policy_strategy();
+const Strategy& mutating_binding_strategy();
 const Strategy& priority_level_strategy();
 const Strategy& validating_webhook_strategy();
 

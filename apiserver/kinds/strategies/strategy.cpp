@@ -97,6 +97,8 @@ const Strategy& built_in_strategy(const api::KindInfo& kind) {
       &flow_schema_strategy(),
       &mutating_webhook_strategy(),
       &policy_binding_strategy(),
+      &mutating_policy_strategy(),
+      &mutating_binding_strategy(),
       &priority_level_strategy(),
       &validating_webhook_strategy(),
   };

@@ -110,7 +110,7 @@ inline constexpr FixedFlags kFixed[] = {
 
 // Plugins that are on by default in Kubernetes or change nothing, and that the hub lacks.
 inline constexpr std::string_view kIdlePlugins =
-    "AlwaysAdmit ClusterTrustBundleAttest MutatingAdmissionPolicy NamespaceExists";
+    "AlwaysAdmit ClusterTrustBundleAttest JobValidation NamespaceExists PodGroupProtection PodGroupWorkloadExists";
 inline constexpr std::string_view kMissingPlugins =
     "AlwaysDeny ExtendedResourceToleration LimitPodHardAntiAffinityTopology NamespaceAutoProvision "
     "PodTolerationRestriction";
