@@ -40,7 +40,7 @@ using nlohmann::json;
 bool is_cluster_scoped(std::string_view resource) {
   static const auto kNames = [] {
     std::set<std::string, std::less<>> names;
-    for (const auto& kind : api::Schema::builtin().kinds()) {
+    for (const auto& kind : api::Schema::newest().kinds()) {
       if (kind->is_served && !kind->is_namespaced) names.insert(kind->plural);
     }
     return names;

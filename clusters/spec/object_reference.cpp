@@ -33,8 +33,10 @@ std::optional<ObjectPath> parse_object_path(const std::string& text) {
 }
 
 const api::KindInfo* find_served_kind(const std::string& name) {
-  for (const auto& info : api::Schema::builtin().kinds()) {
-    if (info->is_served && is_name_of(name, *info)) return info.get();
+  for (const KubernetesRelease release : kReleases) {
+    for (const auto& info : api::Schema::of(release)->kinds()) {
+      if (info->is_served && is_name_of(name, *info)) return info.get();
+    }
   }
   return nullptr;
 }
@@ -74,6 +76,7 @@ Result<ObjectTarget> target_of(const nlohmann::json& object, CustomKindPtr custo
   std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
   const auto* info = api::Schema::builtin().find_kind(group, version, kind);
   if (custom && custom->info.kind == kind && custom->info.api_version() == api_version) info = &custom->info;
+  if (!info) info = api::Schema::newest().find_kind(group, version, kind);
   if (!info || !info->is_served) {
     return failure(404, "NotFound", "no matches for kind \"" + kind + "\" in version \"" + api_version + "\"");
   }

@@ -32,7 +32,7 @@ struct ObjectPath {
 std::optional<ObjectPath> parse_object_path(const std::string& text);
 
 // The built-in kind with that name, which may be anything that kubectl accepts (kind, plural, singular, short name; in
-// any case; with or without the group). Null when there is none.
+// any case; with or without the group). It is from the oldest release that has it; null when none has.
 const api::KindInfo* find_served_kind(const std::string& name);
 // The same as a resource; 400 when there is none.
 Result<api::Resource> find_resource(const std::string& kind);
@@ -50,7 +50,7 @@ std::string namespace_or_default(const api::Resource& resource, const std::strin
 // Where to write a manifest.
 struct ObjectTarget {
   api::Resource resource;
-  std::string namespace_;  // "" for a cluster-scoped kind
+  std::string namespace_;                    // "" for a cluster-scoped kind
   std::shared_ptr<const CustomKind> custom;  // `resource` points into it; null for a built-in kind
 };
 // Determined by apiVersion, kind and metadata.namespace. 404 "no matches for kind ..." when the kind is neither built

@@ -107,6 +107,8 @@ class ExpectationLint {
     const auto* kind = find_served_kind(path);
     if (!kind && source_.may_name_kind(path.kind)) return;
     if (!kind) return report_kind(at, path);
+    if (!path.custom) kind = in_own_release(at, *kind);
+    if (!kind) return;
     if (path.custom && !source_.definitions.is_schema_known(*path.custom, step_at(pointer))) return;
     const api::Type* type = path.custom ? &schemas_.type_of(path.custom) : kind->type;
     if (!kind->is_namespaced && !path.namespace_.empty()) {
@@ -126,6 +128,13 @@ class ExpectationLint {
     if (is_scaled && !can_scale) source_.fail("KL218", at, "a " + kind->kind + " cannot be scaled");
     if (pointer.ends_with("/undo") && kind->group_kind() != "Deployment.apps")
       source_.fail("KL218", at, "a " + kind->kind + " has no rollout to undo, only a Deployment has");
+  }
+
+  // Reports a kind that the scenario's release lacks, and returns null then.
+  const api::KindInfo* in_own_release(const std::string& pointer, const api::KindInfo& kind) {
+    const auto* own = schema_of(source_).find_kind(kind.group, kind.version, kind.kind);
+    if (!own) report_kind_of_other_release(source_, pointer, kind.api_version(), kind.kind);
+    return own;
   }
 
   void report_kind(const std::string& pointer, const ObjectPath& path) {

@@ -13,6 +13,13 @@
 
 namespace kubeloop::simulator {
 
+// The schema of the release that a scenario names. The newest one for a file that cannot know its cluster's: checks, or
+// a scenario on an imported cluster (manifests.cpp).
+const api::Schema& schema_of(const Source& source);
+// Reports a kind that only another release has, and returns whether it is one.
+bool report_kind_of_other_release(Source& source, const std::string& pointer, const std::string& api_version,
+                                  const std::string& kind);
+
 // Manifests, in the file and in files that it names: they must fit the schema of their kind and pass the API server's
 // own validation. Warns of fields that this scheduler ignores.
 void check_manifests(Source& source);

@@ -6,6 +6,7 @@
 #include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/kinds/metadata.hpp"
 #include "apiserver/kinds/strategies/validation.hpp"
+#include "clusters/spec/later_releases.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/custom_groups.hpp"
@@ -23,18 +24,19 @@ namespace {
 using nlohmann::json;
 
 // Returns null for kinds that are not served, since nobody can create their objects.
-const api::KindInfo* find_kind(const std::string& api_version, const std::string& kind) {
+const api::KindInfo* find_kind(const api::Schema& schema, const std::string& api_version, const std::string& kind) {
   auto slash = api_version.find('/');
   std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
   std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
-  const auto* info = api::Schema::builtin().find_kind(group, version, kind);
+  const auto* info = schema.find_kind(group, version, kind);
   return info && info->is_served ? info : nullptr;
 }
 
-void report_unknown_kind(Source& source, const std::string& pointer, const std::string& api_version,
-                         const std::string& kind) {
+void report_unknown_kind(Source& source, const api::Schema& schema, const std::string& pointer,
+                         const std::string& api_version, const std::string& kind) {
+  if (report_kind_of_other_release(source, pointer + "/kind", api_version, kind)) return;
   std::vector<std::string> kinds;
-  for (const auto& info : api::Schema::builtin().kinds()) {
+  for (const auto& info : schema.kinds()) {
     if (!info->is_served) continue;
     if (info->kind == kind) {
       return source.fail("KL202", pointer + "/apiVersion", kind + " is not a kind of " + api_version,
@@ -77,7 +79,7 @@ struct FieldRefusal {
 // that depend on other objects, such as quotas.
 std::vector<FieldRefusal> find_refusals(const api::KindInfo& kind, const json& manifest) {
   std::vector<FieldRefusal> refusals;
-  auto decoded = api::decode_document(api::Schema::builtin(), kind, manifest);
+  auto decoded = api::decode_document(*api::Schema::of(kind.gates.release()), kind, manifest);
   if (!decoded) {
     refusals.push_back({"", "", decoded.error().message});
     return refusals;
@@ -125,6 +127,7 @@ struct ManifestPlace {
   bool is_template = false;  // it may contain "{i}" in its strings and needs no name
   std::size_t step = Definitions::kLastStep;
   CustomSchemas* schemas = nullptr;
+  const api::Schema* built_in = &api::Schema::builtin();
 };
 
 void check_custom_manifest(Source& source, const std::string& pointer, const CustomKindPtr& kind, const json& manifest,
@@ -156,9 +159,9 @@ void check_manifest(Source& source, const std::string& pointer, const json& mani
   std::string api_version = manifest["apiVersion"].get<std::string>();
   std::string name = manifest["kind"].get<std::string>();
   const auto custom = source.definitions.find(api_version, name, place.step);
-  const auto* kind = custom ? &custom->info : find_kind(api_version, name);
+  const auto* kind = custom ? &custom->info : find_kind(*place.built_in, api_version, name);
   if (!kind && source.definitions.is_open && api::is_custom_group(api::group_of(api_version))) return;
-  if (!kind) return report_unknown_kind(source, pointer, api_version, name);
+  if (!kind) return report_unknown_kind(source, *place.built_in, pointer, api_version, name);
   auto metadata = manifest.value("metadata", json::object());
   if (!kind->is_namespaced && metadata.is_object() && metadata.contains("namespace")) {
     source.fail_key("KL210", pointer + "/metadata/namespace", "a " + name + " belongs to no namespace");
@@ -171,6 +174,25 @@ void check_manifest(Source& source, const std::string& pointer, const json& mani
 
 }  // namespace
 
+const api::Schema& schema_of(const Source& source) {
+  const json* cluster = find_in_spec(source, "cluster");
+  if (cluster && cluster->contains("kubernetesVersion")) {
+    const json& version = (*cluster)["kubernetesVersion"];
+    const auto release = parse_release(version.is_string() ? version.get<std::string>() : version.dump());
+    return release ? *api::Schema::of(*release) : api::Schema::newest();  // the parser has reported it
+  }
+  const bool is_scenario = api::text_at(source.document.value, "kind") == "Scenario";
+  return is_scenario && !(cluster && cluster->contains("state")) ? api::Schema::builtin() : api::Schema::newest();
+}
+
+bool report_kind_of_other_release(Source& source, const std::string& pointer, const std::string& api_version,
+                                  const std::string& kind) {
+  const auto release = first_release_with_kind(api_version, kind);
+  if (release)
+    source.fail("KL202", pointer, "a " + kind + " needs Kubernetes " + release->text(), how_to_choose(*release));
+  return release.has_value();
+}
+
 void check_manifests(Source& source) {
   CustomSchemas schemas;
   visit(source.document.value, "", [&source, &schemas](const std::string& pointer, const json& value) {
@@ -181,7 +203,7 @@ void check_manifests(Source& source) {
       return false;
     bool is_template = !pointer.starts_with("/spec/steps/") || pointer.ends_with("/object");
     if (!is_template && is_manifest_list(value)) return true;
-    const ManifestPlace place{is_template, step_at(pointer), &schemas};
+    const ManifestPlace place{is_template, step_at(pointer), &schemas, &schema_of(source)};
     if (value.contains("apiVersion") && value.contains("kind")) {
       check_manifest(source, pointer, value, place);
       return false;
@@ -200,7 +222,9 @@ std::vector<LintFinding> lint_manifest(const json& manifest) {
   const api::YamlDocument document{manifest};
   Source source("", document);
   source.definitions.is_open = !find_served_kind(api::text_at(manifest, "kind"));
-  check_manifest(source, "", manifest, {});
+  // The cluster may be of any release, so the oldest one that has the kind judges its fields.
+  const auto release = first_release_with_kind(api::text_at(manifest, "apiVersion"), api::text_at(manifest, "kind"));
+  check_manifest(source, "", manifest, {.built_in = api::Schema::of(release.value_or(KubernetesRelease())).get()});
   auto findings = source.findings();
   std::erase_if(findings, [](const LintFinding& finding) { return finding.is_warning; });
   return findings;

@@ -5,6 +5,7 @@
 
 #include <optional>
 
+#include "clusters/spec/later_releases.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
@@ -194,6 +195,11 @@ void SchemaWalk::check_member(const std::string& pointer, const std::string& pat
   if (is_directive(key) && document_ != Document::kManifest) return;
   const Field* field = type.find(key);
   std::string at = pointer + "/" + escape_pointer(key);
+  const auto release = field && field->is_disabled ? first_release_with_field(type.name, key) : std::nullopt;
+  if (release && document_ != Document::kPattern && !value.is_null()) {
+    source_.warn("KL219", at, "the server drops " + join(path, key) + ", which needs Kubernetes " + release->text(),
+                 how_to_choose(*release));
+  }
   if (field) return check_field(at, join(path, key), *field, value);
   if (!type.other_fields) unknown_field(at, path, type, key);
 }
@@ -201,7 +207,9 @@ void SchemaWalk::check_member(const std::string& pointer, const std::string& pat
 void SchemaWalk::unknown_field(const std::string& pointer, const std::string& path, const Type& type,
                                const std::string& key) {
   bool is_pattern = document_ == Document::kPattern;
+  const auto release = first_release_with_field(type.name, key);
   std::string suggestion = did_you_mean(key, field_names(type));
+  if (release) suggestion = "it needs Kubernetes " + release->text() + "; " + how_to_choose(*release);
   for (auto level = levels_.rbegin(); suggestion.empty() && level != levels_.rend(); ++level) {
     if (!level->type->find(key)) continue;
     suggestion =

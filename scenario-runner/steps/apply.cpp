@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "clusters/spec/later_releases.hpp"
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/patch/client_apply.hpp"
@@ -18,8 +19,18 @@ nlohmann::json three_way_patch(const std::string& live_text, const nlohmann::jso
   const auto live = nlohmann::json::parse(live_text, nullptr, false);
   const auto& annotations = api::member_of(api::member_of(live, "metadata"), "annotations");
   const auto last = nlohmann::json::parse(api::text_at(annotations, api::kLastApplied), nullptr, false);
-  const auto* known = api::Schema::builtin().find_kind(kind.group, kind.version, kind.kind);
+  const auto* known = api::Schema::newest().find_kind(kind.group, kind.version, kind.kind);
   return api::client_apply_patch(last, wanted, live, known ? known->type : nullptr);
+}
+
+// The server says only that it does not know the path.
+Status with_needed_release(Status refusal, const nlohmann::json& object) {
+  if (refusal.code != 404 || refusal.kind == "namespaces") return refusal;
+  const std::string& kind = api::text_at(object, "kind");
+  const auto release = first_release_with_kind(api::text_at(object, "apiVersion"), kind);
+  if (!release || *release == kReleases[0]) return refusal;
+  refusal.message = fmt::format("a {} needs Kubernetes {}; {}", kind, release->text(), how_to_choose(*release));
+  return refusal;
 }
 
 }  // namespace
@@ -45,7 +56,7 @@ awaitable<Result<void>> Applier::apply(const nlohmann::json& object, bool is_str
         co_await client_.raw("POST", resource.path(in, "") + query, "application/json", wanted->dump(), cause);
     if (created) co_return Result<void>();
     if (!name.empty()) live = co_await client_.get(resource, in, name, cause);
-    if (!live) co_return failure(created.error());
+    if (!live) co_return failure(with_needed_release(created.error(), object));
   }
   if (!live) co_return failure(live.error());
   const std::string patch = (is_like_kubectl_ ? three_way_patch(*live, *wanted, resource) : *wanted).dump();

@@ -16,7 +16,7 @@ namespace {
 
 // By any name that kubectl takes: "deploy", "deployment", "deployments". Null if there is none.
 const api::KindInfo* kind_called(const std::string& word, std::string_view group) {
-  for (const auto& kind : api::Schema::builtin().kinds()) {
+  for (const auto& kind : api::Schema::newest().kinds()) {
     if (!kind->is_served || (!group.empty() && kind->group != group)) continue;
     if (word == kind->plural || word == kind->singular || std::ranges::count(kind->short_names, word))
       return kind.get();

@@ -37,7 +37,7 @@ std::string get_command(const ObjectParts& name) {
 }  // namespace
 
 const api::KindInfo* served_kind(std::string_view plural) {
-  for (const auto& kind : api::Schema::builtin().kinds()) {
+  for (const auto& kind : api::Schema::newest().kinds()) {
     if (kind->is_served && kind->plural == plural) return kind.get();
   }
   return nullptr;

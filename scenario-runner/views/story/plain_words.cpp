@@ -33,7 +33,7 @@ std::string counted_noun(std::int64_t count, std::string_view one, std::string_v
 
 // "Deployment" for "deployments" or "deployment"; "" for a name that no kind has.
 std::string kind_of_resource(std::string_view name) {
-  for (const auto& kind : api::Schema::builtin().kinds()) {
+  for (const auto& kind : api::Schema::newest().kinds()) {
     if (kind->is_served && (kind->plural == name || kind->singular == name)) return kind->kind;
   }
   return "";
