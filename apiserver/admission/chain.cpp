@@ -13,6 +13,8 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
+std::unique_ptr<AdmissionPlugin> make_node_declared_feature_validator();
+std::unique_ptr<AdmissionPlugin> make_pod_resize_validator();
 namespace {
 
 // In Kubernetes' order (AllOrderedPlugins). Made once, because the plugins have no state.
@@ -43,6 +45,8 @@ const std::vector<std::unique_ptr<AdmissionPlugin>>& admission_plugins() {
     out.push_back(make_default_ingress_class());
     out.push_back(make_deny_service_external_ips());
     out.push_back(make_pod_topology_labels());
+    out.push_back(make_node_declared_feature_validator());
+    out.push_back(make_pod_resize_validator());
     out.push_back(make_mutating_webhooks());
     out.push_back(make_validating_admission_policy());
     out.push_back(make_validating_webhooks());

@@ -55,7 +55,7 @@ awaitable<http::Response> route_subresource(const HubPtr& hub, const RequestPtr&
   if (!is_object) return connect(hub, ctx, endpoint);
   if (info.subresource == "approval") endpoint.strategy = &approval_strategy();
   if (info.subresource == "ephemeralcontainers") endpoint.strategy = &ephemeral_containers_strategy();
-  if (info.subresource == "resize") endpoint.strategy = &pod_resize_strategy();
+  if (info.subresource == "resize") endpoint.strategy = &pod_resize_strategy(endpoint.kind->gates);
   if (info.verb == "get") return get(hub, ctx, endpoint);
   if (info.verb == "update") return update(hub, ctx, endpoint);
   if (info.verb == "patch") return patch(hub, ctx, endpoint);

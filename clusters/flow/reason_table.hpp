@@ -123,6 +123,7 @@ inline constexpr std::pair<std::string_view, std::string_view> kReasonSentences[
     {"start-error", "its command cannot be started{message?: }"},
     {"restart-policy", "it has exited with code {code}, and restartPolicy is {policy}"},
     {"restart-rule", "it has exited with code {code}, which one of its restartPolicyRules names"},
+    {"restart-all", "a container of the pod has exited with a code whose rule says RestartAllContainers"},
     {"was-stopped", "it is still wanted, and its last instance has ended"},
     {"back-off", "the last attempt has failed, and the back-off is now {seconds}s"},
     {"crash-back-off", "it has exited again, and the back-off is now {seconds}s"},

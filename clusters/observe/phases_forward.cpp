@@ -63,6 +63,8 @@ void PhasesForward::check_pod(const Commit& commit) {
   auto before = commit.field_before("status.phase");
   auto now = commit.field("status.phase");
   bool goes_back = rank_of(now) >= 0 && rank_of(now) < rank_of(before);
+  // A pod that restarts all its containers is Pending while its init containers run again.
+  if (goes_back && before == "Running") goes_back = !commit.part("status").contains("\"AllContainersRestarting\"");
   bool changes_final_phase = rank_of(before) == 2 && now != before;
   if (goes_back || changes_final_phase) {
     report_violation(
@@ -98,9 +100,9 @@ void PhasesForward::check_job(const Commit& commit) {
     bool is_end = (earlier.type == "Complete" || earlier.type == "Failed") && earlier.status == "True";
     auto* still = api::find_condition(now, earlier.type);
     if (!is_end || (still && still->status == "True")) continue;
-    report_violation(fmt::format("{} was {} and no longer is at revision {}", commit.name(), earlier.type,
-                                 commit.change.revision),
-                     commit.change.revision, commit.at);
+    report_violation(
+        fmt::format("{} was {} and no longer is at revision {}", commit.name(), earlier.type, commit.change.revision),
+        commit.change.revision, commit.at);
   }
 }
 

@@ -30,7 +30,7 @@ ResourceUsage container_usage(const Runtime& runtime, const api::Pod& pod, const
                       std::max(record->inside->memory_bytes(), kIdleUsage.bytes)};
   if (behaviour.usage.cpu) usage.millicores = behaviour.usage.cpu->at(now - record->started_at);
   if (behaviour.usage.memory) usage.bytes = behaviour.usage.memory->at(now - record->started_at);
-  if (pod.spec.resources) usage = capped(usage, pod.spec.resources->limits);
+  if (on_node->resources) usage = capped(usage, on_node->resources->limits);
   return capped(usage, record->resources.limits);
 }
 

@@ -78,7 +78,7 @@ std::optional<api::HttpGetAction> redirected_get(api::HttpGetAction get, std::st
   return get;
 }
 
-ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int64_t port, const char* agent,
+ProbeReply get_as_kubelet(Process& self, const api::HttpGetAction& get, std::int64_t port, const std::string& agent,
                           Instant deadline, int redirects = 0) {
   using enum ProbeReply::Kind;
   constexpr int kMaxRedirects = 10;
@@ -126,13 +126,13 @@ bool names_loopback(const api::Probe& probe) {
   return host == "localhost" || host.starts_with("127.");
 }
 
-HandlerBody probe_body(const api::Container& container, const api::Probe& probe) {
+HandlerBody probe_body(const api::Container& container, const api::Probe& probe, const std::string& agent) {
   using enum ProbeReply::Kind;
   const std::string name = probe.httpGet     ? probe.httpGet->port
                            : probe.tcpSocket ? probe.tcpSocket->port
                            : probe.grpc      ? std::to_string(probe.grpc->port)
                                              : "";
-  return [probe, name, port = probed_port(container, name)](Process& self) {
+  return [probe, name, agent, port = probed_port(container, name)](Process& self) {
     const Instant deadline = self.now() + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
     if (probe.exec) return run_handler_command(self, probe.exec->command, deadline);
     const bool is_other_host =
@@ -141,19 +141,19 @@ HandlerBody probe_body(const api::Container& container, const api::Probe& probe)
     if (is_guessed) self.container().guess("a probe that names a host is taken to succeed");
     if (is_guessed || name.empty()) return ProbeReply();
     if (port < 0) return reply_of(kErrors, fmt::format("strconv.Atoi: parsing \"{}\": invalid syntax", name));
-    if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, "kube-probe/1.35", deadline);
+    if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, agent, deadline);
     const auto* listener = self.container().network->listener_for(port, "", self.now());
     if (probe.grpc && listener && listener->serves_api)
-      return get_as_kubelet(self, {.path = "/grpc.health.v1.Health/Check"}, port, "kube-probe/1.35", deadline);
+      return get_as_kubelet(self, {.path = "/grpc.health.v1.Health/Check"}, port, agent, deadline);
     return reply_of(connect_as_kubelet(self, port) ? kOk : kRefuses);
   };
 }
 
 HandlerBody hook_body(const api::Container& container, const api::LifecycleHandler& hook,
-                      std::optional<HookBehaviour> described) {
+                      std::optional<HookBehaviour> described, const std::string& agent) {
   using enum ProbeReply::Kind;
   static constexpr Duration kUntilRequest = 200ms;  // a real kubelet is slower than a quick server
-  return [hook, described, port = hook.httpGet ? probed_port(container, hook.httpGet->port) : 0](Process& self) {
+  return [hook, described, agent, port = hook.httpGet ? probed_port(container, hook.httpGet->port) : 0](Process& self) {
     if (hook.sleep)
       return self.sleep(std::chrono::seconds(std::min(hook.sleep->seconds, kLongestRun / 1s))), ProbeReply();
     if (described) {
@@ -163,7 +163,7 @@ HandlerBody hook_body(const api::Container& container, const api::LifecycleHandl
     if (hook.exec) return run_handler_command(self, hook.exec->command, Instant::max());
     if (!hook.httpGet) return ProbeReply();
     if (!self.container().network->listener_for(port, "", self.now())) self.sleep(kUntilRequest);
-    const ProbeReply reply = get_as_kubelet(self, *hook.httpGet, port, "kube-lifecycle/1.35", Instant::max());
+    const ProbeReply reply = get_as_kubelet(self, *hook.httpGet, port, agent, Instant::max());
     return reply.kind == kFails && reply.http_error.empty() ? ProbeReply() : reply;  // any status will do
   };
 }
@@ -180,17 +180,20 @@ std::string exec_failure(const std::string& error) {
 void Runtime::run_handler(PodRuntime& pod, const api::Pod& spec, const RunHandler& op) {
   const api::Container* container = find_container(spec, op.container);
   if (!container || !pod.latest(op.container)) return;
+  const std::string release = node(pod.node).release.text();
   HandlerBody body;
   if (const auto* kind = std::get_if<ProbeKind>(&op.kind)) {
     const api::Probe& probe = *probe_of(*container, *kind);
-    body = probe_body(*container, probe);
+    body = probe_body(*container, probe, "kube-probe/" + release);
     // The kubelet probes from the node, so localhost is not the pod.
     if (names_loopback(probe) && !spec.spec.hostNetwork)
       body = [](Process& /*self*/) { return reply_of(ProbeReply::Kind::kRefuses); };
   } else if (std::get<HookKind>(op.kind) == HookKind::kPostStart) {
-    body = hook_body(*container, *container->lifecycle->postStart, behaviour(spec, *container).post_start);
+    body = hook_body(*container, *container->lifecycle->postStart, behaviour(spec, *container).post_start,
+                     "kube-lifecycle/" + release);
   } else {
-    body = hook_body(*container, *container->lifecycle->preStop, behaviour(spec, *container).pre_stop);
+    body = hook_body(*container, *container->lifecycle->preStop, behaviour(spec, *container).pre_stop,
+                     "kube-lifecycle/" + release);
   }
   auto& record = pod.containers[op.container].back();
   auto reply = record.replies[op.kind] = std::make_shared<std::optional<ProbeReply>>();

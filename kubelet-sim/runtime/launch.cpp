@@ -145,16 +145,15 @@ std::string valid_utf8(const std::string& bytes) {
   return nlohmann::json::parse(nlohmann::json(bytes).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
-std::int64_t memory_limit_of(const api::Pod& pod, const api::ResourceRequirements& own) {
-  const auto& limits = own.limits.contains("memory") || !pod.spec.resources ? own.limits : pod.spec.resources->limits;
-  const auto limit = limits.find("memory");
-  return limit == limits.end() ? 0 : std::max<std::int64_t>(api::quantity_value(limit->second), 1);
+std::int64_t memory_limit_of(const api::ResourceRequirements& resources) {
+  const auto limit = resources.limits.find("memory");
+  return limit == resources.limits.end() ? 0 : std::max<std::int64_t>(api::quantity_value(limit->second), 1);
 }
 
-void set_limits(Container& inside, const api::Pod& pod, const api::ResourceRequirements& own) {
-  inside.memory_limit = memory_limit_of(pod, own);
+void set_limits(Container& inside, const PodRuntime& pod, const api::ResourceRequirements& own) {
+  inside.memory_limit = memory_limit_of(own.limits.contains("memory") || !pod.resources ? own : *pod.resources);
   inside.cpu = {thousandths_in(own.requests, "cpu"), thousandths_in(own.limits, "cpu")};
-  if (inside.cpu.most == 0 && pod.spec.resources) inside.cpu.most = thousandths_in(pod.spec.resources->limits, "cpu");
+  if (inside.cpu.most == 0 && pod.resources) inside.cpu.most = thousandths_in(pod.resources->limits, "cpu");
 }
 
 std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod& spec, const api::Container& container,
@@ -190,7 +189,7 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
   inside->probed_ports = probed_ports_of(container);
   inside->is_meant_to_end = is_meant_to_end(spec, container);
   set_confinement(*inside, spec, container, pod.extras.get(), links_.objects);
-  set_limits(*inside, spec, record.resources);
+  set_limits(*inside, pod, record.resources);
   const auto object = links_.find_node ? links_.find_node(pod.node) : nullptr;
   inside->oom_score_adjustment = oom_score_of(spec, record.resources, object.get());
   inside->network = pod.network;

@@ -29,6 +29,11 @@ const ContainerRecord* PodRuntime::latest(const std::string& container) const {
   return it == containers.end() || it->second.empty() ? nullptr : &it->second.back();
 }
 
+const ContainerRecord* PodRuntime::existing(const std::string& container) const {
+  const ContainerRecord* record = latest(container);
+  return record && !record->is_removed() ? record : nullptr;
+}
+
 const ContainerRecord* PodRuntime::previous(const std::string& container) const {
   auto it = containers.find(container);
   return it == containers.end() || it->second.size() < 2 ? nullptr : &it->second[it->second.size() - 2];
@@ -69,11 +74,17 @@ void ContainerRecord::set_exit(Instant at, int code, bool is_oom) {
   reason = is_oom ? "OOMKilled" : code == 0 ? "Completed" : "Error";
 }
 
-api::Container with_image_of_volume(api::Container container, const PodRuntime& pod, const std::string& volume) {
-  const ImageVolume& source = pod.extras->image_volumes.at(volume);
+api::Container with_image_of_volume(api::Container container, const api::Pod& pod, const std::string& volume) {
+  const api::ImageVolume& source = *std::ranges::find(pod.spec.volumes, volume, &api::Volume::name)->image;
   container.image = source.reference;
-  container.imagePullPolicy = source.pull_policy;
+  container.imagePullPolicy = source.pullPolicy;
   return container;
+}
+
+api::ResourceRequirements with_pod_limits(api::ResourceRequirements own,
+                                          const Boxed<api::ResourceRequirements>& of_pod) {
+  if (of_pod) own.limits.insert(of_pod->limits.begin(), of_pod->limits.end());
+  return own;
 }
 
 bool ends_with_pod(const api::Pod& pod, const std::string& volume) {

@@ -34,6 +34,9 @@ std::string termination_path(const api::Container& container);
 
 using HandlerKind = std::variant<ProbeKind, HookKind>;
 
+// The reason of a container that was removed for the action RestartAllContainers. Its record stays for its log.
+inline constexpr const char* kRestartingAll = "RestartingAllContainers";
+
 struct ContainerRecord {
   std::string id;          // "containerd://<64 hex>"
   std::string spec_image;  // as in the spec when the container was created
@@ -57,6 +60,7 @@ struct ContainerRecord {
   bool has_started(Instant now) const { return started_at <= now; }
   bool has_exited(Instant now) const { return exits_at <= now; }
   bool is_running(Instant now) const { return has_started(now) && !has_exited(now); }
+  bool is_removed() const { return reason == kRestartingAll; }
   WallTime finished_wall() const { return started_wall + (exits_at - started_at); }
   std::string termination_message() const;
   // Of the last run of that probe or hook; null while it runs.
@@ -77,8 +81,8 @@ struct PullRecord {
   Duration took{};          // without waiting for other pulls
   Duration with_waiting{};  // including that wait
   std::int64_t size_bytes = 0;
-  std::string error;  // "" = it succeeded
-  std::string rule;   // see PullBehaviour
+  std::string error;   // "" = it succeeded
+  std::string rule;    // see PullBehaviour
   std::string volume;  // see PullImage
 };
 
@@ -97,6 +101,8 @@ struct PodRuntime {
   int exits = 0;  // how many containers have ended before their `exits_at`, and when the last one did
   Instant last_exit_at{};
 
+  Boxed<api::ResourceRequirements> resources;  // those of the pod as a whole, with which its containers run
+
   // The newest version that the kubelet has seen, so that no older one stays in memory. A static pod, and one with DNS
   // settings from its kubelet, keeps the version with which its first container has started.
   PodPtr spec;
@@ -110,12 +116,18 @@ struct PodRuntime {
 
   // The latest container of that name, or null.
   const ContainerRecord* latest(const std::string& container) const;
-  // The one before it, or null.
+  // The same, but null also if that one was removed.
+  const ContainerRecord* existing(const std::string& container) const;
+  // The one before the latest, or null.
   const ContainerRecord* previous(const std::string& container) const;
 };
 
 // The container with the image and the pull policy of that image volume, which must exist, in place of its own.
-api::Container with_image_of_volume(api::Container container, const PodRuntime& pod, const std::string& volume);
+api::Container with_image_of_volume(api::Container container, const api::Pod& pod, const std::string& volume);
+
+// A container's resources with the limits of its pod, which may be null, where it has none of its own.
+api::ResourceRequirements with_pod_limits(api::ResourceRequirements own,
+                                          const Boxed<api::ResourceRequirements>& of_pod);
 
 // The operations that a pod worker requests from the runtime.
 struct CreateSandbox {
@@ -139,12 +151,17 @@ struct ResizeContainer {
   std::string container;
   api::ResourceRequirements resources;
 };
+struct ResizePod {
+  api::ResourceRequirements resources;
+};
 struct StopContainer {
   std::string container;
   Duration grace{};
 };
+// All but the ephemeral ones. They must have ended.
+struct RemoveContainers {};
 struct RemoveSandbox {};
-using RuntimeOp =
-    std::variant<CreateSandbox, PullImage, StartContainer, RunHandler, ResizeContainer, StopContainer, RemoveSandbox>;
+using RuntimeOp = std::variant<CreateSandbox, PullImage, StartContainer, RunHandler, ResizeContainer, ResizePod,
+                               StopContainer, RemoveContainers, RemoveSandbox>;
 
 }  // namespace kubeloop::kubelet_sim

@@ -125,7 +125,11 @@ std::expected<std::vector<std::string>, std::string> devices_to_prepare(const ap
                                                                         const ReferencedObjects& objects) {
   std::vector<std::string> devices;
   const auto& meta = pod.metadata;
-  for (const auto& entry : pod.spec.resourceClaims) {
+  auto entries = pod.spec.resourceClaims;
+  if (const auto& extended = pod.status.extendedResourceClaimStatus) {
+    entries.emplace_back().resourceClaimName = extended->resourceClaimName;
+  }
+  for (const auto& entry : entries) {
     const auto name = api::device_claim_name(pod, entry);
     if (!name) {
       return std::unexpected(fmt::format("pod \"{}/{}\": ResourceClaim not created yet", meta.namespace_, meta.name));

@@ -30,9 +30,29 @@ void plan_end(ContainerRecord& record, const Behaviour& behaviour, Instant now) 
     plan_exit(record, std::max(record.started_at + *run.exit_after, now), now, run.exit_code, run.is_oom);
 }
 
+std::string container_id(const Rng& rng, const PodRuntime& pod, const std::string& container, int attempt) {
+  return concatenated(
+      {"containerd://", rng.fork(pod.uid).fork(fmt::format("{}/{}", container, attempt)).word(64, kHex)});
+}
+
 void kill_containers(PodRuntime& pod) {
   for (auto& [name, records] : pod.containers) {
     for (auto& record : records) record.inside->kill();
+  }
+}
+
+void resize_pod(PodRuntime& pod, const ResizePod& op) {
+  pod.resources = op.resources;
+  for (auto& [name, records] : pod.containers) {
+    if (!records.empty()) set_limits(*records.back().inside, pod, records.back().resources);
+  }
+}
+
+void remove_containers(PodRuntime& pod, const api::Pod& spec) {
+  for (auto& [name, records] : pod.containers) {
+    if (records.empty() || std::ranges::count(spec.spec.ephemeralContainers, name, &api::Container::name) > 0) continue;
+    records.back().reason = kRestartingAll;
+    records.back().exit_code = 128 + SIGKILL;
   }
 }
 
@@ -191,7 +211,7 @@ void Runtime::pull_image(Node& entry, PodRuntime& pod, const api::Pod& spec, con
   const api::Container* container = find_container(spec, op.container);
   if (!container) return;
   std::optional<api::Container> of_volume;
-  if (!op.volume.empty()) container = &of_volume.emplace(with_image_of_volume(*container, pod, op.volume));
+  if (!op.volume.empty()) container = &of_volume.emplace(with_image_of_volume(*container, spec, op.volume));
   std::string full = normalized_image(container->image);
   PullBehaviour planned = entry_for(behaviour(spec, *container).pulls, pod.tries[full]++);
   if (!planned.rule.empty() && is_loaded(pod.node, container->image)) planned.error = PullError::kNone;
@@ -226,9 +246,10 @@ void Runtime::start_container(PodRuntime& pod, const api::Pod& spec, const Start
   if (const auto files = files_of_node(pod.node); files && create_error.empty())
     create_error = profile_error(spec, *container, files);
   if (!create_error.empty()) return;
+  if (pod.containers.empty()) pod.resources = spec.spec.resources;
   std::string what = fmt::format("{}/{}", op.container, op.attempt);
   record.resources = op.resources;
-  record.id = concatenated({"containerd://", rng_.fork(pod.uid).fork(what).word(64, kHex)});
+  record.id = container_id(rng_, pod, op.container, op.attempt);
   record.spec_image = container->image;
   record.attempt = op.attempt;
   Duration cost = jittered(timings_.container_start, pod.uid, what);
@@ -296,9 +317,11 @@ void Runtime::apply(const std::string& name, const api::Pod& spec, const Runtime
     auto records = pod_runtime.containers.find(resize->container);
     if (records == pod_runtime.containers.end()) return;
     records->second.back().resources = resize->resources;
-    set_limits(*records->second.back().inside, spec, resize->resources);
+    set_limits(*records->second.back().inside, pod_runtime, resize->resources);
   }
+  if (auto* resize = std::get_if<ResizePod>(&op)) resize_pod(pod_runtime, *resize);
   if (auto* stop = std::get_if<StopContainer>(&op)) stop_container(pod_runtime, spec, *stop, now);
+  if (std::holds_alternative<RemoveContainers>(op)) remove_containers(pod_runtime, spec);
   if (std::holds_alternative<RemoveSandbox>(op) && pod_runtime.sandbox) {
     pod_runtime.sandbox->gone_at = now + jittered(timings_.sandbox_remove, pod_runtime.uid, "remove");
   }
@@ -331,7 +354,8 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
     record.exit_code = static_cast<int>(ended.exitCode);
     record.reason = ended.reason;
     record.message = ended.message;
-    if (launch(pod_runtime, spec, container, record, described).empty()) {
+    if (record.is_removed()) record.id = container_id(rng_, pod_runtime, container.name, of);  // its status has none
+    if (launch(pod_runtime, spec, container, record, described).empty() && !record.is_removed()) {
       hide_own_changes(pod_runtime, container, record);
       Process& first = *record.inside->main();
       const Duration lived = record.exits_at - record.started_at + 1s;  // a status has only whole seconds
@@ -343,7 +367,10 @@ void Runtime::adopt_container(PodRuntime& pod_runtime, const api::Pod& spec, con
     records.push_back(std::move(record));
   };
   bool is_waiting = !status.state.running && !status.state.terminated;
-  if (status.lastState.terminated) add_ended(*status.lastState.terminated, is_waiting ? attempt : attempt - 1);
+  if (const auto& last = status.lastState.terminated) {
+    // The restart of a removed container is counted before it happens.
+    add_ended(*last, is_waiting && last->reason != kRestartingAll ? attempt : attempt - 1);
+  }
   if (status.state.terminated) add_ended(*status.state.terminated, attempt);
   if (status.state.running) {
     auto record = record_of(status.containerID, attempt);
@@ -360,6 +387,7 @@ void Runtime::adopt(const std::string& name, const api::Pod& spec, Instant now, 
   auto& pod_runtime = pod(name, spec);
   auto& entry = node(name);
   pod_runtime.is_resumed = is_saved(pod_runtime.uid);
+  pod_runtime.resources = spec.spec.resources;
   const auto& all = spec.status;
   for (const auto* statuses : {&all.initContainerStatuses, &all.containerStatuses, &all.ephemeralContainerStatuses}) {
     for (const auto& status : *statuses) {

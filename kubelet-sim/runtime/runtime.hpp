@@ -16,6 +16,7 @@
 #include "kubelet-sim/runtime/timings.hpp"
 #include "kubelet-sim/runtime/volumes.hpp"
 #include "libs/api/views/pod.hpp"
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/rng.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -58,6 +59,8 @@ class Runtime {
   bool is_network_ready(const std::string& node) const;
   // Whether the containers that start there get the runtime's seccomp profile if they name none.
   void set_seccomp_default(const std::string& name, bool is_on) { node(name).has_seccomp_default = is_on; }
+  // That of the node's kubelet, which its probes and hooks name.
+  void set_release(const std::string& name, KubernetesRelease release) { node(name).release = release; }
 
   // The runtime state of the pod on that node, created if absent.
   PodRuntime& pod(const std::string& node, const api::Pod& pod);
@@ -126,6 +129,7 @@ class Runtime {
     std::string address;
     std::string cidr_prefix;  // "10.128.1."
     bool has_network_plugin = true, has_seccomp_default = false;
+    KubernetesRelease release;
     int next_host = 2;         // .1 is the gateway
     Instant puller_free_at{};  // images are pulled one at a time
     std::map<std::string, CachedImage> images;
@@ -170,11 +174,11 @@ class Runtime {
   std::uint64_t started_total_ = 0;
 };
 
-// In bytes: that of the container, else that of its pod; 0: none.
-std::int64_t memory_limit_of(const api::Pod& pod, const api::ResourceRequirements& own);
+// In bytes; 0: none.
+std::int64_t memory_limit_of(const api::ResourceRequirements& resources);
 
 // Writes the resources into the container's cgroup.
-void set_limits(Container& inside, const api::Pod& pod, const api::ResourceRequirements& own);
+void set_limits(Container& inside, const PodRuntime& pod, const api::ResourceRequirements& own);
 
 // What the runtime says when it cannot start a command in a running container; `error` comes from exec_error().
 std::string exec_failure(const std::string& error);

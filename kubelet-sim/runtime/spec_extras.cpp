@@ -105,11 +105,10 @@ void add_file_keys(const nlohmann::json& container, SpecExtras& extras) {
   }
 }
 
-void add_image_volume(const nlohmann::json& volume, SpecExtras& extras) {
+void warn_of_image_volume(const nlohmann::json& volume, SpecExtras& extras) {
   const auto& source = api::member_of(volume, "image");
   if (!source.is_object()) return;
   const std::string name = api::text_at(volume, "name"), reference = api::text_at(source, "reference");
-  extras.image_volumes[name] = {reference, api::text_at(source, "pullPolicy")};
   const KnownImage* image = find_known_image(reference);
   if ((!image || image->has_every_program) && extras.warnings.size() < kMaxFieldWarnings)
     extras.warnings.push_back(fmt::format("The content of {} is not simulated: volume {} is empty.", reference, name));
@@ -129,7 +128,7 @@ std::shared_ptr<const SpecExtras> read_spec_extras(std::string_view pod) {
   }
   for (const auto& secret : api::member_of(spec, "imagePullSecrets"))
     extras.pull_secrets.push_back(api::text_at(secret, "name"));
-  for (const auto& volume : api::member_of(spec, "volumes")) add_image_volume(volume, extras);
+  for (const auto& volume : api::member_of(spec, "volumes")) warn_of_image_volume(volume, extras);
   extras.has_own_users = api::member_of(spec, "hostUsers") == false;
   const auto& security = api::member_of(spec, "securityContext");
   extras.trusts_volume_root = api::text_at(security, "fsGroupChangePolicy") == "OnRootMismatch";

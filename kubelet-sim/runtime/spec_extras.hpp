@@ -15,16 +15,11 @@ struct FileKeyRef {
   bool is_optional = false;
 };
 
-struct ImageVolume {
-  std::string reference, pull_policy;
-};
-
 struct SpecExtras {
   std::vector<std::string> warnings;                                    // "spec.hostPID is not simulated: ..."
   std::map<std::pair<std::string, std::size_t>, FileKeyRef> file_keys;  // by container, and position in its `env`
   std::vector<std::string> pull_secrets;
-  std::map<std::string, ImageVolume> image_volumes;  // by the name of the volume
-  bool has_own_users = false;                        // hostUsers is false
+  bool has_own_users = false;       // hostUsers is false
   bool trusts_volume_root = false;  // fsGroupChangePolicy is OnRootMismatch
   bool has_strict_groups = false;   // supplementalGroupsPolicy is Strict
 };

@@ -226,19 +226,19 @@ void Volumes::mount_again(PodRuntime& pod, const api::Container& spec, const Con
     leave_past(*before.root, *root);
     inside.files->mount(path, root, before.is_read_only, before.is_in_memory);
   }
-  if (pod.extras) mount_images(pod, spec, *inside.files, inside.variables.unpacked());
+  mount_images(pod, spec, *inside.files, inside.variables.unpacked());
 }
 
 void Volumes::mount_images(const PodRuntime& pod, const api::Container& spec, FileSystem& files,
                            const Variables& variables) {
-  if (!pod.extras) return;
+  const auto& volumes = pod.spec->spec.volumes;
   for (const auto& mount : spec.volumeMounts) {
-    const auto volume = pod.extras->image_volumes.find(mount.name);
-    if (volume == pod.extras->image_volumes.end()) continue;
+    const auto volume = std::ranges::find(volumes, mount.name, &api::Volume::name);
+    if (volume == volumes.end() || !volume->image) continue;
     const std::string path = absolute_path("/", mount.mountPath);
     if (path == "/") continue;
     const auto root = kernel_.new_disk();
-    add_image_volume_files(*root, find_known_image(volume->second.reference));
+    add_image_volume_files(*root, find_known_image(volume->image->reference));
     const std::string part = mount.subPath + with_variables(mount.subPathExpr, variables);
     files.mount(path, part_of(root, part, File::Kind::kFolder), /*is_read_only=*/true);
   }

@@ -47,7 +47,7 @@ class Volumes {
                                           const Variables& variables);
   // Looks up the mounted directories again, when the commands of a resumed container have caught up.
   void mount_again(PodRuntime& pod, const api::Container& spec, const Container& inside);
-  // Mounts the files of its image volumes, which are empty directories until the pod's SpecExtras are known.
+  // Mounts the files of its image volumes.
   void mount_images(const PodRuntime& pod, const api::Container& spec, FileSystem& files, const Variables& variables);
   // The root folder of a node, in which hostPath volumes lie.
   FilePointer machine(const std::string& node);

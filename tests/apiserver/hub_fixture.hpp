@@ -32,22 +32,16 @@ struct Answer {
 class HubFixture {
  public:
   explicit HubFixture(std::uint64_t seed = 1, HubOptions options = default_options(),
-                      std::optional<std::uint64_t> shuffle = std::nullopt)
+                      std::optional<std::uint64_t> shuffle = std::nullopt, KubernetesRelease release = {})
       : options_(std::move(options)),
         loop(shuffle),
-        env(loop.executor(), loop, Rng(seed), Log(), faults),
+        env(loop.executor(), loop, Rng(seed), Log(), faults, release),
         store(env),
         client_tasks_(std::make_unique<TaskGroup>(env)) {
     start();
   }
   explicit HubFixture(KubernetesRelease release, HubOptions options = default_options())
-      : options_(std::move(options)),
-        loop(std::nullopt),
-        env(loop.executor(), loop, Rng(1), Log(), faults, release),
-        store(env),
-        client_tasks_(std::make_unique<TaskGroup>(env)) {
-    start();
-  }
+      : HubFixture(1, std::move(options), std::nullopt, release) {}
   ~HubFixture() { stop(); }
 
   static HubOptions default_options() {

@@ -74,8 +74,8 @@ struct ToKubelets final : http::Transport {
 class KubeletWorld {
  public:
   explicit KubeletWorld(int nodes = 1, std::uint64_t seed = 1, std::optional<std::uint64_t> shuffle = std::nullopt,
-                        bool has_jitter = false)
-      : hub(seed, to_kubelets.hub_options(), shuffle),
+                        bool has_jitter = false, KubernetesRelease release = {})
+      : hub(seed, to_kubelets.hub_options(), shuffle, release),
         options(Options::with_nodes(nodes)),
         direct_(
             hub.env.child("kubelets"), [this](http::Request request) { return handle(&hub, std::move(request)); },

@@ -57,8 +57,9 @@ constexpr std::pair<std::string_view, std::string_view> kFieldsWithEffect[] = {
     {"SleepAction", "seconds"},
     {"VolumeMount", "name readOnly recursiveReadOnly mountPath subPath subPathExpr"},
     {"VolumeSource",
-     "hostPath emptyDir secret nfs persistentVolumeClaim downwardAPI configMap projected ephemeral !image"},
+     "hostPath emptyDir secret nfs persistentVolumeClaim downwardAPI configMap projected ephemeral image"},
     {"HostPathVolumeSource", "path type"},
+    {"ImageVolumeSource", "reference pullPolicy"},
     {"EmptyDirVolumeSource", "medium sizeLimit"},
     {"NFSVolumeSource", "server path readOnly"},
     {"PersistentVolumeClaimVolumeSource", "claimName readOnly"},
@@ -152,7 +153,7 @@ std::set<std::string> silent_fields_of(const api::Type& type, int& fields) {
 }
 
 TEST_CASE("every field of a pod's spec has an effect or gets a warning") {
-  api::Type spec = *api::Schema::builtin().find_type("core/v1.PodSpec");
+  api::Type spec = *api::Schema::newest().find_type("core/v1.PodSpec");
   int fields = 0;
   for (const auto& path : silent_fields_of(spec, fields)) FAIL_CHECK(path);
   CHECK(fields > 700);

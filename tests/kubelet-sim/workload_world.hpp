@@ -10,7 +10,7 @@ namespace kubeloop::kubelet_sim {
 
 class WorkloadWorld : public KubeletWorld {
  public:
-  WorkloadWorld() {
+  explicit WorkloadWorld(KubernetesRelease release = {}) : KubeletWorld(1, 1, std::nullopt, false, release) {
     run_for(1s);
     give_network();
   }

@@ -7,7 +7,7 @@ namespace kubeloop::apiserver {
 
 const Strategy& pod_strategy();
 // For the subresources `resize` and `ephemeralcontainers` of pods.
-const Strategy& pod_resize_strategy();
+const Strategy& pod_resize_strategy(const api::FeatureGates& gates);
 const Strategy& ephemeral_containers_strategy();
 const Strategy& node_strategy();
 const Strategy& namespace_strategy();

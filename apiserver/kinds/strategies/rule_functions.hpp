@@ -21,6 +21,7 @@ std::span<const api::RuleFunction> rule_functions();
   X(deployment_deadline) X(device_data) X(device_request) X(distinguisher_method) X(domain_path) X(end_port)           \
   X(env_from_source) X(env_source) X(ephemeral_container) X(excepted_networks) X(exempt_level) X(exit_codes)           \
   X(external_traffic) X(failure_action) X(failure_rule) X(field_path) X(file_source) X(file_volumes)                   \
+  X(init_resize_policy) X(pod_status)                                                                                  \
   X(first_flow_schema) X(flex_options) X(flocker_dataset) X(generated_selector) X(hand_size) X(header_names)           \
   X(host_name_override) X(host_network_ports) X(host_processes) X(host_sysctl) X(http_path) X(image_reference)         \
   X(ingress_backend) X(ingress_rules) X(inline_volume) X(interface_addresses) X(ip_form) X(iscsi_portal)               \

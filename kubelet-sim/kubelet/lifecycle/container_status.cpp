@@ -9,10 +9,26 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
+constexpr const char* kRemovedMessage = "The container is removed because RestartAllContainers in place";
+
+// The first one that matches; null if none does.
+const api::ContainerRestartRule* matching_rule(const api::Container& container, std::int64_t exit_code) {
+  for (const auto& rule : container.restartPolicyRules) {
+    if (!rule.exitCodes) continue;
+    const bool is_listed = std::ranges::find(rule.exitCodes->values, exit_code) != rule.exitCodes->values.end();
+    if (is_listed == (rule.exitCodes->operator_ == "In")) return &rule;
+  }
+  return nullptr;
+}
+
 api::ContainerStateTerminated terminated(const ContainerRecord& record) {
   api::ContainerStateTerminated state;
   state.exitCode = record.exit_code;
   state.reason = record.reason;
+  if (record.is_removed()) {
+    state.message = kRemovedMessage;
+    return state;
+  }
   state.message = record.termination_message();
   // A process that could not be started has no time for it.
   state.startedAt = record.reason == "StartError" ? "1970-01-01T00:00:00Z" : api::format_time(record.started_wall);
@@ -64,7 +80,7 @@ void set_running(api::ContainerStatus& status, const PodState& state, const Obse
   status.ready = (kind == ContainerKind::kRegular || is_sidecar(container)) && *status.started && is_probed_ready;
 }
 
-// What the container has now and what it had before. The one before is forgotten once the newest was seen to end.
+// What the container has now and what it had before. Older kubelets forget that once the newest was seen to end.
 void set_states(api::ContainerStatus& status, const PodState& state, const Observation& observed,
                 const api::Container& container, const ContainerRecord& record, ContainerKind kind) {
   status.image = record.image();
@@ -81,11 +97,23 @@ void set_states(api::ContainerStatus& status, const PodState& state, const Obser
   auto ended = state.ended.find(container.name);
   bool was_reported = has_exited && ended != state.ended.end() && ended->second == record.id;
   const auto* before = observed.pod_runtime->previous(container.name);
-  if (before && before != &record && !was_reported) status.lastState.terminated = terminated(*before);
+  const bool is_forgotten = was_reported && !observed.features->keeps_last_state;
+  if (before && before != &record && !is_forgotten) status.lastState.terminated = terminated(*before);
   status.user = user_of(observed, container);
   status.resources = record.resources;
   auto granted = state.granted.find(container.name);
   status.allocatedResources = (granted == state.granted.end() ? record.resources : granted->second).requests;
+  // An init container that has ended is not resized, and yet the scheduler must see its new resources.
+  const bool is_done = has_exited && kind == ContainerKind::kInit && !is_sidecar(container);
+  if (is_done && granted != state.granted.end()) status.resources = granted->second;
+}
+
+// Only the first status after the removal has it as the reason for waiting.
+void set_removed(api::ContainerStatus& status, const PodState& state, const ContainerRecord& record) {
+  status.restartCount = record.attempt + 1;
+  status.lastState.terminated = terminated(record);
+  const auto* restarting = api::find_condition(state.generated->conditions, kAllContainersRestarting);
+  if (restarting && restarting->status == "True") set_waiting(status, kRestartingAll, kRemovedMessage);
 }
 
 }  // namespace
@@ -100,16 +128,17 @@ api::ContainerStatus container_status(const PodState& state, const Observation& 
   status.volumeMounts = mounts_of(container);
   const ContainerRecord* record = observed.pod_runtime->latest(container.name);
   if (record && !record->has_started(observed.now)) record = observed.pod_runtime->previous(container.name);
-  if (record) {
+  if (record && !record->is_removed()) {
     set_states(status, state, observed, container, *record, kind);
   } else {
     bool is_initializing = !pod.spec.initContainers.empty() && kind != ContainerKind::kEphemeral;
     set_waiting(status, is_initializing ? "PodInitializing" : "ContainerCreating", "");
+    if (record) set_removed(status, state, *record);
   }
   // Nothing is started again in a pod that is being deleted.
   auto reason = state.reasons.find(container.name);
-  bool is_to_start =
-      !record || (record->has_exited(observed.now) && is_restarted(pod.spec, container, record->exit_code));
+  bool is_to_start = !record || record->is_removed() ||
+                     (record->has_exited(observed.now) && is_restarted(pod.spec, container, record->exit_code));
   if (reason == state.reasons.end() || !is_to_start || !pod.metadata.deletionTimestamp.empty()) return status;
   if (status.state.terminated) status.lastState = status.state;
   set_waiting(status, reason->second.reason, reason->second.message);
@@ -139,15 +168,34 @@ bool is_started(const PodState& state, const Observation& observed, const api::C
 bool is_restarted(const api::PodSpec& spec, const api::Container& container, std::int64_t exit_code) {
   auto is_this = [&](const api::Container& one) { return one.name == container.name; };
   if (std::ranges::any_of(spec.ephemeralContainers, is_this)) return false;
-  for (const auto& rule : container.restartPolicyRules) {
-    if (!rule.exitCodes || rule.action != "Restart") continue;
-    bool is_listed = std::ranges::find(rule.exitCodes->values, exit_code) != rule.exitCodes->values.end();
-    if (is_listed == (rule.exitCodes->operator_ == "In")) return true;
-  }
+  if (matching_rule(container, exit_code)) return true;
   const auto& policy = container.restartPolicy.empty() ? spec.restartPolicy : container.restartPolicy;
   if (policy == "Never") return false;
   bool is_init = std::ranges::any_of(spec.initContainers, is_this) && !is_sidecar(container);
   return is_init || policy == "OnFailure" ? exit_code != 0 : true;
+}
+
+bool restarts_all(const api::Container& container, std::int64_t exit_code) {
+  const auto* rule = matching_rule(container, exit_code);
+  return rule && rule->action == "RestartAllContainers";
+}
+
+bool may_restart_all(const api::PodSpec& spec) {
+  const auto has_rule = [](const api::Container& container) {
+    return std::ranges::any_of(container.restartPolicyRules,
+                               [](const auto& rule) { return rule.action == "RestartAllContainers"; });
+  };
+  return std::ranges::any_of(spec.containers, has_rule) || std::ranges::any_of(spec.initContainers, has_rule);
+}
+
+bool must_restart_all(const Observation& observed) {
+  const auto has_triggered = [&](const api::Container& container) {
+    if (container.restartPolicyRules.empty()) return false;
+    const auto* record = observed.pod_runtime->existing(container.name);
+    return record && record->has_exited(observed.now) && restarts_all(container, record->exit_code);
+  };
+  const auto& spec = observed.pod->spec;
+  return std::ranges::any_of(spec.containers, has_triggered) || std::ranges::any_of(spec.initContainers, has_triggered);
 }
 
 bool is_sidecar(const api::Container& container) {

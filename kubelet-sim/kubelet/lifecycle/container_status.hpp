@@ -23,6 +23,15 @@ bool is_started(const PodState& state, const Observation& observed, const api::C
 // Whether a container that ended with `exit_code` is started again: by its own rules and policy, else by the pod's.
 bool is_restarted(const api::PodSpec& spec, const api::Container& container, std::int64_t exit_code);
 
+// Whether the first of its rules that matches `exit_code` has the action RestartAllContainers.
+bool restarts_all(const api::Container& container, std::int64_t exit_code);
+// Whether any container has a rule with that action.
+bool may_restart_all(const api::PodSpec& spec);
+// Whether a container has ended by such a rule, and has not been removed yet.
+bool must_restart_all(const Observation& observed);
+// The condition that says so.
+inline constexpr const char* kAllContainersRestarting = "AllContainersRestarting";
+
 // Whether it is an init container that keeps running beside the regular ones.
 bool is_sidecar(const api::Container& container);
 const api::ContainerStatus* find_status(const std::vector<api::ContainerStatus>& statuses, const std::string& name);

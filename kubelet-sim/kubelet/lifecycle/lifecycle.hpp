@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "kubelet-sim/kubelet/lifecycle/backoff.hpp"
+#include "kubelet-sim/kubelet/lifecycle/kubelet_features.hpp"
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "kubelet-sim/runtime/references.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
@@ -56,6 +57,7 @@ struct Observation {
   std::optional<Rejection> rejection;  // set when the node refuses the pod; ignored once the pod is admitted
   std::optional<Eviction> eviction;
   std::optional<Rejection> resize_refusal;  // why the node cannot give what the spec asks for now
+  const KubeletFeatures* features = &kubelet_features({});
   const Timings* timings = nullptr;
   Instant relist_origin{};  // the node relists its containers every `timings->relist` from here on
   Instant now{};
@@ -133,7 +135,7 @@ struct ProbeState {
 
 // What the worker does for a container or the pod, one after the other.
 struct Work {
-  enum class Kind { kMountVolumes, kCreateSandbox, kStart, kStop, kStopPod };
+  enum class Kind { kMountVolumes, kCreateSandbox, kStart, kStop, kRemoveContainers, kStopPod };
   Kind kind = Kind::kStart;
   std::string container;  // of kStart and kStop
   std::string message;    // of kStop: of the Killing event
@@ -175,8 +177,9 @@ struct PodState {
   std::uint64_t published_revision = 0;
   std::optional<Instant> status_retry_at;  // set after a failed status write
 
-  // By container name: the resources that it was granted. And how far a change of them is, as a condition.
+  // By container name: the resources that it was granted; those of the whole pod; and how far a change of them is.
   std::map<std::string, api::ResourceRequirements> granted;
+  Boxed<api::ResourceRequirements> granted_to_pod;
   Boxed<api::Condition> resize;
 
   std::map<std::string, WaitingReason> reasons;    // by container name: why it is not running

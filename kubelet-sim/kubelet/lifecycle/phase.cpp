@@ -32,7 +32,7 @@ void count_init(Tally& tally, const api::Container& container, const api::Contai
   if (!ended && state.waiting && status->lastState.terminated) ended = &*status->lastState.terminated;
   if (!ended)
     ++tally.pending_init;
-  else if (ended->exitCode != 0)
+  else if (ended->exitCode != 0 && ended->reason != kRestartingAll && !restarts_all(container, ended->exitCode))
     ++tally.failed_init;
 }
 
@@ -53,7 +53,7 @@ void count_regular(Tally& tally, const api::PodSpec& spec, const api::Container&
     tally.is_any_restarted |= is_restarted(spec, container, state.terminated->exitCode);
   } else if (status->lastState.terminated) {
     ++tally.stopped;
-    tally.has_regular_started = true;
+    tally.has_regular_started |= status->lastState.terminated->reason != kRestartingAll;
     tally.is_any_restarted = true;
   } else {
     ++tally.waiting;
@@ -100,6 +100,8 @@ api::Condition initialized(const ConditionInput& input) {
   });
   // If a regular container has started, initialization was complete once.
   if (has_started) return condition("Initialized", true);
+  const auto* before = api::find_condition(input.previous, "Initialized");
+  if (before && before->status == "True" && may_restart_all(spec)) return condition("Initialized", true);
   auto text = incomplete_text(unknown, unready, "incomplete");
   return text.empty() ? condition("Initialized", true)
                       : condition("Initialized", false, "ContainersNotInitialized", text);
@@ -144,6 +146,14 @@ api::Condition ready(const ConditionInput& input, const api::Condition& containe
   return condition("Ready", false, "ReadinessGatesNotReady", fmt::format("{}", fmt::join(missing, ", ")));
 }
 
+api::Condition all_restarting(const ConditionInput& input) {
+  if (input.status.phase == "Succeeded") return condition(kAllContainersRestarting, false, "PodCompleted");
+  if (input.status.phase == "Failed") return condition(kAllContainersRestarting, false, "PodFailed");
+  if (!input.is_restarting_all) return condition(kAllContainersRestarting, false);
+  return condition(kAllContainersRestarting, true, "RestartAllContainersStarted",
+                   "container exited with restart policy rule");
+}
+
 }  // namespace
 
 std::string pod_phase(const api::PodSpec& spec, const std::vector<api::ContainerStatus>& init,
@@ -174,6 +184,7 @@ std::vector<api::Condition> pod_conditions(const ConditionInput& input) {
   result.push_back(ready(input, containers));
   result.push_back(std::move(containers));
   result.push_back(condition("PodScheduled", true));
+  if (may_restart_all(input.pod.spec)) result.push_back(all_restarting(input));
   for (auto& one : result) {
     const auto* before = api::find_condition(input.previous, one.type);
     one.lastTransitionTime = before && before->status == one.status ? before->lastTransitionTime.str() : input.now;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/kubelet/lifecycle/pod_resources.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -45,7 +46,7 @@ void set_phase(api::PodStatus& status, const PodState& state, const Observation&
     status.phase = "Failed";
     status.reason = "DeadlineExceeded";
     status.message = "Pod was active on the node longer than the specified deadline";
-  } else if (status.phase == "Pending" && state.published->phase == "Running") {
+  } else if (status.phase == "Pending" && state.published->phase == "Running" && !may_restart_all(observed.pod->spec)) {
     status.phase = "Running";  // a kubelet that has died had started containers that this one does not know
   }
 }
@@ -111,9 +112,11 @@ api::PodStatus make_status(const PodState& state, const Observation& observed, b
   set_phase(status, state, observed, is_terminal);
   bool is_sandbox_ready = observed.pod_runtime->sandbox && observed.pod_runtime->sandbox->is_ready(observed.now);
   ConditionInput input{pod, status, is_sandbox_ready, state.published->conditions, api::format_time(observed.wall)};
+  input.is_restarting_all = must_restart_all(observed);
   status.conditions = pod_conditions(input);
   if (state.resize) status.conditions.insert(status.conditions.begin(), *state.resize);
   add_disruption(status, state, observed);
+  if (observed.features->reports_pod_resources) set_pod_resources(status, state, observed);
   return status;
 }
 

@@ -34,9 +34,10 @@ struct ConditionInput {
   bool is_sandbox_ready;
   const std::vector<api::Condition>& previous;  // as last written; an unchanged condition keeps its transition time
   std::string now;                              // RFC 3339
+  bool is_restarting_all = false;
 };
 // The five conditions that every pod has, in the kubelet's order: PodReadyToStartContainers, Initialized, Ready,
-// ContainersReady, PodScheduled.
+// ContainersReady, PodScheduled. Then AllContainersRestarting, if a rule of the pod has that action.
 std::vector<api::Condition> pod_conditions(const ConditionInput& input);
 
 // Whether both agree in all fields and conditions that the kubelet owns.

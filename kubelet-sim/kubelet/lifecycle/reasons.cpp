@@ -36,6 +36,7 @@ api::Reason exit_reason(const api::Pod& pod, const ContainerRecord& record) {
 }
 
 api::Reason restart_reason(const api::Pod& pod, const api::Container& container, const ContainerRecord& record) {
+  if (record.is_removed()) return api::Reason("restart-all");
   if (record.is_stopping) return api::Reason("was-stopped");
   const std::string& policy = container.restartPolicy.empty() ? pod.spec.restartPolicy : container.restartPolicy;
   if (policy == "Never" || (policy == "OnFailure" && record.exit_code == 0))

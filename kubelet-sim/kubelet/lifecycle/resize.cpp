@@ -23,14 +23,19 @@ ordered_json resources_text(const api::ResourceRequirements& resources) {
 }
 
 // What the events about a resize say of the pod.
-std::string resize_text(const api::Pod& pod, const std::string& error) {
+std::string resize_text(const Observation& observed, const std::string& error) {
+  const api::Pod& pod = *observed.pod;
   ordered_json text = ordered_json::object();
-  for (const auto& container : pod.spec.containers) {
-    ordered_json one = ordered_json::object();
-    one["name"] = container.name;
-    one["resources"] = resources_text(container.resources);
-    text["containers"].push_back(std::move(one));
-  }
+  const auto add = [&](const char* list, const std::vector<api::Container>& containers) {
+    for (const auto& container : containers) {
+      ordered_json one = ordered_json::object();
+      one["name"] = container.name;
+      one["resources"] = resources_text(container.resources);
+      text[list].push_back(std::move(one));
+    }
+  };
+  if (observed.features->resizes_init_containers) add("initContainers", pod.spec.initContainers);
+  add("containers", pod.spec.containers);
   text["generation"] = pod.metadata.generation;
   if (!error.empty()) text["error"] = error;
   return text.dump();
@@ -51,12 +56,22 @@ bool needs_restart(const api::Container& container, const api::ResourceRequireme
   });
 }
 
+std::int64_t used_bytes(const ContainerRecord& record) {
+  return std::max(record.inside->memory_bytes(), kLeastUsedBytes);
+}
+
+// Before its first container starts, a pod has nothing to resize.
+bool is_pod_resize_due(const PodState& state, const PodRuntime& runtime) {
+  return state.granted_to_pod && !runtime.containers.empty() && state.granted_to_pod != runtime.resources;
+}
+
 }  // namespace
 
 // Grants what the spec asks for, if the node has it. Called before each status.
 void Stepper::allocate() {
   bool is_first = state_.granted.empty();
-  bool has_changed = false;
+  if (is_first) state_.granted_to_pod = pod_.spec.resources;
+  bool has_changed = state_.granted_to_pod != pod_.spec.resources;
   for (const auto* list : {&pod_.spec.containers, &pod_.spec.initContainers}) {
     for (const auto& container : *list) {
       auto [it, is_new] = state_.granted.try_emplace(container.name, container.resources);
@@ -76,30 +91,54 @@ void Stepper::allocate() {
                     state_.resize->observedGeneration == condition.observedGeneration;
     if (is_known) return;
     event("Warning", "Resize" + condition.reason,
-          "Pod resize " + condition.reason + ": " + resize_text(pod_, condition.message));
+          "Pod resize " + condition.reason + ": " + resize_text(observed_, condition.message));
   } else {
     condition.type = "PodResizeInProgress";
     for (auto& [name, granted] : state_.granted) granted = find_container(pod_, name)->resources;
-    event("Normal", "ResizeStarted", "Pod resize started: " + resize_text(pod_, ""));
+    state_.granted_to_pod = pod_.spec.resources;
+    event("Normal", "ResizeStarted", "Pod resize started: " + resize_text(observed_, ""));
   }
   state_.resize = std::move(condition);
 }
 
+// Gives the pod as a whole what it was granted. Containers without limits of their own get the pod's.
+void Stepper::resize_pod() {
+  const PodRuntime& runtime = *observed_.pod_runtime;
+  if (!is_pod_resize_due(state_, runtime)) return;
+  std::int64_t used = 0;
+  for (const auto& [name, records] : runtime.containers) {
+    if (!records.empty() && records.back().is_running(observed_.now)) used += used_bytes(records.back());
+  }
+  const std::int64_t limit = memory_limit_of(*state_.granted_to_pod);
+  const bool is_new_limit = !runtime.resources || limit != memory_limit_of(*runtime.resources);
+  has_failed_pod_resize_ = limit > 0 && limit < used && is_new_limit && state_.resize;
+  if (has_failed_pod_resize_) return fail_resize("pod", limit, used);
+  emit_op(ResizePod{*state_.granted_to_pod});
+  state_.is_sync_requested = true;
+}
+
+// The new memory limit of `what` is below its usage. The resize stays in progress, and is tried again.
+void Stepper::fail_resize(const std::string& what, std::int64_t limit, std::int64_t used) {
+  state_.resize->reason = "Error";
+  state_.resize->message =
+      fmt::format("cannot decrease memory limits: attempting to set {} memory limit ({}) below current usage ({})",
+                  what, limit, used);
+  event("Warning", "ResizeError", "Pod resize error: " + resize_text(observed_, state_.resize->message));
+  requeue(timings_.backoff_first);
+}
+
 // Gives running containers what they were granted. Returns true when the container must be restarted for it.
 bool Stepper::resize(const api::Container& container) {
-  const auto* record = observed_.pod_runtime->latest(container.name);
+  const PodRuntime& runtime = *observed_.pod_runtime;
+  const auto* record = runtime.latest(container.name);
   const auto& granted = state_.granted[container.name];
+  if (has_failed_pod_resize_ || (record->resources == granted && !is_pod_resize_due(state_, runtime))) return false;
+  const auto wanted = with_pod_limits(granted, state_.granted_to_pod);
+  if (needs_restart(container, with_pod_limits(record->resources, runtime.resources), wanted)) return true;
   if (record->resources == granted) return false;
-  if (needs_restart(container, record->resources, granted)) return true;
-  const std::int64_t limit = memory_limit_of(pod_, granted),
-                     used = std::max(record->inside->memory_bytes(), kLeastUsedBytes);
+  const std::int64_t limit = memory_limit_of(wanted), used = used_bytes(*record);
   if (limit > 0 && limit < used && limit != record->inside->memory_limit && state_.resize) {
-    state_.resize->reason = "Error";
-    state_.resize->message = fmt::format(
-        "cannot decrease memory limits: attempting to set container \"{}\" memory limit ({}) below current usage ({})",
-        container.name, limit, used);
-    event("Warning", "ResizeError", "Pod resize error: " + resize_text(pod_, state_.resize->message));
-    requeue(timings_.backoff_first);
+    fail_resize(fmt::format("container \"{}\"", container.name), limit, used);
     return false;
   }
   ResizeContainer op;
@@ -113,12 +152,13 @@ bool Stepper::resize(const api::Container& container) {
 // Says that a resize is over once every container runs with what it was granted.
 void Stepper::notice_resized() {
   if (!state_.resize || state_.resize->type != "PodResizeInProgress") return;
+  if (is_pod_resize_due(state_, *observed_.pod_runtime)) return;
   for (const auto& [name, granted] : state_.granted) {
     const auto* record = observed_.pod_runtime->latest(name);
     if (record && !record->has_exited(observed_.now) && record->resources != granted) return;
   }
   state_.resize = std::nullopt;
-  event("Normal", "ResizeCompleted", "Pod resize completed: " + resize_text(pod_, ""));
+  event("Normal", "ResizeCompleted", "Pod resize completed: " + resize_text(observed_, ""));
 }
 
 }  // namespace kubeloop::kubelet_sim

@@ -48,7 +48,7 @@ bool Stepper::is_in_crash_backoff(const api::Container& container) {
   // does not count yet.
   const auto* record = observed_.pod_runtime->latest(container.name);
   if (record && !record->has_exited(state_.began_at)) record = observed_.pod_runtime->previous(container.name);
-  if (!record) return false;
+  if (!record || record->is_removed()) return false;
   std::string key = container.name + " " + container.image;
   auto left = remaining_backoff(state_.crashes, key, record->exits_at, observed_.now, timings_);
   if (left == Duration(0)) {
@@ -95,13 +95,14 @@ void Stepper::resume_backoffs() {
 
 // The images of its image volumes come first, by name, and then its own. Creates the container if all are present.
 void Stepper::ensure_images(const api::Container& container, const std::string& after_volume) {
-  const PodRuntime& runtime = *observed_.pod_runtime;
-  if (runtime.extras) {
-    for (const auto& [volume, source] : runtime.extras->image_volumes) {
-      if (volume <= after_volume || std::ranges::count(container.volumeMounts, volume, &api::VolumeMount::name) == 0)
-        continue;
-      if (!ensure_image(with_image_of_volume(container, runtime, volume), volume)) return;
-    }
+  std::set<std::string> volumes;
+  for (const auto& volume : pod_.spec.volumes) {
+    if (!volume.image || volume.name <= after_volume) continue;
+    if (std::ranges::count(container.volumeMounts, volume.name, &api::VolumeMount::name) > 0)
+      volumes.insert(volume.name);
+  }
+  for (const auto& volume : volumes) {
+    if (!ensure_image(with_image_of_volume(container, pod_, volume), volume)) return;
   }
   if (ensure_image(container)) create(container);
 }
@@ -157,7 +158,7 @@ void Stepper::finish_pull(const api::Container& container) {
   const std::string& volume = runtime.pull->volume;
   if (volume.empty()) {
     if (report_pull(container)) create(container);
-  } else if (report_pull(with_image_of_volume(container, runtime, volume))) {
+  } else if (report_pull(with_image_of_volume(container, pod_, volume))) {
     ensure_images(container, volume);
   }
 }

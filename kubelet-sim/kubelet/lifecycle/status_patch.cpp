@@ -12,9 +12,10 @@ namespace {
 
 using api::JsonWriter;
 
-constexpr std::array<std::string_view, 8> kOwnConditions = {
-    "DisruptionTarget", "PodResizePending", "PodResizeInProgress", "PodReadyToStartContainers", "Initialized", "Ready",
-    "ContainersReady",  "PodScheduled"};
+constexpr std::array<std::string_view, 9> kOwnConditions = {
+    "DisruptionTarget",          "PodResizePending", "PodResizeInProgress",
+    "PodReadyToStartContainers", "Initialized",      "Ready",
+    "ContainersReady",           "PodScheduled",     kAllContainersRestarting};
 
 // Evictions, preemption and controllers set this condition too. The kubelet may replace it, but never removes it.
 bool is_shared(std::string_view type) {
@@ -91,7 +92,7 @@ std::string status_list_text(const std::vector<api::ContainerStatus>& entries) {
   return out.end().take();
 }
 
-// These four write the member if it differs; as null if it was removed.
+// These write the member if it differs; as null if it was removed.
 void write_change(JsonWriter& out, std::string_view name, const std::string& before, const std::string& after) {
   if (before != after) write_text_or_null(out, name, after);
 }
@@ -117,6 +118,27 @@ void write_change(JsonWriter& out, std::string_view name, const std::vector<api:
   for (const auto& entry : before) {
     if (!std::ranges::count(after, entry)) out.object().member("$patch", "delete").member("ip", entry.ip).end();
   }
+  out.end();
+}
+
+// Maps are merged, so the patch must name the keys that go.
+void write_change(JsonWriter& out, std::string_view name, const api::StringMap& before, const api::StringMap& after) {
+  if (before == after) return;
+  if (after.empty()) return void(out.name(name).raw("null"));
+  api::StringMap changes = after;
+  for (const auto& [key, value] : before) changes.emplace(key, "");
+  out.name(name).object();
+  for (const auto& [key, value] : changes) write_text_or_null(out, key, value);
+  out.end();
+}
+
+void write_change(JsonWriter& out, std::string_view name, const Boxed<api::ResourceRequirements>& before,
+                  const Boxed<api::ResourceRequirements>& after) {
+  if (before == after) return;
+  if (!after) return void(out.name(name).raw("null"));
+  const auto earlier = before.value_or({});
+  write_change(out.name(name).object(), "limits", earlier.limits, after->limits);
+  write_change(out, "requests", earlier.requests, after->requests);
   out.end();
 }
 
@@ -171,7 +193,7 @@ bool is_same_status(const api::PodStatus& a, const api::PodStatus& b) {
   auto fields = [](const api::PodStatus& one) {
     return std::tie(one.phase, one.reason, one.message, one.hostIP, one.podIP, one.startTime, one.observedGeneration,
                     one.hostIPs, one.podIPs, one.containerStatuses, one.initContainerStatuses,
-                    one.ephemeralContainerStatuses);
+                    one.ephemeralContainerStatuses, one.allocatedResources, one.resources);
   };
   return fields(a) == fields(b) &&
          std::ranges::none_of(kOwnConditions, [&](std::string_view type) { return is_condition_due(a, b, type); });
@@ -184,6 +206,7 @@ std::string status_patch(const std::string& uid, const api::PodStatus& before, c
     write_change(out, name, before.*member, after.*member);
   };
   using api::PodStatus;
+  compare("allocatedResources", &PodStatus::allocatedResources);
   write_condition_changes(out, before, after);
   compare("containerStatuses", &PodStatus::containerStatuses);
   compare("ephemeralContainerStatuses", &PodStatus::ephemeralContainerStatuses);
@@ -196,6 +219,7 @@ std::string status_patch(const std::string& uid, const api::PodStatus& before, c
   compare("podIP", &PodStatus::podIP);
   compare("podIPs", &PodStatus::podIPs);
   compare("reason", &PodStatus::reason);
+  compare("resources", &PodStatus::resources);
   compare("startTime", &PodStatus::startTime);
   return out.end().end().take();
 }

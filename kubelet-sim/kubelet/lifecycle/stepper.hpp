@@ -57,6 +57,8 @@ class Stepper {
   void begin_mounting();
   void finish_sandbox();
   void plan_containers();
+  void plan_restart_of_all();
+  void remove_containers();
   bool plan_init_containers();
   void plan_regular_containers();
   bool plan_unhealthy(const api::Container& container, bool is_init);
@@ -65,7 +67,9 @@ class Stepper {
 
   // resize.cpp
   void allocate();
+  void resize_pod();
   bool resize(const api::Container& container);
+  void fail_resize(const std::string& what, std::int64_t limit, std::int64_t used);
   void notice_resized();
 
   // start_container.cpp
@@ -110,6 +114,7 @@ class Stepper {
   const api::Pod& pod_;
   const Timings& timings_;
   Turn turn_;
+  bool has_failed_pod_resize_ = false;
   bool has_report_ = false;  // this turn has a new status, which must be written before there is another one
 };
 

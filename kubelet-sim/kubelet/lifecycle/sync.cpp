@@ -47,7 +47,8 @@ void Stepper::continue_sync() {
 
 // Every driver is taken to succeed. Returns false if the pod must wait for its claims.
 bool Stepper::prepare_devices() {
-  if (pod_.spec.resourceClaims.empty() || !observed_.objects) return true;
+  const bool has_claims = !pod_.spec.resourceClaims.empty() || pod_.status.extendedResourceClaimStatus;
+  if (!has_claims || !observed_.objects) return true;
   const auto devices = devices_to_prepare(pod_, *observed_.objects);
   if (!devices) {
     event("Warning", "FailedPrepareDynamicResources", "Failed to prepare dynamic resources: " + devices.error());
@@ -137,12 +138,32 @@ void Stepper::finish_sandbox() {
   continue_sync();
 }
 
+// Kills the containers one after the other, without a grace period. The sandbox and the volumes stay.
+void Stepper::plan_restart_of_all() {
+  for (const auto* list : {&pod_.spec.containers, &pod_.spec.initContainers}) {
+    for (const auto& container : *list) {
+      if (is_alive(container)) plan_stop(container, "killing", Duration(0), api::Reason("restart-all"));
+    }
+  }
+  state_.queue.emplace_back().kind = Work::Kind::kRemoveContainers;
+}
+
+// The next sync starts the pod's containers as if it were new, without a back-off.
+void Stepper::remove_containers() {
+  emit_op(RemoveContainers());
+  state_.reasons.clear();
+  state_.is_sync_requested = true;
+  finish_piece();
+}
+
 void Stepper::plan_containers() {
+  if (must_restart_all(observed_)) return plan_restart_of_all();
+  resize_pod();
   for (const auto& container : pod_.spec.ephemeralContainers) {
     if (!observed_.pod_runtime->latest(container.name)) plan_start(container);
   }
   bool have_regular_started = std::ranges::any_of(
-      pod_.spec.containers, [&](const auto& one) { return observed_.pod_runtime->latest(one.name); });
+      pod_.spec.containers, [&](const auto& one) { return observed_.pod_runtime->existing(one.name); });
   bool is_initialized = plan_init_containers();
   if (is_initialized || have_regular_started) plan_regular_containers();
 }
@@ -150,9 +171,9 @@ void Stepper::plan_containers() {
 // Returns true when the regular containers may start. Follows the kubelet's computeInitContainerActions.
 bool Stepper::plan_init_containers() {
   bool have_regular_started = std::ranges::any_of(
-      pod_.spec.containers, [&](const auto& one) { return observed_.pod_runtime->latest(one.name); });
+      pod_.spec.containers, [&](const auto& one) { return observed_.pod_runtime->existing(one.name); });
   for (const auto& container : pod_.spec.initContainers) {
-    const auto* record = observed_.pod_runtime->latest(container.name);
+    const auto* record = observed_.pod_runtime->existing(container.name);
     bool is_over = record && record->has_exited(observed_.now);
     if (is_sidecar(container)) {
       if (!record || is_over) {
@@ -172,7 +193,9 @@ bool Stepper::plan_init_containers() {
       plan_start(container);
       return false;
     }
-    if (!is_over) return false;
+    if (is_over) continue;
+    resize(container);
+    return false;
   }
   return true;
 }
@@ -181,7 +204,7 @@ bool Stepper::plan_init_containers() {
 void Stepper::plan_regular_containers() {
   bool is_any_left = false;
   for (const auto& container : pod_.spec.containers) {
-    const auto* record = observed_.pod_runtime->latest(container.name);
+    const auto* record = observed_.pod_runtime->existing(container.name);
     if (!record) {
       plan_start(container);
       is_any_left = true;

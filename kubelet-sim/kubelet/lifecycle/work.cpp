@@ -64,6 +64,9 @@ void Stepper::begin_next_piece() {
       state_.activity = Activity::kSandbox;
       return;
     }
+    case Work::Kind::kRemoveContainers:
+      remove_containers();
+      return;
     case Work::Kind::kStopPod:
       begin_stopping_pod(piece.grace);
       state_.activity = Activity::kStop;

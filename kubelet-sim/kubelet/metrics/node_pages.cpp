@@ -56,6 +56,11 @@ WallTime date_of_instant(const KubeletSim& sim, Instant at) {
 nlohmann::json kubelet_configuration(const KubeletSim& sim, const NodeProfile& node) {
   const Timings& timings = sim.runtime().timings();
   auto config = nlohmann::json::parse(kKubeletDefaults);
+  if (api::FeatureGates(node.release()).is_on("KubeletConfigurationFields")) {
+    config.update({{"apiVersion", "kubelet.config.k8s.io/v1beta1"},
+                   {"kind", "KubeletConfiguration"},
+                   {"memoryReservationPolicy", "None"}});
+  }
   config["maxPods"] = api::quantity_value(capacity_text(node, "pods"));
   config["syncFrequency"] = format_go_duration(timings.resync);
   config["nodeStatusUpdateFrequency"] = format_go_duration(timings.node_status_update);
@@ -76,9 +81,9 @@ std::string kubelet_gate_metrics(const KubeletSim& sim, const NodeProfile& node)
   std::string settings;
   for (const auto& gate : gates.items()) {
     const std::string setting = gate.key() + "=" + gate.value().dump();
-    if (api::FeatureGates::parse(setting, {})) settings += setting + ",";
+    if (api::FeatureGates::parse(setting, node.release())) settings += setting + ",";
   }
-  return api::FeatureGates::parse(settings, {}).value().metrics();
+  return api::FeatureGates::parse(settings, node.release()).value().metrics();
 }
 
 std::string kubelet_page(const KubeletSim& sim, const NodeProfile& node, const NodeSample& sample) {

@@ -4,6 +4,7 @@
 #include "kubelet-sim/kubelet/node/node_pods.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -24,10 +25,19 @@ std::int64_t amount_of(const std::string& resource, const std::string& quantity)
   return resource == "cpu" ? api::quantity_milli(quantity) : api::quantity_value(quantity);
 }
 
-Amounts requests_of(const api::Container& container) {
+// Whether the scheduler has allocated devices for it, of which the node's capacity says nothing.
+bool is_provided_by_claim(const api::Pod& pod, const std::string& container, const std::string& resource) {
+  const auto& claim = pod.status.extendedResourceClaimStatus;
+  return claim && std::ranges::any_of(claim->requestMappings, [&](const api::ExtendedResourceRequest& one) {
+           return one.containerName == container && one.resourceName == resource;
+         });
+}
+
+Amounts requests_of(const api::Pod& pod, const api::Container& container) {
   Amounts amounts;
-  for (const auto& [resource, quantity] : container.resources.requests)
-    amounts[resource] = amount_of(resource, quantity);
+  for (const auto& [resource, quantity] : container.resources.requests) {
+    if (!is_provided_by_claim(pod, container.name, resource)) amounts[resource] = amount_of(resource, quantity);
+  }
   return amounts;
 }
 
@@ -41,16 +51,16 @@ void raise_to(Amounts& to, const Amounts& least) {
 
 // The most that the pod needs at any time: all regular containers with all sidecars, or one init container with the
 // sidecars before it.
-Amounts pod_requests(const api::Pod& pod) {
+Amounts requested_by(const api::Pod& pod) {
   Amounts sidecars, most_init;
   for (const auto& container : pod.spec.initContainers) {
-    Amounts step = requests_of(container);
+    Amounts step = requests_of(pod, container);
     add(step, sidecars);
     if (is_sidecar(container)) sidecars = step;
     raise_to(most_init, step);
   }
   Amounts total = sidecars;
-  for (const auto& container : pod.spec.containers) add(total, requests_of(container));
+  for (const auto& container : pod.spec.containers) add(total, requests_of(pod, container));
   raise_to(total, most_init);
   if (pod.spec.resources) {
     for (const auto& [resource, quantity] : pod.spec.resources->requests)
@@ -85,10 +95,10 @@ std::optional<Rejection> check_resources(const api::Pod& pod, const PodList& oth
   };
   auto count = static_cast<std::int64_t>(others.size());
   if (count + 1 > capacity_of("pods")) return out_of("pods", 1, count, capacity_of("pods"));
-  Amounts wanted = pod_requests(pod);
+  Amounts wanted = requested_by(pod);
   if (wanted.empty()) return std::nullopt;
   Amounts used;
-  for (const auto* other : others) add(used, pod_requests(*other));
+  for (const auto* other : others) add(used, requested_by(*other));
   std::vector<std::string> order = {"cpu", "memory", "ephemeral-storage"};
   for (const auto& [resource, amount] : wanted) {
     if (std::ranges::find(order, resource) == order.end()) order.push_back(resource);
@@ -218,14 +228,38 @@ std::optional<Rejection> check_health(const api::Pod& pod, const NodeHealth& hea
   return std::nullopt;
 }
 
-}  // namespace
+// The features that a node must declare to run the pod, sorted.
+std::vector<std::string> required_node_features(const api::PodSpec& spec) {
+  std::vector<std::string> features;
+  if (may_restart_all(spec)) features.emplace_back("RestartAllContainersOnContainerExits");
+  return features;
+}
 
-std::optional<Rejection> check_resize(const api::Pod& pod, const PodList& others, const api::StringMap& allocatable) {
-  for (const auto& [resource, amount] : pod_requests(pod)) {
+std::optional<Rejection> check_feasibility(const api::Pod& pod, const api::StringMap& allocatable) {
+  for (const auto& [resource, amount] : requested_by(pod)) {
     auto capacity = allocatable.find(resource);
     if (capacity == allocatable.end() || amount <= amount_of(resource, capacity->second)) continue;
     return rejection("Infeasible", fmt::format("Node didn't have enough capacity: {}, requested: {}, capacity: {}",
                                                resource, amount, amount_of(resource, capacity->second)));
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<Rejection> check_declared_features(const api::Pod& pod, const std::vector<std::string>& declared) {
+  if (declared.empty()) return std::nullopt;
+  auto missing = required_node_features(pod.spec);
+  for (const auto& feature : declared) std::erase(missing, feature);
+  if (missing.empty()) return std::nullopt;
+  return rejection("PodFeatureUnsupported",
+                   fmt::format("Pod requires node features that are not available: {}", fmt::join(missing, ", ")));
+}
+
+std::optional<Rejection> check_resize(const api::Pod& pod, const PodList& others, const api::StringMap& allocatable,
+                                      const KubeletFeatures& features) {
+  if (!features.defers_infeasible_resizes) {
+    if (auto infeasible = check_feasibility(pod, allocatable)) return infeasible;
   }
   auto refused = check_resources(pod, others, allocatable);
   if (refused) refused->reason = "Deferred";

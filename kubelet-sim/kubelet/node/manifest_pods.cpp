@@ -71,8 +71,8 @@ NodePods::PodPtr with_mirror(const api::Pod& pod, const api::Pod& mirror) {
 
 }  // namespace
 
-std::expected<api::Pod, std::string> pod_of_manifest(nlohmann::json mirror) {
-  const auto& schema = api::Schema::builtin();
+std::expected<api::Pod, std::string> pod_of_manifest(nlohmann::json mirror, KubernetesRelease release) {
+  const auto& schema = *api::Schema::of(release);
   const api::KindInfo& kind = *schema.find_kind("", "v1", "Pod");
   mirror.erase("status");
   auto decoded = api::decode_document(schema, kind, std::move(mirror));
@@ -98,7 +98,7 @@ void ManifestPods::set_files(const api::StringMap& files, const Report& report) 
   for (const auto& file : files) {
     std::vector<std::string> errors;
     for (auto& [key, mirror] : mirror_pods({file}, node, context_.env.clock.wall(), errors)) {
-      auto pod = pod_of_manifest(std::move(mirror));
+      auto pod = pod_of_manifest(std::move(mirror), context_.profile.release());
       if (pod) by_name[key] = std::move(*pod);
       if (!pod) errors.push_back(file.first + ": " + pod.error());
     }

@@ -12,7 +12,7 @@
 namespace kubeloop::kubelet_sim {
 
 // The pod that a mirror (static_pods.hpp) describes, with its defaults, or what is wrong with it. Pure.
-std::expected<api::Pod, std::string> pod_of_manifest(nlohmann::json mirror);
+std::expected<api::Pod, std::string> pod_of_manifest(nlohmann::json mirror, KubernetesRelease release);
 
 class ManifestPods {
  public:

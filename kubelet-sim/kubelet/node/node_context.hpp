@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "kubelet-sim/kubelet/lifecycle/kubelet_features.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "kubelet-sim/kubelet/node/write_slots.hpp"
 #include "kubelet-sim/runtime/references.hpp"
@@ -29,6 +30,7 @@ struct NodeContext {
               const client::ApiClient& process_client, WriteSlots slots)
       : env(std::move(e)),
         profile(p),
+        features(kubelet_features(p.release())),
         timings(t),
         runtime(r),
         objects(o),
@@ -38,6 +40,7 @@ struct NodeContext {
         tasks(env, TaskGroup::OnException::kEnd),
         // A real kubelet records 32 events about a crashing pod within 45 s.
         events(env.child("events"), tasks, client, "kubelet", p.name, false) {
+    runtime.set_release(p.name, p.release());
     // Spread the nodes' relists over the period.
     auto spread = std::chrono::duration_cast<std::chrono::milliseconds>(timings.relist).count();
     Rng rng = env.rng.fork("relist");
@@ -50,6 +53,7 @@ struct NodeContext {
 
   Env env;
   const NodeProfile& profile;
+  const KubeletFeatures& features;
   const Timings& timings;
   Runtime& runtime;
   const ReferencedObjects& objects;

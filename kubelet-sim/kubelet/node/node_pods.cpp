@@ -142,8 +142,12 @@ std::optional<Rejection> NodePods::admit(const api::Pod& pod) const {
   api::Node bare;
   bare.metadata.name = context_.profile.name;
   if (!node_) bare.metadata.labels = node_labels(context_.profile);
-  return check_admission(pod, others_than(pod), node_ ? *node_ : bare, context_.profile.capacity, health_,
-                         context_.profile.unsafe_sysctls);
+  const api::Node& node = node_ ? *node_ : bare;
+  auto refused =
+      check_admission(pod, others_than(pod), node, context_.profile.capacity, health_, context_.profile.unsafe_sysctls);
+  if (refused) return refused;
+  return check_declared_features(
+      pod, context_.profile.is_adopted ? node.status.declaredFeatures : context_.features.declared);
 }
 
 std::vector<std::shared_ptr<PodWorker>> NodePods::running() const {
@@ -200,7 +204,8 @@ awaitable<void> NodePods::add_when_gone(NodePods* self, std::vector<std::shared_
 void NodePods::check_resizes() {
   for (const auto& [uid, worker] : workers_) {
     if (!worker->wants_resize() || !worker->uses_node_resources()) continue;
-    worker->set_resize_refusal(check_resize(*worker->pod(), others_than(*worker->pod()), context_.profile.capacity));
+    worker->set_resize_refusal(
+        check_resize(*worker->pod(), others_than(*worker->pod()), context_.profile.capacity, context_.features));
   }
 }
 

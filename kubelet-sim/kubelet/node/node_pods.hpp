@@ -28,9 +28,14 @@ std::optional<Rejection> check_admission(const api::Pod& pod, const PodList& oth
                                          const api::StringMap& allocatable, const NodeHealth& health = {},
                                          std::string_view unsafe_sysctls = "");
 
+// Refuses a pod that needs a feature which is not among the `declared` ones. A kubelet that declares none is older than
+// this check.
+std::optional<Rejection> check_declared_features(const api::Pod& pod, const std::vector<std::string>& declared);
+
 // Why the node cannot give the running pod the resources that its spec asks for now: never (Infeasible), or not before
 // others have gone (Deferred). Nothing: it can.
-std::optional<Rejection> check_resize(const api::Pod& pod, const PodList& others, const api::StringMap& allocatable);
+std::optional<Rejection> check_resize(const api::Pod& pod, const PodList& others, const api::StringMap& allocatable,
+                                      const KubeletFeatures& features);
 
 // The pods that must end so that a critical pod finds room: as few as possible, those with the lowest quality of
 // service first. Empty when that would not help.

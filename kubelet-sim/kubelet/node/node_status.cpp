@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/kubelet/lifecycle/kubelet_features.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/rng.hpp"
@@ -93,9 +94,13 @@ json facts_json(const NodeProfile& profile, const std::map<std::string, CachedIm
   }
   facts["runtimeHandlers"] = std::move(handlers);
   facts["features"]["supplementalGroupsPolicy"] = true;
+  const auto& declared = kubelet_features(profile.release()).declared;
+  if (!declared.empty()) facts["declaredFeatures"] = declared;
   if (!profile.is_adopted) return facts;
   json missing = json::object();
-  for (const auto& name : profile.missing_facts) missing[name] = std::move(facts[name]);
+  for (const auto& name : profile.missing_facts) {
+    if (facts.contains(name)) missing[name] = std::move(facts[name]);
+  }
   return missing;
 }
 
@@ -123,7 +128,7 @@ NodeProfile adopted_profile(const api::Node& node) {
   profile.name = node.metadata.name;
   profile.is_adopted = true;
   if (node.status.allocatable.empty()) {
-    profile.missing_facts = {"capacity", "allocatable", "nodeInfo"};
+    profile.missing_facts = {"capacity", "allocatable", "nodeInfo", "declaredFeatures"};
   } else {
     profile.capacity = node.status.allocatable;
   }

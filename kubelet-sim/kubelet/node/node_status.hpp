@@ -38,6 +38,8 @@ struct NodeProfile {
   std::string unsafe_sysctls;        // that its kubelet allows, with commas: "kernel.msg*,net.core.somaxconn"
   api::StringMap eviction_hard;      // by signal: "200Mi" or "10%"; empty: the defaults
   std::string server_configuration;  // JSON for /configz; "": it has no machine yet
+
+  KubernetesRelease release() const { return nearest_release(kubelet_version); }
 };
 
 // A Node with this annotation and the value "none" is not adopted.

@@ -60,8 +60,8 @@ const Timings& manifest_timings() {
   return kQuick;
 }
 
-// The typed view has none of the rare sources.
-bool may_be_image_volume(const api::Volume& volume) {
+// Such a volume may get a warning.
+bool is_rare_volume(const api::Volume& volume) {
   return !is_projected(volume) && !volume.emptyDir && !volume.hostPath && !volume.nfs &&
          !volume.persistentVolumeClaim && !volume.ephemeral;
 }
@@ -73,7 +73,6 @@ void complete_adopted_containers(NodeContext& context, const api::Pod& pod, cons
     if (!spec || records.empty() || !records.back().inside->files) continue;
     Container& inside = *records.back().inside;
     inside.credentials = credentials_of(pod, *spec, inside.credentials.user, known.extras.get(), &context.objects);
-    context.runtime.volumes().mount_images(known, *spec, *inside.files, inside.variables.unpacked());
   }
 }
 
@@ -131,6 +130,7 @@ void PodWorker::evict(Eviction eviction) {
 }
 
 bool PodWorker::wants_resize() const {
+  if (!state_.granted.empty() && state_.granted_to_pod != pod_->spec.resources) return true;
   return std::ranges::any_of(state_.granted, [&](const auto& granted) {
     const auto* container = find_container(*pod_, granted.first);
     return container && container->resources != granted.second;
@@ -161,6 +161,7 @@ Observation PodWorker::observe() const {
   if (rejection_) observed.rejection = *rejection_;
   if (eviction_) observed.eviction = *eviction_;
   if (resize_refusal_) observed.resize_refusal = *resize_refusal_;
+  observed.features = &context_.features;
   observed.timings = context_.runs_manifests() && is_mirror(pod) ? &manifest_timings() : &context_.timings;
   observed.relist_origin = context_.relist_origin;
   observed.now = now();
@@ -203,7 +204,7 @@ bool PodWorker::needs_spec_extras() const {
   if (extras_generation_ >= pod_->metadata.generation || is_mirror(*pod_)) return false;
   if (has_file_variables(*pod_)) return true;
   if (extras_generation_ >= 0 || (!has_begun_ && pod_->status.startTime.empty())) return false;
-  return std::ranges::any_of(pod_->spec.volumes, may_be_image_volume) || has_groups_from_image(*pod_);
+  return std::ranges::any_of(pod_->spec.volumes, is_rare_volume) || has_groups_from_image(*pod_);
 }
 
 Turn PodWorker::next_turn() {
@@ -266,7 +267,8 @@ awaitable<void> PodWorker::perform(PodPtr pod, Action action, client::Cause caus
     record_event(draft->type, draft->reason, draft->message, draft->field_path, cause);
   } else if (auto* op = std::get_if<RuntimeOp>(&action)) {
     context_.runtime.apply(context_.profile.name, *pod, *op, now(), context_.env.clock.wall());
-    if (std::holds_alternative<StartContainer>(*op) || std::holds_alternative<ResizeContainer>(*op)) {
+    if (std::holds_alternative<StartContainer>(*op) || std::holds_alternative<ResizeContainer>(*op) ||
+        std::holds_alternative<ResizePod>(*op)) {
       plan_oom_kills(context_.runtime, *pod_, now());
     }
   } else if (auto* steps = std::get_if<ReportSteps>(&action)) {

@@ -107,7 +107,8 @@ std::expected<KubeletFlags, std::string> given_kubelet_flags(const Words& comman
 }
 
 // Without the fields at its top that the kubelet does not know.
-std::expected<json, std::string> read_kubelet_file(FileSystem& files, const std::string& path, Words& notes) {
+std::expected<json, std::string> read_kubelet_file(FileSystem& files, const std::string& path,
+                                                   KubernetesRelease release, Words& notes) {
   auto config = read_yaml_config(files, path);
   if (!config) return config;
   const auto text_of = [&](const char* field) {
@@ -118,7 +119,11 @@ std::expected<json, std::string> read_kubelet_file(FileSystem& files, const std:
     return std::unexpected(
         fmt::format(R"(failed to decode: no kind "{}" is registered for version "{}")", kind, version));
   }
-  const auto found = check_config_fields(kind, *config);
+  json checked = *config;
+  if (api::FeatureGates(release).is_on("KubeletConfigurationFields")) {
+    for (const char* field : {"memoryReservationPolicy", "tlsCurvePreferences"}) checked.erase(field);
+  }
+  const auto found = check_config_fields(kind, checked);
   if (!found.error.empty()) return std::unexpected("failed to decode: " + found.error);
   if (found.unknown.empty()) return config;
   notes.push_back(fmt::format("\"Using lenient decoding as strict decoding failed\" err={:?}", found.unknown));
@@ -136,10 +141,11 @@ void list_kubelet_drop_ins(FileSystem& files, const std::string& path, Words& fo
     list_kubelet_drop_ins(files, absolute_path(path, name), found, visited);
 }
 
-std::expected<json, std::string> merged_kubelet_files(FileSystem& files, const KubeletFlags& flags, Words& notes) {
+std::expected<json, std::string> merged_kubelet_files(FileSystem& files, const KubeletFlags& flags,
+                                                      KubernetesRelease release, Words& notes) {
   json config = json::object();
   if (const auto path = flags.find("config"); path != flags.end()) {
-    const auto read = read_kubelet_file(files, path->second, notes);
+    const auto read = read_kubelet_file(files, path->second, release, notes);
     if (!read) {
       return std::unexpected(
           fmt::format("failed to load kubelet config file, path: {}, error: {}", path->second, read.error()));
@@ -163,7 +169,7 @@ std::expected<json, std::string> merged_kubelet_files(FileSystem& files, const K
   if (visited > kMaxNodeConfigFiles)
     return std::unexpected(fmt::format("{}kubeloop reads at most {} files", failed, kMaxNodeConfigFiles));
   for (const auto& path : paths) {
-    const auto read = read_kubelet_file(files, path, notes);
+    const auto read = read_kubelet_file(files, path, release, notes);
     if (!read) {
       return std::unexpected(
           fmt::format("{}failed to load kubelet dropin file, path: {}, error: {}", failed, path, read.error()));
@@ -225,10 +231,10 @@ json overridden_by_flags(json config, const KubeletFlags& flags) {
   return config;
 }
 
-std::string kubelet_gates_error(const json& config, Words& notes) {
+std::string kubelet_gates_error(const json& config, KubernetesRelease release, Words& notes) {
   const json gates = config.value("featureGates", json::object());
   for (const auto& gate : gates.items()) {
-    const auto parsed = api::FeatureGates::parse(gate.key() + "=" + gate.value().dump(), {});
+    const auto parsed = api::FeatureGates::parse(gate.key() + "=" + gate.value().dump(), release);
     if (parsed) continue;
     const std::string& problem = parsed.error().message;
     if (!problem.ends_with("not simulated"))
@@ -262,14 +268,15 @@ void add_file_settings(const json& config, KubeletFlags& flags, Words& notes) {
 }  // namespace
 
 std::expected<KubeletFlags, std::string> read_kubelet_flags(FileSystem& files, const Words& command,
-                                                            KubeletSetup& setup) {
+                                                            KubernetesRelease release, KubeletSetup& setup) {
   auto flags = given_kubelet_flags(command, setup.notes);
   if (!flags) return flags;
-  const auto config = merged_kubelet_files(files, *flags, setup.notes);
+  const auto config = merged_kubelet_files(files, *flags, release, setup.notes);
   if (!config) return std::unexpected(config.error());
   if (const std::string error = kubelet_value_error(*config, *flags); !error.empty()) return std::unexpected(error);
   const json whole = overridden_by_flags(*config, *flags);
-  if (const std::string error = kubelet_gates_error(whole, setup.notes); !error.empty()) return std::unexpected(error);
+  if (const std::string error = kubelet_gates_error(whole, release, setup.notes); !error.empty())
+    return std::unexpected(error);
   setup.configuration = whole.dump(-1, ' ', false, json::error_handler_t::replace);
   if (!config->empty()) add_file_settings(*config, *flags, setup.notes);
   return flags;

@@ -290,13 +290,16 @@ void Machine::try_start(SystemService& service) {
     return fail(service, "203/EXEC");
   }
   if (&service != &kubelet()) return start_containerd();
-  const auto setup = read_kubelet_setup(*system->files, service.command, surroundings());
+  const std::string package = kubeadm::installed_version(*system->files, "kubelet");
+  KubeletSurroundings around = surroundings();
+  around.release = package.empty() ? node.release() : nearest_release("v" + package);
+  const auto setup = read_kubelet_setup(*system->files, service.command, around);
   if (!setup) {
     log_kubelet_error("command failed", setup.error());
     return fail(service, "1/FAILURE");
   }
   use_setup(*setup);
-  kubelet_package_ = kubeadm::installed_version(*system->files, "kubelet");
+  kubelet_package_ = package;
   activate(service);
   for (const auto& note : setup_.notes) log(service, fmt::format("kubelet[{}]", service.pid), note, false);
   if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);

@@ -211,7 +211,7 @@ std::string runtime_dial_error(std::string_view socket) {
 std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
                                                             const KubeletSurroundings& around) {
   KubeletSetup setup;
-  auto read = read_kubelet_flags(files, command, setup);
+  auto read = read_kubelet_flags(files, command, around.release, setup);
   if (!read) return std::unexpected(read.error());
   Settings& flags = *read;
   if (const auto ca = read_node_config(files, flags["client-ca-file"]); !ca && !flags["client-ca-file"].empty()) {

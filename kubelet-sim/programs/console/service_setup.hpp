@@ -76,6 +76,7 @@ struct KubeletSurroundings {
   WallTime now{};
   bool does_containerd_serve_cri = true;
   int cpus = 1;
+  KubernetesRelease release{};  // of the installed kubelet
 };
 
 // What a kubelet with this command line runs with, or the error with which it exits. Parses YAML, which needs more

@@ -91,7 +91,8 @@ int play_liveness(Shell& shell, const Words& line) {
 int play_porter(Shell& shell, const Words& line) {
   std::vector<ServerPlan::Port> ports;
   for (const auto& [name, variable] : shell.scope().variables) {
-    if (!name.starts_with("SERVE_PORT_") && !name.starts_with("SERVE_TLS_PORT_")) continue;
+    const bool is_plain = name.starts_with("SERVE_PORT_") || name.starts_with("SERVE_TCP_PORT_");
+    if (!is_plain && !name.starts_with("SERVE_TLS_PORT_")) continue;
     auto answer = [text = variable.value, is_json = has_word(line, "--json-response")](const WebRequest& web) {
       if (!is_json) return http::Response(200, text.starts_with('<') ? "text/html" : "text/plain", text);
       return http::Response(200, "application/json",

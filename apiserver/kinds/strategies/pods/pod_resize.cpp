@@ -1,5 +1,5 @@
-// The strategy of the subresource `resize` of pods, which changes only the cpu and memory of containers. Source:
-// ValidatePodResize in k8s.io/kubernetes/pkg/apis/core/validation.
+// The strategy of the subresource `resize` of pods, which changes only cpu and memory. Source: ValidatePodResize in
+// k8s.io/kubernetes/pkg/apis/core/validation.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,6 +14,9 @@ namespace {
 namespace field = api::field;
 
 constexpr const char* kLists[] = {"initContainers", "containers"};
+constexpr const char* kNoPodLevelResize =
+    "resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature "
+    "gate is disabled";
 
 bool has_same_names(const Json& now, const Json& before) {
   return std::ranges::equal(
@@ -22,6 +25,7 @@ bool has_same_names(const Json& now, const Json& before) {
 }
 
 // Validation refuses a pod whose containers are others than before, so that is left as it is.
+template <bool kResizesPod>
 void prepare_for_resize(Json& pod, const Json& old) {
   const Json& before = member(old, "spec");
   Json wanted = member(pod, "spec");
@@ -30,6 +34,7 @@ void prepare_for_resize(Json& pod, const Json& old) {
   }
   keep_metadata(pod, old);
   Json spec = before;
+  if (kResizesPod) take_member(spec, wanted, "resources");
   for (const char* list : kLists) {
     if (!has_same_names(member(wanted, list), member(before, list))) {
       take_member(spec, wanted, list);
@@ -60,27 +65,32 @@ bool has_same_order(const Json& spec, const Json& before, FieldErrors& errors) {
   return errors.size() == known;
 }
 
-void check_removed(const Json& now, const Json& before, const std::string& path, FieldErrors& errors) {
+// `now` and `before` are the container or the spec at `path`.
+void check_removed(const Json& now, const Json& before, const std::string& path, const char* what,
+                   FieldErrors& errors) {
   for (const char* part : {"requests", "limits"}) {
-    const Json &amounts = member(now, part), &earlier = member(before, part);
+    const Json &amounts = member(member(now, "resources"), part), &earlier = member(member(before, "resources"), part);
     const bool has_all =
         std::ranges::all_of(earlier.items(), [&](const auto& one) { return amounts.contains(one.key()); });
     if (has_all) continue;
-    errors.push_back(field::forbidden(path + ".resources." + part, fmt::format("resource {} cannot be removed", part)));
+    errors.push_back(field::forbidden(path + ".resources." + part, fmt::format("{} {} cannot be removed", what, part)));
   }
+}
+
+// The resources without claims, and with the cpu and memory of the earlier ones.
+Json with_earlier_amounts(const Json& now, const Json& earlier) {
+  Json resources = Json::object();
+  for (const char* part : {"limits", "requests"}) {
+    Json amounts = member(now, part).is_object() ? now[part] : Json::object();
+    for (const char* name : {"cpu", "memory"}) take_member(amounts, member(earlier, part), name);
+    if (!amounts.empty()) resources[part] = std::move(amounts);
+  }
+  return resources;
 }
 
 // Whether the container differs from the earlier one in anything but its cpu and memory.
 bool has_other_changes(Json container, const Json& before) {
-  const Json& earlier = member(before, "resources");
-  Json resources = Json::object();
-  for (const char* part : {"limits", "requests"}) {
-    Json amounts = member(member(container, "resources"), part);
-    if (!amounts.is_object()) amounts = Json::object();
-    for (const char* name : {"cpu", "memory"}) take_member(amounts, member(earlier, part), name);
-    if (!amounts.empty()) resources[part] = std::move(amounts);
-  }
-  container["resources"] = std::move(resources);
+  container["resources"] = with_earlier_amounts(member(container, "resources"), member(before, "resources"));
   return container != before;
 }
 
@@ -101,6 +111,60 @@ bool has_pod_resources(const Json& spec) {
   return !member(resources, "requests").empty() || !member(resources, "limits").empty();
 }
 
+void check_pod_level_resize(const Json& spec, const Json& before, FieldErrors& errors) {
+  const Json &now = member(spec, "resources"), &earlier = member(before, "resources");
+  if (now.is_null())
+    return errors.push_back(field::forbidden("spec.resources", "pod-level resources cannot be removed"));
+  check_removed(spec, before, "spec", "pod-level resource", errors);
+  if (!now.contains("claims") && with_earlier_amounts(now, earlier) == with_earlier_amounts(earlier, earlier)) return;
+  errors.push_back(field::forbidden("spec", "only cpu and memory resources are mutable at pod-level"));
+}
+
+void check_sidecar_resize(const Json& container, const Json& before, FieldErrors& errors) {
+  if (restarts_beside_pod(container) && has_other_changes(container, before)) {
+    errors.push_back(field::forbidden("spec", "only cpu and memory resources for sidecar containers are mutable"));
+  } else if (!restarts_beside_pod(container) && container != before) {
+    errors.push_back(field::forbidden("spec", "resources for non-sidecar init containers are immutable"));
+  }
+}
+
+void check_init_resize(const Json& container, const Json& before, const std::string& path, FieldErrors& errors) {
+  if (has_other_changes(container, before)) {
+    errors.push_back(
+        field::forbidden(path, "only cpu and memory resources for init or sidecar containers are mutable"));
+  }
+  if (restarts_beside_pod(container) || container == before) return;
+  for (const Json& policy : member(container, "resizePolicy")) {
+    if (text_at(policy, "restartPolicy") != "RestartContainer") continue;
+    errors.push_back(field::forbidden(
+        path, "non-sidecar init containers with a resize policy of RestartContainer cannot be resized"));
+  }
+}
+
+void check_container_resizes(const Json& spec, const Json& before, bool resizes_init, FieldErrors& errors) {
+  for (const char* list : kLists) {
+    const Json &now = member(spec, list), &then = member(before, list);
+    for (std::size_t i = 0; i < then.size(); ++i) {
+      if (list == kLists[0] && !resizes_init && !restarts_beside_pod(then[i])) continue;
+      check_removed(now[i], then[i], indexed(std::string("spec.") + list, i), "resource", errors);
+    }
+  }
+  const Json &containers = member(spec, "containers"), &inits = member(spec, "initContainers");
+  for (std::size_t i = 0; i < containers.size(); ++i) {
+    if (!has_other_changes(containers[i], before["containers"][i])) continue;
+    errors.push_back(field::forbidden("spec", "only cpu and memory resources are mutable"));
+  }
+  for (std::size_t i = 0; i < inits.size(); ++i) {
+    const Json& earlier = before["initContainers"][i];
+    if (resizes_init) {
+      check_init_resize(inits[i], earlier, indexed("spec.initContainers", i), errors);
+    } else {
+      check_sidecar_resize(inits[i], earlier, errors);
+    }
+  }
+}
+
+template <bool kResizesPod, bool kResizesInit>
 void validate_resize(const Json& pod, const Json& old, FieldErrors& errors) {
   validate_pod_spec(pod, errors);
   const Json &spec = member(pod, "spec"), &before = member(old, "spec");
@@ -115,40 +179,27 @@ void validate_resize(const Json& pod, const Json& old, FieldErrors& errors) {
     errors.push_back(field::forbidden("spec", "Pod running on node without support for resize"));
   }
   if (has_pod_resources(before) || has_pod_resources(spec)) {
-    errors.push_back(field::forbidden("[]",
-                                      "resize of pods with pod-level resources is forbidden when "
-                                      "InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled"));
-    return;
+    if (!kResizesPod) return errors.push_back(field::forbidden("[]", kNoPodLevelResize));
+    check_pod_level_resize(spec, before, errors);
   }
-  if (!has_same_order(spec, before, errors)) return;
-  for (const char* list : kLists) {
-    const Json &now = member(spec, list), &then = member(before, list);
-    for (std::size_t i = 0; i < then.size(); ++i) {
-      if (list == kLists[0] && !restarts_beside_pod(then[i])) continue;
-      auto path = indexed(std::string("spec.") + list, i);
-      check_removed(member(now[i], "resources"), member(then[i], "resources"), path, errors);
-    }
-  }
-  auto refuse = [&](const char* why) { errors.push_back(field::forbidden("spec", why)); };
-  const Json &containers = member(spec, "containers"), &inits = member(spec, "initContainers");
-  for (std::size_t i = 0; i < containers.size(); ++i) {
-    if (has_other_changes(containers[i], before["containers"][i])) refuse("only cpu and memory resources are mutable");
-  }
-  for (std::size_t i = 0; i < inits.size(); ++i) {
-    const Json& earlier = before["initContainers"][i];
-    if (restarts_beside_pod(inits[i]) && has_other_changes(inits[i], earlier)) {
-      refuse("only cpu and memory resources for sidecar containers are mutable");
-    } else if (!restarts_beside_pod(inits[i]) && inits[i] != earlier) {
-      refuse("resources for non-sidecar init containers are immutable");
-    }
-  }
+  if (has_same_order(spec, before, errors)) check_container_resizes(spec, before, kResizesInit, errors);
+}
+
+template <bool kResizesPod, bool kResizesInit>
+const Strategy& resize_strategy() {
+  static const auto kStrategy =
+      pod_part_strategy(prepare_for_resize<kResizesPod>, validate_resize<kResizesPod, kResizesInit>);
+  return kStrategy;
 }
 
 }  // namespace
 
-const Strategy& pod_resize_strategy() {
-  static const Strategy kStrategy = pod_part_strategy(prepare_for_resize, validate_resize);
-  return kStrategy;
+const Strategy& pod_resize_strategy(const api::FeatureGates& gates) {
+  const bool resizes_pod = gates.is_on("InPlacePodLevelResourcesVerticalScaling");
+  if (gates.is_on("InPlacePodVerticalScalingInitContainers")) {
+    return resizes_pod ? resize_strategy<true, true>() : resize_strategy<false, true>();
+  }
+  return resizes_pod ? resize_strategy<true, false>() : resize_strategy<false, false>();
 }
 
 }  // namespace kubeloop::apiserver

@@ -1,6 +1,5 @@
 // Functions that the schema's rules for containers call (see rule_functions.hpp): their names, host ports, sources of
-// environment variables, the resize policy, and what an ephemeral container may have. Source:
-// k8s.io/kubernetes/pkg/apis/core/validation.
+// environment variables, and what an ephemeral container may have. Source: k8s.io/kubernetes/pkg/apis/core/validation.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -131,28 +130,6 @@ void check_env_from_source(const FieldValue& source, Findings& findings) {
   auto refuse = [&](const char* why) { findings.errors.push_back(field::invalid(source.up->path(), "", why)); };
   if (has("configMapRef") && has("secretRef")) refuse("may not have more than one field specified at a time");
   if (!has("configMapRef") && !has("secretRef")) refuse("must specify one of: `configMapRef` or `secretRef`");
-}
-
-void check_resize_policy(const FieldValue& policies, Findings& findings) {
-  const auto path = policies.value->empty() ? "" : policies.path();
-  const bool is_never = member(*policies.up->up->up->value, "restartPolicy") == "Never";
-  auto check = [&](const std::string& value, const std::vector<std::string>& legal) {
-    if (value.empty()) {
-      findings.errors.push_back(field::required(path));
-    } else {
-      check_one_of(value, legal, path, findings.errors);
-    }
-  };
-  std::set<std::string> seen;
-  for (std::size_t i = 0; i < policies.value->size(); ++i) {
-    const Json& policy = (*policies.value)[i];
-    auto resource = text_at(policy, "resourceName"), restart = text_at(policy, "restartPolicy");
-    if (!seen.insert(resource).second) findings.errors.push_back(field::duplicate(indexed(path, i), resource));
-    check(resource, {"cpu", "memory"});
-    check(restart, {"NotRequired", "RestartContainer"});
-    if (!is_never || restart == "NotRequired") continue;
-    findings.errors.push_back(field::invalid(path, restart, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
-  }
 }
 
 // The sleep action of a lifecycle hook must fit into the grace period of the pod.

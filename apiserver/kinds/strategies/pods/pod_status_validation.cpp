@@ -16,10 +16,15 @@ namespace field = api::field;
 using api::FieldValue;
 using api::Findings;
 
-const Json& find_named(const Json& list, const std::string& name) {
-  static const Json kNone;
-  const auto found = std::ranges::find_if(list, [&](const Json& item) { return text_at(item, "name") == name; });
-  return found == list.end() ? kNone : *found;
+bool may_restart_all_containers(const Json& spec) {
+  for (const char* list : {"initContainers", "containers"}) {
+    for (const Json& container : member(spec, list)) {
+      for (const Json& rule : member(container, "restartPolicyRules")) {
+        if (text_at(rule, "action") == "RestartAllContainers") return true;
+      }
+    }
+  }
+  return false;
 }
 
 bool is_restarted(const Json& container, const Json& spec, std::int64_t exit_code) {
@@ -57,23 +62,13 @@ void validate_nomination(const Json& pod, const Json& old, FieldErrors& errors) 
       field::forbidden("status.nominatedNodeName", "may not be set on pods that are already bound to a node"));
 }
 
-void validate_claim_statuses(const Json& pod, FieldErrors& errors) {
-  const Json& claims = member(member(pod, "status"), "resourceClaimStatuses");
-  std::set<std::string> seen;
-  for (std::size_t i = 0; i < claims.size() && errors.size() < field::kEnoughErrors; ++i) {
-    const auto path = indexed("status.resourceClaimStatuses", i) + ".name";
-    const auto& name = text_at(claims[i], "name");
-    if (find_named(member(member(pod, "spec"), "resourceClaims"), name).is_null()) {
-      errors.push_back(field::invalid(path, name, "must match the name of an entry in `spec.resourceClaims`"));
-    }
-    if (!seen.insert(name).second) errors.push_back(field::duplicate(path, name));
-    if (!claims[i].contains("resourceClaimName")) continue;
-    const auto& claim = text_at(claims[i], "resourceClaimName");
-    add_errors(errors, path, claim, api::check_dns1123_subdomain(claim));
-  }
-}
-
 }  // namespace
+
+const Json& find_named(const Json& list, const std::string& name) {
+  static const Json kNone;
+  const auto found = std::ranges::find_if(list, [&](const Json& item) { return text_at(item, "name") == name; });
+  return found == list.end() ? kNone : *found;
+}
 
 // For podIPs and hostIPs.
 void check_status_ips(const FieldValue& list, Findings& findings) {
@@ -97,17 +92,22 @@ void check_status_ips(const FieldValue& list, Findings& findings) {
                                        "may specify no more than one IP for each IP family"));
 }
 
-void validate_pod_status_update(const Json& pod, const Json& old, FieldErrors& errors) {
+void check_pod_status(const FieldValue& status, Findings& findings) {
+  if (status.up->old == nullptr) return;
+  const Json &pod = *status.up->value, &old = *status.up->old;
+  auto& errors = findings.errors;
   validate_pod_annotation_changes(pod, old, errors);
   validate_nomination(pod, old, errors);
   if (member(old, "status").contains("qosClass")) {
     check_immutable(member(pod, "status"), member(old, "status"), "qosClass", "status", errors);
   }
   const Json& spec = member(pod, "spec");
-  validate_states(pod, old, "containerStatuses", member(spec, "containers"), errors);
-  validate_states(pod, old, "initContainerStatuses", member(spec, "initContainers"), errors);
+  if (!may_restart_all_containers(spec)) {
+    validate_states(pod, old, "containerStatuses", member(spec, "containers"), errors);
+    validate_states(pod, old, "initContainerStatuses", member(spec, "initContainers"), errors);
+  }
   validate_states(pod, old, "ephemeralContainerStatuses", Json(), errors);
-  validate_claim_statuses(pod, errors);
+  validate_device_statuses(pod, findings);
 }
 
 }  // namespace kubeloop::apiserver

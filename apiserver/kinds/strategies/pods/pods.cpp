@@ -174,7 +174,6 @@ const Strategy& pod_strategy() {
       .prepare_for_status_update = prepare_pod_for_status_update,
       .validate = validate_pod,
       .validate_update = validate_pod_update,
-      .validate_status_update = validate_pod_status_update,
       .warnings_on_create = warn_of_pod,
       .has_generation = true,
       .deletes_gracefully = true,

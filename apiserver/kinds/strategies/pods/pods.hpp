@@ -69,7 +69,10 @@ void validate_pod_spec(const Json& pod, FieldErrors& errors);
 // Allows only changes of images and activeDeadlineSeconds, additional tolerations, and the removal of scheduling gates.
 void validate_pod_update(const Json& pod, const Json& old, FieldErrors& errors);
 
-void validate_pod_status_update(const Json& pod, const Json& old, FieldErrors& errors);
+// What a pod's status says about its devices: its claims, and the health of each device.
+void validate_device_statuses(const Json& pod, api::Findings& findings);
+// The item of the list with this name; null if there is none.
+const Json& find_named(const Json& list, const std::string& name);
 
 // Annotations with a meaning for the pod, among them those that came before the fields for seccomp and AppArmor.
 
