@@ -84,11 +84,14 @@ void write_scores(api::JsonWriter& out, const ScoreTable& table, std::size_t lim
 }  // namespace
 
 // The members are sorted by name, as the flow log keeps them.
-std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict, std::string_view strategy) {
+std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict, std::string_view strategy,
+                    bool scores_change_of_balance) {
   const auto& meta = pod.pod->metadata;
   const bool is_scheduled = verdict.outcome == Verdict::Outcome::kScheduled;
   api::JsonWriter note;
-  note.object().member("attempt", attempt).member("feasible", verdict.feasible_count);
+  note.object().member("attempt", attempt);
+  if (is_scheduled && scores_change_of_balance) note.member("balance", "change");
+  note.member("feasible", verdict.feasible_count);
   write_filtered(note, verdict);
   note.member("nodes", verdict.node_count).member("pod", pod.key).member("revision", meta.revision());
   const auto& table = verdict.scores;

@@ -15,7 +15,9 @@ namespace kubeloop::scheduler {
 // "scores_omitted", "selected" or "verdict", "tie": {"count", "nodes", "broken_by"}, "revision"}. Empty members are
 // omitted. On clusters with more than 50 nodes, equal reasons are grouped and only the best scores are listed. The
 // snapshot that `verdict` points into must still be valid. "strategy" is the scoring strategy of NodeResourcesFit.
-std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict, std::string_view strategy = "");
+// "balance" is "change" if NodeResourcesBalancedAllocation scores the change of the balance.
+std::string explain(const PodInfo& pod, int attempt, const Verdict& verdict, std::string_view strategy = "",
+                    bool scores_change_of_balance = false);
 
 inline constexpr const char* kReasonUnschedulable = "Unschedulable";
 inline constexpr const char* kReasonSchedulerError = "SchedulerError";

@@ -51,7 +51,8 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
   if (auto code = api::parse_as(api::kRealScheduler, line, argc, argv)) return std::unexpected(*code);
   if (!path.empty()) {
     auto text = read_user_file(path);
-    auto read = text ? parse_configuration(*text, path) : failure(text.error());
+    const auto valid = text ? check_configuration(*text, options.release, path) : failure(text.error());
+    auto read = valid ? parse_configuration(*text, path) : failure(valid.error());
     if (!read) {
       write_daemon_error(fmt::format("scheduler: {}\n", read.error().message));
       return std::unexpected(1);
@@ -66,7 +67,8 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
 
   config.election.identity = identity;
   auto make = [config, kubeconfig = options.kubeconfig](Env env, http::Transport& hub) {
-    const auto scheduler = std::make_shared<Scheduler>(std::move(env), hub, options_of(config));
+    auto chosen = options_of(config, env.release);
+    const auto scheduler = std::make_shared<Scheduler>(std::move(env), hub, std::move(chosen));
     return scheduler_component(scheduler, hub, api::access_key(kubeconfig));
   };
   return client::ComponentProgram{std::move(options), std::move(make)};

@@ -218,8 +218,11 @@ void Scheduler::carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound
   cause.revision = std::max(pod.pod->metadata.revision(), queued->cause_revision);
   next_start_ = verdict.next_start;
   metrics_.count_algorithm(env_.clock.now() - queued->attempt_began);
-  if (!options_.steering.review || options_.steering.keeps_notes)
-    spawn_note(post_note(explain(pod, queued->attempts, verdict, queued->profile->fit_strategy), cause));
+  if (!options_.steering.review || options_.steering.keeps_notes) {
+    const Profile& profile = *queued->profile;
+    auto note = explain(pod, queued->attempts, verdict, profile.fit_strategy, profile.scores_change_of_balance);
+    spawn_note(post_note(std::move(note), cause));
+  }
   for (auto& write : verdict.writes) spawn_write("post filter", send_and_forget(std::move(write), cause));
   DecisionRecord record(pod, verdict, cache_.snapshot(&queue_.nominator()));
   record.attempt = queued->attempts;

@@ -3,6 +3,7 @@
 
 #include "clusters/cluster/virtual_cluster.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "clusters/spec/program_launch.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/persistence.hpp"
@@ -22,12 +23,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
   Env component_env(base.executor, base.clock, base.rng, base.log, faults, base.release);
   http::Transport& hub = *links.transport;
   if (name == "scheduler") {
-    scheduler::SchedulerOptions chosen;
-    chosen.election = scheduler::default_election();
-    if (auto setup = options.components.find(name);
-        setup != options.components.end() && !setup->second.config.empty()) {
-      chosen = scheduler::options_of(scheduler::parse_configuration(setup->second.config).value());
-    }
+    auto chosen = scheduler::options_of(scheduler_setup(options.components).config, base.release);
     chosen.steering = options.steering;
     chosen.queue.orders_by_creation = options.orders_by_creation;
     chosen.queue.is_one_by_one = options.is_one_by_one;

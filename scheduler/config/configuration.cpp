@@ -131,6 +131,22 @@ Result<Configuration> configuration_in(const json& document) {
   return read;
 }
 
+// Why a scheduler with these gates refuses profile `number`, or "".
+std::string problem_with_gates(const ProfileSpec& profile, std::size_t number, const api::FeatureGates& gates) {
+  for (const char* point : {"placementGenerate", "placementScore"}) {
+    if (!profile.plugins.contains(point) || gates.exists("TopologyAwareWorkloadScheduling")) continue;
+    return fmt::format("strict decoding error: unknown field \"profiles[{}].plugins.{}\"", number, point);
+  }
+  const ScoringStrategy& strategy = profile.args.NodeResourcesFit.scoringStrategy;
+  const bool has_idle_shape =
+      strategy.type != "RequestedToCapacityRatio" && !strategy.requestedToCapacityRatio.shape.empty();
+  if (!has_idle_shape || !gates.is_on("ScoringStrategyStrictShape")) return "";
+  return fmt::format(
+      "profiles[{}]: NodeResourcesFit: scoringStrategy.requestedToCapacityRatio: Forbidden: must be nil "
+      "when type is not RequestedToCapacityRatio",
+      number);
+}
+
 }  // namespace
 
 Result<Configuration> parse_configuration(std::string_view text, std::string_view name) {
@@ -145,14 +161,33 @@ Result<Configuration> parse_configuration(std::string_view text, std::string_vie
   return read ? read : misconfigured(fmt::format("{}: {}", name, read.error().message));
 }
 
-SchedulerOptions options_of(const Configuration& configuration) {
+Result<void> check_configuration(std::string_view text, KubernetesRelease release, std::string_view name) {
+  if (text.empty()) return {};
+  const auto read = parse_configuration(text, name);
+  if (!read) return failure(read.error());
+  for (std::size_t i = 0; i < read->profiles.size(); ++i) {
+    const std::string problem = problem_with_gates(read->profiles[i], i, api::FeatureGates(release));
+    if (!problem.empty()) return misconfigured(fmt::format("{}: {} (Kubernetes {})", name, problem, release.text()));
+  }
+  return {};
+}
+
+SchedulerOptions options_of(const Configuration& configuration, KubernetesRelease release) {
   SchedulerOptions options;
   options.profiles.clear();
-  for (const auto& spec : configuration.profiles) options.profiles.push_back(make_profile(spec).value());
+  for (ProfileSpec spec : configuration.profiles) {
+    spec.args.gates = api::FeatureGates(release);
+    options.profiles.push_back(make_profile(spec).value());
+  }
   options.extenders = configuration.extenders;
   options.queue = configuration.queue;
   if (configuration.is_elected) options.election = configuration.election;
   return options;
+}
+
+SchedulerOptions options_of(std::string_view text, KubernetesRelease release) {
+  if (text.empty()) return options_of(Configuration{.election = default_election()}, release);
+  return options_of(parse_configuration(text).value(), release);
 }
 
 }  // namespace kubeloop::scheduler

@@ -25,11 +25,18 @@ struct Configuration {
 
 // Parses YAML or JSON. The error is a 400 with one line that begins with `name`, in kube-scheduler's words where it has
 // any. Unlike kube-scheduler, it also refuses negative weights, and unknown plugins that are disabled or configured.
+// It accepts what any release does.
 Result<Configuration> parse_configuration(std::string_view text, std::string_view name = "configuration");
+
+// 400, like parse_configuration(), if kube-scheduler of this release would refuse the text. "" means the defaults.
+Result<void> check_configuration(std::string_view text, KubernetesRelease release,
+                                 std::string_view name = "configuration");
 
 struct SchedulerOptions;
 // The options of a scheduler with a valid configuration.
-SchedulerOptions options_of(const Configuration& configuration);
+SchedulerOptions options_of(const Configuration& configuration, KubernetesRelease release);
+// The same from a text that parse_configuration() accepts; "" means the defaults.
+SchedulerOptions options_of(std::string_view text, KubernetesRelease release);
 
 // The rest is shared by configuration.cpp and rules.cpp.
 using NamedTable = std::pair<std::string, std::string>;

@@ -41,11 +41,12 @@ void check_backoff(const FieldValue& at, Findings& findings) {
 
 // kube-scheduler ignores a misspelt name here, and a test with it would silently test the defaults.
 void check_plugin_names(const FieldValue& at, Findings& findings) {
-  static const std::set<std::string> kOfOtherVersions = {"AzureDiskLimits", "CinderLimits",   "EBSLimits",
-                                                         "GCEPDLimits",     "GangScheduling", "NodeDeclaredFeatures",
-                                                         "SelectorSpread"};
-  const auto names = plugin_names();
-  std::vector<std::string> known(names.begin(), names.end());
+  static const std::set<std::string> kOfOtherVersions = {
+      "AzureDiskLimits",   "CinderLimits",   "EBSLimits",
+      "GCEPDLimits",       "GangScheduling", "NodeDeclaredFeatures",
+      "PodGroupPodsCount", "SelectorSpread", "TopologyPlacementGenerator"};
+  auto known = plugin_names();
+  std::erase_if(known, [](const std::string& name) { return kOfOtherVersions.contains(name); });
   std::ranges::sort(known);
   for (const auto& plugin : items_in(at)) {
     const std::string name = plugin.value->value("name", "");

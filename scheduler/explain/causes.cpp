@@ -280,6 +280,7 @@ constexpr KnownCause kCauses[] = {
     {"-pressure:NoSchedule", "the node is short of this resource; the taint goes when it has recovered"},
     {"TaintToleration: ", "add a toleration to the pod, or remove the taint (`kubectl taint node NODE KEY-`)"},
     {"NodeName: ", "remove spec.nodeName"},
+    {"NodeDeclaredFeatures: ", "upgrade the kubelet, or remove the restart rule with the action RestartAllContainers"},
     {"scheduler-enforced",
      "label a node as the addedAffinity of the scheduler's profile wants, or use another profile"},
     {"NodeAffinity",

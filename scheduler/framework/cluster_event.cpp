@@ -38,6 +38,7 @@ constexpr std::pair<std::uint32_t, const char*> kChangedParts[] = {
     {action::kUpdateNodeAllocatable, "allocatable"},
     {action::kUpdateNodeLabel | action::kUpdatePodLabel, "labels"},
     {action::kUpdateNodeTaint, "taints"},
+    {action::kUpdateNodeFeatures, "declared features"},
     {action::kUpdatePodScaleDown, "requests"},
     {action::kUpdatePodToleration, "tolerations"},
     {action::kUpdatePodGatesEliminated, "scheduling gates"},
@@ -80,6 +81,7 @@ std::uint32_t node_actions(const api::Node& before, const api::Node& after) {
     actions |= action::kUpdateNodeCondition;
   }
   if (before.metadata.annotations != after.metadata.annotations) actions |= action::kUpdateNodeAnnotation;
+  if (before.status.declaredFeatures != after.status.declaredFeatures) actions |= action::kUpdateNodeFeatures;
   return actions;
 }
 

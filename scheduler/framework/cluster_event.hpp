@@ -46,6 +46,7 @@ inline constexpr std::uint32_t kUpdatePodTerminating = 1u << 11;
 inline constexpr std::uint32_t kUpdateOther = 1u << 12;
 inline constexpr std::uint32_t kUpdatePodClaims = 1u << 13;  // claims were made from its templates
 inline constexpr std::uint32_t kFreedDevices = 1u << 14;     // with another flag: a claim has lost its devices
+inline constexpr std::uint32_t kUpdateNodeFeatures = 1u << 15;
 inline constexpr std::uint32_t kAny = ~0u;
 }  // namespace action
 

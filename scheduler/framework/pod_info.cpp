@@ -77,8 +77,19 @@ api::Amounts container_requests(const api::Pod& pod, const api::Container& conta
   return amounts;
 }
 
+api::Amounts held_pod_level_requests(const api::Pod& pod) {
+  auto amounts = api::pod_level_requests(pod.spec);
+  if (amounts.empty() || pod.spec.nodeName.empty() || !pod.status.resources) return amounts;
+  auto held = is_resize_infeasible(pod) ? api::Amounts() : amounts;
+  api::raise_amounts(held, api::read_amounts(pod.status.allocatedResources));
+  api::raise_amounts(held, api::read_amounts(pod.status.resources->requests));
+  // The status also has the resources that only the containers request.
+  for (auto& [name, amount] : amounts) amount = held[name];
+  return amounts;
+}
+
 PodRequests compute_pod_requests(const api::Pod& pod) {
-  const auto pod_level = api::pod_level_requests(pod.spec);
+  const auto pod_level = held_pod_level_requests(pod);
   const auto real = total_requests(pod, pod_level, {});
   api::Amounts defaults = {{"cpu", api::Quantity::from_nano(kDefaultMilliCpu * 1'000'000)},
                            {"memory", api::Quantity::from_value(kDefaultMemory)}};
@@ -110,6 +121,7 @@ PodInfo::PodInfo(std::shared_ptr<const api::Pod> p)
   std::set<std::string> claim_names;
   for (const auto& volume : pod->spec.volumes) {
     if (auto disk = disk_of(volume)) disks.push_back(std::move(*disk));
+    if (volume.image) volume_images.push_back(with_tag(volume.image->reference));
     const std::string name = api::claim_name_of(*pod, volume);
     if (name.empty()) continue;
     PodClaim claim{name, namespace_() + "/" + name, volume.ephemeral.has_value()};

@@ -31,6 +31,8 @@ struct PodRequests {
 
 // In-place resize: the actually allocated resources count until a new request has been granted.
 api::Amounts container_requests(const api::Pod& pod, const api::Container& container);
+// The same for the requests of the pod as a whole (spec.resources).
+api::Amounts held_pod_level_requests(const api::Pod& pod);
 
 // Computes the requests. For a bound pod, the resources reported in its status (in-place resize) are included.
 PodRequests compute_pod_requests(const api::Pod& pod);
@@ -63,6 +65,7 @@ struct PodInfo {
   PodRequests requests;
   std::vector<HostPort> host_ports;  // of containers and sidecars
   std::vector<std::string> images;   // with tag, one for each container and init container
+  std::vector<std::string> volume_images;  // with tag, one for each image volume
   std::vector<AffinityTerm> affinity_terms;
   std::vector<PodClaim> claims;  // each once
   std::vector<Disk> disks;       // those that the pod names directly

@@ -54,10 +54,11 @@ PluginSet set_at(const ProfileSpec& spec, const std::string& point) {
 }
 
 // A default plugin that the user enables again keeps its place and takes the new weight.
-Choices merged_with_defaults(PluginSet user) {
+Choices merged_with_defaults(const ProfileSpec& spec) {
+  PluginSet user = set_at(spec, "multiPoint");
   Choices merged;
   for (const auto& plugin : known_plugins()) {
-    if (is_disabled_in(user, plugin.name)) continue;
+    if (is_disabled_in(user, plugin.name) || !is_default_plugin(plugin.name, spec.args.gates)) continue;
     merged.push_back({std::string(plugin.name), plugin.weight});
     const auto again = std::ranges::find(user.enabled, plugin.name, &PluginChoice::name);
     if (again == user.enabled.end()) continue;
@@ -85,7 +86,7 @@ Choices ordered_at_point(PluginSet point, Choices multi_point) {
 std::string fill_point(const ProfileSpec& spec, const std::string& point, std::string_view interface,
                        const std::function<bool(std::size_t, std::int64_t)>& add) {
   const PluginSet own = set_at(spec, point);
-  const Choices choices = ordered_at_point(own, merged_with_defaults(set_at(spec, "multiPoint")));
+  const Choices choices = ordered_at_point(own, merged_with_defaults(spec));
   for (const auto& [name, weight] : choices) {
     const std::size_t index = plugin_index(name);
     if (index == known_plugins().size()) return fmt::format("{} \"{}\" does not exist", interface, name);
@@ -113,8 +114,7 @@ class MissingState final : public FilterPlugin, public ScorePlugin {
   }
   // Takes the place of the plugin in `entries`, unless that also runs at `earlier_point`.
   void stand_in(auto& entries, const ProfileSpec& spec, const std::string& earlier_point) const {
-    const auto earlier =
-        ordered_at_point(set_at(spec, earlier_point), merged_with_defaults(set_at(spec, "multiPoint")));
+    const auto earlier = ordered_at_point(set_at(spec, earlier_point), merged_with_defaults(spec));
     for (auto& entry : entries) {
       if (entry.plugin->name() == plugin_ && times_chosen(earlier, plugin_) == 0) entry.point = this;
     }
@@ -139,6 +139,7 @@ void Profile::add(std::unique_ptr<Plugin> plugin, std::int64_t weight) {
 Result<Profile> make_profile(const ProfileSpec& spec) {
   Profile profile(spec.schedulerName);
   profile.fit_strategy = spec.args.NodeResourcesFit.scoringStrategy.type;
+  profile.scores_change_of_balance = spec.args.gates.is_on("BalancedAllocationScoresChange");
   profile.percentage_of_nodes = static_cast<int>(spec.percentageOfNodesToScore);
   for (const auto& plugin : known_plugins()) profile.own(plugin.make(spec.args));
   std::string problem;
@@ -148,8 +149,12 @@ Result<Profile> make_profile(const ProfileSpec& spec) {
     };
     if (problem.empty()) problem = fill_point(spec, point, interface, add);
   });
-  // No plugin extends PostBind.
-  if (problem.empty()) problem = fill_point(spec, "postBind", "PostBindPlugin", [](auto...) { return false; });
+  // No plugin extends PostBind, and placements are for pod groups, which are not simulated.
+  for (const auto& [point, interface] : {std::pair("postBind", "PostBindPlugin"),
+                                         {"placementGenerate", "PlacementGeneratePlugin"},
+                                         {"placementScore", "PlacementScorePlugin"}}) {
+    if (problem.empty()) problem = fill_point(spec, point, interface, [](auto...) { return false; });
+  }
   if (problem.empty() && profile.queue_sort.size() != 1) {
     problem = fmt::format("only one queue sort plugin required for profile with scheduler name \"{}\", but got {}",
                           spec.schedulerName, profile.queue_sort.size());

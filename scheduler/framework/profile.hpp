@@ -24,6 +24,8 @@ struct KnownPlugin {
 // In the default order.
 const std::vector<KnownPlugin>& known_plugins();
 std::vector<std::string> plugin_names();
+// Whether a profile has the known plugin without enabling it.
+bool is_default_plugin(std::string_view name, const api::FeatureGates& gates);
 
 class Profile {
  public:
@@ -44,6 +46,7 @@ class Profile {
 
   std::string scheduler_name;   // spec.schedulerName of the pods that use this profile
   std::string fit_strategy;     // of NodeResourcesFit, for explanations
+  bool scores_change_of_balance = false;  // of NodeResourcesBalancedAllocation, likewise
   int percentage_of_nodes = 0;  // how many nodes must be feasible to end the search; 0: depends on the cluster's size
   std::size_t plugin_count() const { return plugins_.size(); }
 

@@ -1,6 +1,7 @@
 // A scheduling profile as a user configures it: the changes to the default plugins, and the plugins' arguments. Plain
 // data with the field names and defaults of KubeSchedulerConfiguration v1. make_profile() turns it into a Profile.
 #pragma once
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/views/pod.hpp"
 
 namespace kubeloop::scheduler {
@@ -75,6 +76,7 @@ struct PluginArgs {
   InterPodAffinityArgs InterPodAffinity;
   VolumeBindingArgs VolumeBinding;
   DefaultPreemptionArgs DefaultPreemption;
+  api::FeatureGates gates = api::FeatureGates();  // of the scheduler; no configuration sets them
 };
 BOOST_DESCRIBE_STRUCT(PluginArgs, (),
                       (NodeResourcesFit, NodeResourcesBalancedAllocation, NodeAffinity, PodTopologySpread,

@@ -1,5 +1,5 @@
 // NodeResourcesBalancedAllocation: prefers nodes whose resources (by default cpu and memory) would be used to a similar
-// degree.
+// degree. With the gate BalancedAllocationScoresChange, it prefers those whose balance the pod improves most.
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -11,7 +11,8 @@ namespace kubeloop::scheduler {
 
 class NodeResourcesBalancedAllocation final : public Plugin, public PreScorePlugin, public ScorePlugin {
  public:
-  explicit NodeResourcesBalancedAllocation(NodeResourcesBalancedAllocationArgs args) : args_(std::move(args)) {}
+  NodeResourcesBalancedAllocation(NodeResourcesBalancedAllocationArgs args, bool scores_change)
+      : args_(std::move(args)), scores_change_(scores_change) {}
 
   std::string_view name() const override { return "NodeResourcesBalancedAllocation"; }
 
@@ -27,18 +28,30 @@ class NodeResourcesBalancedAllocation final : public Plugin, public PreScorePlug
     const auto resources = scored_resources(args_.resources, input.pod.requests.real);
     std::vector<double> fractions(resources.size());
     for (std::size_t i = 0; i < scores.size(); ++i) {
-      std::size_t count = 0;
-      for (const auto& resource : resources) {
-        const auto capacity = static_cast<double>(resource.in(input.nodes[i]->allocatable));
-        const auto requested = static_cast<double>(resource.in(input.nodes[i]->requested) + resource.wanted);
-        if (capacity != 0) fractions[count++] = std::min(1.0, requested / capacity);
-      }
-      scores[i] = static_cast<std::int64_t>((1 - deviation(std::span(fractions).first(count))) * kMaxNodeScore);
+      scores[i] = balance(*input.nodes[i], resources, true, fractions);
+      if (!scores_change_) continue;
+      // A balance is between 50 and 100, and so is this score: 75 if the pod changes nothing.
+      const std::int64_t change = scores[i] - balance(*input.nodes[i], resources, false, fractions);
+      scores[i] = kHalf + ((kHalf + change) / 2);
     }
     return PluginStatus::success();
   }
 
  private:
+  static constexpr std::int64_t kHalf = kMaxNodeScore / 2;
+
+  // 100 if all resources are used to the same degree. `fractions` is room for one number per resource.
+  static std::int64_t balance(const NodeInfo& node, std::span<const ScoredResource> resources, bool with_pod,
+                              std::span<double> fractions) {
+    std::size_t count = 0;
+    for (const auto& resource : resources) {
+      const auto capacity = static_cast<double>(resource.in(node.allocatable));
+      const auto requested = static_cast<double>(resource.in(node.requested) + (with_pod ? resource.wanted : 0));
+      if (capacity != 0) fractions[count++] = std::min(1.0, requested / capacity);
+    }
+    return static_cast<std::int64_t>((1 - deviation(fractions.first(count))) * kMaxNodeScore);
+  }
+
   // The standard deviation. The order of the operations is upstream's, because it decides how a score is rounded.
   static double deviation(std::span<const double> values) {
     if (values.size() < 2) return 0;
@@ -51,11 +64,13 @@ class NodeResourcesBalancedAllocation final : public Plugin, public PreScorePlug
   }
 
   const NodeResourcesBalancedAllocationArgs args_;
+  const bool scores_change_;
 };
 
 template <>
 std::unique_ptr<Plugin> make_plugin<NodeResourcesBalancedAllocation>(const PluginArgs& args) {
-  return std::make_unique<NodeResourcesBalancedAllocation>(args.NodeResourcesBalancedAllocation);
+  return std::make_unique<NodeResourcesBalancedAllocation>(args.NodeResourcesBalancedAllocation,
+                                                           args.gates.is_on("BalancedAllocationScoresChange"));
 }
 
 }  // namespace kubeloop::scheduler

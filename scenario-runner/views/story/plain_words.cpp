@@ -112,6 +112,9 @@ std::string advantage_by(const std::string& plugin, const json& note) {
       {"NodeAffinity", "the pod's node affinity prefers it"},
       {"InterPodAffinity", "the affinities between pods prefer it"},
       {"PodTopologySpread", "fewer similar pods run there"}};
+  if (plugin == "NodeResourcesBalancedAllocation" && api::text_at(note, "balance") == "change") {
+    return "the pod does more for its balance of CPU and memory";
+  }
   const auto known = kAdvantages.find(plugin == "NodeResourcesFit" ? api::text_at(note, "strategy") : plugin);
   return known == kAdvantages.end() ? "the plugin " + plugin + " prefers it" : known->second;
 }
