@@ -18,7 +18,7 @@ bool skip_log_section(std::string_view& rest);
 // Removes the object or array with which `rest` begins, and returns it. For anything else: all of `rest`.
 std::string_view take_json_value(std::string_view& rest);
 
-// Ignores members that are not those of a header. 400 for a format that this kubeloop does not read.
+// Ignores members that are not those of a header. 400 for a format or release that this kubeloop does not read.
 Result<void> take_header_member(const std::string& name, const nlohmann::json& value, StateHeader& header);
 
 }  // namespace kubeloop::simulator

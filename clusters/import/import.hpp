@@ -22,7 +22,8 @@ inline constexpr std::size_t kMaxDumpBytes = 1u << 30;
 inline constexpr std::size_t kMaxDumpObjects = 500'000;
 // Of state.json, which `kubeloop import` writes. From format 2 on, pods are scheduled in the order of their creation,
 // and victims end at once where no kubelets run. Older states keep their ways, so that their recordings stay valid.
-inline constexpr int kStateFormat = 2;
+// Format 3 names its release of Kubernetes. A state of the default release needs only format 2, and is written so.
+inline constexpr int kStateFormat = 3;
 
 // Marks the pods of DaemonSets and static pods, which are never scheduled again.
 inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";
@@ -48,8 +49,17 @@ struct StateHeader {
   bool is_one_by_one = false;              // a replay decides about each pod before the next one arrives
   std::set<std::string> kept_annotations;  // besides those that are always kept
   std::vector<std::string> gaps;           // what the dump has lacked, as "not tested" says it
+  // Reading raises it to that of the newest node. To choose another, set it before the dump is settled.
+  KubernetesRelease release;
 
   bool is_by_arrival() const { return format >= 2; }
+};
+
+// What reading has found that some release lacks. fit_to_release() turns it into gaps.
+struct NewerFindings {
+  std::map<std::string, KubernetesRelease> fields;  // "Pod.status.resources", with the first release that has it
+  std::set<std::string> unknown;                    // to every release: "the kind Widget"
+  int minor = 0;                                    // the newest version that the dump comes from
 };
 
 // An event of `kubectl get --watch --output-watch-events`.
@@ -66,6 +76,7 @@ struct Dump {
   WatchHistory* history = nullptr;              // takes the objects of watch events; null: they are refused
   std::vector<nlohmann::json> objects;          // their fields have the types that the schema wants
   std::map<std::string, std::size_t> left_out;  // how many, by kind or reason
+  NewerFindings newer;
   // Called before each object with the bytes of the text that are read, and by make_start_state() with the number of
   // objects that are checked. When it returns false, they fail. May be null.
   std::function<bool(std::size_t done, std::size_t all)> goes_on;
@@ -77,8 +88,16 @@ Result<void> parse_dump(std::string_view text, const std::string& path, Dump& du
 Result<void> read_dump(const std::string& path, Dump& dump);
 Result<std::string> read_dump_text(const std::string& path);
 
-// settle_dump.cpp. Removes and adds what is needed so that no controller begins by undoing the dump, and sorts it.
-// A second call changes nothing. 400 when there is no node.
+// dump_release.cpp. A dump is read with the fields of the newest release. This removes those that its own release
+// lacks, and adds the gaps that say so. Returns the paths of the fields. A second call changes nothing.
+std::vector<std::string> fit_to_release(Dump& dump);
+// The release of a cluster: the one that the spec names, else that of its state, else the default.
+KubernetesRelease release_of(const ClusterSpec& spec);
+// The served kind with exactly this name, or null.
+const api::KindInfo* kind_in_release(std::string_view name, KubernetesRelease release);
+
+// settle_dump.cpp. Fits the dump to its release. Removes and adds what is needed so that no controller begins by
+// undoing the dump, and sorts it. A second call changes nothing. 400 when there is no node.
 Result<void> settle_dump(Dump& dump);
 // "Pod", or for a custom object "Widget.example.com". Also takes an owner reference.
 std::string dump_kind(const nlohmann::json& object);
@@ -98,8 +117,10 @@ void settle_pod(nlohmann::json& pod, DumpIndex& index);
 // What decides about the pods but is not in the settled dump.
 std::vector<std::string> find_gaps(const Dump& dump);
 
-// For a pod or a template. Of volumes that do not matter for scheduling, only the name is imported.
-void drop_plain_volumes(nlohmann::json& pod);
+// For a pod or a template. Removes the volumes and restart rules that do not matter for scheduling.
+void drop_plain_parts(nlohmann::json& pod);
+// dump_release.cpp. The only restart rules that matter are those that restart all containers.
+bool is_restart_of_all(const nlohmann::json& rule);
 // state_maker.cpp. Replaces what was not imported but is required.
 void complete_spec(nlohmann::json& object);
 
@@ -147,6 +168,8 @@ struct StateOptions {
   // need. `key` is that of the store.
   std::function<void(const api::KindInfo& kind, std::string key, nlohmann::json object)> take;
   std::uint64_t uid_seed = 1;
+  // Of the cluster that gets the state. load_start_state() refuses one that lacks fields of the objects.
+  KubernetesRelease release = kNewestRelease;
 };
 // `dump` must be settled. 400 for an object that the API server would refuse.
 Result<StartState> make_start_state(Dump dump, const StateOptions& options);
@@ -157,6 +180,8 @@ apiserver::Change make_change(const api::KindInfo& kind, std::string key, nlohma
 std::string state_text(const Dump& dump);
 // Reads only the first line; a header without a format if that is not as state_text() writes it.
 StateHeader peek_state_header(const StateFile& file);
+// The file as a state of an earlier release, whose gaps name the fields that it has lost.
+Result<StateFile> lowered_state(StateFile file, KubernetesRelease release);
 // All steps but redaction.
 Result<StartState> load_start_state(const StateFile& file, const StateOptions& options);
 // The same, several times faster and without holding all objects at once, for a file that is as state_text() wrote it.

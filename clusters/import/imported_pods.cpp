@@ -60,6 +60,14 @@ void drop_merged_label_keys(json& spec) {
   }
 }
 
+// Limits that are below what is held rise with it.
+void set_held_requests(json& resources, const api::Amounts& held) {
+  auto limits = api::read_amounts(api::view_of<api::ResourceRequirements>(resources).limits);
+  for (auto& [name, limit] : limits) limit = held.contains(name) ? std::max(limit, held.at(name)) : limit;
+  resources["requests"] = api::write_amounts(held);
+  if (!limits.empty()) resources["limits"] = api::write_amounts(limits);
+}
+
 }  // namespace
 
 void describe_containers(json& pod) {
@@ -74,18 +82,18 @@ void describe_containers(json& pod) {
 }
 
 void request_what_is_held(json& pod) {
-  if (!pod["status"].contains("containerStatuses") && !pod["status"].contains("initContainerStatuses")) return;
+  const json& status = pod["status"];
+  const bool resizes_containers = status.contains("containerStatuses") || status.contains("initContainerStatuses");
+  if (!resizes_containers && !status.contains("resources")) return;
   const auto view = api::view_of<api::Pod>(pod);
+  if (const auto held = scheduler::held_pod_level_requests(view); view.status.resources && !held.empty()) {
+    set_held_requests(pod["spec"]["resources"], held);
+  }
+  if (!resizes_containers) return;
   for (const auto& [list, containers] :
        {std::pair("containers", &view.spec.containers), std::pair("initContainers", &view.spec.initContainers)}) {
     for (std::size_t i = 0; i < containers->size(); ++i) {
-      const api::Container& container = (*containers)[i];
-      const api::Amounts held = scheduler::container_requests(view, container);
-      auto limits = api::read_amounts(container.resources.limits);
-      for (auto& [name, limit] : limits) limit = held.contains(name) ? std::max(limit, held.at(name)) : limit;
-      json& resources = pod["spec"][list][i]["resources"];
-      resources["requests"] = api::write_amounts(held);
-      if (!limits.empty()) resources["limits"] = api::write_amounts(limits);
+      set_held_requests(pod["spec"][list][i]["resources"], scheduler::container_requests(view, (*containers)[i]));
     }
   }
 }

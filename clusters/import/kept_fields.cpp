@@ -18,31 +18,33 @@ $object { apiVersion kind metadata {
     storage.alpha.kubernetes.io/migrated-plugins api-approved.kubernetes.io
     volume.beta.kubernetes.io/storage-class resource.kubernetes.io/pod-claim-name scheduling.k8s.io/group-name
     kubeloop.dev/stand-in-for kubeloop.dev/arrives kubeloop.dev/leaves kubeloop.dev/was-unready
-    kubeloop.dev/template-digests kubeloop.dev/applied } } }
-$container { name image resources restartPolicy ports { containerPort hostPort hostIP protocol } }
+    resource.kubernetes.io/extended-resource-claim kubeloop.dev/template-digests kubeloop.dev/applied } } }
+$container { name image resources restartPolicy restartPolicyRules ports { containerPort hostPort hostIP protocol } }
 $claim { accessModes resources selector storageClassName volumeAttributesClassName volumeMode volumeName }
 $disk {
   awsElasticBlockStore { volumeID readOnly } gcePersistentDisk { pdName readOnly } cinder { volumeID readOnly }
   azureDisk { diskName diskURI kind readOnly } portworxVolume { volumeID readOnly } }
 $held { name allocatedResources resources { requests } }
-$choice { name deviceClassName selectors allocationMode count adminAccess }
+$choice { name deviceClassName selectors allocationMode count adminAccess tolerations capacity }
 $devices { devices {
-  requests { name exactly { $choice } firstAvailable { $choice } } constraints { requests matchAttribute } } }
+  requests { name exactly { $choice } firstAvailable { $choice } }
+  constraints { requests matchAttribute distinctAttribute } } }
 $pod {
   nodeName nodeSelector affinity tolerations topologySpreadConstraints priority priorityClassName preemptionPolicy
   schedulerName schedulingGates overhead resources resourceClaims runtimeClassName hostNetwork restartPolicy
   terminationGracePeriodSeconds containers { $container } initContainers { $container }
   volumes {
     name persistentVolumeClaim $disk iscsi { iqn lun readOnly } rbd { monitors pool image readOnly }
-    ephemeral { volumeClaimTemplate { spec { $claim } } } } }
+    image { reference } ephemeral { volumeClaimTemplate { spec { $claim } } } } }
 $workload { replicas selector minReadySeconds template { metadata { labels } spec { $pod } } }
 
 Namespace { $object }
 Node { $object metadata { resourceVersion } spec { taints unschedulable } status {
-  capacity allocatable images conditions { type status } } }
+  capacity allocatable images declaredFeatures conditions { type status } } }
 Pod { $object spec { $pod } status {
   phase startTime nominatedNodeName resourceClaimStatuses conditions { type status reason }
-  containerStatuses { $held } initContainerStatuses { $held } } }
+  containerStatuses { $held } initContainerStatuses { $held }
+  allocatedResources resources { requests } extendedResourceClaimStatus } }
 LimitRange { $object spec }
 ResourceQuota { $object spec status }
 Deployment { $object spec { $workload strategy paused progressDeadlineSeconds } }
@@ -66,12 +68,16 @@ CSINode { $object spec }
 CSIDriver { $object spec { attachRequired storageCapacity } }
 CSIStorageCapacity { $object storageClassName nodeTopology capacity maximumVolumeSize }
 VolumeAttachment { $object spec { attacher nodeName source { persistentVolumeName } } status { attached } }
-DeviceClass { $object spec { selectors } }
-ResourceSlice { $object spec { driver pool nodeName nodeSelector allNodes devices { name attributes capacity } } }
+DeviceClass { $object spec { selectors extendedResourceName } }
+ResourceSlice { $object spec { driver pool nodeName nodeSelector allNodes perDeviceNodeSelection sharedCounters
+  devices {
+    name attributes capacity consumesCounters nodeName nodeSelector allNodes taints allowMultipleAllocations
+    bindsToNode bindingConditions bindingFailureConditions } } }
 ResourceClaimTemplate { $object spec { spec { $devices } } }
 ResourceClaim { $object spec { $devices } status {
   reservedFor { apiGroup resource name }
-  allocation { nodeSelector devices { results { request driver pool device adminAccess } } } } }
+  allocation { nodeSelector devices { results {
+    request driver pool device adminAccess tolerations shareID consumedCapacity } } } } }
 CustomResourceDefinition { $object spec { group names scope versions conversion { strategy } } }
 )";
 

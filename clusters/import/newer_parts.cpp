@@ -5,10 +5,10 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <unordered_map>
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
-#include "libs/base/version.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -33,7 +33,7 @@ std::string_view shown_api_name(std::string_view name) {
 
 // Without a version, any will do. Null if there is none.
 const api::Type* type_of_dumped_kind(std::string_view api_version, std::string_view name) {
-  for (const auto& kind : api::Schema::builtin().kinds()) {
+  for (const auto& kind : api::Schema::newest().kinds()) {
     if (kind->kind == name && (api_version.empty() || kind->api_version() == api_version)) return kind->type;
   }
   return nullptr;
@@ -42,6 +42,26 @@ const api::Type* type_of_dumped_kind(std::string_view api_version, std::string_v
 // Null if the values of the field have no fields of their own.
 const api::Type* struct_below(const api::Field* field) {
   return field != nullptr && field->type != nullptr && !field->type->is_either ? field->type : nullptr;
+}
+
+// The fields of the newest release that an earlier one lacks or has disabled, with the release from which on all have
+// them.
+const std::unordered_map<const api::Field*, KubernetesRelease>& later_fields() {
+  static const auto kFields = [] {
+    std::unordered_map<const api::Field*, KubernetesRelease> fields;
+    for (std::size_t i = 0; i + 1 < std::size(kReleases); ++i) {
+      for (const auto& [name, type] : api::Schema::newest().types()) {
+        const api::Type* earlier = api::Schema::of(kReleases[i])->find_type(name);
+        if (earlier == nullptr) continue;  // the field that has this type is noted
+        for (const api::Field& field : type->fields) {
+          const api::Field* same = field.is_inline ? &field : earlier->find(field.name);
+          if (same == nullptr || same->is_disabled) fields[&field] = kReleases[i + 1];
+        }
+      }
+    }
+    return fields;
+  }();
+  return kFields;
 }
 
 // A key of YAML whose lines are being read.
@@ -123,26 +143,23 @@ void NewerParts::look_at_kind(const std::string& kind) {
 
 const api::Field* NewerParts::find_field(const api::Type& type, std::string_view name, const std::string& path) {
   const api::Field* field = type.find(name);
-  if (field != nullptr && !field->is_disabled) return field;
-  note(fmt::format("the field {}.{}", path, shown_api_name(name)));
-  return nullptr;
+  if (field == nullptr || field->is_disabled) {
+    note(fmt::format("the field {}.{}", path, shown_api_name(name)));
+    return nullptr;
+  }
+  if (const auto later = later_fields().find(field); later != later_fields().end()) {
+    found_.fields.emplace(concatenated({path, ".", name}), later->second);
+  }
+  return field;
 }
 
 void NewerParts::look_at_version(std::string_view version) {
-  const int minor = minor_version_of(version), own = minor_version_of(kKubernetesVersion);
-  if (minor > own) note(fmt::format("Kubernetes v1.{}, which nodes of the dump run; kubeloop is v1.{}", minor, own));
+  found_.minor = std::max(found_.minor, minor_version_of(version));
 }
 
 void NewerParts::note(const std::string& what) {
-  std::string gap = concatenated({kNotUnderstood, what});
-  if (found_.size() >= kMaxNewerParts && !found_.contains(gap)) gap = concatenated({kNotUnderstood, "yet more"});
-  found_.insert(std::move(gap));
-}
-
-void NewerParts::add_to(std::vector<std::string>& gaps) const {
-  for (const auto& gap : found_) {
-    if (std::ranges::count(gaps, gap) == 0) gaps.push_back(gap);
-  }
+  const bool has_room = found_.unknown.size() < kMaxNewerParts || found_.unknown.contains(what);
+  found_.unknown.insert(has_room ? what : "yet more");
 }
 
 }  // namespace kubeloop::simulator

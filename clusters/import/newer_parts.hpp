@@ -1,14 +1,13 @@
-// Finds what a dump has that the simulated Kubernetes lacks: unknown kinds and fields, fields behind a feature gate
-// that is off, and nodes of a later release. The import drops all of it, so it becomes gaps of the dump. The gaps name
-// no object and no value, and so need no redaction. Pure.
+// Finds what a dump has that some or all simulated releases lack: kinds and fields, fields behind a feature gate that
+// is off, and the version of its nodes. What the import drops becomes gaps of the dump. The gaps name no object and no
+// value, and so need no redaction. Pure.
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 
-#include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
+#include "clusters/import/import.hpp"
 #include "clusters/import/kept_fields.hpp"
 #include "libs/api/schema/schema.hpp"
 
@@ -19,6 +18,9 @@ inline constexpr std::string_view kNotUnderstood = "not understood: ";
 
 class NewerParts {
  public:
+  // Adds to `found`, which must outlive this.
+  explicit NewerParts(NewerFindings& found) : found_(found) {}
+
   // Looks at an object that is no custom resource. One in a version that is not served is passed over.
   void look_at(const nlohmann::json& object);
   // The same for the lines of an object, without parsing them. False if some fields are not in block style, so that
@@ -27,17 +29,14 @@ class NewerParts {
   // For a kind that is not imported. Does nothing if Kubernetes has it.
   void look_at_kind(const std::string& kind);
 
-  // Appends what has been found, unless `gaps` has it already.
-  void add_to(std::vector<std::string>& gaps) const;
-
  private:
   void look_at_struct(const nlohmann::json& value, const api::Type& type, std::string& path);
-  // Notes the field and returns null if it is not understood. `path` is that of its struct.
+  // Notes the field and returns null if no release understands it. `path` is that of its struct.
   const api::Field* find_field(const api::Type& type, std::string_view name, const std::string& path);
   void look_at_version(std::string_view version);
   void note(const std::string& what);
 
-  std::set<std::string> found_;
+  NewerFindings& found_;
 };
 
 }  // namespace kubeloop::simulator

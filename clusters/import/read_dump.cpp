@@ -64,7 +64,7 @@ void read_header_member(const std::string& name, const json& value, StateHeader&
 class DumpReader {
  public:
   DumpReader(std::string_view text, Dump& dump)
-      : text_(text), dump_(dump), kept_(kept_fields_with(dump.header.kept_annotations)) {}
+      : text_(text), dump_(dump), kept_(kept_fields_with(dump.header.kept_annotations)), newer_(dump.newer) {}
 
   void read_yaml() {
     std::vector<BlockLine> lines;
@@ -98,8 +98,6 @@ class DumpReader {
       }
     }
   }
-
-  void add_gaps() const { newer_.add_to(dump_.header.gaps); }
 
  private:
   // Takes each item as soon as it is complete, so that the whole list is never in memory.
@@ -225,7 +223,7 @@ class DumpReader {
       return take_items(object, kind);
     if (is_custom_object(object)) return take_custom(std::move(object), kind);
     const KeptFields* wanted = kept_.find(kind);
-    const api::KindInfo* info = wanted ? find_served_kind(kind) : nullptr;
+    const api::KindInfo* info = wanted ? kind_in_release(kind, kNewestRelease) : nullptr;
     if (wanted == nullptr) newer_.look_at_kind(kind);
     if (wanted != nullptr) newer_.look_at(object);
     if (kind == "HorizontalPodAutoscaler") object.erase("apiVersion");  // its versions agree in what is kept
@@ -239,7 +237,7 @@ class DumpReader {
     if (dump_.objects.size() >= kMaxDumpObjects) throw broken(fmt::format("more than {} objects", kMaxDumpObjects));
     if (has_rollouts(kind) && dump_.header.format == 0) note_applied_version(object, *wanted);
     wanted->prune(object);
-    auto decoded = api::decode_document(api::Schema::builtin(), *info, std::move(object));
+    auto decoded = api::decode_document(api::Schema::newest(), *info, std::move(object));
     if (!decoded) throw broken(fmt::format("{} {}: {}", kind, json(name).dump(), decoded.error().message));
     json& metadata = decoded->object["metadata"];
     info->is_namespaced ? void(metadata.emplace("namespace", "default")) : void(metadata.erase("namespace"));
@@ -297,7 +295,9 @@ Result<void> parse_dump(std::string_view text, const std::string& path, Dump& du
   try {
     DumpReader reader(text, dump);
     is_json_dump(text) ? reader.read_json() : reader.read_yaml();
-    reader.add_gaps();
+    // A state has lost the versions of its nodes, but names its release.
+    dump.newer.minor = std::max(dump.newer.minor, dump.header.release.minor);
+    dump.header.release = nearest_release(KubernetesRelease{dump.newer.minor}.text());
   } catch (const BrokenDump& error) {
     const std::string line = error.line > 0 ? fmt::format(":{}", error.line) : "";
     return failure(400, "BadRequest", path + line + ": " + error.message);

@@ -45,10 +45,11 @@ const auto kPublicFields = set_of_words(
     "podManagementPolicy preemptionPolicy protocol requests restartPolicy startTime status timeAdded type "
     "unhealthyPodEvictionPolicy volumeBindingMode volumeMode whenUnsatisfiable "
     "allocatedResources allocationMode default defaultRequest disruptedPods hard kubeloop.dev/arrives "
-    "kubeloop.dev/leaves max maxLimitRequestRatio min reason resource resourceVersion scopeName scopes used version");
+    "kubeloop.dev/leaves max maxLimitRequestRatio min reason resource resourceVersion scopeName scopes used version "
+    "action consumedCapacity declaredFeatures shareID");
 // Fields whose keys are names too.
 const auto kNamedMaps = set_of_words(
-    "allocatable allocatedResources capacity default defaultRequest disruptedPods hard labels limits "
+    "allocatable allocatedResources capacity consumedCapacity default defaultRequest disruptedPods hard labels limits "
     "matchLabels max maxLimitRequestRatio min nodeSelector overhead podFixed requests selector used");
 
 const json::json_pointer kApprovalPointer("/annotations/api-approved.kubernetes.io");
@@ -99,7 +100,8 @@ void rewrite_names(json& value, std::string_view field, const Rewrite& rewrite) 
   } else if (value.is_object()) {
     json::object_t members;
     for (auto& [key, inner] : value.get_ref<json::object_t&>()) {
-      const bool is_of_device = inner.is_object() && (field == "attributes" || field == "capacity");
+      const bool is_amount = (field == "capacity" || field == "counters") && inner.contains("value");
+      const bool is_of_device = is_amount || (inner.is_object() && field == "attributes");
       const bool is_name = inner.is_string() && kNamedMaps.contains(field);
       if (!is_of_device || field == "attributes") rewrite_names(inner, is_name ? field : key, rewrite);
       members[is_name || is_of_device ? rewrite_words(key, rewrite) : key] = std::move(inner);

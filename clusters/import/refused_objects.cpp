@@ -16,7 +16,7 @@ constexpr int kInvalidObject = 422;
 
 Result<RefusalsByPosition> find_refusals(const Dump& dump) {
   const StateOptions options;
-  StateMaker maker(options, true);
+  StateMaker maker(options, dump.header.release, true);
   for (const json& object : dump.objects) maker.learn_kinds(object);
   RefusalsByPosition refusals;
   for (std::size_t i = 0; i < dump.objects.size(); ++i) {

@@ -1,6 +1,7 @@
 // Makes a dump consistent. A dump is only a part of a cluster: as it is, the garbage collector would delete the pods
 // whose owners are missing, and admission would refuse pods without a namespace. Declared in import.hpp.
 #include <algorithm>
+#include <functional>
 #include <tuple>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
@@ -35,7 +36,7 @@ std::string why_left_out(const json& object, const DumpIndex& index) {
     if (!node.empty() && !has_node_named(index, node)) return "its node is missing";
   }
   if (kind == "ResourceSlice" && !spec.contains("nodeName") && !spec.contains("nodeSelector") &&
-      !spec.contains("allNodes")) {
+      !spec.contains("allNodes") && !spec.contains("perDeviceNodeSelection")) {
     return "perDeviceNodeSelection";
   }
   if (kind == "Service" && member(spec, "selector").empty()) return "no selector";
@@ -120,6 +121,7 @@ std::string owner_key(const json& object, const json& reference, const Definitio
 }
 
 Result<void> settle_dump(Dump& dump) {
+  fit_to_release(dump);
   Definitions definitions;
   for (json& object : dump.objects) {
     if (is_definition(object)) settle_definition(object);
@@ -145,11 +147,11 @@ Result<void> settle_dump(Dump& dump) {
   });
   for (auto& entry : index) {
     json& object = entry.second;
-    if (dump_kind(object) == "Pod") drop_plain_volumes(object);
+    if (dump_kind(object) == "Pod") drop_plain_parts(object);
     if (dump_kind(object) == "Pod") settle_pod(object, index);
     if (dump_kind(object) == "Node") settle_node(object);
     if (!is_custom_object(object) && member(object, "spec").contains("template"))
-      drop_plain_volumes(object["spec"]["template"]);
+      drop_plain_parts(object["spec"]["template"]);
     json& metadata = object["metadata"];
     metadata.erase("deletionTimestamp");
     drop_entries(metadata, "ownerReferences", [&](const json& owner) {
@@ -164,9 +166,14 @@ Result<void> settle_dump(Dump& dump) {
   return {};
 }
 
-void drop_plain_volumes(json& pod) {
+void drop_plain_parts(json& pod) {
   pod.emplace("spec", json::object());
   drop_entries(pod["spec"], "volumes", [](const json& volume) { return volume.size() <= 1; });
+  for (const char* list : {"containers", "initContainers"}) {
+    if (!member(pod["spec"], list).is_array()) continue;
+    for (json& container : pod["spec"][list])
+      drop_entries(container, "restartPolicyRules", std::not_fn(is_restart_of_all));
+  }
 }
 
 }  // namespace kubeloop::simulator

@@ -69,6 +69,19 @@ void settle_resize(json& pod) {
   }
 }
 
+// The same for the pod as a whole, whose status has resources even if its spec has none.
+void settle_pod_level_resize(json& pod) {
+  if (!pod.contains("status")) return;
+  json& status = pod["status"];
+  const json& wanted = member(member(pod["spec"], "resources"), "requests");
+  bool is_resizing = false;
+  for (const json* held : {&member(member(status, "resources"), "requests"), &member(status, "allocatedResources")}) {
+    for (const auto& [name, amount] : wanted.items()) is_resizing |= held->contains(name) && held->at(name) != amount;
+  }
+  if (is_resizing) return;
+  for (const char* field : {"resources", "allocatedResources"}) status.erase(field);
+}
+
 // Makes the claims that the claim controller has made or would make, if the dump has only their templates.
 void settle_device_claims(json& pod, DumpIndex& index) {
   for (const json& entry : member(pod["spec"], "resourceClaims")) {
@@ -124,6 +137,7 @@ void settle_pod(json& pod, DumpIndex& index) {
       pod["metadata"]["annotations"][kWasUnreadyAnnotation] = "true";
   }
   settle_resize(pod);
+  settle_pod_level_resize(pod);
   settle_device_claims(pod, index);
 }
 
@@ -132,6 +146,11 @@ std::vector<std::string> find_gaps(const Dump& dump) {
   for (const json& object : dump.objects) keys.insert(dump_key(object));
   std::map<std::string, std::size_t> counts;
   for (const json& object : dump.objects) {
+    const auto must_be_prepared = [](const json& device) { return device.contains("bindingConditions"); };
+    if (dump_kind(object) == "ResourceSlice" &&
+        std::ranges::any_of(member(member(object, "spec"), "devices"), must_be_prepared)) {
+      ++counts["the preparation of devices with binding conditions, in ResourceSlices"];
+    }
     if (dump_kind(object) != "Pod") continue;
     for (const auto& gap : gaps_of_pod(object, keys)) ++counts[gap];
   }

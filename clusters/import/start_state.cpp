@@ -7,7 +7,7 @@
 namespace kubeloop::simulator {
 
 Result<StartState> make_start_state(Dump dump, const StateOptions& options) {
-  StateMaker maker(options, true);
+  StateMaker maker(options, dump.header.release, true);
   for (const nlohmann::json& object : dump.objects) maker.learn_kinds(object);
   std::size_t done = 0;
   for (nlohmann::json& object : dump.objects) {

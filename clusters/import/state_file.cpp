@@ -1,6 +1,7 @@
 // Writes and reads state.json: a List with a header in its first line, and one object on each further line. Declared in
 // import.hpp.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <fstream>
@@ -11,7 +12,6 @@
 #include "clusters/import/dump_text.hpp"
 #include "clusters/import/kept_fields.hpp"
 #include "clusters/import/state_maker.hpp"
-#include "clusters/spec/object_reference.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/text.hpp"
@@ -22,6 +22,7 @@ namespace {
 using nlohmann::json;
 
 constexpr std::string_view kStateBegins = R"({"apiVersion":"v1","kind":"List","format":)";
+constexpr int kFormatWithoutRelease = 2;  // see kStateFormat
 constexpr std::size_t kMaxHeaderBytes = 1U << 20U;
 
 StateHeader header_in_line(std::string_view line) {
@@ -37,6 +38,8 @@ StateHeader header_in_line(std::string_view line) {
 // Reads the lines of objects, as long as they are like those that were written.
 class WrittenLines {
  public:
+  explicit WrittenLines(KubernetesRelease release) : release_(release) {}
+
   // Nothing if the line is not so.
   std::optional<json> read(std::string_view line) {
     auto object = api::parse_json(line.ends_with(',') ? line.substr(0, line.size() - 1) : line);
@@ -56,21 +59,41 @@ class WrittenLines {
     if (name != last_name_) {
       last_name_ = name;
       const bool is_kept = name.is_string() && kept_.find(name.get<std::string>()) != nullptr;
-      last_kind_ = is_kept ? find_served_kind(name.get<std::string>()) : nullptr;
+      last_kind_ = is_kept ? kind_in_release(name.get<std::string>(), release_) : nullptr;
     }
     return last_kind_;
   }
 
+  KubernetesRelease release_;
   KeptFields kept_ = kept_fields_with({});
   json last_name_;
   const api::KindInfo* last_kind_ = nullptr;
 };
 
+Result<Dump> read_state_file(const StateFile& file) {
+  Dump dump;
+  const auto read = file.text ? parse_dump(*file.text, file.path, dump) : read_dump(file.path, dump);
+  if (!read) return failure(read.error());
+  return dump;
+}
+
+Result<void> lower_without_loss(Dump& dump, KubernetesRelease release) {
+  const KubernetesRelease own = std::exchange(dump.header.release, release);
+  const auto lost = fit_to_release(dump);
+  if (lost.empty()) return {};
+  return failure(400, "BadRequest",
+                 fmt::format("it is of Kubernetes {0}, and {1} would lose {2}; to accept that, import it again with "
+                             "--kubernetes-version {1}",
+                             own.text(), release.text(), fmt::join(lost, ", ")));
+}
+
 }  // namespace
 
 std::string state_text(const Dump& dump) {
   const StateHeader& header = dump.header;
-  std::string text = fmt::format("{}{},", kStateBegins, kStateFormat);
+  const bool names_release = header.release != KubernetesRelease();
+  std::string text = fmt::format("{}{},", kStateBegins, names_release ? kStateFormat : kFormatWithoutRelease);
+  if (names_release) text += fmt::format(R"("kubernetesVersion":"{}",)", header.release.text());
   if (header.is_one_by_one) text += R"("oneByOne":true,)";
   if (header.is_redacted) text += R"("redacted":true,)";
   if (!header.kept_annotations.empty()) {
@@ -91,15 +114,28 @@ StateHeader peek_state_header(const StateFile& file) {
   if (auto header = header_in_line(start.substr(0, start.find('\n'))); header.format > 0) return header;
   // An editor or a formatter has had it.
   Dump dump;
-  return file.text || !read_dump(file.path, dump) ? StateHeader() : dump.header;
+  if (file.text || !read_dump(file.path, dump)) return {};
+  fit_to_release(dump);
+  return dump.header;
+}
+
+Result<StateFile> lowered_state(StateFile file, KubernetesRelease release) {
+  auto dump = read_state_file(file);
+  if (!dump) return failure(dump.error());
+  dump->header.release = release;
+  if (auto settled = settle_dump(*dump); !settled) return failure(settled.error());
+  std::string text = state_text(*dump);
+  if (!dump->header.is_by_arrival()) text[kStateBegins.size()] = '1';  // the format, so that it keeps its order
+  file.text = std::make_shared<const std::string>(std::move(text));
+  return file;
 }
 
 Result<StartState> load_start_state(const StateFile& file, const StateOptions& options) {
-  Dump dump;
-  const auto read = file.text ? parse_dump(*file.text, file.path, dump) : read_dump(file.path, dump);
-  if (!read) return failure(read.error());
-  const auto settled = settle_dump(dump);
-  auto state = settled ? make_start_state(std::move(dump), options) : failure(settled.error());
+  auto dump = read_state_file(file);
+  if (!dump) return failure(dump.error());
+  auto settled = options.release < dump->header.release ? lower_without_loss(*dump, options.release) : Result<void>();
+  if (settled) settled = settle_dump(*dump);
+  auto state = settled ? make_start_state(std::move(*dump), options) : failure(settled.error());
   if (!state) state.error().message.insert(0, file.path + ": ");
   return state;
 }
@@ -109,9 +145,10 @@ std::optional<StartState> load_written_state(const StateFile& file, const StateO
   const auto lines = split(file.text ? *file.text : read, '\n');
   StateHeader header = header_in_line(lines.front());
   if (header.format == 0 || lines.size() < 4 || lines[lines.size() - 2] != "]}" || !lines.back().empty()) return {};
+  if (options.release < header.release) return {};
   const auto objects = std::span(lines).subspan(1, lines.size() - 3);
-  StateMaker maker(options, false);
-  WrittenLines reader;
+  StateMaker maker(options, header.release, false);
+  WrittenLines reader(header.release);
   for (const auto line : objects) {
     if (!line.starts_with(R"({"apiVersion":"apiextensions.k8s.io/v1")")) continue;
     if (const auto definition = reader.read(line)) maker.learn_kinds(*definition);

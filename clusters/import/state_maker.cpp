@@ -10,7 +10,6 @@
 #include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/kinds/strategies/validation.hpp"
 #include "clusters/import/imported_pods.hpp"
-#include "clusters/spec/object_reference.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/device_rules.hpp"
 #include "libs/api/status.hpp"
@@ -25,6 +24,7 @@ using apiserver::text_at;
 using nlohmann::json;
 
 constexpr const char* kUnknownTime = "2026-01-01T00:00:00Z";  // when virtual time begins
+constexpr const char* kImportedExtendedClaim = "resource.kubernetes.io/extended-resource-claim";
 constexpr int kPodAddressesPerNode = 253;
 constexpr std::size_t kAddressesPerByte = 256;
 constexpr Duration kLongestTimeline = std::chrono::days(31);  // what is earlier happens at its beginning
@@ -40,12 +40,13 @@ void complete_volumes(json& pod_spec) {
   }
 }
 
-// Looking a kind up by any of its names is slow.
-const apiserver::Endpoint& endpoint_of_kind(const std::string& name) {
-  thread_local std::map<std::string, apiserver::Endpoint> known;
+// Looking a kind up is slow.
+const apiserver::Endpoint& endpoint_of_kind(const std::string& name, KubernetesRelease release) {
+  thread_local std::map<KubernetesRelease, std::map<std::string, apiserver::Endpoint>> by_release;
+  auto& known = by_release[release];
   if (const auto found = known.find(name); found != known.end()) return found->second;
-  const api::KindInfo& kind = *find_served_kind(name);
-  const auto endpoint = apiserver::find_endpoint(api::Schema::builtin(), kind.group, kind.version, kind.plural);
+  const api::KindInfo& kind = *kind_in_release(name, release);
+  const auto endpoint = apiserver::find_endpoint(*api::Schema::of(release), kind.group, kind.version, kind.plural);
   return known[name] = endpoint.value_or(apiserver::Endpoint());
 }
 
@@ -76,7 +77,7 @@ Result<void> StateMaker::add(json object) {
 }
 
 Result<void> StateMaker::add_built_in(json object, bool validates) {
-  const apiserver::Endpoint& endpoint = endpoint_of_kind(text_at(object, "kind"));
+  const apiserver::Endpoint& endpoint = endpoint_of_kind(text_at(object, "kind"), release_);
   const api::KindInfo& kind = *endpoint.kind;
   const apiserver::Strategy& strategy = *endpoint.strategy;
   const bool is_pod = kind.kind == "Pod", is_whole = !options_.take;
@@ -100,6 +101,9 @@ Result<void> StateMaker::add_built_in(json object, bool validates) {
   }
   if (kind.kind == "Node") complete_node(object);
   if (kind.kind == "ResourceClaim") complete_device_claim(object);
+  // The scheduler makes such a claim anew when it places the pod.
+  if (!annotation_of(object, kImportedExtendedClaim).empty() && !member(object, "status").contains("allocation"))
+    return {};
   if (auto completed = is_pod ? complete_pod(object) : Result<void>(); !completed) return completed;
   store(kind, endpoint.key(namespace_, name), std::move(object));
   return {};
@@ -215,16 +219,21 @@ Result<void> StateMaker::complete_pod(json& pod) {
     status.erase("nominatedNodeName");
   }
   if (spec.contains("nodeName")) request_what_is_held(pod);
-  for (const char* list : {"containerStatuses", "initContainerStatuses"}) status.erase(list);
+  for (const char* list : {"containerStatuses", "initContainerStatuses", "allocatedResources", "resources"}) {
+    status.erase(list);
+  }
   if (spec.contains("nodeName") || !spec.contains("schedulingGates")) status.erase("conditions");
   if (!spec.contains("nodeName")) {
     status["phase"] = "Pending";
     status.erase("startTime");
+    status.erase("extendedResourceClaimStatus");
     return {};
   }
   const auto found = networks_.find(text_at(spec, "nodeName"));
   if (found == networks_.end()) return failure(400, "BadRequest", dump_key(pod) + " is on a node that is missing");
-  if (spec.contains("resourceClaims")) device_users_.insert(dump_key(pod));
+  if (spec.contains("resourceClaims") || status.contains("extendedResourceClaimStatus")) {
+    device_users_.insert(dump_key(pod));
+  }
   status["phase"] = "Running";
   complete_time(status["startTime"], pod["metadata"]["creationTimestamp"]);
   if (options_.take) return {};

@@ -15,8 +15,10 @@ namespace kubeloop::simulator {
 
 class StateMaker {
  public:
-  // With `validates`, the objects are validated like any other. `options` must outlive the maker.
-  StateMaker(const StateOptions& options, bool validates) : options_(options), validates_(validates) {}
+  // `release` is that of the dump. With `validates`, the objects are validated like any other. `options` must outlive
+  // the maker.
+  StateMaker(const StateOptions& options, KubernetesRelease release, bool validates)
+      : options_(options), release_(release), validates_(validates) {}
 
   // For all definitions, before the first add().
   void learn_kinds(const nlohmann::json& object);
@@ -40,6 +42,7 @@ class StateMaker {
   void complete_device_claim(nlohmann::json& claim) const;
 
   const StateOptions& options_;
+  KubernetesRelease release_;
   bool validates_;
   StartState state_;
   std::vector<std::pair<WallTime, apiserver::Change>> later_;

@@ -101,7 +101,8 @@ class ClusterStarter {
     progress_("Loading " + options_.state.path);
     if (record.store == "memory") return failure(400, "BadRequest", "an imported cluster needs --store sqlite or etcd");
     const auto rescheduled = rescheduled_names(options_.state, scheduler_setup(options_.components));
-    const auto start = rescheduled ? load_start_state(options_.state, {*rescheduled}) : failure(rescheduled.error());
+    if (!rescheduled) return failure(rescheduled.error());
+    const auto start = load_start_state(options_.state, {.rescheduled = *rescheduled, .release = release_of(record)});
     if (!start) return failure(start.error());
     std::error_code ignored;  // writing will fail
     std::filesystem::create_directories(import_folder(), ignored);
@@ -447,7 +448,7 @@ class ClusterStarter {
 
 UpOptions up_options_of(const ClusterSpec& spec) {
   UpOptions options;
-  options.release = spec.release;
+  options.release = spec.state.path.empty() ? spec.release : release_of(spec);
   options.nodes = node_count(spec);
   if (has_own_machines(spec)) options.machines = kubelet_sim::config_text(machines_of(spec));
   options.is_kubeadm = spec.is_kubeadm;

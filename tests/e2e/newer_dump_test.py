@@ -1,4 +1,4 @@
-"""Imports what Kubernetes v1.35 does not know, and the snapshot of an etcd. KUBELOOP names the program."""
+"""Imports what no simulated Kubernetes knows, and the snapshot of an etcd. KUBELOOP names the program."""
 import gzip
 import json
 import os
@@ -26,7 +26,7 @@ items:
       cpu: "4"
       pods: "110"
     nodeInfo:
-      kubeletVersion: v1.36.4+k3s1
+      kubeletVersion: v1.37.4+k3s1
 - apiVersion: v1
   kind: Pod
   metadata:
@@ -74,11 +74,10 @@ items:
 kind: List
 """
 NOT_UNDERSTOOD = ["not understood: " + part for part in (
-    "Kubernetes v1.36, which nodes of the dump run; kubeloop is v1.35",
+    "Kubernetes v1.37, which nodes of the dump run; v1.36 is simulated",
     "the field Pod.spec.containers.env.valueFrom.futureRef",
     "the field Pod.spec.securityContext.futureFlag",
     "the field ResourceSlice.spec.devices.capacity.futurePolicy",
-    "the field ResourceSlice.spec.devices.taints",
     "the kind DeviceTaintRule")]
 
 
@@ -113,6 +112,11 @@ class NewerDump(unittest.TestCase):
             summary, warnings = self.imported(text)
             self.assertEqual(summary["notTested"], NOT_UNDERSTOOD)
             self.assertEqual(warnings.splitlines(), ["warning: " + gap for gap in NOT_UNDERSTOOD])
+
+    def test_both_readers_name_what_a_chosen_version_lacks(self):
+        for text in DUMP, DUMP.replace("hunter2", "&anchor hunter2"):
+            _, warnings = self.imported(text, "--kubernetes-version", "1.35")
+            self.assertIn("warning: not understood: the field ResourceSlice.spec.devices.taints", warnings)
 
     def test_verdicts_repeat_it(self):
         self.imported(DUMP)

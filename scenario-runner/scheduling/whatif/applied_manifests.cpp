@@ -6,7 +6,6 @@
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "clusters/import/imported_pods.hpp"
 #include "clusters/import/kept_fields.hpp"
-#include "clusters/spec/object_reference.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/patch/client_apply.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
@@ -21,17 +20,28 @@ using diagnosis::Part;
 using nlohmann::json;
 
 // A misspelt kind or field would make the answer better than the truth. "" if there is none.
-std::string misspelling_in(const json& manifest) {
+std::string misspelling_in(const json& manifest, KubernetesRelease release) {
   if (is_custom_object(manifest)) return "";
   const std::string& name = apiserver::text_at(manifest, "kind");
-  const auto* kind = find_served_kind(name);
-  if (kind == nullptr || kind->kind != name) return "there is no kind \"" + name + "\"";
+  const auto* kind = kind_in_release(name, release);
+  if (kind == nullptr) return "there is no kind \"" + name + "\"";
   if (manifest["apiVersion"] != kind->api_version())
     return manifest["apiVersion"] == "autoscaling/v1" ? "" : name + " needs the apiVersion " + kind->api_version();
-  const auto decoded = api::decode_document(api::Schema::builtin(), *kind, manifest);
+  const auto decoded = api::decode_document(*api::Schema::of(release), *kind, manifest);
   if (!decoded) return decoded.error().message;
   if (decoded->warnings.empty()) return "";
   return fmt::format("{} {}: {}", name, apiserver::text_at(manifest["metadata"], "name"), decoded->warnings.front());
+}
+
+// An earlier kubeloop has imported no image volumes. To add them would start a rollout.
+void keep_volumes_of(const json& live, json& manifest) {
+  const auto has_image = [](const json& workload) {
+    const json& volumes = *Part(workload)["spec"]["template"]["spec"]["volumes"];
+    return std::ranges::any_of(volumes, [](const json& volume) { return volume.contains("image"); });
+  };
+  if (!has_image(manifest) || has_image(live)) return;
+  for (json& volume : manifest["spec"]["template"]["spec"]["volumes"]) volume.erase("image");
+  drop_plain_parts(manifest["spec"]["template"]);
 }
 
 class Releases {
@@ -65,6 +75,7 @@ class Releases {
     }
     release.rolls_out =
         has_rollouts(kind) && (live == nullptr || changes_template(release, *live) || has_two_revisions(*live));
+    if (has_rollouts(kind) && !release.rolls_out) keep_volumes_of(*live, release.reduced);
     if (release.rolls_out && live != nullptr) note_rollout_gaps(release, *live);
     if (live != nullptr && kind != "Pod" && kind != "Node") note_last_manifest(*live);
     complete(release);
@@ -80,7 +91,8 @@ class Releases {
  private:
   [[nodiscard]] json reduced(json manifest) const {
     const std::string kind = dump_kind(manifest);
-    manifest["apiVersion"] = find_served_kind(kind)->api_version();
+    const api::KindInfo& info = *kind_in_release(kind, dump_.header.release);
+    manifest["apiVersion"] = info.api_version();
     if (kind == "Job") {
       kept_.find("Deployment")->find("spec")->find("template")->prune(manifest["spec"]["template"]);
       manifest["spec"].erase("activeDeadlineSeconds");  // its pods never end here
@@ -89,13 +101,13 @@ class Releases {
     } else {
       kept_.find(kind)->prune(manifest);
     }
-    if (auto decoded = api::decode_document(api::Schema::builtin(), *find_served_kind(kind), manifest))
+    if (auto decoded = api::decode_document(*api::Schema::of(dump_.header.release), info, manifest))
       manifest = std::move(decoded->object);
     for (const char* field : {"ownerReferences", "creationTimestamp", "resourceVersion"})
       manifest["metadata"].erase(field);
     if (kind != "Node") manifest.erase("status");
-    if (kind == "Pod") drop_plain_volumes(manifest);
-    if (Part(manifest)["spec"]["template"]) drop_plain_volumes(manifest["spec"]["template"]);
+    if (kind == "Pod") drop_plain_parts(manifest);
+    if (Part(manifest)["spec"]["template"]) drop_plain_parts(manifest["spec"]["template"]);
     return manifest;
   }
 
@@ -239,13 +251,13 @@ Result<std::vector<Release>> prepare_releases(Dump& dump, const WhatIfQuestion& 
     notes.emplace_back("updates of existing objects: the import is redacted, so their names differ");
   Releases releases(dump, notes);
   for (json manifest : question.manifests) {
-    std::string mistake = misspelling_in(manifest);
+    std::string mistake = misspelling_in(manifest, dump.header.release);
     const std::string &given = question.namespace_, own = Part(manifest).space();
     if (!given.empty() && !own.empty() && own != given)
       mistake = fmt::format("{} {} is not in the namespace {}", dump_kind(manifest), names_in_dump(manifest), given);
     if (!mistake.empty()) return failure(400, "BadRequest", "--apply: " + mistake);
     if (own.empty()) manifest["metadata"]["namespace"] = given.empty() ? "default" : given;
-    if (!is_custom_object(manifest) && !find_served_kind(dump_kind(manifest))->is_namespaced)
+    if (!is_custom_object(manifest) && !kind_in_release(dump_kind(manifest), dump.header.release)->is_namespaced)
       manifest["metadata"].erase("namespace");
     releases.add(manifest);
   }

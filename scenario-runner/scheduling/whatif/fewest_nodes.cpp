@@ -18,9 +18,8 @@ using scheduler::PodInfoPtr;
 
 class NodeDrains {
  public:
-  NodeDrains(scheduler::Cache& cache, const std::string& config) : cache_(cache) {
-    profiles_ = config.empty() ? scheduler::SchedulerOptions().profiles
-                               : scheduler::options_of(scheduler::parse_configuration(config).value()).profiles;
+  NodeDrains(scheduler::Cache& cache, const std::string& config, KubernetesRelease release) : cache_(cache) {
+    profiles_ = scheduler::options_of(config, release).profiles;
     for (auto& profile : profiles_) profile.post_filter.clear();  // nobody is evicted for this
   }
 
@@ -104,7 +103,7 @@ double fullness_of(const scheduler::NodeInfo& node) {
 
 }  // namespace
 
-SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config,
+SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config, KubernetesRelease release,
                              const std::set<std::string>& candidates, const std::vector<std::string>& added) {
   // Small nodes go before large ones, since fewer large ones suffice.
   std::set<std::tuple<bool, std::int64_t, double, std::string, std::string>> order;
@@ -118,7 +117,7 @@ SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config,
                   node->name, zone);
   }
   SpareNodes spare;
-  NodeDrains drains(cache, config);
+  NodeDrains drains(cache, config, release);
   for (const auto& [was_there, cpu, fullness, name, zone] : order) {
     const bool goes = in_zone[zone] > 1 && drains.drain(name);
     in_zone[zone] -= goes ? 1 : 0;

@@ -56,7 +56,7 @@ class Play {
       census_.describe(answer_);
       if (options_.spare != nullptr && answer_.is_fine())
         *options_.spare = guess_spare_nodes(*cluster.scheduler()->cache().copy(), cluster_.question.config,
-                                            drainable_nodes(), answer_.added);
+                                            cluster_.start.header.release, drainable_nodes(), answer_.added);
     };
     const RunReport report = run_in_virtual_time(scenario_, options);
     if (report.verdict != Verdict::kPassed && answer_.is_fine())
@@ -75,6 +75,7 @@ class Play {
   void add_stages() {
     scenario_.name = "whatif";
     scenario_.nodes = 0;
+    scenario_.release = cluster_.start.header.release;
     scenario_.components["scheduler"] = {.flags = {{"leader-elect", "false"}}, .config = cluster_.question.config};
     // Kubernetes taints a node every 10 seconds. That would only stretch the outage of a large zone over hours.
     const std::string rate = fmt::format("{}", std::max(0.1, static_cast<double>(answer_.removed.size()) / 100));

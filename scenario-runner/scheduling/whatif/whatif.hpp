@@ -106,7 +106,7 @@ void restore_real_conditions(Dump& dump, std::vector<Release>& releases, std::ve
 struct SpareNodes {
   std::vector<std::string> likely, others;
 };
-SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config,
+SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config, KubernetesRelease release,
                              const std::set<std::string>& candidates, const std::vector<std::string>& added);
 
 // answer_formats.cpp. The text lists at most `limit` pods of each sort.
