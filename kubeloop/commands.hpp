@@ -142,6 +142,7 @@ struct ImportCommand {
   std::string folder = "imported";
   bool redacts = false, follows_watch = false;
   std::vector<std::string> configs, kept_annotations;
+  std::string kubernetes_version;  // "" = that of the dump
   std::string output = "text";
 };
 int run_import(const ImportCommand& command);
@@ -150,6 +151,7 @@ struct GenerateCommand {
   std::string folder = "generated";
   std::uint64_t seed = 1;
   int nodes = 24, pods = 0;
+  std::string kubernetes_version;
 };
 int run_sched_generate(const GenerateCommand& command);
 
@@ -160,9 +162,9 @@ struct SchedCommand {
   Duration scheduler_timeout = std::chrono::seconds(30);
   int own_queue = 20;
   // record
-  std::string file = "-", config, against;
+  std::string file = "-", config, against, kubernetes_version;
   // diff
-  std::vector<std::string> configs, builds, reports, limits;
+  std::vector<std::string> configs, builds, kubernetes_versions, reports, limits;
   std::string format = "text", shrunk;
   bool lists_all = false, is_lockstep = false;
 };
@@ -177,7 +179,7 @@ struct WhatIfCommand {
   PageOptions page;
   std::vector<std::string> dumps, removed_nodes, removed_zones, additions, manifests;
   bool wants_fewest_nodes = false, lists_all = false;
-  std::string config, output = "text";
+  std::string config, kubernetes_version, output = "text";
 };
 // Returns 4 when a workload does not survive the change, or a drain does not finish.
 int run_what_if(const WhatIfCommand& command);

@@ -9,9 +9,10 @@
 
 namespace kubeloop::cli {
 
-// Leaves the dump settled, and with its gaps. An Interruption must be alive, and `terminal` must outlive the dump.
-Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch, simulator::Dump& dump,
-                        Terminal& terminal);
+// Leaves the dump settled, and with its gaps. `version` is that of --kubernetes-version, or "". An Interruption must be
+// alive, and `terminal` must outlive the dump.
+Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch, const std::string& version,
+                        simulator::Dump& dump, Terminal& terminal);
 
 Status interrupted_after(std::size_t objects);
 

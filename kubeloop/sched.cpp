@@ -63,7 +63,16 @@ class Comparison {
                                              : record_by_build(command_.selection, side, other);
     if (!recording) return failure(recording.error());
     into = std::move(*recording);
+    if (!side.recording.empty()) take_releases_of(into);
     return {};
+  }
+
+  // A scenario that names no version runs with the one that its recording names.
+  void take_releases_of(const SchedRecording& recording) {
+    for (auto& run : runs_) {
+      const RecordedRun* recorded = find_run(recording, run.scenario.name);
+      if (recorded != nullptr && !run.scenario.release) run.scenario.release = recorded->release;
+    }
   }
 
   Result<std::vector<RunDifference>> freely() {
@@ -194,7 +203,8 @@ int run_sched_record(const SchedCommand& command) {
   if (command.schedulers.size() > 1) return refuse_usage(terminal, "sched record takes one --scheduler");
   const auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
-  const Side side = side_with(command, command.schedulers.empty() ? "" : command.schedulers[0], command.config);
+  const Side side = side_with(command, command.schedulers.empty() ? "" : command.schedulers[0], command.config,
+                              command.kubernetes_version);
   const auto other = command.against.empty() ? SchedRecording() : load_recording(command.against);
   const auto recording = other ? record_here(*runs, side, {.other = &*other}, terminal) : other;
   if (!recording) return terminal.fail(recording.error());
@@ -211,7 +221,7 @@ int run_sched_diff(SchedCommand command) {
   if (!sides) {
     return refuse_usage(terminal,
                         "sched diff compares two recordings, a recording with scenarios, or scenarios with one or two "
-                        "--config, --build or --scheduler");
+                        "--config, --build, --scheduler or --kubernetes-version");
   }
   if (command.is_lockstep && !(*sides)[1].recording.empty()) {
     return refuse_usage(terminal, "with --lockstep, B must decide anew, so it needs scenarios, not a second recording");
@@ -226,7 +236,7 @@ int run_sched_diff(SchedCommand command) {
     if (!can_shrink(*sides, *runs))
       return refuse_usage(terminal,
                           "--shrink needs one replay.yaml as `import` writes it, and both sides must decide anew: give "
-                          "them by --config or --scheduler");
+                          "them by --config, --scheduler or --kubernetes-version");
     if (auto free = check_has_no_state(command.shrunk); !free) return terminal.fail(free.error());
   }
   Comparison comparison(command, *sides, *runs, terminal);

@@ -9,6 +9,7 @@
 #include <fstream>
 #include <system_error>
 
+#include "clusters/import/import.hpp"
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
@@ -32,9 +33,12 @@ std::filesystem::path program_of_build(const std::string& build) {
 }
 
 // The command of the daemon `scheduler` that belongs to this kubeloop.
-std::string scheduler_daemon_of(const std::filesystem::path& program) {
+std::string scheduler_daemon_of(const std::filesystem::path& program, KubernetesRelease release) {
   std::error_code ignored;
-  return shell_word(simulator::daemon_program(std::filesystem::canonical(program, ignored).parent_path(), "scheduler"));
+  const auto daemon =
+      simulator::daemon_program(std::filesystem::canonical(program, ignored).parent_path(), "scheduler");
+  // An earlier kubeloop does not have the flag.
+  return shell_word(daemon) + (release == KubernetesRelease() ? "" : " --kubernetes-version=" + release.text());
 }
 
 // The command with which another build records. The two recordings lie in `folder`.
@@ -45,6 +49,7 @@ simulator::ProgramCall recording_call(const RunCommand& selection, const Side& s
   call.command = {program_of_build(side.build), "sched", "record", "--against", folder + "/other.json", "-o",
                   folder + "/own.json"};
   if (!side.config.empty()) call.command.push_back("--config=" + side.config);
+  if (side.release) call.command.push_back("--kubernetes-version=" + side.release->text());
   if (!selection.selector.empty()) call.command.push_back("--selector=" + selection.selector);
   if (selection.seed) call.command.push_back(fmt::format("--seed={}", *selection.seed));
   for (const auto& setting : selection.settings) call.command.push_back("--set=" + setting);
@@ -65,15 +70,17 @@ Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const S
   if (counterpart.follower != nullptr) {
     auto follower = setup_of_side(*counterpart.follower, scenario);
     if (!follower) return failure(follower.error());
+    options.follower_release = release_of_side(*counterpart.follower, scenario);
     // Extenders are asked only by a scheduler that runs as a whole.
     if (follower->program.line.empty() && simulator::configuration_of(*follower).value().contains("extenders")) {
-      follower->program.line = scheduler_daemon_of("/proc/self/exe");
+      follower->program.line = scheduler_daemon_of("/proc/self/exe", options.follower_release);
     }
     options.follower = std::move(*follower);
   }
   auto setup = setup_of_side(side, scenario);
   if (!setup) return failure(setup.error());
   scenario.components["scheduler"] = std::move(*setup);
+  if (side.release) scenario.release = side.release;
   return simulator::record_run(scenario, options);
 }
 
@@ -82,11 +89,14 @@ Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const S
 std::string Side::name() const {
   if (!recording.empty()) return recording;
   const std::string own = build.empty() ? "this build" : build;
-  return (program.line.empty() ? own : program.line) + (config.empty() ? "" : " with " + config);
+  const std::string version = release ? " on Kubernetes " + release->text() : "";
+  return (program.line.empty() ? own : program.line) + (config.empty() ? "" : " with " + config) + version;
 }
 
-Side side_with(const SchedCommand& command, const std::string& line, const std::string& config) {
+Side side_with(const SchedCommand& command, const std::string& line, const std::string& config,
+               const std::string& version) {
   Side side{.config = config, .own_queue = command.own_queue, .is_ours = line == kOurScheduler};
+  if (const auto release = parse_release(version)) side.release = *release;
   if (side.is_ours) return side;
   side.program.line = line;
   side.program.names.insert(command.scheduler_names.begin(), command.scheduler_names.end());
@@ -99,8 +109,10 @@ std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command) {
   auto& files = command.selection.files;
   std::ranges::copy_if(files, std::back_inserter(recordings), simulator::is_recording_file);
   std::erase_if(files, simulator::is_recording_file);
-  const std::size_t given =
-      recordings.size() + std::max({command.configs.size(), command.builds.size(), command.schedulers.size()});
+  auto& versions = command.kubernetes_versions;
+  const std::size_t others = std::max({command.configs.size(), command.builds.size(), command.schedulers.size()});
+  if (recordings.empty() && others > 0 && versions.size() == 1) versions.push_back(versions.front());
+  const std::size_t given = recordings.size() + std::max(others, versions.size());
   if (given == 0 || given > 2 || files.empty() != (recordings.size() == 2)) return std::nullopt;
   // A program names its own configuration, so beside one, a single --config is for ours.
   if (recordings.empty() && command.configs.size() == 1 && !command.schedulers.empty() &&
@@ -108,12 +120,12 @@ std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command) {
     command.configs.emplace_back();
   }
   recordings.resize(2);
-  for (auto* list : {&command.configs, &command.builds, &command.schedulers}) {
+  for (auto* list : {&command.configs, &command.builds, &command.schedulers, &versions}) {
     list->insert(list->begin(), 2 - list->size(), "");
   }
   std::array<Side, 2> sides;
   for (std::size_t i = 0; i < sides.size(); ++i) {
-    sides.at(i) = side_with(command, command.schedulers[i], command.configs[i]);
+    sides.at(i) = side_with(command, command.schedulers[i], command.configs[i], versions[i]);
     sides.at(i).recording = recordings[i];
     sides.at(i).build = command.builds[i];
     if (!sides.at(i).build.empty() && !sides.at(i).program.line.empty()) return std::nullopt;
@@ -121,11 +133,16 @@ std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command) {
   return sides;
 }
 
+KubernetesRelease release_of_side(const Side& side, const simulator::Scenario& scenario) {
+  return side.release ? *side.release : simulator::release_of(scenario);
+}
+
 Result<ComponentSetup> setup_of_side(const Side& side, const simulator::Scenario& scenario) {
   ComponentSetup setup = simulator::scheduler_setup(scenario.components);
   if (side.is_ours || !side.program.line.empty()) setup.program = side.program;
   // Only in lockstep: otherwise another build records by itself.
-  if (!side.build.empty()) setup.program = {scheduler_daemon_of(program_of_build(side.build))};
+  if (!side.build.empty())
+    setup.program = {scheduler_daemon_of(program_of_build(side.build), release_of_side(side, scenario))};
   if (side.config.empty()) return setup;
   if (setup.program.line.empty() || !side.build.empty()) {
     auto config = simulator::load_scheduler_config(side.config);

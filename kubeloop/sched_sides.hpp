@@ -14,6 +14,7 @@ namespace kubeloop::cli {
 struct Side {
   std::string recording;  // a file; "" = the scenarios are run
   std::string config, build;
+  std::optional<KubernetesRelease> release;  // absent: that of the scenario
   simulator::SchedulerCommand program;
   int own_queue = 0;     // see RecordOptions
   bool is_ours = false;  // even if a scenario names a program
@@ -21,12 +22,14 @@ struct Side {
   std::string name() const;
 };
 
-// `line` is the value of --scheduler, or "".
-Side side_with(const SchedCommand& command, const std::string& line, const std::string& config);
+// `line`, `config` and `version` are the values of --scheduler, --config and --kubernetes-version, or "".
+Side side_with(const SchedCommand& command, const std::string& line, const std::string& config,
+               const std::string& version);
 // Takes the recordings out of the files. They come first; a single --config, --build or --scheduler belongs to B.
-// Nothing if that does not make two sides.
+// So does a single version, unless one of these makes the sides. Nothing if that does not make two sides.
 std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command);
 
+KubernetesRelease release_of_side(const Side& side, const simulator::Scenario& scenario);
 // The scenario's setup of the scheduler, with what the side changes.
 Result<simulator::ComponentSetup> setup_of_side(const Side& side, const simulator::Scenario& scenario);
 

@@ -1,4 +1,6 @@
 // Defines the options of the commands that test scheduling: import, sched and whatif. Declared in options.hpp.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 
@@ -19,6 +21,11 @@ std::string problem_in(const Result<T>& parsed) {
   return parsed ? "" : parsed.error().message;
 }
 
+void add_version_option(CommandLine& command, std::string& version, const char* whose) {
+  const auto help = fmt::format("simulate this version of Kubernetes (default: {})", whose);
+  command.add("--kubernetes-version", version, help).checked(release_problem).named("VERSION");
+}
+
 void define_import(CommandLine& line, ImportCommand& import) {
   auto command =
       line.add_command("import", "convert a dump of a real cluster for scheduling tests; Secrets are left out");
@@ -28,6 +35,7 @@ void define_import(CommandLine& line, ImportCommand& import) {
       .named("DIR")
       .shows_default();
   command.add("--output", import.output, "output format").one_of({"text", "json"}).shows_default();
+  add_version_option(command, import.kubernetes_version, "that of the dump's newest node");
   command.add("--redact", import.redacts, "anonymize names, labels, taints and images; selectors still match");
   command
       .add("--config", import.configs,
@@ -68,11 +76,16 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
       parent.add_command("diff", "compare two recordings or runs, A and B, and list the pods that move (exit code 4)");
   diff.set_examples(
       "kubeloop sched diff golden.json preemption\n"
+      "kubeloop sched diff prod/replay.yaml --lockstep --kubernetes-version 1.36\n"
       "kubeloop sched diff prod/replay.yaml --lockstep --scheduler \"./my-scheduler --config c.yaml\"");
   define_selection(diff, sched.selection).required();
   diff.add("--config", sched.configs, "a KubeSchedulerConfiguration: twice for A and B, once for B").repeatable();
   diff.add("--build", sched.builds, "another build of kubeloop: twice for A and B, once for B")
       .named("PATH")
+      .repeatable();
+  diff.add("--kubernetes-version", sched.kubernetes_versions,
+           "twice for A and B; once for B, or for both if other options make the sides")
+      .checked(release_problem, "VERSION")
       .repeatable();
   add_program_options(diff, sched,
                       "a scheduler's command, or `kubeloop` for the built-in one: twice for A and B, once for B");
@@ -102,6 +115,7 @@ void define_sched(CommandLine& line, SchedCommand& sched) {
   define_selection(record, sched.selection).required();
   record.add("-o,--out", sched.file, "file for the recording (default: stdout)").named("FILE");
   record.add("--config", sched.config, "a KubeSchedulerConfiguration");
+  add_version_option(record, sched.kubernetes_version, "that of the scenario or its import");
   record.add("--against", sched.against, "also score the nodes that this recording selected, for an exact diff")
       .named("FILE");
   add_program_options(record, sched, "use this scheduler program: \"./my-scheduler --config c.yaml\"");
@@ -115,6 +129,7 @@ void define_sched(CommandLine& line, SchedCommand& sched) {
   generate.add("--seed", sched.generate.seed, "the same seed gives the same cluster").shows_default();
   generate.add("--nodes", sched.generate.nodes, "number of nodes").in_range(1, 5000).shows_default();
   generate.add("--pods", sched.generate.pods, "number of pods (default: 10 per node)").in_range(1, 150'000);
+  add_version_option(generate, sched.generate.kubernetes_version, KubernetesRelease().text().c_str());
 }
 
 void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
@@ -155,6 +170,7 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
            "number of runs with different tie-breaks and timing (default: 16, fewer for large clusters)")
       .in_range(1, 1000);
   command.add("--config", what_if.config, "a KubeSchedulerConfiguration").named("FILE");
+  add_version_option(command, what_if.kubernetes_version, "that of the dump");
   add_output_option(command, what_if.output);
   command.add("--all", what_if.lists_all, "list all pods, not only the first");
 }

@@ -74,14 +74,20 @@ int run_what_if(const WhatIfCommand& command) {
   }
   const Interruption interruption;
   simulator::Dump dump;
-  if (auto read = read_dumps(paths, false, dump, terminal); !read) return terminal.fail(read.error());
+  if (auto read = read_dumps(paths, false, command.kubernetes_version, dump, terminal); !read) {
+    return terminal.fail(read.error());
+  }
+  const KubernetesRelease release = dump.header.release;
   const auto answer = simulator::answer_what_if(std::move(dump), *question, progress_spectator(terminal, "Playing", 1));
   terminal.done();
   if (Interruption::is_requested()) return terminal.fail({500, kInterruptedReason, "interrupted"});
   if (!answer) return terminal.fail(answer.error());
   if (command.output == "json") {
-    print_json(simulator::what_if_json(*answer));
+    auto document = simulator::what_if_json(*answer);
+    document["kubernetesVersion"] = release.text();
+    print_json(document);
   } else {
+    if (release != KubernetesRelease()) print_text("Kubernetes: " + release.text() + "\n");
     print_text(simulator::what_if_text(*answer, command.lists_all ? SIZE_MAX : kListedFates));
   }
   if (const int code = command.shows_page ? serve_recording(answer->page, command.page) : 0; code != 0) return code;

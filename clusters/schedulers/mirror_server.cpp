@@ -11,6 +11,7 @@
 
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
+#include "clusters/schedulers/absent_resources.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/real_clock.hpp"
@@ -19,6 +20,8 @@
 
 namespace kubeloop::simulator {
 namespace {
+
+constexpr std::size_t kMaxNamedAbsentResources = 20;
 
 apiserver::HubOptions mirror_hub_options() {
   apiserver::HubOptions options;
@@ -39,6 +42,8 @@ awaitable<void> keep_result(awaitable<T> task, std::optional<T>* result) {
 }  // namespace
 
 struct MirrorServer::State {
+  explicit State(KubernetesRelease release) : env(context.get_executor(), clock, Rng(1), Log(), no_faults, release) {}
+
   template <class T>
   Result<T> finish(awaitable<Result<T>> task) {
     std::optional<Result<T>> result;
@@ -77,6 +82,12 @@ struct MirrorServer::State {
     request.peer.organizations.assign(1, "system:masters");
     was_asked_for_pods = was_asked_for_pods || request.target.substr(0, request.target.find('?')).ends_with("/pods");
     const std::string path = request.target.substr(0, request.target.find('?'));
+    const http::Url url = http::parse_url(request.target);
+    const std::string absent = absent_resource_at(url, *api::Schema::of(env.release));
+    if (!absent.empty() && request.method == "GET") {
+      if (absent_resources.size() < kMaxNamedAbsentResources) absent_resources.insert(absent);
+      co_return serve_absent_resource(url);
+    }
     const bool is_held = std::ranges::any_of(held_paths, [&path](const auto& part) { return path.contains(part); });
     if (is_held && request.method != "GET") {
       const auto release = std::make_shared<Signal>();
@@ -135,14 +146,14 @@ struct MirrorServer::State {
   asio::executor_work_guard<asio::io_context::executor_type> work = asio::make_work_guard(context);
   RealClock clock{context};
   NoFaults no_faults;
-  Env env{context.get_executor(), clock, Rng(1), Log(), no_faults};
+  Env env;
   apiserver::MemoryStore store{env, {Duration::zero(), Duration::zero(), Duration::zero()}};
   apiserver::Hub hub{env.child("hub"), store, mirror_hub_options()};
   std::unique_ptr<http::HttpServer> server;
   TaskGroup tasks{env};
   std::string token, kubeconfig;
   bool was_asked_for_pods = false;
-  std::set<std::string> held_paths;
+  std::set<std::string> held_paths, absent_resources;
   std::vector<HeldWrite> held;
   apiserver::Revision seen = 0;
   std::map<std::string, apiserver::Change> objects;
@@ -151,8 +162,8 @@ struct MirrorServer::State {
 
 MirrorServer::MirrorServer(std::unique_ptr<State> state) : state_(std::move(state)) {}
 
-Result<std::unique_ptr<MirrorServer>> MirrorServer::open() {
-  std::unique_ptr<MirrorServer> mirror(new MirrorServer(std::make_unique<State>()));
+Result<std::unique_ptr<MirrorServer>> MirrorServer::open(KubernetesRelease release) {
+  std::unique_ptr<MirrorServer> mirror(new MirrorServer(std::make_unique<State>(release)));
   State& state = *mirror->state_;
   state.tasks.spawn("store", state.follow_store());
   auto started = state.finish(state.hub.start());
@@ -178,6 +189,10 @@ const std::string& MirrorServer::kubeconfig() const {
 
 bool MirrorServer::was_asked_for_pods() const {
   return state_->was_asked_for_pods;
+}
+
+const std::set<std::string>& MirrorServer::absent_resources() const {
+  return state_->absent_resources;
 }
 
 bool MirrorServer::serve(Duration longest) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "apiserver/storage/store.hpp"
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/signal.hpp"
 
@@ -21,7 +22,7 @@ struct HeldWrite {
 
 class MirrorServer {
  public:
-  static Result<std::unique_ptr<MirrorServer>> open();
+  static Result<std::unique_ptr<MirrorServer>> open(KubernetesRelease release);
   ~MirrorServer();
   MirrorServer(const MirrorServer&) = delete;
   MirrorServer& operator=(const MirrorServer&) = delete;
@@ -31,6 +32,8 @@ class MirrorServer {
   // With a token that only this server takes.
   const std::string& kubeconfig() const;
   bool was_asked_for_pods() const;
+  // What the program has listed although the release lacks it; see absent_resources.hpp.
+  const std::set<std::string>& absent_resources() const;
 
   // Serves until something has happened, or for `longest`. Returns whether something has.
   bool serve(Duration longest);

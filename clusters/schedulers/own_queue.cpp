@@ -44,7 +44,7 @@ class OwnQueue : private RunningScheduler {
   }
 
   Result<QueueTrace> run(const StartState& start) {
-    auto opened = MirrorServer::open();
+    auto opened = MirrorServer::open(launch_.release);
     if (!opened) return failure(opened.error());
     server_ = std::move(*opened);
     std::map<Duration, std::vector<Change>> moments = {{Duration(), begin(start.objects)}};

@@ -93,7 +93,7 @@ Result<void> SchedulerProgram::put_offered(const std::vector<Change>& pods) {
 
 // The nodes come later, one by one: from a list, kube-scheduler takes them in any order.
 Result<void> SchedulerProgram::start() {
-  auto opened = MirrorServer::open();
+  auto opened = MirrorServer::open(launch_.release);
   if (!opened) return failure(opened.error());
   server_ = std::move(*opened);
   if (auto shown = show_stale_objects(false); !shown) return shown;

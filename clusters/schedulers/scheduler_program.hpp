@@ -34,6 +34,10 @@ class SchedulerProgram final : public Observer, private RunningScheduler {
   void overlook(const scheduler::PodInfo& pod) { mirror_.hide(pod.uid()); }
 
   bool tells_scores() const { return tells_scores_; }
+  // See MirrorServer.
+  std::set<std::string> absent_resources() const {
+    return server_ ? server_->absent_resources() : std::set<std::string>();
+  }
   // One line with the end of the program's log.
   const std::optional<Status>& error() const { return error_; }
 

@@ -23,6 +23,7 @@ struct ProgramLaunch {
   bool names_configuration = false, names_kubeconfig = false;  // the command had such a flag
   bool takes_flags = true;                                     // those of kube-scheduler, as far as we know
   std::set<std::string> names;                                 // the values of spec.schedulerName that it serves
+  KubernetesRelease release;                                   // of its API server
 };
 
 // Splits at blanks, with quotes and backslashes as in a shell. Nothing is expanded.

@@ -15,6 +15,7 @@
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/size_guard.hpp"
 #include "scenario-runner/run/virtual_run.hpp"
+#include "scheduler/config/configuration.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -72,7 +73,9 @@ void add_violations(const Checkers& checkers, const SimLoop& loop, RunReport& re
   if (checkers.count() > 1) report.message += fmt::format(" (and {} more)", checkers.count() - 1);
 }
 
-Result<StartState> start_state_of(const Scenario& scenario, const StartState* given) {
+Result<StartState> start_state_of(const Scenario& scenario, const StartState* given, KubernetesRelease release) {
+  const ComponentSetup setup = scheduler_setup(scenario.components);
+  if (auto valid = scheduler::check_configuration(setup.config, release); !valid) return failure(valid.error());
   if (given) {
     StartState own = *given;  // a store packs its objects, so only their texts are shared
     for (auto& one : own.objects) one.object = std::make_shared<api::Object>(one.object->stored(), one.revision);
@@ -80,8 +83,9 @@ Result<StartState> start_state_of(const Scenario& scenario, const StartState* gi
     return own;
   }
   if (scenario.state.path.empty()) return StartState();
-  const auto rescheduled = rescheduled_names(scenario.state, scheduler_setup(scenario.components));
-  auto start = rescheduled ? load_start_state(scenario.state, {*rescheduled}) : failure(rescheduled.error());
+  const auto rescheduled = rescheduled_names(scenario.state, setup);
+  if (!rescheduled) return failure(rescheduled.error());
+  auto start = load_start_state(scenario.state, {.rescheduled = *rescheduled, .release = release});
   if (start && rescheduled->empty()) start->timeline.clear();
   if (start && rescheduled->empty()) start->header.is_one_by_one = false;
   return start;
@@ -119,8 +123,8 @@ RunReport beyond_horizon(RunReport report, const Scenario& scenario, Duration ho
 
 RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   RunReport report = empty_report(scenario, options);
-  const bool is_imported = !scenario.state.path.empty();
-  auto start = start_state_of(scenario, options.start);
+  const KubernetesRelease release = release_of(scenario);
+  auto start = start_state_of(scenario, options.start, release);
   if (!start) return with_error(std::move(report), start.error());
   Timeline timeline(std::move(start->timeline));
   const auto limit = scenario.horizon.value_or(options.horizon) * options.patience + options.lasts + timeline.length();
@@ -131,7 +135,7 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
   NoFaults no_faults;
   note_seed(options.seed);
   Rng rng(options.seed);
-  Env env(loop.executor(), loop, rng, Log(), no_faults, scenario.release.value_or(KubernetesRelease()));
+  Env env(loop.executor(), loop, rng, Log(), no_faults, release);
   report.began = loop.wall();
   Checkers checkers(loop.wall(), scenario.control_plane.has_etcd);
   Recording recording;
@@ -139,7 +143,7 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
   Observers observers;
   observers.add(size);
   // The checkers judge a history from its beginning, and a real cluster may well break their rules.
-  if (options.has_checkers && !is_imported) observers.add(checkers);
+  if (options.has_checkers && scenario.state.path.empty()) observers.add(checkers);
   if (options.detail != Detail::kSteps) observers.add(recording);
   for (Observer* observer : std::initializer_list<Observer*>{options.observer, options.commit_observer, &timeline}) {
     if (observer) observers.add(*observer);
@@ -189,8 +193,9 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
 RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   const ComponentSetup setup = scheduler_setup(scenario.components);
   if (setup.program.line.empty()) return run_with_own_scheduler(scenario, options, std::move(at_end));
-  const auto launch = read_launch(setup);
+  auto launch = read_launch(setup);
   if (!launch) return with_error(empty_report(scenario, options), launch.error());
+  launch->release = release_of(scenario);
   // A scenario may come from somebody else.
   fmt::print(stderr, "note: the scenario runs a program on this machine: {}\n", printable_line(setup.program.line));
   SchedulerProgram program(*launch, options.spectator.has_quit);

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Our scheduler in lockstep with kube-scheduler, on random clusters.
 
-Parts: mixed weight volumes preemption devices.
+Parts: mixed weight volumes preemption devices, and from v1.36 on: later absent_kinds.
 COMMAND starts a kube-scheduler. Before v1.35 it does not score alternatives of devices, so `devices` needs v1.35.
+--kubernetes-version must name its version if that is not v1.35.
 """
 import argparse
 import json
@@ -17,10 +18,11 @@ HEAVIER = """apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 profiles: [{schedulerName: default-scheduler, plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 4}]}}}]
 """
+VERSION = []  # the options that choose it for an import
 
 
 def replay_of(folder, objects):
-    kubeloop("import", clusters.write_list(folder / "dump.json", objects), "-o", folder / "prod")
+    kubeloop("import", clusters.write_list(folder / "dump.json", objects), "-o", folder / "prod", *VERSION)
     return folder / "prod/replay.yaml"
 
 
@@ -73,7 +75,7 @@ def preemption(folder, options):
         events.append(json.dumps({"type": "ADDED", "object": pod}))
     (folder / "watch.json").write_text("\n".join(events))
     kubeloop("import", clusters.write_list(folder / "dump.json", nodes), folder / "watch.json", "--watch",
-             "-o", folder / "prod")
+             "-o", folder / "prod", *VERSION)
     recording = json.loads(kubeloop("sched", "record", folder / "prod/replay.yaml"))
     evictions = recording["runs"][0]["outcome"]["evictions"]
     assert evictions > 10
@@ -91,6 +93,21 @@ def devices(folder, options):
         pods += run["pods"]
         placed += sum("node" in pod for pod in json.loads(kubeloop("sched", "record", replay))["runs"][0]["pods"])
     print(f"devices: {options.device_cases} clusters, {pods} pods ({placed} placed), the same nodes and devices")
+
+
+def later(folder, options):
+    replay = replay_of(folder, clusters.later_cluster(4, options.pods // 15, options.pods))
+    run = lockstep(replay, "--scheduler", options.command)
+    print(expect_same("image volumes, declared features and resizes", run))
+    assert run["pods"] == options.pods, run
+
+
+def absent_kinds(folder, options):
+    """With these gates it watches kinds that are not simulated, as v1.37 does by default."""
+    command = f"{options.command} --feature-gates=DRADeviceTaintRules=true,GenericWorkload=true"
+    run = lockstep(replay_of(folder, clusters.mixed_cluster(1, 5, 10)), "--scheduler", command)
+    print(expect_same("it watches DeviceTaintRules and PodGroups", run))
+    assert "devicetaintrules.resource.k8s.io" in " ".join(run["notTested"]), run
 
 
 def example(folder, options):
@@ -112,8 +129,13 @@ def main():
     parser.add_argument("command")
     parser.add_argument("parts", nargs="*")
     parser.add_argument("--device-cases", type=int, default=200)
+    parser.add_argument("--pods", type=int, default=2000, help="of the part `later`")
+    parser.add_argument("--kubernetes-version", default="1.35")
     parser.add_argument("--with-example", action="store_true", help="COMMAND is built from docs/examples/scheduler")
     options = parser.parse_intermixed_args()
+    VERSION.append(f"--kubernetes-version={options.kubernetes_version}")
+    if options.kubernetes_version != "1.35":
+        parts.update(later=later, absent_kinds=absent_kinds)
     if options.with_example:
         parts["example"] = example
     for name in options.parts or parts:

@@ -93,6 +93,34 @@ def mixed_cluster(seed, nodes, pods):
     return [node(rng, i) for i in range(nodes)] + services + [pod(rng, i) for i in range(pods)]
 
 
+def later_cluster(seed, nodes, pods):
+    """A mixed cluster with what counts from v1.36 on: image volumes, declared features and resizes of whole pods."""
+    rng, objects = random.Random(seed), mixed_cluster(seed, nodes, pods)
+    restart = [{"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [42]}}]
+    for one in list(objects):
+        if one["kind"] == "Node":
+            one["status"]["nodeInfo"] = {"kubeletVersion": "v1.36.3"}
+            one["status"]["declaredFeatures"] = rng.choice([[], ["RestartAllContainersOnContainerExits"]])
+            objects.append(resizing_pod(rng, one["metadata"]["name"]))
+        if one["kind"] == "Pod" and rng.random() < 0.2:
+            one["spec"]["volumes"] = [{"name": f"data-{i}", "image": {"reference": f"shop/app-{rng.randrange(8)}:1"}}
+                                      for i in range(rng.randint(1, 2))]
+        if one["kind"] == "Pod" and rng.random() < 0.1:
+            one["spec"]["containers"][0].update(restartPolicy="Never", restartPolicyRules=restart)
+    return objects
+
+
+def resizing_pod(rng, node_name):
+    """A static pod whose pod-level requests are not yet what it holds."""
+    wanted, allocated, in_force = ({"cpu": rng.choice(["100m", "500m", "1"]), "memory": rng.choice(["1Gi", "4Gi"])}
+                                   for _ in range(3))
+    made = thing("v1", "Pod", f"agent-{node_name}", "default", spec={
+        "nodeName": node_name, "resources": {"requests": wanted}, "containers": [{"name": "main", "image": "agent"}]},
+        status={"phase": "Running", "allocatedResources": allocated, "resources": {"requests": in_force}})
+    made["metadata"]["ownerReferences"] = [{"apiVersion": "v1", "kind": "Node", "name": node_name, "uid": "1"}]
+    return made
+
+
 def add_volume(rng, owner, sorts=("disk", "bound", "free", "provisioned")):
     """Gives the pod a disk of its own or a claim, and returns what that needs."""
     name = owner["metadata"]["name"]

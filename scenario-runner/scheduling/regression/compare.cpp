@@ -133,6 +133,7 @@ void add_queue_and_settings(RunDifference& run, const QueueDifference& queue, co
 
 RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
   RunDifference difference{.scenario = a.scenario, .a = &a, .b = &b, .untested = untested_in(a, b)};
+  difference.releases = {a.release.value_or(KubernetesRelease()), b.release.value_or(KubernetesRelease())};
   if (!a.failure.empty()) difference.problem = "the scenario fails in A: " + a.failure;
   if (!b.failure.empty()) {
     difference.problem = fmt::format("the scenario fails in {}: {}", a.failure.empty() ? "B" : "both", b.failure);
@@ -180,6 +181,7 @@ std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs) {
   for (const auto& run : runs) {
     RunDifference difference{.scenario = run.scenario, .pods = run.pods.size(), .a = &run, .ties = 0};
     difference.untested = run.untested;
+    difference.releases = run.lockstep_releases;
     if (tests_nothing(run, runs)) difference.problem = kNothingTested;
     if (!run.failure.empty()) difference.problem = "the scenario fails: " + run.failure;
     for (const auto& [a, b, is_tie] : run.divergences) {

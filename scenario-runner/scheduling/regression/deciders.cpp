@@ -8,18 +8,17 @@
 
 namespace kubeloop::simulator {
 
-Result<Decider> Decider::make(const ComponentSetup& setup, std::function<bool()> has_quit) {
+Result<Decider> Decider::make(const ComponentSetup& setup, KubernetesRelease release, std::function<bool()> has_quit) {
   Decider decider;
   if (!setup.program.line.empty()) {
     auto launch = read_launch(setup);
     if (!launch) return failure(launch.error());
+    launch->release = release;
     decider.program_ = std::make_unique<SchedulerProgram>(std::move(*launch), std::move(has_quit));
     return decider;
   }
-  const auto configuration =
-      setup.config.empty() ? scheduler::Configuration() : scheduler::parse_configuration(setup.config);
-  if (!configuration) return failure(configuration.error());
-  decider.profiles_ = scheduler::options_of(*configuration).profiles;
+  if (auto valid = scheduler::check_configuration(setup.config, release); !valid) return failure(valid.error());
+  decider.profiles_ = scheduler::options_of(setup.config, release).profiles;
   return decider;
 }
 

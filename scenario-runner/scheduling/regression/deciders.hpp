@@ -15,7 +15,7 @@ namespace kubeloop::simulator {
 class Decider {
  public:
   // `has_quit` may be null.
-  static Result<Decider> make(const ComponentSetup& setup, std::function<bool()> has_quit);
+  static Result<Decider> make(const ComponentSetup& setup, KubernetesRelease release, std::function<bool()> has_quit);
 
   // Valid until the next call, and while the snapshot is. `leads`: see SchedulerProgram::decide().
   Choice choose(const scheduler::Attempt& attempt, bool leads);

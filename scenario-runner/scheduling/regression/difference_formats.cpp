@@ -102,6 +102,8 @@ std::string run_headline(const RunDifference& run) {
                          : fmt::format("{} of {} pods changed ({})", run.changed.size(), run.pods, causes);
   if (!run.queue_change.empty()) text = run.changed.empty() ? run.queue_change : text + "; " + run.queue_change;
   if (run.ties > 0) text += fmt::format("; {} {}", *run.ties, run.ties == 1 ? "is a tie" : "are ties");
+  if (const auto [a, b] = run.releases; a != b)
+    text += fmt::format("; Kubernetes {} in A, {} in B", a.text(), b.text());
   if (!run.problem.empty()) text += "; " + run.problem;
   if (!run.broken_limits) return text;
   if (run.broken_limits->empty()) return text + "; within the limits";
@@ -129,6 +131,7 @@ std::string differences_json(const std::vector<RunDifference>& runs) {
                                   {"b", side_json(change.b, change)}});
     }
     if (!run.queue_change.empty()) entry["ownQueue"] = run.queue_change;
+    if (run.a) entry["kubernetesVersions"] = {{"a", run.releases[0].text()}, {"b", run.releases[1].text()}};
     if (run.ties) entry["ties"] = *run.ties;
     if (run.b) entry["outcomes"] = {{"a", outcome_json(run.a)}, {"b", outcome_json(run.b)}};
     if (run.broken_limits) entry["brokenLimits"] = *run.broken_limits;

@@ -78,23 +78,33 @@ class ScenarioRecording {
         heeds_gates(configurations_.front()) != heeds_gates(configurations_.back()))
       run.queue_difference.change = "only one side holds back the pods with scheduling gates (SchedulingGates)";
     run.is_one_by_one = is_one_by_one_;
+    if (is_release_named_ || release_ != KubernetesRelease()) run.release = release_;
+    run.lockstep_releases = {release_, follower_ ? options_.follower_release : release_};
+    if (options_.leader) run.lockstep_releases[0] = options_.leader->release.value_or(KubernetesRelease());
     run.settings = settings_of(configurations_.front());
     if (follower_) run.rival_settings = settings_of(configurations_.back());
     if (options_.leader && options_.leader->decided_by != DecidedBy::kEarlierRelease)
       run.rival_settings = options_.leader->settings;
     if (!std::ranges::all_of(programs_, &SchedulerProgram::tells_scores))
       run.untested.emplace_back("whether a tie is one for the program too: it does not log its scores");
+    std::set<std::string> absent;
+    for (const auto* program : programs_) absent.merge(program->absent_resources());
+    for (const auto& name : absent) {
+      run.untested.push_back(fmt::format("{}: the program watches them, but they are not simulated", name));
+    }
   }
 
-  Result<QueueTrace> trace_queue(const ComponentSetup& setup, DecidedBy by, const QueueTrace* other) const {
+  Result<QueueTrace> trace_queue(const ComponentSetup& setup, KubernetesRelease release, DecidedBy by,
+                                 const QueueTrace* other) const {
     std::vector<apiserver::Change> objects;
     const StateOptions options{rescheduled_names(scenario_.state, setup_).value(),
                                [&](const auto& kind, std::string key, nlohmann::json object) {
                                  objects.push_back(make_change(kind, std::move(key), std::move(object)));
                                }};
     auto start = load_start_state(scenario_.state, options);
-    const auto launch = start ? read_launch(setup) : failure(start.error());
+    auto launch = start ? read_launch(setup) : failure(start.error());
     if (!launch) return failure(launch.error());
+    launch->release = release;
     start->objects = std::move(objects);
     if (options.rescheduled.empty()) start->timeline.clear();
     return record_own_queue(*start, {*launch, by == DecidedBy::kFramework, options_.own_queue, has_user_quit_}, other);
@@ -113,28 +123,47 @@ class ScenarioRecording {
       run.untested.push_back(fmt::format("the program's own queue (queueSort, queueing hints, Permit): {}", why));
       return {};
     }
-    const auto own = trace_queue(setup_, run.decided_by, other);
-    const auto second = own && options_.follower ? trace_queue(*options_.follower, decided_by(follower_), &*own) : own;
+    const auto own = trace_queue(setup_, release_, run.decided_by, other);
+    const auto second = own && options_.follower
+                            ? trace_queue(*options_.follower, options_.follower_release, decided_by(follower_), &*own)
+                            : own;
     if (!second) return failure(second.error());
     run.queue = *own;
     run.queue_difference = compare_queues(other ? *other : *own, *second);
     return {};
   }
 
+  // In lockstep, both sides see the same objects, so these have only the fields that both know.
+  Result<void> read_state_header() {
+    if (scenario_.state.path.empty()) return {};
+    header_ = peek_state_header(scenario_.state);
+    const auto oldest = options_.follower ? std::min(release_, options_.follower_release) : release_;
+    if (oldest >= header_.release) return {};
+    auto lowered = lowered_state(scenario_.state, oldest);
+    if (!lowered) return failure(lowered.error());
+    scenario_.state = std::move(*lowered);
+    header_ = peek_state_header(scenario_.state);
+    return {};
+  }
+
   Result<void> prepare() {
-    if (!scenario_.state.path.empty()) header_ = peek_state_header(scenario_.state);
+    is_release_named_ = scenario_.release.has_value();
+    scenario_.release = release_ = release_of(scenario_);
+    if (auto read = read_state_header(); !read) return read;
     const bool reschedules = scenario_.state.reschedules_all || !scenario_.state.rescheduled.empty();
     is_one_by_one_ = header_.is_one_by_one && reschedules && (rival() == nullptr || rival()->is_one_by_one);
     const ComponentSetup& setup = setup_ = scheduler_setup(scenario_.components);
     if (auto checked = check_names(setup); !checked) return checked;
     served_ = served_names(setup).value();
     if (!setup.program.line.empty()) {
-      if (auto added = add_decider(setup, program_); !added) return added;
+      if (auto added = add_decider(setup, release_, program_); !added) return added;
       scenario_.components["scheduler"] = driver_setup(setup, served_);
+    } else if (auto valid = scheduler::check_configuration(setup.config, release_); !valid) {
+      return valid;
     }
     if (!options_.follower) return {};
     auto checked = check_names(*options_.follower);
-    return checked ? add_decider(*options_.follower, follower_) : checked;
+    return checked ? add_decider(*options_.follower, options_.follower_release, follower_) : checked;
   }
 
   // With names that a redacted state no longer has, a configuration would score nothing, and the diff would pass.
@@ -150,8 +179,8 @@ class ScenarioRecording {
                                scenario_.state.path, word));
   }
 
-  Result<void> add_decider(const ComponentSetup& setup, std::optional<Decider>& place) {
-    auto decider = Decider::make(setup, has_user_quit_);
+  Result<void> add_decider(const ComponentSetup& setup, KubernetesRelease release, std::optional<Decider>& place) {
+    auto decider = Decider::make(setup, release, has_user_quit_);
     if (!decider) return failure(decider.error());
     place = std::move(*decider);
     if (place->program()) programs_.push_back(place->program());
@@ -233,7 +262,8 @@ class ScenarioRecording {
   Spectator spectator_;
   std::function<bool()> has_user_quit_;
   StateHeader header_;
-  bool is_one_by_one_ = false;
+  KubernetesRelease release_;
+  bool is_one_by_one_ = false, is_release_named_ = false;
   ComponentSetup setup_;  // as it was given
   std::set<std::string> served_;
   std::vector<nlohmann::json> configurations_;

@@ -1,6 +1,7 @@
 // Records where the scheduler puts the pods of a scenario and why, and compares two such recordings: the work behind
 // `kubeloop sched record` and `kubeloop sched diff`. Pure, except for record_run() and what reads files.
 #pragma once
+#include <array>
 #include <functional>
 #include <map>
 #include <optional>
@@ -74,7 +75,9 @@ struct RecordedRun {
   bool is_one_by_one = false;  // see StateHeader
   api::StringMap settings;     // see settings_of()
   std::optional<QueueTrace> queue;
+  std::optional<KubernetesRelease> release;  // absent: the default, which nobody has asked for
   // These are not in the file.
+  std::array<KubernetesRelease, 2> lockstep_releases;  // of A and B
   std::optional<api::StringMap> rival_settings;  // in lockstep
   QueueDifference queue_difference;              // in lockstep
   bool is_imported = false;
@@ -91,6 +94,7 @@ struct RecordOptions {
   // `follower` is B.
   const RecordedRun* leader = nullptr;
   std::optional<ComponentSetup> follower;
+  KubernetesRelease follower_release;
   const Spectator* spectator = nullptr;
   int own_queue = 0;  // for so many moments of a replay, a program also runs its own queue
 };
@@ -140,6 +144,7 @@ struct RunDifference {
   std::optional<std::vector<std::string>> broken_limits;  // if there are limits, they alone decide, not `changed`
 
   std::string queue_change;
+  std::array<KubernetesRelease, 2> releases;  // of A and B
 
   bool has_changes() const { return !changed.empty() || !queue_change.empty(); }
   bool differs() const { return !problem.empty() || (broken_limits ? !broken_limits->empty() : has_changes()); }

@@ -1,6 +1,7 @@
 // Writes and reads the file of a recording. Declared in recording.hpp.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <iterator>
 
 #include "libs/api/codec/format_mark.hpp"
@@ -16,7 +17,8 @@ namespace {
 
 using nlohmann::json;
 
-constexpr int kRecordingFormat = 1;
+// Format 2 has runs of a release that is not the default. Other recordings need only format 1, and are written so.
+constexpr int kRecordingFormat = 2;
 constexpr std::array kDeciderNames = {"", "kubeloop", "framework", "program"};
 constexpr std::size_t kMaxRecordingBytes = 1U << 30U;
 
@@ -80,6 +82,7 @@ void append_outcome(std::string& out, const RunOutcome& outcome) {
 
 void append_method(std::string& out, const RecordedRun& run) {
   append_recorded_member(out, "scheduler", kDeciderNames.at(std::to_underlying(run.decided_by)));
+  if (run.release) append_recorded_member(out, "kubernetesVersion", run.release->text());
   append_recorded_member(out, "direct", run.is_direct);
   append_recorded_member(out, "oneByOne", run.is_one_by_one);
   append_recorded_member(out, "settings", run.settings);
@@ -148,7 +151,10 @@ RecordedRun read_run(const json& entry) {
 }  // namespace
 
 std::string recording_text(const SchedRecording& recording) {
-  std::string text = fmt::format(R"({{"kind":"SchedulingRecording","format":{},"runs":[)", kRecordingFormat);
+  const bool are_default =
+      std::ranges::all_of(recording, [](const auto& run) { return run.release <= KubernetesRelease(); });
+  std::string text =
+      fmt::format(R"({{"kind":"SchedulingRecording","format":{},"runs":[)", are_default ? 1 : kRecordingFormat);
   for (const auto& run : recording) {
     text += &run == recording.data() ? "\n{" : ",\n{";
     append_recorded_member(text, "scenario", run.scenario);
@@ -178,7 +184,13 @@ Result<SchedRecording> parse_recording(std::string_view text) {
     const json& file = *parsed;
     const auto known = api::check_format_mark(file, "the recording", kRecordingFormat);
     if (!known) return failure(known.error());
-    for (const json& run : file.at("runs")) recording.push_back(read_run(run));
+    for (const json& run : file.at("runs")) {
+      recording.push_back(read_run(run));
+      if (!run.contains("kubernetesVersion")) continue;
+      const auto release = parse_release(run["kubernetesVersion"].get<std::string>());
+      if (!release) return failure(release.error());
+      recording.back().release = *release;
+    }
   } catch (const json::exception&) {
     return failure(400, "BadRequest", refusal);
   }

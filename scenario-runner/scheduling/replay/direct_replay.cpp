@@ -15,9 +15,7 @@ namespace kubeloop::simulator {
 namespace {
 
 scheduler::SchedulerOptions scheduler_options_in(const Scenario& scenario) {
-  const std::string config = scheduler_setup(scenario.components).config;
-  return config.empty() ? scheduler::SchedulerOptions()
-                        : scheduler::options_of(scheduler::parse_configuration(config).value());
+  return scheduler::options_of(scheduler_setup(scenario.components).config, release_of(scenario));
 }
 
 class DirectReplay {
