@@ -79,6 +79,7 @@ void ObjectChanges::on_node(const std::shared_ptr<const api::Node>& before,
   event.source = EventSource::kNode;
   event.node_before = before;
   event.node_after = after;
+  event.objects = &cache_.objects();
   event.revision = revision;
   if (!after) {
     event.actions = action::kDelete;

@@ -13,7 +13,7 @@ ObjectInformers::ObjectInformers(const Env& env, const client::ApiClient& client
   objects.for_each_kind([&]<class T>(ObjectTable<T>& table, api::Resource resource, EventSource source) {
     auto informer = std::make_shared<client::Informer<T>>(env, client, resource, client::ListOptions());
     informer->add_handler([=, &table, &objects](const auto& before, const auto& after, std::uint64_t revision) {
-      ClusterEvent event{.source = source, .revision = revision, .kind = resource.kind};
+      ClusterEvent event{.source = source, .revision = revision, .kind = resource.kind, .objects = &objects};
       event.key = client::key_of(after ? *after : *before);
       event.actions = objects.set(table, event.key, after);
       handler(event);

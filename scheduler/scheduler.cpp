@@ -72,6 +72,9 @@ Scheduler::Scheduler(Env env, http::Transport& hub, SchedulerOptions options)
     client::ApiClient unfenced(hub, identity());
     elector_.emplace(env_.child("leader-election"), unfenced, *options_.election);
   }
+  DeviceRules& rules = cache_.objects().devices.rules;
+  rules = DeviceRules(env_.release);
+  rules.awaits_drivers = !options_.steering.review;
   watch_changes();
 }
 
@@ -195,6 +198,7 @@ awaitable<void> Scheduler::attempt(QueuedPtr queued) {
     // A separate random stream for each attempt, so that one pod's draws do not influence another pod's.
     const Rng stream = env_.rng.fork(fmt::format("{}#{}", pod->key, queued->attempts));
     Rng rng = stream;
+    cache_.set_time(env_.clock.wall());
     const Snapshot& snapshot = cache_.snapshot(&queue_.nominator());
     Verdict verdict = schedule_pod(*queued->profile, snapshot, *pod, rng, next_start_, &round);
     if (!round.open_call()) {
@@ -283,6 +287,9 @@ awaitable<Result<std::string>> Scheduler::send(ApiWrite write, client::Cause cau
     co_return co_await client_.create(write.resource, write.namespace_, write.body, cause, write.name,
                                       write.subresource);
   }
+  if (write.verb == ApiWrite::Verb::kDelete) {
+    co_return co_await client_.remove(write.resource, write.namespace_, write.name, write.body, cause);
+  }
   co_return co_await client_.patch(write.resource, write.namespace_, write.name, client::PatchType::kStrategicMerge,
                                    write.body, cause, write.subresource);
 }
@@ -294,15 +301,21 @@ awaitable<Result<void>> Scheduler::prepare_binding(std::shared_ptr<Binding> bind
     if (!done) co_return std::unexpected(done.error());
   }
   const Instant written = env_.clock.now();
+  bool is_announced = false;
   while (true) {
+    cache_.set_time(env_.clock.wall());
     const auto status =
         plugin->progress(binding->state, cache_.snapshot(&queue_.nominator()), env_.clock.now() - written);
     if (status.is_success()) co_return Result<void>();
     if (status.code != PluginStatus::Code::kPending) co_return failure(500, "InternalError", status.message());
+    if (!status.reasons.empty() && !std::exchange(is_announced, true)) {
+      events_.write(PodEvent(*pod.pod, "Normal", "BindingConditionsPending", "Scheduling", status.message()),
+                    binding->cause);
+    }
     // Pods that wait for minutes must not use up the limit of writes.
     ++idle_bindings_;
     wake_.notify();
-    co_await sleep_for(env_, plugin->poll_period());
+    co_await sleep_for(env_, plugin->poll_period(status));
     --idle_bindings_;
     if (!present_version(pod)) co_return failure(404, "NotFound", "pod does not exist any more");
   }
@@ -376,6 +389,11 @@ void Scheduler::fail_binding(Binding& binding, const Status& error) {
   auto queued = binding.queued;
   env_.log.warning("{} was not bound to {}: {}", queued->pod->key, binding.node, error.message);
   run_unreserve(*queued->profile, binding.state, *queued->pod, binding.node);
+  for (const auto& entry : queued->profile->pre_bind) {
+    for (auto& write : entry.point->undo(binding.state, *queued->pod)) {
+      spawn_write("undo", send_and_forget(std::move(write), binding.cause));
+    }
+  }
   if (is_planted("scheduler-keeps-room-of-failed-binding")) binding.reservation.commit();
   binding.reservation.release();
   queue_.move_all(departure_of(queued->pod, 0), env_.clock.now());

@@ -21,6 +21,10 @@ constexpr Duration kSchedulerDelay = std::chrono::minutes(1);
 api::Amounts requests_of(const Commit& commit) {
   auto pod = commit.change.object->view<api::Pod>();
   api::Amounts out = pod ? api::pod_requests(**pod) : api::Amounts();
+  if (pod && (*pod)->status.extendedResourceClaimStatus) {
+    // DRA devices provide these, not the node.
+    for (const auto& one : (*pod)->status.extendedResourceClaimStatus->requestMappings) out.erase(one.resourceName);
+  }
   out["pods"] = api::Quantity::from_value(1);
   return out;
 }

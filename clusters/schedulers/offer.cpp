@@ -34,6 +34,37 @@ Change volume_change(const json& volume) {
                      "/registry/persistentvolumes/" + apiserver::text_at(volume["metadata"], "name"), volume);
 }
 
+// What the drivers would report when they have met the binding conditions; empty if there are none.
+json ready_devices(const json& allocation) {
+  json reports = json::array();
+  for (const json& device : member(member(allocation, "devices"), "results")) {
+    if (!device.contains("bindingConditions")) continue;
+    json report = {{"driver", device["driver"]}, {"pool", device["pool"]}, {"device", device["device"]}};
+    for (const json& type : device["bindingConditions"]) {
+      report["conditions"].push_back({{"type", type}, {"status", "True"}});
+    }
+    reports.push_back(std::move(report));
+  }
+  return reports;
+}
+
+// For the simulation, where no driver meets them.
+json without_binding_conditions(json allocation) {
+  if (!member(allocation, "devices").contains("results")) return allocation;
+  for (json& device : allocation["devices"]["results"]) {
+    device.erase("bindingConditions");
+    device.erase("bindingFailureConditions");
+  }
+  return allocation;
+}
+
+std::vector<Change> prepare_devices(const std::string& key, json claim) {
+  json reports = ready_devices(claim["status"]["allocation"]);
+  if (reports.empty()) return {};
+  claim["status"]["devices"] = std::move(reports);
+  return {make_change(*find_served_kind("ResourceClaim"), key, std::move(claim))};
+}
+
 }  // namespace
 
 Offer::Offer(const std::vector<Change>& pods, Find find) : find_(std::move(find)) {
@@ -77,7 +108,9 @@ std::vector<Change> Offer::react_to(const Change& written) {
     for (auto& [key, pod] : pods_) pod.is_answered = pod.is_answered && !pod.answer.keeps_nomination;
     leaving_.push_back(written.key);
   } else if (resource == "resourceclaims.resource.k8s.io" && member(object, "status").contains("allocation")) {
-    allocations_[written.header->namespace_ + "/" + written.header->name] = object["status"]["allocation"].dump();
+    allocations_[written.header->namespace_ + "/" + written.header->name] =
+        without_binding_conditions(object["status"]["allocation"]).dump();
+    return prepare_devices(written.key, object);
   } else if (resource == "persistentvolumes" && member(object, "spec").contains("claimRef")) {
     const json& claim = object["spec"]["claimRef"];
     return bind_claim(object, find_("/registry/persistentvolumeclaims/" + apiserver::text_at(claim, "namespace") + "/" +

@@ -34,7 +34,7 @@ scheduler::ScoreTable table_of_logged(const LoggedScores& scores, const schedule
 void plan_answered_devices(const SchedulerAnswer& answer, const scheduler::Attempt& attempt,
                            scheduler::CycleState& state) {
   const auto claims = scheduler::device_claims_of(*attempt.pod.pod, attempt.snapshot.objects);
-  if (!claims || claims->empty()) return;
+  if (!claims) return;
   scheduler::DevicePlan plan;
   for (const auto& claim : *claims) {
     const std::string key = claim->metadata.namespace_ + "/" + claim->metadata.name;
@@ -43,7 +43,15 @@ void plan_answered_devices(const SchedulerAnswer& answer, const scheduler::Attem
     plan.steps.push_back(claim->status.allocation ? scheduler::DevicePlan::Step{key, claim}
                                                   : scheduler::allocating_step(claim, allocation->second));
   }
-  state.put(std::move(plan));
+  const auto& node = *attempt.snapshot.find(answer.node);
+  if (auto extended = scheduler::extended_claim_on(node, attempt.pod, attempt.snapshot)) {
+    const std::string prefix = scheduler::extended_claim_prefix(*attempt.pod.pod);
+    const auto allocation = answer.allocations.lower_bound(prefix);
+    if (allocation == answer.allocations.end() || !allocation->first.starts_with(prefix)) return;
+    plan.steps.push_back(scheduler::allocating_step(extended->claim, allocation->second));
+    plan.steps.back().mappings = std::move(extended->mappings);
+  }
+  if (!plan.steps.empty()) state.put(std::move(plan));
 }
 
 }  // namespace

@@ -12,7 +12,7 @@ namespace kubeloop::cel {
 namespace {
 
 // With the sizes that ResourceSlices allow, from which the cost is estimated.
-TypePtr make_device_type() {
+TypePtr make_device_type(bool has_shared_devices) {
   constexpr std::uint64_t kMaxEntries = 32;
   constexpr std::uint64_t kMaxDomainLength = 63;
   constexpr std::uint64_t kMaxNameLength = 32;
@@ -23,9 +23,16 @@ TypePtr make_device_type() {
   };
   Type attribute = *dyn_type();
   attribute.max_size = kMaxValueLength;
-  return object_type("kubernetes.DRADevice", {{"driver", string_type(kMaxDomainLength)},
-                                              {"attributes", by_domain_and_name(share(std::move(attribute)))},
-                                              {"capacity", by_domain_and_name(opaque_type("kubernetes.Quantity"))}});
+  const auto driver = string_type(kMaxDomainLength), attributes = by_domain_and_name(share(std::move(attribute))),
+             capacity = by_domain_and_name(opaque_type("kubernetes.Quantity"));
+  constexpr const char* kName = "kubernetes.DRADevice";
+  if (!has_shared_devices) {
+    return object_type(kName, {{"driver", driver}, {"attributes", attributes}, {"capacity", capacity}});
+  }
+  return object_type(kName, {{"driver", driver},
+                             {"attributes", attributes},
+                             {"capacity", capacity},
+                             {"allowMultipleAllocations", bool_type()}});
 }
 
 // A program that calls one function with the variable `text`.
@@ -70,13 +77,15 @@ Value entries_by_domain(const std::string& driver, const std::map<std::string, E
 
 }  // namespace
 
-std::expected<Program, CompileError> compile_device_selector(std::string_view expression) {
-  static const auto kEnvironment = Environment::standard().with_variable("device", make_device_type());
-  return kEnvironment.compile(expression, {.has_bind = true});
+std::expected<Program, CompileError> compile_device_selector(std::string_view expression, bool has_shared_devices) {
+  static const auto kPlain = Environment::standard().with_variable("device", make_device_type(false));
+  static const auto kShared = Environment::standard().with_variable("device", make_device_type(true));
+  return (has_shared_devices ? kShared : kPlain).compile(expression, {.has_bind = true});
 }
 
 Value device_value(const std::string& driver, const api::Device& device) {
   return Value::map({{Value::string("driver"), Value::string(driver)},
+                     {Value::string("allowMultipleAllocations"), Value::boolean(device.allowMultipleAllocations)},
                      {Value::string("attributes"), entries_by_domain(driver, device.attributes)},
                      {Value::string("capacity"), entries_by_domain(driver, device.capacity)}});
 }

@@ -10,7 +10,8 @@
 
 namespace kubeloop::cel {
 
-std::expected<Program, CompileError> compile_device_selector(std::string_view expression);
+// `device.allowMultipleAllocations` exists only with `has_shared_devices` (DRAConsumableCapacity).
+std::expected<Program, CompileError> compile_device_selector(std::string_view expression, bool has_shared_devices);
 
 // The variable for such a program. It points to nothing outside itself.
 Value device_value(const std::string& driver, const api::Device& device);

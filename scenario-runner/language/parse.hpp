@@ -32,7 +32,8 @@ void parse_cluster(Source& source, const nlohmann::json& value, const std::strin
 // The value of "podPorts" in a cluster file (parse_pod_ports.cpp). Call it after parse_cluster().
 void parse_pod_ports(Source& source, const nlohmann::json& list, const std::string& pointer, Scenario& scenario);
 // The value of "nodePools". `scenario.nodes` must already be set.
-void parse_devices(Source& source, const nlohmann::json& list, const std::string& pointer, NodePool& pool);
+void parse_devices(Source& source, const nlohmann::json& list, const std::string& pointer, KubernetesRelease release,
+                   NodePool& pool);
 void parse_node_pools(Source& source, const nlohmann::json& list, const std::string& pointer, Scenario& scenario);
 
 // parse_control_plane.cpp: the keys "store", "etcdMembers" and "apiservers" of spec.cluster.

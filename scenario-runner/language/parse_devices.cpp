@@ -7,6 +7,8 @@
 #include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/kinds/strategies/validation.hpp"
 #include "libs/api/codec/json.hpp"
+#include "libs/api/flags/feature_gates.hpp"
+#include "libs/api/views/devices.hpp"
 #include "scenario-runner/language/parse.hpp"
 
 namespace kubeloop::simulator {
@@ -16,6 +18,37 @@ using nlohmann::json;
 
 constexpr std::int64_t kMaxDevicesOfDriver = 128;  // on one node: what one ResourceSlice holds
 
+// The keys of a group that are written as in Kubernetes' objects.
+struct GatedKey {
+  const char *name, *gate;
+  bool is_of_driver;  // not of each device
+};
+constexpr GatedKey kGatedDeviceKeys[] = {{"taints", "DRADeviceTaints", false},
+                                         {"allowMultipleAllocations", "DRAConsumableCapacity", false},
+                                         {"consumesCounters", "DRAPartitionableDevices", false},
+                                         {"bindsToNode", "DRADeviceBindingConditions", false},
+                                         {"bindingConditions", "DRADeviceBindingConditions", false},
+                                         {"bindingFailureConditions", "DRADeviceBindingConditions", false},
+                                         {"sharedCounters", "DRAPartitionableDevices", true},
+                                         {"extendedResourceName", "DRAExtendedResource", true}};
+
+void need_gate(Source& source, const std::string& pointer, const char* gate, KubernetesRelease release) {
+  if (api::FeatureGates(release).is_on(gate)) return;
+  source.fail("KL219", pointer, fmt::format("this needs the feature {}, which is off in {}", gate, release.text()),
+              fmt::format("kubernetesVersion: \"{}\"", kNewestRelease.text()));
+}
+
+void parse_gated_keys(Source& source, Fields& fields, KubernetesRelease release, json& device, json& of_driver) {
+  for (const auto& key : kGatedDeviceKeys) {
+    const json* given = fields.get(key.name);
+    if (given == nullptr) continue;
+    need_gate(source, fields.pointer(key.name), key.gate, release);
+    json& owner = key.is_of_driver ? of_driver : device;
+    if (owner.contains(key.name)) source.fail(fields.pointer(key.name), "another group of this driver has it already");
+    owner[key.name] = *given;
+  }
+}
+
 // A plain value has the type that it has in YAML; {version: 1.2.3} stays as it is.
 json attribute_json(const json& value) {
   if (value.is_object()) return value;
@@ -24,7 +57,7 @@ json attribute_json(const json& value) {
   return {{"string", value.is_string() ? value : json(value.dump())}};
 }
 
-json parse_device(Source& source, Fields& fields) {
+json parse_device(Source& source, Fields& fields, KubernetesRelease release) {
   json device = json::object();
   for (const std::string part : {"attributes", "capacity"}) {
     const json* given = fields.get(part);
@@ -34,23 +67,26 @@ json parse_device(Source& source, Fields& fields) {
       continue;
     }
     for (const auto& [name, value] : given->items()) {
-      device[part][name] = part == "capacity" ? json{{"value", value}} : attribute_json(value);
+      if (part == "attributes") {
+        device[part][name] = attribute_json(value);
+      } else if (value.is_object()) {
+        need_gate(source, fields.pointer(part), "DRAConsumableCapacity", release);
+        device[part][name] = value;
+      } else {
+        device[part][name]["value"] = value;
+      }
     }
   }
   return device;
 }
 
-// What the API server would say to a slice with these devices; "" = it takes it.
-std::string refusal_of_devices(const std::string& driver, const json& devices) {
-  const auto& schema = api::Schema::builtin();
-  const auto endpoint = apiserver::find_endpoint(schema, "resource.k8s.io", "v1", "resourceslices");
+// What the API server would say to an object with this spec; "" = it takes it.
+std::string refusal_of_spec(api::Resource resource, json spec, KubernetesRelease release) {
+  const auto& schema = *api::Schema::of(release);
+  const auto endpoint = apiserver::find_endpoint(schema, resource.group, resource.version, resource.plural);
   if (!endpoint) return "";
-  json slice = {{"metadata", {{"name", "slice"}}}};
-  slice["spec"] = {{"driver", driver},
-                   {"nodeName", "node"},
-                   {"pool", {{"name", "node"}, {"generation", 1}, {"resourceSliceCount", 1}}},
-                   {"devices", devices}};
-  const auto decoded = api::decode_document(schema, *endpoint->kind, std::move(slice));
+  json object = {{"metadata", {{"name", "devices"}}}, {"spec", std::move(spec)}};
+  const auto decoded = api::decode_document(schema, *endpoint->kind, std::move(object));
   if (!decoded) return decoded.error().message;
   if (!decoded->warnings.empty()) return decoded->warnings.front();
   const auto errors =
@@ -58,9 +94,25 @@ std::string refusal_of_devices(const std::string& driver, const json& devices) {
   return errors.empty() ? "" : errors.front().field + ": " + errors.front().message;
 }
 
+// The same for all objects that the driver publishes.
+std::string refusal_of_offer(const std::string& driver, const json& offer, KubernetesRelease release) {
+  for (const auto& [key, value] : offer.items()) {
+    json spec = {{key, value}};
+    const bool is_of_class = key == "extendedResourceName";
+    if (!is_of_class) {
+      const json pool = {{"name", "node"}, {"generation", 1}, {"resourceSliceCount", 1}};
+      spec.update({{"driver", driver}, {"nodeName", "node"}, {"pool", pool}});
+    }
+    auto refusal = refusal_of_spec(is_of_class ? api::kDeviceClasses : api::kResourceSlices, std::move(spec), release);
+    if (!refusal.empty()) return refusal;
+  }
+  return "";
+}
+
 }  // namespace
 
-void parse_devices(Source& source, const json& list, const std::string& pointer, NodePool& pool) {
+void parse_devices(Source& source, const json& list, const std::string& pointer, KubernetesRelease release,
+                   NodePool& pool) {
   if (!list.is_array() || std::ssize(list) > kMaxDevicesOfDriver) {
     source.fail("KL103", pointer, fmt::format("\"devices\" is a list of at most {}", kMaxDevicesOfDriver),
                 "[{driver: gpu.example.com, count: 4}]");
@@ -71,19 +123,21 @@ void parse_devices(Source& source, const json& list, const std::string& pointer,
     Fields fields(source, list[i], fmt::format("{}/{}", pointer, i), "a group of devices");
     const std::string driver = fields.required_text("driver");
     const std::int64_t count = fields.integer("count", 1, kMaxDevicesOfDriver).value_or(1);
-    json device = parse_device(source, fields);
+    json device = parse_device(source, fields, release);
+    parse_gated_keys(source, fields, release, device, by_driver[driver]);
     fields.finish();
     if (driver.empty()) continue;
-    json& devices = by_driver[driver];
+    json& devices = by_driver[driver]["devices"];
     for (std::int64_t made = 0; made < count; ++made) {
       device["name"] = fmt::format("{}-{}", driver.substr(0, driver.find('.')), devices.size());
       devices.push_back(device);
     }
   }
-  for (const auto& [driver, devices] : by_driver) {
-    const std::string refusal = refusal_of_devices(driver, devices);
+  by_driver.erase("");
+  for (const auto& [driver, offer] : by_driver) {
+    const std::string refusal = refusal_of_offer(driver, offer, release);
     if (!refusal.empty()) source.fail(pointer, fmt::format("the devices of {} are invalid: {}", driver, refusal));
-    pool.devices[driver] = devices.dump();
+    pool.devices[driver] = offer.size() == 1 ? offer["devices"].dump() : offer.dump();
   }
 }
 

@@ -118,7 +118,9 @@ NodePool parse_pool(Source& source, const json& value, const std::string& pointe
   parse_capacity(source, fields, pool);
   pool.labels = parse_labels(source, fields, "labels");
   parse_taints(source, fields, pool);
-  if (const json* devices = fields.get("devices")) parse_devices(source, *devices, fields.pointer("devices"), pool);
+  if (const json* devices = fields.get("devices")) {
+    parse_devices(source, *devices, fields.pointer("devices"), scenario.release.value_or(KubernetesRelease()), pool);
+  }
   fields.finish();
   return pool;
 }

@@ -4,6 +4,7 @@
 
 #include "clusters/spec/component_options.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/parse.hpp"
@@ -190,6 +191,28 @@ struct OperationParser {
   }
 };
 
+// No value if the default release has all features that the test case and its workload turn on. Gates that only tune
+// are not listed.
+std::optional<KubernetesRelease> release_for_gates(Source& source, Fields& test, Fields& workload) {
+  std::optional<KubernetesRelease> release;
+  for (Fields* fields : {&test, &workload}) {
+    const json* gates = fields->get("featureGates");
+    for (const std::string gate :
+         {"DRAConsumableCapacity", "DRADeviceBindingConditions", "DRADeviceTaintRules", "DRADeviceTaints",
+          "DRAExtendedResource", "DRAPartitionableDevices", "GangScheduling", "NodeDeclaredFeatures"}) {
+      if (!gates || api::member_of(*gates, gate) != true) continue;
+      const auto* first = std::ranges::find_if(kReleases, [&](auto one) { return api::FeatureGates(one).is_on(gate); });
+      if (first != std::end(kReleases)) {
+        release = std::max(*first, release.value_or(*first));
+      } else {
+        source.fail("KL219", fields->pointer("featureGates"),
+                    "this test needs the feature " + gate + ", which kubeloop lacks");
+      }
+    }
+  }
+  return release;
+}
+
 // The cluster of the benchmark.
 Scenario perf_scenario(Source& source, Fields& test) {
   Scenario scenario;
@@ -197,12 +220,6 @@ Scenario perf_scenario(Source& source, Fields& test) {
   scenario.comes_to_rest = false;
   scenario.components["controller-manager"].is_off = scenario.components["kubelet-sim"].is_off = true;
   const json* gates = test.get("featureGates");
-  for (const std::string gate : {"DRAConsumableCapacity", "DRADeviceBindingConditions", "DRADeviceTaints",
-                                 "DRAExtendedResource", "DRAPartitionableDevices", "GangScheduling"}) {
-    if (!gates || api::member_of(*gates, gate) != true) continue;
-    source.fail("KL219", test.pointer("featureGates"),
-                "this test needs the alpha feature " + gate + ", which kubeloop lacks");
-  }
   if (gates && api::member_of(*gates, "DynamicResourceAllocation") == true) {
     scenario.components["controller-manager"] = {.flags = {{"controllers", "resourceclaim-controller"}}};
   }
@@ -226,6 +243,7 @@ const json& required_list(Source& source, Fields& fields, const std::string& key
 
 Scenario parse_workload(Source& source, Fields& test, Fields& workload) {
   Scenario scenario = perf_scenario(source, test);
+  scenario.release = release_for_gates(source, test, workload);
   scenario.parameters = {{"test", test.required_text("name")}, {"workload", workload.required_text("name")}};
   scenario.name = test.text("name") + "/" + workload.text("name");
   for (Fields* fields : {&test, &workload}) {

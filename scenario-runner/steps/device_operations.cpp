@@ -55,7 +55,7 @@ std::string allocate_on_next_node(const scheduler::ClaimPtr& claim, scheduler::C
     const auto picked = scheduler::pick_devices(claims, *node->node, snapshot.objects);
     if (!picked) continue;
     const auto step =
-        scheduler::allocating_step(claim, scheduler::allocation_json(*claim, picked->front(), snapshot.objects));
+        scheduler::allocating_step(claim, scheduler::allocation_json(*claim, picked->front(), node->name, snapshot));
     cache.objects().devices.hold(step.allocation, 1);
     return R"({"status":{"allocation":)" + step.allocation_json + "}}";
   }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "libs/api/device_rules.hpp"
+#include "libs/api/names.hpp"
 #include "libs/api/node_rules.hpp"
 
 namespace kubeloop::scheduler {
@@ -34,6 +35,15 @@ std::string why_unallocatable(const api::ResourceClaim& claim, const Snapshot& s
     }
   }
   return "";
+}
+
+// Whether the pod requests an extended resource that neither the node nor a DeviceClass knows.
+bool lacks_resource(const PodInfo& pod, const api::Node& node, const DeviceBackedResources& backed) {
+  return std::ranges::any_of(pod.requests.real.scalars, [&](const auto& scalar) {
+    const std::string& name = scalar.first;
+    const bool is_extended = api::is_extended_resource(name) || name.starts_with("deviceclass.resource.kubernetes.io/");
+    return is_extended && !node.status.allocatable.contains(name) && std::ranges::count(backed.names, name) == 0;
+  });
 }
 
 // `is_met` says whether the claim has devices for an alternative.
@@ -80,10 +90,12 @@ DevicePlan::Step allocating_step(ClaimPtr claim, std::string allocation) {
   return {std::move(key), std::move(claim), std::move(view), std::move(allocation)};
 }
 
-PluginStatus PodDevices::read_claims(const api::Pod& pod) {
+PluginStatus PodDevices::read_claims(const PodInfo& info) {
+  const api::Pod& pod = *info.pod;
   auto claims = device_claims_of(pod, snapshot_.objects);
   if (!claims) return PluginStatus::unresolvable(std::move(claims.error()));
-  if (claims->empty()) return PluginStatus::skip();
+  auto backed = device_backed_resources(info, snapshot_.objects);
+  if (claims->empty() && backed.names.empty()) return PluginStatus::skip();
   std::vector<ClaimPtr> unallocated;
   for (const auto& claim : *claims) {
     if (claim->status.reservedFor.size() >= api::kMaxClaimConsumers && !api::is_reserved_for(*claim, pod)) {
@@ -93,16 +105,37 @@ PluginStatus PodDevices::read_claims(const api::Pod& pod) {
     if (auto why = why_unallocatable(*claim, snapshot_); !why.empty()) return PluginStatus::unresolvable(why);
     unallocated.push_back(claim);
   }
+  pod_ = &info;
+  if (!backed.names.empty()) stale_ = find_extended_claim(pod, snapshot_.objects);
+  backed_ = std::move(backed);
   claims_ = std::move(*claims);
   unallocated_ = std::move(unallocated);
   return PluginStatus::success();
 }
 
+std::vector<ClaimPtr> PodDevices::claims_to_allocate(const NodeInfo& node) const {
+  std::vector<ClaimPtr> claims = unallocated_;
+  if (backed_.names.empty()) return claims;
+  if (auto extended = extended_claim_on(node, *pod_, snapshot_)) claims.push_back(std::move(extended->claim));
+  return claims;
+}
+
+bool PodDevices::is_available(const api::ResourceClaim& allocated, const api::Node& node) const {
+  const auto& selector = allocated.status.allocation->nodeSelector;
+  if (selector && !api::matches_any_term(selector->nodeSelectorTerms, node)) return false;
+  return binding_state(allocated, snapshot_.now, binding_timeout_).code != PluginStatus::Code::kError;
+}
+
 PluginStatus PodDevices::check(const NodeInfo& node) const {
   static const auto kOutOfReach = PluginStatus::unresolvable("resourceclaim not available on the node");
+  if (stale_) return PluginStatus::unresolvable("cannot schedule extended resource claim");
+  if (!backed_.names.empty() && lacks_resource(*pod_, *node.node, backed_)) {
+    return PluginStatus::unresolvable("cannot fit resource");
+  }
+  const auto wanted = claims_to_allocate(node);
   std::vector<PickedDevices> picked;
-  if (!unallocated_.empty()) {
-    auto found = pick_devices(unallocated_, *node.node, snapshot_.objects);
+  if (!wanted.empty()) {
+    auto found = pick_devices(wanted, *node.node, snapshot_.objects);
     if (!found) return found.error();
     picked = std::move(*found);
   }
@@ -122,13 +155,13 @@ PluginStatus PodDevices::check(const NodeInfo& node) const {
       const std::string name = api::request_name(request, choice);
       return std::ranges::count(allocation->devices.results, name, &api::AllocatedDevice::request) > 0;
     });
-    const auto& selector = allocation->nodeSelector;
-    if (!selector || api::matches_any_term(selector->nodeSelectorTerms, *node.node)) continue;
+    if (is_available(*claim, *node.node)) continue;
     out_of_reach_[claim->metadata.name] = claim;
     reaches_all = false;
   }
   if (!reaches_all) return kOutOfReach;
-  if (!unallocated_.empty() && points > 0) preferences_[node.slot] = points;
+  const bool allocates = !unallocated_.empty() || !backed_.names.empty();
+  if (allocates && points > 0) preferences_[node.slot] = points;
   return PluginStatus::success();
 }
 
@@ -150,15 +183,20 @@ ClaimPtr PodDevices::claim_to_give_up(const api::Pod& pod) const {
 }
 
 std::expected<DevicePlan, PluginStatus> PodDevices::plan_on(const std::string& node) const {
-  const auto picked = pick_devices(unallocated_, *snapshot_.find(node)->node, snapshot_.objects);
+  const NodeInfo& info = *snapshot_.find(node);
+  auto extended = backed_.names.empty() ? std::nullopt : extended_claim_on(info, *pod_, snapshot_);
+  std::vector<ClaimPtr> wanted = unallocated_;
+  if (extended) wanted.push_back(extended->claim);
+  const auto picked = pick_devices(wanted, *info.node, snapshot_.objects);
   if (!picked) return std::unexpected(picked.error());
-  DevicePlan plan;
+  DevicePlan plan{.node = node, .is_undone_on_failure = snapshot_.objects.devices.rules.has_binding_conditions};
   auto next = picked->begin();
-  for (const auto& claim : claims_) {
-    plan.steps.push_back(claim->status.allocation
-                             ? DevicePlan::Step{key_of_claim(*claim), claim}
-                             : allocating_step(claim, allocation_json(*claim, *next++, snapshot_.objects)));
-  }
+  const auto step_for = [&](const ClaimPtr& claim) {
+    if (claim->status.allocation) return DevicePlan::Step{key_of_claim(*claim), claim};
+    return allocating_step(claim, allocation_json(*claim, *next++, node, snapshot_));
+  };
+  for (const auto& claim : claims_) plan.steps.push_back(step_for(claim));
+  if (extended) plan.steps.emplace_back(step_for(extended->claim)).mappings = std::move(extended->mappings);
   return plan;
 }
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scheduler/devices/allocator.hpp"
-#include "scheduler/framework/snapshot.hpp"
+#include "scheduler/devices/claim_binding.hpp"
+#include "scheduler/devices/extended_resources.hpp"
 
 namespace kubeloop::scheduler {
 
@@ -19,11 +19,17 @@ DevicePlan::Step allocating_step(ClaimPtr claim, std::string allocation);
 
 class PodDevices {
  public:
-  explicit PodDevices(const Snapshot& snapshot) : snapshot_(snapshot) {}
+  explicit PodDevices(const Snapshot& snapshot, Duration binding_timeout = kDeviceBindingTimeout)
+      : snapshot_(snapshot), binding_timeout_(binding_timeout) {}
 
-  // Skip if the pod has no claims.
-  PluginStatus read_claims(const api::Pod& pod);
-  bool has_claims() const { return !claims_.empty(); }
+  // Skip if the pod has no claims, and requests no extended resource that devices provide. Keeps a pointer to `pod`.
+  PluginStatus read_claims(const PodInfo& pod);
+  bool has_claims() const { return !claims_.empty() || !backed_.names.empty(); }
+  const DeviceBackedResources& backed_resources() const { return backed_; }
+  // The claim for extended resources that an earlier attempt has left behind. May be null.
+  const ClaimPtr& stale_claim() const { return stale_; }
+  // With the one for extended resources, if the pod needs it there.
+  std::vector<ClaimPtr> claims_to_allocate(const NodeInfo& node) const;
 
   PluginStatus check(const NodeInfo& node) const;
   // Higher if earlier alternatives can be met. 0 for a node that check() has not passed.
@@ -33,7 +39,13 @@ class PodDevices {
   std::expected<DevicePlan, PluginStatus> plan_on(const std::string& node) const;
 
  private:
+  bool is_available(const api::ResourceClaim& allocated, const api::Node& node) const;
+
   const Snapshot& snapshot_;
+  Duration binding_timeout_;
+  const PodInfo* pod_ = nullptr;
+  DeviceBackedResources backed_;
+  ClaimPtr stale_;
   std::vector<ClaimPtr> claims_, unallocated_;
   // What check() has found.
   mutable std::map<NodeSlot, std::int64_t> preferences_;

@@ -2,6 +2,7 @@
 // about their own node, so each node is filled by itself. Pods that look at other nodes are really scheduled.
 #include <fmt/format.h>
 
+#include "scheduler/devices/extended_resources.hpp"
 #include "scheduler/explain/explainer.hpp"
 #include "scheduler/explain/explanation.hpp"
 #include "scheduler/run_plugins.hpp"
@@ -121,6 +122,11 @@ awaitable<Result<std::string>> Explainer::capacity(api::Pod pod, Question questi
   if (!pod.spec.resourceClaims.empty()) {
     co_return failure(400, "BadRequest",
                       "pods with resourceClaims cannot be counted; use `kubeloop whatif DUMP --apply FILE` for them");
+  }
+  if (!device_backed_resources(*make_pod_info(std::make_shared<api::Pod>(pod)), cache.objects()).names.empty()) {
+    co_return failure(400, "BadRequest",
+                      "pods whose extended resources come from DRA devices cannot be counted; use `kubeloop whatif "
+                      "DUMP --apply FILE` for them");
   }
   CapacityCount count(*this, *profile, pod, question.max_pods);
   co_await count.count();

@@ -238,13 +238,13 @@ std::string about_node(const api::Pod& pod, const RefusedNode& refused, std::str
 // The first few reasons, each with a node that has it.
 std::string about_devices(const Evidence& of) {
   constexpr std::size_t kMaxNodes = 200, kMaxReasons = 3;
-  auto claims = device_claims_of(*of.pod.pod, of.now->objects).value_or(std::vector<ClaimPtr>());
-  std::erase_if(claims, [&](const ClaimPtr& claim) { return claim->status.allocation.has_value(); });
-  if (!PodDevices(*of.now).read_claims(*of.pod.pod).is_success()) return "";
+  PodDevices devices(*of.now);
+  if (!devices.read_claims(of.pod).is_success()) return "";
   std::map<std::string, Texts> nodes;
   for (std::size_t i = 0; i < std::min(of.nodes.size(), kMaxNodes); ++i) {
-    const api::Node& node = *of.nodes[i]->node;
-    nodes[device_shortage(claims, node, of.now->objects)].push_back(node.metadata.name);
+    NodeInfo node(of.nodes[i]->node->metadata.name);
+    node.set_node(of.nodes[i]->node);
+    nodes[device_shortage(devices.claims_to_allocate(node), *node.node, of.now->objects)].push_back(node.name);
   }
   nodes.erase("");
   Texts parts;
@@ -314,6 +314,8 @@ constexpr KnownCause kCauses[] = {
     {"invalid resource pools", "correct the driver's ResourceSlices", about_devices},
     {"timed out trying to allocate", "ask for fewer devices, or with fewer constraints"},
     {"not available on the node", "the claim's devices are elsewhere: use their node, or another claim"},
+    {"cannot schedule extended resource claim", "the scheduler deletes the claim of a failed binding, and tries again"},
+    {"cannot fit resource", "add a node or a DeviceClass that provides each extended resource of the pod"},
     {"device class ", "create the DeviceClass, or correct deviceClassName"},
     {"not created yet", "the controller manager makes the claim from its template: see the pod's events"},
     {"could not find ResourceClaim", "create the ResourceClaim in the pod's namespace, or correct resourceClaimName"},

@@ -10,6 +10,8 @@
 
 namespace kubeloop::scheduler {
 
+struct ClusterObjects;
+
 enum class EventSource {
   kNode,
   kAssignedPod,  // a pod that is bound or assumed; the end of a nomination counts as its deletion
@@ -54,9 +56,10 @@ struct ClusterEvent {
   std::uint32_t actions = 0;
   std::shared_ptr<const api::Node> node_before, node_after;
   PodInfoPtr pod_before, pod_after;
-  std::uint64_t revision = 0;  // of the object; 0 if no object changed
-  std::string_view kind;       // of an object that is neither a node nor a pod; in static storage
-  std::string key;             // of such an object
+  std::uint64_t revision = 0;               // of the object; 0 if no object changed
+  std::string_view kind;                    // of an object that is neither a node nor a pod; in static storage
+  std::string key;                          // of such an object
+  const ClusterObjects* objects = nullptr;  // as they are now; set unless the event is about a pod
 };
 
 // The event for a pod that no longer takes room on a node.

@@ -1,18 +1,17 @@
-// Keeps the slices by node and by pool, and evaluates selectors on their devices.
+// Keeps the slices by node and by pool, evaluates selectors on their devices, and counts who holds them.
 #include "scheduler/framework/device_index.hpp"
 
 #include <algorithm>
 #include <array>
-#include <set>
 #include <utility>
 
-#include "libs/api/node_rules.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/cel/device_selector.hpp"
 
 namespace kubeloop::scheduler {
 namespace {
 
-std::string pool_id(const api::ResourceSliceSpec& spec) {
+std::string id_of_pool(const api::ResourceSliceSpec& spec) {
   return spec.driver + "/" + spec.pool.name;
 }
 
@@ -22,7 +21,7 @@ const std::expected<cel::Program, cel::CompileError>& compiled_selector(const st
   thread_local std::map<std::string, std::expected<cel::Program, cel::CompileError>> programs;
   if (const auto known = programs.find(expression); known != programs.end()) return known->second;
   if (programs.size() >= kMaxPrograms) programs.clear();
-  return programs.emplace(expression, cel::compile_device_selector(expression)).first->second;
+  return programs.emplace(expression, cel::compile_device_selector(expression, true)).first->second;
 }
 
 std::expected<bool, std::string> evaluate_selector(const std::string& expression, const std::string& driver,
@@ -37,23 +36,26 @@ std::expected<bool, std::string> evaluate_selector(const std::string& expression
                          " could not be converted to bool");
 }
 
-bool reaches_slice(const api::Node& node, const api::ResourceSliceSpec& spec) {
-  if (!spec.nodeName.empty() || spec.allNodes) return true;
-  return spec.nodeSelector && api::matches_any_term(spec.nodeSelector->nodeSelectorTerms, node);
-}
-
-bool has_unique_devices(const std::vector<const KnownSlice*>& slices) {
-  if (slices.size() < 2) return true;  // the API server sees to it within a slice
-  std::set<std::string_view> names;
-  return std::ranges::all_of(slices, [&](const KnownSlice* slice) {
-    return std::ranges::all_of(slice->spec().devices, [&](const auto& one) { return names.insert(one.name).second; });
-  });
+std::vector<std::string> resources_of_class(const api::DeviceClass& device_class) {
+  std::vector<std::string> names = {"deviceclass.resource.kubernetes.io/" + device_class.metadata.name};
+  if (!device_class.spec.extendedResourceName.empty()) names.push_back(device_class.spec.extendedResourceName);
+  return names;
 }
 
 }  // namespace
 
-KnownSlice::KnownSlice(std::shared_ptr<const api::ResourceSlice> slice) : slice_(std::move(slice)) {
-  for (const auto& device : spec().devices) ids_.push_back(pool_id(spec()) + "/" + device.name);
+DeviceRules::DeviceRules(KubernetesRelease release) {
+  const api::FeatureGates gates(release);
+  backs_extended_resources = gates.is_on("DRAExtendedResource");
+  has_binding_conditions = gates.is_on("DRADeviceBindingConditions");
+  has_pool_order = gates.is_on("DRAPoolOrder");
+  takes_all_in_alternatives = gates.is_on("DRAAllInAlternatives");
+  fails_on_timeout = gates.is_on("DRATimeoutIsError");
+}
+
+KnownSlice::KnownSlice(std::shared_ptr<const api::ResourceSlice> slice)
+    : slice_(std::move(slice)), pool_id_(id_of_pool(spec())) {
+  for (const auto& device : spec().devices) ids_.push_back(pool_id_ + "/" + device.name);
 }
 
 std::expected<bool, std::string> KnownSlice::matches(const std::string& expression, std::size_t device) const {
@@ -71,12 +73,23 @@ void DeviceIndex::apply(const api::ResourceSlice* before, const std::shared_ptr<
   };
   if (before != nullptr) {
     erase(by_node_, before->spec.nodeName);
-    erase(by_pool_, pool_id(before->spec));
+    erase(by_pool_, id_of_pool(before->spec));
+    check_counters_of(id_of_pool(before->spec));
   }
   if (!after) return;
   const auto known = std::make_shared<const KnownSlice>(after);
   by_node_[after->spec.nodeName][after->metadata.name] = known;
-  by_pool_[pool_id(after->spec)][after->metadata.name] = known;
+  by_pool_[known->pool_id()][after->metadata.name] = known;
+  check_counters_of(known->pool_id());
+}
+
+void DeviceIndex::apply(const api::DeviceClass* before, const std::shared_ptr<const api::DeviceClass>& after) {
+  for (const auto& resource : before == nullptr ? std::vector<std::string>() : resources_of_class(*before)) {
+    by_resource_[resource].erase(before->metadata.name);
+    if (by_resource_[resource].empty()) by_resource_.erase(resource);
+  }
+  if (!after) return;
+  for (const auto& resource : resources_of_class(*after)) by_resource_[resource][after->metadata.name] = after;
 }
 
 void DeviceIndex::apply(const api::ResourceClaim* before, const std::shared_ptr<const api::ResourceClaim>& after) {
@@ -87,33 +100,38 @@ void DeviceIndex::apply(const api::ResourceClaim* before, const std::shared_ptr<
 void DeviceIndex::hold(const api::DeviceAllocation& allocation, int change) {
   for (const auto& device : allocation.devices.results) {
     if (device.adminAccess) continue;
+    if (!device.shareID.empty()) {
+      hold_share(device, change);
+      continue;
+    }
     int& holders = holders_[device.id()];
     holders += change;
     if (holders == 0) holders_.erase(device.id());
   }
 }
 
-std::vector<ReachedPool> DeviceIndex::pools_of(const api::Node& node) const {
-  std::map<std::string, std::vector<const KnownSlice*>> reached;
-  for (const std::string& place : {node.metadata.name, std::string()}) {
-    const auto slices = by_node_.find(place);
-    if (slices == by_node_.end()) continue;
-    for (const auto& [name, slice] : slices->second) {
-      if (reaches_slice(node, slice->spec())) reached[pool_id(slice->spec())].push_back(slice.get());
-    }
-  }
-  std::vector<ReachedPool> pools;
-  for (auto& [id, slices] : reached) {
-    std::map<std::int64_t, std::int64_t> generations;  // how many slices each has, on all nodes
-    for (const auto& [name, slice] : by_pool_.at(id)) ++generations[slice->spec().pool.generation];
-    const auto [newest, published] = *generations.rbegin();
-    std::erase_if(slices, [newest](const KnownSlice* slice) { return slice->spec().pool.generation != newest; });
-    if (slices.empty()) continue;
-    const bool is_complete = published == slices.front()->spec().pool.resourceSliceCount;
-    const bool is_valid = has_unique_devices(slices);
-    pools.push_back({id, std::move(slices), is_complete, is_valid});
-  }
-  return pools;
+void DeviceIndex::hold_share(const api::AllocatedDevice& share, int change) {
+  SharedDevice& device = shared_[share.id()];
+  int& holders = device.holders[share.shareID];
+  if (holders == 0) api::add_amounts(device.consumed, api::read_amounts(share.consumedCapacity));
+  holders += change;
+  if (holders > 0) return;
+  api::subtract_amounts(device.consumed, api::read_amounts(share.consumedCapacity));
+  device.holders.erase(share.shareID);
+  if (device.holders.empty()) shared_.erase(share.id());
+}
+
+const api::Amounts* DeviceIndex::consumed(const std::string& id) const {
+  const auto found = shared_.find(id);
+  return found == shared_.end() || found->second.consumed.empty() ? nullptr : &found->second.consumed;
+}
+
+// Of several classes, the newest wins, and then the first by name.
+const api::DeviceClass* DeviceIndex::class_of_resource(std::string_view resource) const {
+  const auto found = by_resource_.find(resource);
+  if (found == by_resource_.end() || !rules.backs_extended_resources) return nullptr;
+  const auto created = [](const auto& entry) { return std::string_view(entry.second->metadata.creationTimestamp); };
+  return std::ranges::max_element(found->second, {}, created)->second.get();
 }
 
 }  // namespace kubeloop::scheduler

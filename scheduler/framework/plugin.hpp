@@ -123,7 +123,7 @@ class FilterPlugin {
 
 // A request that the scheduler sends to the hub for a plugin.
 struct ApiWrite {
-  enum class Verb { kCreate, kStrategicMergePatch };
+  enum class Verb { kCreate, kStrategicMergePatch, kDelete };
   Verb verb = Verb::kCreate;
   api::Resource resource = api::kPods;
   std::string namespace_, name, subresource, body;
@@ -221,8 +221,11 @@ class PreBindPlugin {
   virtual std::vector<ApiWrite> pre_bind(const CycleState& state, const PodInfo& pod,
                                          const std::string& node) const = 0;
   // kPending until the writes have had their effect; an error if they will not. `waited` is the time since the writes.
+  // The first message of a kPending becomes the pod's event BindingConditionsPending.
   virtual PluginStatus progress(const CycleState& state, const Snapshot& snapshot, Duration waited) const = 0;
-  virtual Duration poll_period() const { return std::chrono::seconds(1); }
+  virtual Duration poll_period(const PluginStatus& pending) const { return std::chrono::seconds(1); }
+  // Takes the writes back after a failed binding, however many of them were sent.
+  virtual std::vector<ApiWrite> undo(const CycleState& state, const PodInfo& pod) const { return {}; }
 };
 
 // Returns the write that binds the pod. The first plugin that returns one is used.

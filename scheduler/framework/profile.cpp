@@ -141,6 +141,7 @@ Result<Profile> make_profile(const ProfileSpec& spec) {
   profile.fit_strategy = spec.args.NodeResourcesFit.scoringStrategy.type;
   profile.percentage_of_nodes = static_cast<int>(spec.percentageOfNodesToScore);
   for (const auto& plugin : known_plugins()) profile.own(plugin.make(spec.args));
+  profile.device_rules = DeviceRules(spec.args.gates.release());
   std::string problem;
   for_each_point(profile, [&](auto& entries, const char* point, const char* interface) {
     auto add = [&](std::size_t index, std::int64_t weight) {

@@ -47,6 +47,8 @@ class Profile {
   int percentage_of_nodes = 0;  // how many nodes must be feasible to end the search; 0: depends on the cluster's size
   std::size_t plugin_count() const { return plugins_.size(); }
 
+  DeviceRules device_rules;  // for a cache that has no Env
+
   Entries<PreEnqueuePlugin> pre_enqueue;
   Entries<QueueSortPlugin> queue_sort;
   Entries<RequeuePlugin> requeue;

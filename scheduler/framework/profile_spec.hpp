@@ -1,6 +1,7 @@
 // A scheduling profile as a user configures it: the changes to the default plugins, and the plugins' arguments. Plain
 // data with the field names and defaults of KubeSchedulerConfiguration v1. make_profile() turns it into a Profile.
 #pragma once
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/views/pod.hpp"
 
 namespace kubeloop::scheduler {
@@ -60,6 +61,11 @@ struct VolumeBindingArgs {
 };
 BOOST_DESCRIBE_STRUCT(VolumeBindingArgs, (), (bindTimeoutSeconds))
 
+struct DynamicResourcesArgs {
+  std::string bindingTimeout;  // "": 10m
+};
+BOOST_DESCRIBE_STRUCT(DynamicResourcesArgs, (), (bindingTimeout))
+
 struct DefaultPreemptionArgs {
   std::int64_t minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100;
 };
@@ -73,12 +79,14 @@ struct PluginArgs {
   NodeAffinityArgs NodeAffinity;
   PodTopologySpreadArgs PodTopologySpread;
   InterPodAffinityArgs InterPodAffinity;
+  DynamicResourcesArgs DynamicResources;
   VolumeBindingArgs VolumeBinding;
   DefaultPreemptionArgs DefaultPreemption;
+  api::FeatureGates gates = api::FeatureGates();  // of the scheduler; no configuration sets them
 };
 BOOST_DESCRIBE_STRUCT(PluginArgs, (),
                       (NodeResourcesFit, NodeResourcesBalancedAllocation, NodeAffinity, PodTopologySpread,
-                       InterPodAffinity, VolumeBinding, DefaultPreemption))
+                       InterPodAffinity, DynamicResources, VolumeBinding, DefaultPreemption))
 
 struct PluginChoice {
   std::string name;         // among the disabled, "*" means all

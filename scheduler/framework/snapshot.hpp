@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "libs/base/time.hpp"
 #include "scheduler/framework/cluster_objects.hpp"
 #include "scheduler/framework/node_labels.hpp"
 #include "scheduler/framework/pod_index.hpp"
@@ -70,6 +71,7 @@ struct Snapshot {
   ClusterObjects objects;
   std::map<std::string, VolumePlan> assumed_volumes;  // by the uid of an assumed pod
   std::map<std::string, DevicePlan> assumed_devices;  // the same; `objects` counts these devices as held
+  WallTime now{};                                     // of the last attempt or check of a binding
 
   const NodeInfo* find(std::string_view name) const {
     auto it = by_name.find(name);

@@ -1,8 +1,6 @@
 // DynamicResources: keeps a pod on nodes where all its ResourceClaims can have devices, and prefers those that meet the
 // earlier alternatives. Before the pod is bound, it writes the devices into the claims and reserves them for it.
-// scheduler/devices/ does the search.
-#include <nlohmann/json.hpp>
-
+// Also provides extended resources from devices. scheduler/devices/ does the work.
 #include <algorithm>
 
 #include "libs/api/device_rules.hpp"
@@ -21,6 +19,9 @@ class DynamicResources final : public Plugin,
                                public PreBindPlugin,
                                public RequeuePlugin {
  public:
+  explicit DynamicResources(const DynamicResourcesArgs& args)
+      : binding_timeout_(parse_go_duration(args.bindingTimeout).value_or(kDeviceBindingTimeout)) {}
+
   std::string_view name() const override { return "DynamicResources"; }
 
   PluginStatus pre_enqueue(const PodInfo& pod, const ClusterObjects& objects) const override {
@@ -29,8 +30,9 @@ class DynamicResources final : public Plugin,
   }
 
   PreFilterResult pre_filter(CycleState& state, const PodInfo& pod, const Snapshot& snapshot) const override {
-    PodDevices devices(snapshot);
-    auto status = devices.read_claims(*pod.pod);
+    PodDevices devices(snapshot, binding_timeout_);
+    auto status = devices.read_claims(pod);
+    if (!devices.backed_resources().names.empty()) state.put(devices.backed_resources());
     state.put(std::move(devices));
     return status;
   }
@@ -45,12 +47,14 @@ class DynamicResources final : public Plugin,
     const auto* devices = input.state.find<PodDevices>();
     if (devices == nullptr) return {PluginStatus::error("not found")};
     if (!devices->has_claims()) return {PluginStatus::unschedulable("no new claims to deallocate")};
+    if (const auto& stale = devices->stale_claim()) {
+      return {.status = PluginStatus::unschedulable("deletion of ResourceClaim completed"),
+              .writes = deleting_writes(*stale)};
+    }
     const auto claim = devices->claim_to_give_up(*input.pod.pod);
     if (!claim) return {PluginStatus::unschedulable("still not schedulable")};
-    nlohmann::json patch = {{"status", {{"allocation", nullptr}, {"reservedFor", nullptr}, {"devices", nullptr}}}};
-    patch["metadata"]["resourceVersion"] = claim->metadata.resourceVersion;
     return {.status = PluginStatus::unschedulable("deallocation of ResourceClaim completed"),
-            .writes = {patch_of(*claim, "status", std::move(patch))}};
+            .writes = {deallocating_write(*claim)}};
   }
 
   PluginStatus score(const CycleState& state, const ScoreInput& input, std::span<std::int64_t> scores) const override {
@@ -74,52 +78,32 @@ class DynamicResources final : public Plugin,
     return PluginStatus::success();
   }
 
-  // The first write of an allocation names the revision that it is based on. Reservations merge, so that many pods can
-  // share a claim without conflicts.
   std::vector<ApiWrite> pre_bind(const CycleState& state, const PodInfo& pod, const std::string&) const override {
-    std::vector<ApiWrite> writes;
     const auto* plan = state.find<DevicePlan>();
-    if (plan == nullptr) return writes;
-    for (const auto& step : plan->steps) {
-      const auto& meta = step.claim->metadata;
-      if (api::is_reserved_for(*step.claim, *pod.pod)) continue;
-      nlohmann::json patch;
-      if (!step.allocation_json.empty()) {
-        patch["metadata"]["resourceVersion"] = meta.resourceVersion;
-        if (std::ranges::count(meta.finalizers, api::kClaimFinalizer) == 0) {
-          patch["metadata"]["finalizers"] = {api::kClaimFinalizer};
-          writes.push_back(patch_of(*step.claim, "", std::exchange(patch, nullptr)));
-        }
-        patch["status"]["allocation"] = nlohmann::json::parse(step.allocation_json);
-      }
-      patch["status"]["reservedFor"][0] = {{"resource", "pods"}, {"name", pod.pod->metadata.name}, {"uid", pod.uid()}};
-      writes.push_back(patch_of(*step.claim, "status", std::move(patch)));
-    }
-    return writes;
+    return plan == nullptr ? std::vector<ApiWrite>() : reserving_writes(*plan, *pod.pod);
   }
 
-  // The cache forgets the plan when the pod is bound. By then its claims must show that the devices are taken.
   PluginStatus progress(const CycleState& state, const Snapshot& snapshot, Duration waited) const override {
     const auto* plan = state.find<DevicePlan>();
-    for (std::size_t i = 0; plan != nullptr && i < plan->steps.size(); ++i) {
-      const auto& step = plan->steps[i];
-      const auto* claim = snapshot.objects.device_claims.find(step.claim_key);
-      if (claim != nullptr && claim->status.allocation) continue;
-      if (claim == nullptr) return PluginStatus::error("claim " + step.claim_key + " got deleted in the meantime");
-      if (waited >= kMaxLag) return PluginStatus::error("claim " + step.claim_key + " has lost its allocation");
-      return PluginStatus::of(PluginStatus::Code::kPending);
-    }
-    return PluginStatus::success();
+    return plan == nullptr ? PluginStatus::success() : binding_progress(*plan, snapshot, waited, binding_timeout_);
   }
 
-  Duration poll_period() const override { return std::chrono::milliseconds(10); }
+  // The informer is quick, and drivers are asked as often as kube-scheduler does.
+  Duration poll_period(const PluginStatus& pending) const override {
+    return pending.reasons.empty() ? Duration(10ms) : std::min<Duration>(5s, binding_timeout_);
+  }
+
+  std::vector<ApiWrite> undo(const CycleState& state, const PodInfo& pod) const override {
+    const auto* plan = state.find<DevicePlan>();
+    return plan == nullptr ? std::vector<ApiWrite>() : unreserving_writes(*plan, *pod.pod);
+  }
 
   std::span<const EventInterest> interests() const override {
     static constexpr EventInterest kInterests[] = {
         {EventSource::kDeviceClaim, action::kAny},
         {EventSource::kDevices, action::kAny},
         {EventSource::kPendingPod, action::kUpdatePodClaims},
-        {EventSource::kNode, action::kAdd | action::kUpdateNodeLabel},
+        {EventSource::kNode, action::kAdd | action::kUpdateNodeLabel | action::kUpdateNodeAllocatable},
         {EventSource::kAssignedPod, action::kDelete},
     };
     return kInterests;
@@ -128,31 +112,27 @@ class DynamicResources final : public Plugin,
   bool is_worth_retrying(const PodInfo& pod, const ClusterEvent& event) const override {
     if (event.source == EventSource::kAssignedPod) {
       // A pod that was only assumed gives back the devices that were planned for it.
-      const auto& gone = event.pod_before->pod->spec;
-      return gone.nodeName.empty() && !gone.resourceClaims.empty();
+      const PodInfo& gone = *event.pod_before;
+      if (!gone.pod->spec.nodeName.empty()) return false;
+      // A pod without claims was rejected here for an extended resource.
+      return !gone.pod->spec.resourceClaims.empty() ||
+             (pod.pod->spec.resourceClaims.empty() && !gone.requests.real.scalars.empty());
+    }
+    if (event.source == EventSource::kNode && (event.actions & (action::kAdd | action::kUpdateNodeLabel)) == 0) {
+      return event.objects != nullptr && !device_backed_resources(pod, *event.objects).names.empty();
     }
     if (event.source != EventSource::kDeviceClaim || (event.actions & action::kFreedDevices) != 0) return true;
+    if ((event.actions & action::kDelete) != 0 && event.key.starts_with(extended_claim_prefix(*pod.pod))) return true;
     return std::ranges::count(api::device_claim_keys(*pod.pod), event.key) > 0;
   }
 
  private:
-  static constexpr Duration kMaxLag = std::chrono::seconds(30);  // of the informer
-
-  static ApiWrite patch_of(const api::ResourceClaim& claim, const char* subresource, nlohmann::json patch) {
-    const auto& meta = claim.metadata;
-    patch["metadata"]["uid"] = meta.uid;
-    return {ApiWrite::Verb::kStrategicMergePatch,
-            api::kResourceClaims,
-            meta.namespace_,
-            meta.name,
-            subresource,
-            patch.dump()};
-  }
+  const Duration binding_timeout_;
 };
 
 template <>
-std::unique_ptr<Plugin> make_plugin<DynamicResources>(const PluginArgs&) {
-  return std::make_unique<DynamicResources>();
+std::unique_ptr<Plugin> make_plugin<DynamicResources>(const PluginArgs& args) {
+  return std::make_unique<DynamicResources>(args.DynamicResources);
 }
 
 }  // namespace kubeloop::scheduler

@@ -23,8 +23,9 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
 
   std::string_view name() const override { return "NodeResourcesFit"; }
 
-  PluginStatus filter(const CycleState&, const PodInfo& pod, const NodeInfo& node) const override {
-    return shortage(pod.requests.real, node.allocatable, node.requested, node.pods.size());
+  PluginStatus filter(const CycleState& state, const PodInfo& pod, const NodeInfo& node) const override {
+    const auto* backed = pod.requests.real.scalars.empty() ? nullptr : state.find<DeviceBackedResources>();
+    return shortage(pod.requests.real, node.allocatable, node.requested, node.pods.size(), backed);
   }
 
   PluginStatus score(const CycleState&, const ScoreInput& input, std::span<std::int64_t> scores) const override {
@@ -35,9 +36,9 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
     for (std::size_t i = 0; i < scores.size(); ++i) {
       std::int64_t sum = 0, weights = 0;
       for (const auto& resource : resources) {
-        const std::int64_t capacity = resource.in(input.nodes[i]->allocatable);
+        const auto [capacity, taken] = resource.on(*input.nodes[i], input.nodes[i]->non_zero_requested, input.snapshot);
         if (capacity == 0) continue;
-        const std::int64_t used = std::min(capacity, resource.in(input.nodes[i]->non_zero_requested) + resource.wanted);
+        const std::int64_t used = std::min(capacity, taken + resource.wanted);
         const std::int64_t percent = percent_of(is_curve || is_fuller_better ? used : capacity - used, capacity);
         const std::int64_t score = is_curve ? on_curve(percent) : percent;
         if (is_curve && score == 0) continue;
@@ -55,6 +56,7 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
         {EventSource::kAssignedPod, action::kDelete | action::kUpdatePodScaleDown},
         {EventSource::kPendingPod, action::kUpdatePodScaleDown},
         {EventSource::kNode, action::kAdd | action::kUpdateNodeAllocatable},
+        {EventSource::kDevices, action::kAdd | action::kUpdateOther},
     };
     return kInterests;
   }
@@ -65,10 +67,18 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
       if (!event.pod_after) return true;
       return has_less(pod.requests.real, event.pod_after->requests.real, event.pod_before->requests.real);
     }
+    const auto backed = event.objects ? device_backed_resources(pod, *event.objects) : DeviceBackedResources();
+    if (event.source == EventSource::kDevices) {
+      return event.kind == api::kDeviceClasses.kind && std::ranges::any_of(backed.names, [&](const std::string& name) {
+               return event.objects->devices.class_of_resource(name)->metadata.name == event.key;
+             });
+    }
     if (!event.node_after) return false;
     const auto after = parse_amounts(event.node_after->status.allocatable);
-    if (!shortage(pod.requests.real, after, ResourceAmounts(), 0).is_success()) return false;
+    if (!shortage(pod.requests.real, after, ResourceAmounts(), 0, &backed).is_success()) return false;
     if (!event.node_before) return true;
+    if (std::ranges::any_of(backed.names, [&](const std::string& name) { return after.scalar(name) == 0; }))
+      return true;
     const auto before = parse_amounts(event.node_before->status.allocatable);
     return after.pods > before.pods || has_less(pod.requests.real, before, after);
   }
@@ -111,9 +121,10 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
   }
 
   // Lists all resources that do not suffice, in a fixed order. Unresolvable if the pod requests more of one than the
-  // node has in total.
+  // node has in total. DynamicResources checks the `backed` resources (may be null) of which the node has none.
   PluginStatus shortage(const ResourceAmounts& wanted, const ResourceAmounts& allocatable,
-                        const ResourceAmounts& requested, std::size_t pod_count) const {
+                        const ResourceAmounts& requested, std::size_t pod_count,
+                        const DeviceBackedResources* backed) const {
     PluginStatus status;
     bool is_unresolvable = false;
     auto lacks = [&](std::int64_t amount, std::int64_t has, std::int64_t used) {
@@ -128,6 +139,7 @@ class NodeResourcesFit final : public Plugin, public FilterPlugin, public ScoreP
     if (lacking != 0) status.reasons = reasons_[lacking];
     std::vector<std::string> texts;
     for (const auto& [name, amount] : wanted.scalars) {
+      if (backed != nullptr && allocatable.scalar(name) == 0 && std::ranges::count(backed->names, name) > 0) continue;
       if (is_ignored(name) || !lacks(amount, allocatable.scalar(name), requested.scalar(name))) continue;
       if (texts.empty()) texts.assign(status.reasons.begin(), status.reasons.end());
       texts.push_back("Insufficient " + name);

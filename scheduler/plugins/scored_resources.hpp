@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scheduler/devices/extended_resources.hpp"
 #include "scheduler/framework/profile_spec.hpp"
 #include "scheduler/framework/resource_amounts.hpp"
 
@@ -16,6 +17,12 @@ struct ScoredResource {
   std::int64_t wanted = 0;                          // by the pod
 
   std::int64_t in(const ResourceAmounts& amounts) const { return field ? amounts.*field : amounts.scalar(name); }
+  // `requested` is one of the node's sums. If the node has none of an extended resource, its DRA devices count.
+  ResourceUsage on(const NodeInfo& node, const ResourceAmounts& requested, const Snapshot& snapshot) const {
+    const std::int64_t capacity = in(node.allocatable);
+    if (field != nullptr || capacity != 0) return {capacity, in(requested)};
+    return device_usage(name, *node.node, snapshot.objects);
+  }
 };
 
 // Leaves out the scalar resources that the pod does not request: a node's GPUs do not matter to a pod without any. The

@@ -5,7 +5,6 @@
 
 #include <set>
 
-#include "apiserver/kinds/strategies/expression_rules.hpp"
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
@@ -98,8 +97,6 @@ void check_interface_addresses(const api::FieldValue& addresses, api::Findings& 
 
 const Strategy& device_class_strategy() {
   static const Strategy kStrategy{.resource = "deviceclasses.resource.k8s.io",
-                                  .validate = validate_device_expressions,
-                                  .validate_update = validate_changed_device_expressions,
                                   .has_generation = true,
                                   .returns_deleted_object = true,
                                   .is_slow_to_validate = true};
@@ -110,8 +107,6 @@ const Strategy& resource_claim_strategy() {
   static const Strategy kStrategy{.resource = "resourceclaims.resource.k8s.io",
                                   .set_defaults = complete_claim,
                                   .prepare_for_status_update = prepare_claim_status,
-                                  .validate = validate_device_expressions,
-                                  .validate_update = validate_changed_device_expressions,
                                   .returns_deleted_object = true,
                                   .is_slow_to_validate = true};
   return kStrategy;
@@ -120,8 +115,6 @@ const Strategy& resource_claim_strategy() {
 const Strategy& resource_claim_template_strategy() {
   static const Strategy kStrategy{.resource = "resourceclaimtemplates.resource.k8s.io",
                                   .set_defaults = complete_template,
-                                  .validate = validate_device_expressions,
-                                  .validate_update = validate_changed_device_expressions,
                                   .returns_deleted_object = true,
                                   .is_slow_to_validate = true};
   return kStrategy;

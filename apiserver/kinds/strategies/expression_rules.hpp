@@ -11,9 +11,6 @@ void validate_policy_expressions(const Json& policy, FieldErrors& errors);
 void validate_changed_policy_expressions(const Json& policy, const Json& old, FieldErrors& errors);
 void validate_webhook_expressions(const Json& configuration, FieldErrors& errors);
 void validate_changed_webhook_expressions(const Json& configuration, const Json& old, FieldErrors& errors);
-// For a DeviceClass, a ResourceClaim or its template (device_expressions.cpp).
-void validate_device_expressions(const Json& object, FieldErrors& errors);
-void validate_changed_device_expressions(const Json& object, const Json& old, FieldErrors& errors);
 
 // The error for an expression that does not compile, for the reason `problem`.
 StatusCause expression_error(const std::string& path, const std::string& expression, const std::string& problem);

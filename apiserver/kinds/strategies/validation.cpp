@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "apiserver/kinds/strategies/device_expressions.hpp"
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
@@ -133,6 +134,7 @@ void validate_fields(const ObjectWrite& write, api::Findings& findings) {
   if (strategy.validate_version) {
     strategy.validate_version(&write.kind != &write.stored, write.object, write.old, findings.errors);
   }
+  validate_device_expressions(write, findings.errors);
 }
 
 // Kinds with a generation warn only when it changes.

@@ -14,19 +14,29 @@ namespace {
 std::vector<std::pair<api::Resource, std::string>> device_objects(const NodeProfile& node, const std::string& uid) {
   using nlohmann::json;
   std::vector<std::pair<api::Resource, std::string>> objects;
-  for (const auto& [driver, devices] : node.devices) {
+  for (const auto& [driver, text] : node.devices) {
+    // A list of devices, or an object with `devices`, `sharedCounters` and `extendedResourceName`.
+    json offer = json::parse(text, nullptr, false);
+    if (!offer.is_object()) offer = json::object({{"devices", offer}});
     json device_class = {{"metadata", {{"name", driver}}}};
     device_class["spec"]["selectors"][0]["cel"]["expression"] = "device.driver == " + json(driver).dump();
+    if (offer.contains("extendedResourceName")) {
+      device_class["spec"]["extendedResourceName"] = offer["extendedResourceName"];
+    }
     objects.emplace_back(api::kDeviceClasses, device_class.dump());
 
-    json slice = {{"metadata", {{"name", node.name + "-" + driver}}}};
-    slice["metadata"]["ownerReferences"][0] = {
-        {"apiVersion", "v1"}, {"kind", "Node"}, {"name", node.name}, {"uid", uid}, {"controller", true}};
-    slice["spec"] = {{"driver", driver},
-                     {"nodeName", node.name},
-                     {"pool", {{"name", node.name}, {"generation", 1}, {"resourceSliceCount", 1}}},
-                     {"devices", json::parse(devices, nullptr, false)}};
-    objects.emplace_back(api::kResourceSlices, slice.dump());
+    const int slice_count = offer.contains("sharedCounters") ? 2 : 1;  // counters need a slice of their own
+    for (const auto& [part, suffix] : {std::pair("devices", ""), std::pair("sharedCounters", "-counters")}) {
+      if (!offer.contains(part)) continue;
+      json slice = {{"metadata", {{"name", node.name + "-" + driver + suffix}}}};
+      slice["metadata"]["ownerReferences"][0] = {
+          {"apiVersion", "v1"}, {"kind", "Node"}, {"name", node.name}, {"uid", uid}, {"controller", true}};
+      slice["spec"] = {{"driver", driver},
+                       {"nodeName", node.name},
+                       {"pool", {{"name", node.name}, {"generation", 1}, {"resourceSliceCount", slice_count}}},
+                       {part, offer[part]}};
+      objects.emplace_back(api::kResourceSlices, slice.dump());
+    }
   }
   return objects;
 }

@@ -50,9 +50,10 @@ Agreement judge_evictions(const scheduler::Verdict& a, const scheduler::Verdict&
   return is_as_good ? Agreement::kTie : Agreement::kChanged;
 }
 
-// Kubernetes takes the slices of a node in any order.
+// Before 1.36, Kubernetes takes the slices of a node in any order.
 Agreement judge_devices(const Choice& a, const Choice& b, const scheduler::Snapshot& snapshot) {
   if (a.devices == b.devices) return Agreement::kSame;
+  if (snapshot.objects.devices.rules.has_pool_order) return Agreement::kChanged;
   const auto request_of = [](const std::string& device) { return device.substr(0, device.find('=')); };
   const auto pools = snapshot.objects.devices.pools_of(*snapshot.find(a.verdict->node)->node);
   const bool has_several = pools.size() > 1 || (pools.size() == 1 && pools.front().slices.size() > 1);

@@ -9,6 +9,7 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/device_rules.hpp"
 #include "libs/api/patch/apply_patch.hpp"
+#include "scheduler/devices/extended_resources.hpp"
 #include "scheduler/run_plugins.hpp"
 
 namespace kubeloop::simulator {
@@ -33,7 +34,11 @@ bool is_written_by_plugins(std::string_view plural) {
 
 ReplayedCluster::ReplayedCluster(std::span<const scheduler::Profile> profiles, scheduler::QueueOptions options,
                                  const ReplayHooks& hooks)
-    : hooks_(hooks), queue_(profiles, options, Instant(), &cache_.objects()) {}
+    : hooks_(hooks), queue_(profiles, options, Instant(), &cache_.objects()) {
+  scheduler::DeviceRules& rules = cache_.objects().devices.rules;
+  rules = profiles.front().device_rules;
+  rules.awaits_drivers = false;
+}
 
 void ReplayedCluster::put(const api::KindInfo& kind, std::string key, json object) {
   if (hooks_.observer != nullptr) report(make_change(kind, key, object));
@@ -105,15 +110,37 @@ void ReplayedCluster::set_other(std::string_view plural, const std::string& key,
     const auto before = std::exchange(nodes_[key], after);
     if (before || after) changes_.on_node(before, after, now_, 0);
   }
-  cache_.objects().for_each_kind(
-      [&]<class T>(scheduler::ObjectTable<T>& table, const api::Resource& resource, scheduler::EventSource source) {
-        if (resource.plural != plural) return;
-        const auto actions = cache_.objects().set(table, key, view_as(std::type_identity<T>()));
-        queue_.move_all({.source = source, .actions = actions, .kind = resource.kind, .key = key}, now_);
-      });
+  cache_.objects().for_each_kind([&]<class T>(scheduler::ObjectTable<T>& table, const api::Resource& resource,
+                                              scheduler::EventSource source) {
+    if (resource.plural != plural) return;
+    const auto actions = cache_.objects().set(table, key, view_as(std::type_identity<T>()));
+    queue_.move_all(
+        {.source = source, .actions = actions, .kind = resource.kind, .key = key, .objects = &cache_.objects()}, now_);
+  });
+}
+
+void ReplayedCluster::create_device_claim(json claim) {
+  json& metadata = claim["metadata"];
+  const std::string names = key_of_names(metadata["namespace"], metadata["name"]);
+  metadata["uid"] = "claim-" + metadata.value("name", "");
+  ++writes_;
+  put(*find_served_kind("ResourceClaim"), "/registry/resourceclaims/" + names, std::move(claim));
+}
+
+void ReplayedCluster::erase_device_claim(const std::string& names) {
+  const auto gone = writable_.extract(std::string(api::kResourceClaims.plural) + "/" + names);
+  if (!gone) return;
+  Change change = make_change(*gone.mapped().kind, gone.mapped().key, gone.mapped().object);
+  change.kind = Change::Kind::kDelete;
+  report(std::move(change));
+  set_other(api::kResourceClaims.plural, names, nullptr);
 }
 
 void ReplayedCluster::write(const scheduler::ApiWrite& write) {
+  using Verb = scheduler::ApiWrite::Verb;
+  // Plugins create and delete only the claims for extended resources.
+  if (write.verb == Verb::kCreate) return create_device_claim(json::parse(write.body));
+  if (write.verb == Verb::kDelete) return erase_device_claim(key_of_names(write.namespace_, write.name));
   const auto found =
       writable_.find(std::string(write.resource.plural) + "/" + key_of_names(write.namespace_, write.name));
   if (found == writable_.end()) return;
@@ -124,6 +151,9 @@ void ReplayedCluster::write(const scheduler::ApiWrite& write) {
 }
 
 void ReplayedCluster::release_devices(const api::Pod& pod) {
+  if (const auto own = scheduler::find_extended_claim(pod, cache_.objects())) {
+    erase_device_claim(key_of_metadata(own->metadata));
+  }
   for (const auto& key : api::device_claim_keys(pod)) {
     const auto found = writable_.find(std::string(api::kResourceClaims.plural) + "/" + key);
     if (found == writable_.end() || !found->second.object["status"].contains("reservedFor")) continue;

@@ -47,6 +47,8 @@ class ReplayedCluster {
   void add_pod(PodPtr pod);
   void remove_pod(const std::string& key);
   void set_other(std::string_view plural, const std::string& key, const nlohmann::json* object);
+  void create_device_claim(nlohmann::json claim);
+  void erase_device_claim(const std::string& names);
   void write(const scheduler::ApiWrite& write);
   void release_devices(const api::Pod& pod);
   void report(apiserver::Change change);

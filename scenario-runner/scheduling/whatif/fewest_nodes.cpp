@@ -58,6 +58,11 @@ class NodeDrains {
   // Those that no pod on another node uses.
   void release_claims(const std::vector<PodInfoPtr>& pods) {
     for (const auto& pod : pods) {
+      if (const auto own = scheduler::find_extended_claim(*pod->pod, cache_.objects())) {
+        const std::string key = pod->namespace_() + "/" + own->metadata.name;
+        claims_before_.emplace(key, own);
+        cache_.objects().set(cache_.objects().device_claims, key, scheduler::ClaimPtr());
+      }
       const auto claims = scheduler::device_claims_of(*pod->pod, cache_.objects());
       for (const auto& claim : claims.value_or(std::vector<scheduler::ClaimPtr>())) {
         const auto is_placed = [this](const api::ClaimConsumer& user) { return cache_.find_pod(user.uid) != nullptr; };
@@ -78,6 +83,7 @@ class NodeDrains {
     if (const auto* devices = verdict.state.find<scheduler::PodDevices>(); devices && devices->has_claims()) {
       const auto plan = devices->plan_on(verdict.node).value_or(scheduler::DevicePlan());
       for (const auto& step : plan.steps) {
+        if (step.creates_claim()) claims_before_.emplace(step.claim_key, nullptr);
         if (!step.allocation_json.empty()) set_allocation(step.claim, step.allocation);
       }
     }
