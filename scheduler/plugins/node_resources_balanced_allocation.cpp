@@ -28,10 +28,10 @@ class NodeResourcesBalancedAllocation final : public Plugin, public PreScorePlug
     const auto resources = scored_resources(args_.resources, input.pod.requests.real);
     std::vector<double> fractions(resources.size());
     for (std::size_t i = 0; i < scores.size(); ++i) {
-      scores[i] = balance(*input.nodes[i], resources, true, fractions);
+      scores[i] = balance(*input.nodes[i], input.snapshot, resources, true, fractions);
       if (!scores_change_) continue;
       // A balance is between 50 and 100, and so is this score: 75 if the pod changes nothing.
-      const std::int64_t change = scores[i] - balance(*input.nodes[i], resources, false, fractions);
+      const std::int64_t change = scores[i] - balance(*input.nodes[i], input.snapshot, resources, false, fractions);
       scores[i] = kHalf + ((kHalf + change) / 2);
     }
     return PluginStatus::success();
@@ -41,12 +41,13 @@ class NodeResourcesBalancedAllocation final : public Plugin, public PreScorePlug
   static constexpr std::int64_t kHalf = kMaxNodeScore / 2;
 
   // 100 if all resources are used to the same degree. `fractions` is room for one number per resource.
-  static std::int64_t balance(const NodeInfo& node, std::span<const ScoredResource> resources, bool with_pod,
-                              std::span<double> fractions) {
+  static std::int64_t balance(const NodeInfo& node, const Snapshot& snapshot, std::span<const ScoredResource> resources,
+                              bool with_pod, std::span<double> fractions) {
     std::size_t count = 0;
     for (const auto& resource : resources) {
-      const auto capacity = static_cast<double>(resource.in(node.allocatable));
-      const auto requested = static_cast<double>(resource.in(node.requested) + (with_pod ? resource.wanted : 0));
+      const ResourceUsage usage = resource.on(node, node.requested, snapshot);
+      const auto capacity = static_cast<double>(usage.capacity);
+      const auto requested = static_cast<double>(usage.used + (with_pod ? resource.wanted : 0));
       if (capacity != 0) fractions[count++] = std::min(1.0, requested / capacity);
     }
     return static_cast<std::int64_t>((1 - deviation(fractions.first(count))) * kMaxNodeScore);

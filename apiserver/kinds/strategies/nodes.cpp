@@ -62,37 +62,6 @@ void validate_taints(const Json& taints, const std::string& list_path, FieldErro
   }
 }
 
-// "MyFeature" or "MyFeature/myPart"
-bool is_feature_name(std::string_view name) {
-  const auto is_word = [](std::string_view part) {
-    const auto is_letter_or_digit = [](unsigned char c) { return std::isalnum(c) != 0; };
-    return !part.empty() && !is_digit(part[0]) && std::ranges::all_of(part, is_letter_or_digit);
-  };
-  return !name.empty() && name[0] >= 'A' && name[0] <= 'Z' && std::ranges::all_of(split(name, '/'), is_word);
-}
-
-void validate_declared_features(const Json& node, FieldErrors& errors) {
-  constexpr std::size_t kMaxName = 253;
-  const std::string path = "status.declaredFeatures";
-  const Json& features = member(member(node, "status"), "declaredFeatures");
-  for (std::size_t i = 0; i < features.size() && errors.size() < api::field::kEnoughErrors; ++i) {
-    const auto& name = features[i].get_ref<const std::string&>();
-    if (i > 0 && features[i - 1] == features[i]) {
-      errors.push_back(api::field::duplicate(indexed(path, i), name));
-    } else if (i > 0 && features[i - 1] > features[i]) {
-      errors.push_back(api::field::invalid(indexed(path, i), name, "list must be sorted alphabetically"));
-    }
-    if (name.size() <= kMaxName && is_feature_name(name)) continue;
-    const char* why = name.size() > kMaxName
-                          ? "must be no more than 253 characters"
-                          : "must start with an UpperCamelCase segment, with subsequent segments separated by '/' "
-                            "(e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters "
-                            "and slashes";
-    errors.push_back(api::field::invalid(indexed(path, i), name,
-                                         fmt::format("invalid feature name {}: {}", api::go_quoted(name), why)));
-  }
-}
-
 void validate_node_amounts(const Json& node, FieldErrors& errors) {
   for (const char* list : {"capacity", "allocatable"}) {
     for (const auto& [name, amount] : member(member(node, "status"), list).items()) {
