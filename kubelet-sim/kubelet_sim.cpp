@@ -152,8 +152,9 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     if (!silent.contains(node.profile.name)) start(node);
   }
   std::shared_ptr<NodeAgent> make_agent(Node& node) {
-    auto name = fmt::format("{}#{}", node.profile.name, ++node.lives);
-    auto agent = std::make_shared<NodeAgent>(env.child(name), node.profile, timings, runtime, objects.objects(), client,
+    Env own = env.child(fmt::format("{}#{}", node.profile.name, ++node.lives));
+    if (!node.is_plain()) own.release = nearest_release(node.profile.kubelet_version);  // that of its package
+    auto agent = std::make_shared<NodeAgent>(std::move(own), node.profile, timings, runtime, objects.objects(), client,
                                              write_slots, node.last_seen);
     agent->report_to(tasks);
     agent->set_journal([&node](std::string_view what, std::string_view error) {

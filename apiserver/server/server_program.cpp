@@ -223,10 +223,11 @@ struct Program {
   int exit_code = 0;
 };
 
-awaitable<void> start(Program* program) {
+awaitable<void> start(Program* program, const ServerProgramOptions* options) {
   // In node mode, pods know it by the port of its manifest.
   if (!node_mode()) program->hub.set_secure_port(program->server->port());
-  auto started = co_await program->hub.start();
+  auto started = co_await check_store_fits_release(program->env, program->store, *options);
+  if (started && !program->is_stopping) started = co_await program->hub.start();
   if (program->is_stopping) co_return;
   if (!started) {
     program->env.log.error("the store cannot be read: {}", started.error().message);
@@ -359,7 +360,7 @@ int run_server(const ServerProgramOptions& options) {
       if (!error) program.end.notify();
     });
     log.info("starting, store {}", options.hub.store_name);
-    program.tasks.spawn("start", start(&program));
+    program.tasks.spawn("start", start(&program, &options));
     program.tasks.spawn("exit on hub failure", exit_on_hub_failure(&program));
     program.tasks.spawn("stop", stop_at_end(&program, &context));
     run_loop(context, options.longest_turn, log);

@@ -3,6 +3,9 @@
 
 #include "apiserver/admission/options.hpp"
 #include "apiserver/hub/feature_gates.hpp"
+#include "apiserver/system/newer_fields.hpp"
+#include "apiserver/system/snapshot.hpp"
+#include "libs/base/node_mode.hpp"
 #include "libs/base/user_file.hpp"
 
 namespace kubeloop::apiserver {
@@ -57,6 +60,15 @@ void apply_schema_flags(const ServerProgramOptions& options, Hub& hub) {
   const SchemaFlags schema{options.feature_gates, options.drop_in.runtime_config, !options.is_without_metrics_api,
                            options.drop_in.allows_privileged, options.release};
   if (schema != SchemaFlags{.release = options.release}) hub.set_schema(schema_with_flags(schema).value());
+}
+
+awaitable<Result<void>> check_store_fits_release(const Env& env, Store& store, const ServerProgramOptions& options) {
+  if (!node_mode() || options.release == kNewestRelease) co_return Result<void>();
+  const auto objects = co_await read_objects(env, store);
+  if (!objects) co_return Result<void>();  // the hub says why
+  auto fits = check_objects_fit(*objects, options.release, options.feature_gates);
+  if (!fits) fits.error().message += "; no data was changed. Go back to the newer image, and remove them first";
+  co_return fits;
 }
 
 Result<std::optional<http::ServerTls>> read_server_tls(const ServerProgramOptions& options, WallTime now) {

@@ -15,6 +15,9 @@ Result<EncryptionConfiguration> read_encryption_file(const ServerProgramOptions&
 Result<HubOptions> open_hub_options(const ServerProgramOptions& options, const Env& env);
 // Gives a hub that has not started the kinds and fields that the flags choose.
 void apply_schema_flags(const ServerProgramOptions& options, Hub& hub);
+// In node mode, a changed image can bring an older release onto the data of a newer one. Fails if that would lose
+// fields or kinds. Call it before the hub starts; the arguments must outlive the call.
+awaitable<Result<void>> check_store_fits_release(const Env& env, Store& store, const ServerProgramOptions& options);
 // Nothing for a server that speaks plain HTTP.
 Result<std::optional<http::ServerTls>> read_server_tls(const ServerProgramOptions& options, WallTime now);
 

@@ -215,6 +215,15 @@ Result<SnapshotContents> read_snapshot(const std::string& path, const Encryption
   return snapshot;
 }
 
+awaitable<Result<std::vector<api::ObjectPtr>>> read_objects(const Env& env, Store& store) {
+  const auto contents = co_await read_store(env, store);
+  if (!contents) co_return failure(contents.error());
+  std::vector<api::ObjectPtr> objects;
+  objects.reserve(contents->objects.size());
+  for (const auto& [key, change] : contents->objects) objects.push_back(change.object);
+  co_return objects;
+}
+
 awaitable<Result<void>> check_empty(const Env& env, Store& store) {
   const auto contents = co_await read_store(env, store);
   if (!contents) co_return failure(contents.error());

@@ -41,6 +41,8 @@ awaitable<Result<PackedObjects>> pack_objects(const Env& env, Store& store, Encr
 Result<void> write_snapshot(const std::string& path, std::string_view objects, const SnapshotFiles& files,
                             const EncryptionConfiguration& keys);
 Result<SnapshotContents> read_snapshot(const std::string& path, const EncryptionConfiguration& keys);
+// The objects of one revision, decrypted, in the order of their keys.
+awaitable<Result<std::vector<api::ObjectPtr>>> read_objects(const Env& env, Store& store);
 // 409 if the store has objects.
 awaitable<Result<void>> check_empty(const Env& env, Store& store);
 awaitable<Result<SnapshotSummary>> restore_objects(const Env& env, Store& store, std::vector<Write> objects);

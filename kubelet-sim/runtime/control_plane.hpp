@@ -7,6 +7,7 @@
 #include "kubelet-sim/runtime/daemon_host.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/base/crypto/certificates.hpp"
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/signal.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -20,6 +21,7 @@ struct ClusterPlan {
   std::string address = "172.18.0.1";  // of the first node, where the kubeconfigs find the API server
   crypto::Credential ca;               // that of the cluster's folder, so that the user's kubeconfig works
   std::string token_key;               // PEM; signs the tokens of service accounts
+  KubernetesRelease release;           // with which a new node is installed
 
   bool has_keys() const { return !ca.key_pem.empty(); }
 };

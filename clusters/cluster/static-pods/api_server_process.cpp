@@ -44,11 +44,13 @@ class ApiServerProcess final : public MemoryProcess {
     const auto parsed = apiserver::parse_server_options(static_cast<int>(arguments.size()), arguments.data());
     if (parsed.exit_code) co_return *parsed.exit_code;
     open_log(parsed.options.verbosity);
+    env_.release = parsed.options.release;
     auto opened = make_hub(parsed.options);
     if (opened) opened = listen(parsed.options);
     if (!opened) co_return fail(opened.error());
     env_.log.info("starting, store memory");
-    const auto started = co_await hub_->start();
+    auto started = co_await apiserver::check_store_fits_release(env_, *store_, parsed.options);
+    if (started) started = co_await hub_->start();
     if (!started) {
       env_.log.error("the store cannot be read: {}", started.error().message);
       co_return 1;

@@ -24,6 +24,7 @@ class ComponentProcess final : public MemoryProcess {
     const auto program = parse(static_cast<int>(arguments.size()), arguments.data(), identity_);
     if (!program) co_return program.error();
     open_log(program->options.verbosity);
+    env_.release = program->options.release;
     const auto config = client::load_component_kubeconfig(program->options);
     if (!config) co_return fail(config.error());
     auto link = around_.port->connect({program->options.program, *config, request().api_addresses, around_.latency});

@@ -31,8 +31,9 @@ crypto::Validity validity_of_own_certificates(WallTime now) {
 }
 
 // The key of the tokens is not RSA as on daemons, which would take as long to make as the whole cluster to start.
-kubelet_sim::kubeadm::ClusterPlan plan_with_seeded_keys(WallTime now) {
+kubelet_sim::kubeadm::ClusterPlan plan_with_seeded_keys(WallTime now, KubernetesRelease release) {
   kubelet_sim::kubeadm::ClusterPlan plan;
+  plan.release = release;
   plan.ca = crypto::make_ca("kubernetes", validity_of_own_certificates(now)).value();
   plan.token_key = crypto::make_private_key("P-256").value();
   return plan;
@@ -57,7 +58,7 @@ std::string refusal_of_new_ca(const api::KubeConfig& own, const kubelet_sim::Api
 struct ManifestControlPlane::State {
   State(SimLoop& loop, const Env& env, http::Transport& kubelets, Options options)
       : randomness(env.rng.fork("cryptography")),
-        plan(plan_with_seeded_keys(env.clock.wall())),
+        plan(plan_with_seeded_keys(env.clock.wall(), env.release)),
         is_new(options.objects.empty()),
         stores(options.objects),
         around{loop,     env.child("daemons"), std::make_shared<ApiPort>(), stores,

@@ -28,7 +28,7 @@ int run_daemon_by_hand(Machine& machine, Shell& shell, const Words& line) {
   }
   const std::string package = kubeadm::installed_version(*machine.system->files, "kubelet");
   const std::string version =
-      package.empty() ? KubernetesRelease().build() : "v" + package.substr(0, package.find('-'));
+      package.empty() ? machine.node.kubelet_version : "v" + package.substr(0, package.find('-'));
   shell.print(name == "kubelet" ? fmt::format("Kubernetes {}\n", version)
                                 : fmt::format("containerd v{}\n", kContainerdVersion));
   return 0;

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/programs/control-plane/daemon_rules.hpp"
+#include "kubelet-sim/programs/control-plane/release_mark.hpp"
 #include "libs/base/node_mode.hpp"
 #include "libs/base/processes.hpp"
 #include "libs/base/text.hpp"
@@ -189,6 +190,9 @@ Result<std::unique_ptr<HostProcess>> LocalDaemons::start(const DaemonRequest& re
   const std::string path = options_.programs + "/" + running.program;
   if (asks_for_help(request)) return launch({{path, "--help"}}, Running(), request, "");
   if (auto allowed = check_daemon_request(*this, request); !allowed) return failure(allowed.error());
+  const auto marked =
+      is_hub ? set_release_of_data(in_cluster("data"), nearest_release(request.version)) : Result<void>();
+  if (!marked) return failure(marked.error());
   running.port = is_hub && request.serves_cluster ? options_.api_port : find_free_port();
   running.is_listed = request.is_of_control_plane;
   std::vector<std::string> routes;

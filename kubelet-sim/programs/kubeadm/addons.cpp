@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/programs/kubeadm/configuration.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/os/shell/text_format.hpp"
@@ -25,9 +26,9 @@ std::vector<nlohmann::json> addon_objects(std::string_view name, const ClusterPl
   std::vector<nlohmann::json> objects;
   for (auto& document : *documents) {
     auto& object = objects.emplace_back(std::move(document.value));
-    if (object["kind"] != "DaemonSet") continue;
+    if (object["kind"] != "DaemonSet" && object["kind"] != "Deployment") continue;
     auto& image = object["spec"]["template"]["spec"]["containers"][0]["image"];
-    image = replace_all(image.get<std::string>(), "{{version}}", tag);
+    image = replace_all(image.get<std::string>(), "{{version}}", name == "coredns" ? bundled_images(tag).coredns : tag);
   }
   return objects;
 }

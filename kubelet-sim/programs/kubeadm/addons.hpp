@@ -15,7 +15,7 @@ namespace kubeloop::kubelet_sim::kubeadm {
 std::vector<nlohmann::json> addon_objects(std::string_view name, const ClusterPlan& plan, std::string_view version);
 
 // The images of all three, as their pods name them.
-std::vector<std::string> addon_images(std::string_view version = "v1.35.0");
+std::vector<std::string> addon_images(std::string_view version);
 
 // Writes /root/network-plugin.yaml, which is to be applied after a `kubeadm init`.
 void add_network_plugin_files(FileSystem& files);

@@ -10,6 +10,14 @@
 
 namespace kubeloop::kubelet_sim::kubeadm {
 
+BundledImages bundled_images(std::string_view version) {
+  // The newest first. Source: cmd/kubeadm/app/constants.
+  const BundledImages releases[] = {{"v1.36", "3.6.8-0", "v1.14.2", "3.10.2"},
+                                    {"v1.35", "3.6.6-0", "v1.13.1", "3.10.1"},
+                                    {"", "3.6.5-0", "v1.12.1", "3.10.1"}};
+  return *std::ranges::find_if(releases, [version](const BundledImages& images) { return version >= images.since; });
+}
+
 Configuration::Configuration(std::string name, std::string ip)
     : node(std::move(name)), address(std::move(ip)), kubelet(default_kubelet_configuration()) {
   cluster = Json::parse(R"({
@@ -19,7 +27,7 @@ Configuration::Configuration(std::string name, std::string ip)
     "imageRepository": "registry.k8s.io", "kind": "ClusterConfiguration",
     "networking": {"dnsDomain": "cluster.local", "serviceSubnet": "10.96.0.0/12"}, "proxy": {}, "scheduler": {}})");
   cluster["apiVersion"] = kConfigApiVersion;
-  cluster["kubernetesVersion"] = kClusterVersion;
+  cluster["kubernetesVersion"] = KubernetesRelease().version();
 }
 
 std::string Configuration::endpoint() const {
@@ -37,13 +45,13 @@ std::string Configuration::service_address(int number) const {
 
 std::string Configuration::image(std::string_view component) const {
   const std::string repository = text_at(cluster, "imageRepository");
-  const bool is_older = version() < std::string("v1.35");
+  const BundledImages bundled = bundled_images(version());
   if (component == "etcd") {
     const std::string tag = text_at(cluster, "etcd.local.imageTag");
-    return repository + "/etcd:" + (!tag.empty() ? tag : is_older ? "3.6.5-0" : "3.6.6-0");
+    return repository + "/etcd:" + (tag.empty() ? bundled.etcd : tag);
   }
-  if (component == "coredns") return repository + "/coredns/coredns:" + (is_older ? "v1.12.1" : "v1.13.1");
-  return fmt::format("{}/{}:{}", repository, component, component == "pause" ? "3.10.1" : version());
+  if (component == "coredns") return repository + "/coredns/coredns:" + bundled.coredns;
+  return fmt::format("{}/{}:{}", repository, component, component == "pause" ? bundled.pause : version());
 }
 
 std::optional<std::string> NodeDisk::find(const std::string& path) const {

@@ -15,7 +15,6 @@ using kubectl::Json;
 using kubectl::json_at;
 using kubectl::text_at;
 
-inline constexpr const char* kClusterVersion = "v1.35.0";  // of a new cluster
 inline constexpr const char* kConfigApiVersion = "kubeadm.k8s.io/v1beta4";
 inline constexpr const char* kPodSubnet = "10.128.0.0/9";
 inline constexpr const char* kNodeTokenGroup = "system:bootstrappers:kubeadm:default-node-token";
@@ -24,6 +23,14 @@ inline constexpr const char* kKubeletKubeconfig = "/etc/kubernetes/kubelet.conf"
 inline constexpr const char* kKubeletConfigFile = "/var/lib/kubelet/config.yaml";
 inline constexpr const char* kKubeletClientFile = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 inline constexpr const char* kNodeCaFile = "/etc/kubernetes/pki/ca.crt";
+
+// The tags of the images that kubeadm installs beside those of Kubernetes.
+struct BundledImages {
+  std::string_view since;  // a version of Kubernetes
+  std::string etcd, coredns, pause;
+};
+// For a version such as "v1.35.2".
+BundledImages bundled_images(std::string_view version);
 
 struct Configuration {
   // With kubeadm's defaults.

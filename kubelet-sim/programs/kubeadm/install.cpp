@@ -15,6 +15,7 @@ Configuration planned_configuration(const std::string& node, const std::string& 
   Configuration configuration(node, address);
   configuration.cluster["controlPlaneEndpoint"] = plan.address;
   configuration.cluster["controlPlaneEndpoint"] = configuration.endpoint();
+  configuration.cluster["kubernetesVersion"] = plan.release.version();
   configuration.cluster["networking"]["podSubnet"] = kPodSubnet;
   return configuration;
 }
@@ -38,7 +39,7 @@ Result<void> install_node(FileSystem& files, const NodeProfile& node, const Clus
     if (plan.has_keys()) disk.write(kNodeCaFile, plan.ca.certificate_pem);
     if (node.role == NodeProfile::Role::kControlPlane) install_control_plane(disk, pki, configuration);
     pki.write_kubelet_files(pki.kubelet_client(plan.ca), configuration.endpoint());
-    write_first_packages(disk);
+    write_first_packages(disk, plan.release);
     add_network_plugin_files(files);
   });
   if (refusal) return failure(500, "InternalError", "cannot set up the node " + node.name + ": " + refusal->message);
@@ -53,7 +54,8 @@ std::vector<nlohmann::json> cluster_objects(const ClusterPlan& plan) {
   add(kubeadm_config_objects(configuration));
   add(kubelet_config_objects(configuration));
   add(bootstrap_objects(configuration, plan.ca.certificate_pem));
-  for (const char* addon : {"kube-proxy", "coredns", "network"}) add(addon_objects(addon, plan, kClusterVersion));
+  for (const char* addon : {"kube-proxy", "coredns", "network"})
+    add(addon_objects(addon, plan, configuration.version()));
   return objects;
 }
 

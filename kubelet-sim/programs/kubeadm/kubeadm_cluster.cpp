@@ -41,6 +41,7 @@ Result<KubeadmOptions> local_kubeadm_options(const std::string& folder, const st
 KubeadmCluster::KubeadmCluster(const Env& env, http::Transport& hub, KubeadmOptions options)
     : transport(hub, plane), env_(env) {
   plane.plan = std::move(options.plan);
+  plane.plan.release = env.release;
   plane.host = std::move(options.host);
   plane.follow_trust = std::move(options.follow_trust);
   plane.is_serving = !plane.host;
@@ -61,7 +62,9 @@ void KubeadmCluster::install(Machine& machine) {
 void KubeadmCluster::add_images(Machine& machine) {
   const NodeProfile& node = machine.node;
   if (node.role == NodeProfile::Role::kControlPlane) add_manifest_images(machine);
-  for (const auto& image : kubeadm::addon_images()) machine.runtime.add_image(node.name, std::string(image));
+  const KubernetesRelease release = machine.system->kernel.control_plane->plan.release;
+  for (const auto& image : kubeadm::addon_images(release.version()))
+    machine.runtime.add_image(node.name, std::string(image));
 }
 
 }  // namespace kubeloop::kubelet_sim

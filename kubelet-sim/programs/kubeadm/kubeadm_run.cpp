@@ -60,7 +60,8 @@ KubeadmRun::KubeadmRun(Machine& on, Shell& in, kubectl::Flags given)
       shell(in),
       flags(std::move(given)),
       plan(on.system->kernel.control_plane->plan),
-      own_release(Release::parse(installed_version(*on.system->files, "kubeadm")).value_or(Release{1, 35, 0})),
+      own_release(
+          Release::parse(installed_version(*on.system->files, "kubeadm")).value_or(Release{1, plan.release.minor, 0})),
       disk(*on.system->files, in.process().wall()),
       configuration(on.node.name, on.node.address),
       pki(disk, configuration, plan) {

@@ -11,7 +11,7 @@ namespace kubeloop::kubelet_sim::kubeadm {
 namespace {
 
 constexpr int kFirstMinor = 33;
-constexpr int kNewestPatches[] = {7, 3, 2};  // of 1.33, 1.34 and 1.35
+constexpr int kNewestPatches[] = {7, 3, 2, 3};  // of 1.33 to 1.36
 
 constexpr KnownPackage kNodePackages[] = {
     {"apt-transport-https", "2.6.1", "", "transitional package for https support"},
@@ -96,8 +96,8 @@ void write_installed_packages(NodeDisk& disk, const InstalledPackages& packages)
   disk.write(kPackageStatusFile, text);
 }
 
-void write_first_packages(NodeDisk& disk) {
-  const Release release = Release::parse(kClusterVersion).value_or(Release());
+void write_first_packages(NodeDisk& disk, KubernetesRelease kubernetes) {
+  const Release release{1, kubernetes.minor, 0};
   InstalledPackages packages;
   for (const auto& known : kNodePackages) {
     InstalledPackage& package = packages[std::string(known.name)];

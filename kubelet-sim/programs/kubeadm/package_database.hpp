@@ -41,6 +41,6 @@ void write_installed_packages(NodeDisk& disk, const InstalledPackages& packages)
 // Its paragraph in the status file.
 std::string package_status_text(const std::string& name, const InstalledPackage& package);
 // The status file and apt's sources of a new node.
-void write_first_packages(NodeDisk& disk);
+void write_first_packages(NodeDisk& disk, KubernetesRelease kubernetes);
 
 }  // namespace kubeloop::kubelet_sim::kubeadm

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "libs/api/codec/yaml.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"
 
@@ -94,7 +95,8 @@ StaticPod controller_manager_pod(const Configuration& configuration) {
   pod.readiness = "";
   pod.requests["cpu"] = "200m";
   pod.mount_certificates(configuration);
-  pod.mount("flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", false);
+  if (!api::FeatureGates(nearest_release(configuration.version())).is_on("KubeadmWithoutFlexVolumes"))
+    pod.mount("flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", false);
   pod.use_kubeconfig("/etc/kubernetes/controller-manager.conf");
   return pod;
 }

@@ -1,5 +1,5 @@
-// `kubeadm upgrade`: shows what can be upgraded, checks the version skew, and replaces the static pods one by one. The
-// images and the versions that are shown change; the API stays that of v1.35.
+// `kubeadm upgrade`: shows what can be upgraded, checks the version skew, and replaces the static pods one by one. Each
+// component then behaves as the known release that is nearest to its image.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

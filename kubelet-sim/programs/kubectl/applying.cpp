@@ -31,7 +31,7 @@ struct AppliedObject {
 };
 
 const api::Type* merge_type_of(const Kind& kind) {
-  const auto* known = api::Schema::builtin().find_kind(kind.group, kind.version, kind.name);
+  const auto* known = api::Schema::newest().find_kind(kind.group, kind.version, kind.name);
   return known ? known->type : nullptr;
 }
 

@@ -88,7 +88,7 @@ class DebugSession {
           give_up("name, command, image, lifecycle and volume devices are not modifiable via custom profile");
       }
       auto result =
-          api::apply_strategic_merge(container, custom, *api::Schema::builtin().find_type("core/v1.Container"));
+          api::apply_strategic_merge(container, custom, *api::Schema::newest().find_type("core/v1.Container"));
       if (!result) give_up(result.error().message);
       container = std::move(*result);
     }

@@ -84,7 +84,8 @@ bool is_resource_asked_for(const Flags& flags, const Kind& kind) {
 
 void show_version(Invocation& run, const Words& /*words*/) {
   const std::string package = run.machine ? kubeadm::installed_version(*run.machine->system->files, "kubectl") : "";
-  const std::string own = package.empty() ? "1.35.0" : package.substr(0, package.find('-'));
+  const KubernetesRelease release = nearest_release(run.machine ? run.machine->node.kubelet_version : "");
+  const std::string own = package.empty() ? release.version().substr(1) : package.substr(0, package.find('-'));
   const std::string minor = std::to_string(whole_number(own.substr(own.find('.') + 1)));
   Json versions{
       {"clientVersion", {{"major", "1"}, {"minor", minor}, {"gitVersion", "v" + own}, {"platform", "linux/amd64"}}}};

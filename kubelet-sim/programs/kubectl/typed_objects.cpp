@@ -11,7 +11,7 @@ namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
 const api::KindInfo* built_in_kind_of(const Target& target) {
-  return api::Schema::builtin().find_kind(target.kind.group, target.kind.version, target.kind.name);
+  return api::Schema::newest().find_kind(target.kind.group, target.kind.version, target.kind.name);
 }
 
 // What Go writes for a field without a value. Nothing if it omits the field.
@@ -93,7 +93,7 @@ Json as_typed(const Target& target) {
     give_up(fmt::format(R"(no kind "{}" is registered for version "{}" in scheme)", target.kind.name,
                         target.kind.api_version()));
   }
-  auto decoded = api::decode_document(api::Schema::builtin(), *known, target.manifest);
+  auto decoded = api::decode_document(api::Schema::newest(), *known, target.manifest);
   if (!decoded) give_up(decoded.error().message);
   add_go_zero_values(*known->type, decoded->object);
   return std::move(decoded->object);

@@ -105,7 +105,7 @@ Json merge_difference(const Json& before, const Json& after) {
 }
 
 Json patched_locally(const Target& target, const std::string& type, const Json& patch) {
-  const auto* known = api::Schema::builtin().find_kind(target.kind.group, target.kind.version, target.kind.name);
+  const auto* known = api::Schema::newest().find_kind(target.kind.group, target.kind.version, target.kind.name);
   const auto apply = [&] {
     if (type == "json") return api::apply_json_patch(target.manifest, patch);
     if (type == "merge") return api::apply_merge_patch(target.manifest, patch);

@@ -90,7 +90,7 @@ spec:
                 matchLabels: {k8s-app: kube-dns}
       containers:
       - name: coredns
-        image: registry.k8s.io/coredns/coredns:v1.13.1
+        image: registry.k8s.io/coredns/coredns:{{version}}
         args: [-conf, /etc/coredns/Corefile]
         ports:
         - {name: dns, containerPort: 53, protocol: UDP}
